@@ -12,7 +12,7 @@ import { packedComparison } from './scripts/packedComparison.mjs';
 import { runPictures } from './scripts/runPictures.mjs';
 import { teachingPage } from './scripts/teachingPage.mjs';
 import { LESSONS } from './src/lessons/courses.ts';
-import { picturedRuns } from './src/scenarios/picturedRuns.ts';
+import { thumbnailRuns } from './src/scenarios/picturedRuns.ts';
 
 const course = await loadCourse();
 
@@ -25,7 +25,7 @@ export default defineConfig({
     react(),
     contentSecurityPolicy(),
     openingFile(),
-    runPictures(picturedRuns()),
+    runPictures(thumbnailRuns()),
     course.plugin,
     lessonPages([...course.lessons, ...LESSONS]),
     teachingPage(),

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { decodeText, hasNoText } from '../src/formats/decodeText.ts';
+import { decodeText, hasInvalidUtf8 } from '../src/formats/decodeText.ts';
 import { isLessonText, readJsonFile } from '../src/formats/jsonFile.ts';
 import { LESSONS } from '../src/lessons/courses.ts';
 import { readLesson } from '../src/formats/lessons/readLesson.ts';
@@ -35,7 +35,7 @@ export async function readCourse(folder) {
       runs.push({ file, text });
       continue;
     }
-    if (hasNoText(text)) return `${file}: the file is not valid UTF-8; save it as UTF-8`;
+    if (hasInvalidUtf8(text)) return `${file}: the file is not valid UTF-8; save it as UTF-8`;
     const lesson = readLesson(text);
     if (typeof lesson === 'string') return `${file}: ${lesson}`;
     if ([...LESSONS, ...lessons].some(({ name }) => name === lesson.name))

@@ -8,7 +8,7 @@ const SLOW_UNIT_TESTS = [
   'test/engine/cluster/resting/sameAsSockets.test.ts',
   'test/engine/observers/causes.test.ts',
   'test/engine/observers/electionCauses.test.ts',
-  'test/engine/observers/failoverAnatomy.test.ts',
+  'test/engine/observers/failoverPhases.test.ts',
   'test/engine/observers/fillFrame.test.ts',
   'test/engine/scripting/hostile.test.ts',
   'test/fidelity/',

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { helpText } from '../src/bridge/help.ts';
-import { ORDERS } from '../src/bridge/control/orders.ts';
+import { CONTROL_COMMANDS } from '../src/bridge/control/controlCommands.ts';
 import { listFiles, readText } from './support/tidy/SourceFile.ts';
 import { anchorsIn, codeFilesIn, functionsIn, linksIn } from './support/tidy/markdown.ts';
 
@@ -72,7 +72,7 @@ describe('docs/bridge.md documents', () => {
     const listed = page.match(/^\| `[^|]*/gm)?.join() ?? '';
     const isListed = (name: string): boolean => new RegExp(`\`${name}[ \`]`).test(listed);
 
-    expect(Object.keys(ORDERS).filter((name) => !isListed(name))).toEqual([]);
+    expect(Object.keys(CONTROL_COMMANDS).filter((name) => !isListed(name))).toEqual([]);
   });
 });
 

@@ -10,14 +10,14 @@ import { Worker } from 'node:worker_threads';
 import { deflateRawSync, gzipSync, inflateRawSync } from 'node:zlib';
 import { measureCheckpoint, measureIdle, measureLoad } from './benchmarks/engineBenchmarks.ts';
 import { measureCrowd } from './benchmarks/crowdBenchmark.ts';
-import { measureLostShard, measureOffered } from './benchmarks/diagnosisBenchmark.ts';
+import { measureLostShard, measureScenarios } from './benchmarks/diagnosisBenchmark.ts';
 import { measureComplexity, measureExecution } from './benchmarks/executionBenchmarks.ts';
 import { measureFrame, measureSeek } from './benchmarks/hostBenchmarks.ts';
 import { LARGE_CASES, measureLarge } from './benchmarks/largeBenchmarks.ts';
 import { measureReshard } from './benchmarks/reshardBenchmark.ts';
 import { measureFullSync, measureStream } from './benchmarks/replicationBenchmark.ts';
 import { measureRewrite } from './benchmarks/rewriteBenchmark.ts';
-import { measureWatched } from './benchmarks/sentinelBenchmarks.ts';
+import { measureSentinels } from './benchmarks/sentinelBenchmarks.ts';
 import { measureQueue } from './benchmarks/streamBenchmarks.ts';
 import type { Codec } from '../src/formats/runs/Codec.ts';
 import { collectedHeap, measureMemory, measurePeers } from './benchmarks/benchPeers.ts';
@@ -25,7 +25,7 @@ import {
   measureBridge,
   measureReal,
   measureRealLoad,
-  measureRealWatched,
+  measureRealSentinels,
 } from './benchmarks/benchReal.ts';
 import { measureScripts } from './benchmarks/benchScripts.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.ts';
@@ -126,8 +126,8 @@ function sentinels(quick: boolean): Figures[] {
   const many = { masters: quick ? 20 : 100, replicas: 2, sentinels: 5 };
   const few = { masters: 1, replicas: 2, sentinels: 3 };
   return [
-    { ...measureWatched(many, { warm: 15, measured: 40 }, cpuNow) },
-    { ...measureWatched(few, { warm: 60, measured: 1_000 }, cpuNow) },
+    { ...measureSentinels(many, { warm: 15, measured: 40 }, cpuNow) },
+    { ...measureSentinels(few, { warm: 60, measured: 1_000 }, cpuNow) },
   ];
 }
 
@@ -169,7 +169,7 @@ function seek(quick: boolean): Figures[] {
  * Measures the round trip of a 1000-node frame as a transferred buffer, and of the same data as
  * objects.
  */
-async function wall(): Promise<Figures> {
+async function workerBoundary(): Promise<Figures> {
   const echo = `const {parentPort} = require('node:worker_threads');
     parentPort.on('message', (m) => parentPort.postMessage(m, m instanceof ArrayBuffer ? [m] : []));`;
   const worker = new Worker(echo, { eval: true });
@@ -211,7 +211,7 @@ function drawing(): Figures {
   return JSON.parse(text) as Figures;
 }
 
-function beside(revision: string): number {
+function compareWith(revision: string): number {
   const program = ['tools/measure/compareBenchmarks.mjs', revision, '60', 'settled'];
   return spawnSync(process.execPath, program, { stdio: 'inherit' }).status ?? 1;
 }
@@ -227,7 +227,7 @@ function size(): Figures[] {
 async function main(words: readonly string[]): Promise<number> {
   const options = readOptions(words, SPECS);
   const quick = options['quick'] === true;
-  if (typeof options['beside'] === 'string') return beside(options['beside']);
+  if (typeof options['beside'] === 'string') return compareWith(options['beside']);
   const sections: Record<string, () => unknown> = {
     idle: () => idle(quick),
     large: () =>
@@ -238,7 +238,7 @@ async function main(words: readonly string[]): Promise<number> {
     reshard: () =>
       quick ? measureReshard(400, 100_000, cpuNow) : measureReshard(4_096, 1_000_000, cpuNow),
     causes: () => [
-      measureOffered(cpuNow),
+      measureScenarios(cpuNow),
       ...(quick ? [15] : [15, 100]).map((masters) => measureLostShard(masters, cpuNow)),
     ],
     rewrite: () => measureRewrite(quick ? 100_000 : 1_000_000, cpuNow),
@@ -252,7 +252,7 @@ async function main(words: readonly string[]): Promise<number> {
     peers: () => measurePeers(cpuNow, quick ? 3 : 8),
     bridge: () => measureBridge(quick ? 10_000 : 50_000),
     real: async () => [await measureReal(6, 5_000, cpuNow), await measureReal(30, 5_000, cpuNow)],
-    realSentinels: () => measureRealWatched(cpuNow, Number(options['port'] ?? 0)),
+    realSentinels: () => measureRealSentinels(cpuNow, Number(options['port'] ?? 0)),
     realLoad: () => measureRealLoad(quick ? 20_000 : 100_000, now),
     complexity: () => measureComplexity(cpuNow, quick ? 100_000 : 1_000_000),
     streams: () => measureQueue(cpuNow, quick ? 100_000 : 1_000_000),
@@ -266,7 +266,7 @@ async function main(words: readonly string[]): Promise<number> {
       ...(quick ? [] : [measureFrame(500, 1, now)]),
     ],
     crowd: () => measureCrowd(quick ? 100 : 500, cpuNow, codec),
-    wall,
+    wall: workerBoundary,
     draw: drawing,
     size,
   };

@@ -17,7 +17,7 @@ import {
   CUTS,
   DEFAULT_SCENARIO,
   FAILOVER_MODES,
-  KEPT,
+  PERSISTENCE_MODES,
   KILLED,
   REFRESHES,
   SCENARIOS,
@@ -29,16 +29,16 @@ import {
   isLarge,
   isOperateScenario,
   isSentinelScenario,
-  judgePooled,
-  nameOfSort,
+  comparePooled,
+  nameOfVariant,
   operateFile,
   phaseStats,
   readingOf,
-  refuseOptions,
+  optionsError,
   runOperateTrial,
   runSentinelTrial,
   runTrial,
-  sortsOf,
+  variantsOf,
   valuesOf,
   type GroupComparison,
   type Phases,
@@ -102,7 +102,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   crash: { kind: 'text', values: CRASHES },
   'write-rate': { kind: 'number', min: 0, max: 100_000 },
   'asks-replica': { kind: 'flag' },
-  kept: { kind: 'text', values: KEPT },
+  kept: { kind: 'text', values: PERSISTENCE_MODES },
   runs: { kind: 'number', min: 1, max: 100_000 },
   large: { kind: 'flag' },
   crowds: { kind: 'flag' },
@@ -154,18 +154,18 @@ function runOperated(
   name: Parameters<typeof operateFile>[0],
   seeds: readonly number[],
 ): number {
-  const problem = refuseOptions(scenario, name);
+  const problem = optionsError(scenario, name);
   if (problem !== null) {
     console.error(problem);
     return 2;
   }
-  const sorts = sortsOf(scenario, name, new Set(Object.keys(options))).map((sort) => {
+  const sorts = variantsOf(scenario, name, new Set(Object.keys(options))).map((sort) => {
     const runs = seeds.map((seed) => runOperateTrial(sort, name, seed));
     return { options: sort, stats: statsOf(runs), runs };
   });
   if (options['json'] === true) return tell(options, {}, operateFile(name, sorts));
   for (const { options: sort, stats } of sorts) {
-    console.log(nameOfSort(sort, name) ?? name);
+    console.log(nameOfVariant(sort, name) ?? name);
     tell(options, stats, {});
   }
   return 0;
@@ -308,7 +308,7 @@ function fixed(value: number): string {
 
 function summarize(comparisons: readonly GroupComparison[]): number {
   const verdicts = comparisons.flatMap((comparison) => comparison.verdicts);
-  const pooled = judgePooled(comparisons.flatMap((comparison) => comparison.samples));
+  const pooled = comparePooled(comparisons.flatMap((comparison) => comparison.samples));
   console.log('\npooled Kolmogorov-Smirnov on value / node-timeout (Holm, alpha 0.01)');
   for (const { phase, distance, p, passed } of pooled) {
     const mark = passed ? '+' : 'X';

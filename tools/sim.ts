@@ -86,7 +86,7 @@ function main(words: readonly string[]): void {
   const options = readOptions(words, SPECS);
   const seed = options['seed'];
   const sort = NAMES.find((name) => options[name] === true) ?? 'operated';
-  if (typeof seed === 'number') return tellOne(seed, sort);
+  if (typeof seed === 'number') return printOneRun(seed, sort);
   const from = Number(options['from'] ?? 1);
   const seeds = Number(options['seeds'] ?? SEEDS);
   const threads = Math.min(Number(options['threads'] ?? availableParallelism()), seeds);
@@ -134,7 +134,7 @@ function finish(tally: Tally): void {
 }
 
 /** Runs one seed and prints its setup, inputs and findings. */
-function tellOne(seed: number, sort: Sort): void {
+function printOneRun(seed: number, sort: Sort): void {
   const swarm =
     sort === 'words'
       ? drawSpoken(seed)

@@ -10,7 +10,7 @@ import type { RunSummary } from '../protocol/Summary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../protocol/TracePast.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
-import { RefusalLog, type Refusal } from './RefusalLog.ts';
+import { RejectionLog, type Rejection } from './RejectionLog.ts';
 import { runUpToInput } from './runUpToInput.ts';
 import type { Result } from '../base/Result.ts';
 
@@ -46,7 +46,7 @@ export class Sandbox {
   readonly world: EngineWorld;
   private readonly sink: HistorySink;
   private readonly trace: SandboxTrace;
-  private readonly refusalLog = new RefusalLog();
+  private readonly refusalLog = new RejectionLog();
   private readonly replies: ConsoleReply[] = [];
   private scheduled: readonly TimedInput[] = [];
   private nextInput = 0;
@@ -152,7 +152,7 @@ export class Sandbox {
   }
 
   /** The inputs that had no effect so far, in the order in which they were applied. */
-  refusals(): readonly Refusal[] {
+  refusals(): readonly Rejection[] {
     return this.refusalLog.list();
   }
 

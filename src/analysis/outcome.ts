@@ -6,7 +6,7 @@
  * in `engine/ledger/WriteClassifier.ts`, so the control port and the library list the same writes
  * that are counted here.
  */
-import type { FailoverAnatomy, RunSummary } from '../protocol/Summary.ts';
+import type { FailoverPhases, RunSummary } from '../protocol/Summary.ts';
 import type { WriteLossReason } from '../protocol/Writes.ts';
 import type { Interruption } from '../protocol/Interruption.ts';
 
@@ -27,7 +27,7 @@ export interface Outcome {
   /** Some shard has not been served for a second or more. */
   readonly isDown: boolean;
   /** The failovers that replaced a master whose process was still alive, without an operator's command. */
-  readonly unnecessaryFailovers: readonly FailoverAnatomy[];
+  readonly unnecessaryFailovers: readonly FailoverPhases[];
   readonly acked: number;
   readonly atRisk: number;
   readonly lost: number;
@@ -69,7 +69,7 @@ export function lengthUs(outage: Outage | null): number {
  *
  * @returns null until the new master has accepted a write or the clients are served again
  */
-export function outageDuringUs(summary: Facts, failover: FailoverAnatomy): number | null {
+export function outageDuringUs(summary: Facts, failover: FailoverPhases): number | null {
   const { shard, faultAtUs, wonAtUs, writeOkAtUs } = failover;
   const endUs = Math.max(wonAtUs, writeOkAtUs);
   const outages = outagesOf(summary).filter(
@@ -82,7 +82,7 @@ export function outageDuringUs(summary: Facts, failover: FailoverAnatomy): numbe
 /**
  * Returns the time from the fault to the next acknowledged write, or null if there has been none.
  */
-export function recoveryUs({ faultAtUs, writeOkAtUs }: FailoverAnatomy): number | null {
+export function recoveryUs({ faultAtUs, writeOkAtUs }: FailoverPhases): number | null {
   return writeOkAtUs < 0 ? null : writeOkAtUs - faultAtUs;
 }
 
@@ -90,11 +90,11 @@ export function recoveryUs({ faultAtUs, writeOkAtUs }: FailoverAnatomy): number 
  * Returns the time of the first successful write after the fault, by simulated clients or else by
  * real ones, or -1 if there has been none.
  */
-export function firstWriteAtUs({ writeOkAtUs, externalWriteAtUs = -1 }: FailoverAnatomy): number {
+export function firstWriteAtUs({ writeOkAtUs, externalWriteAtUs = -1 }: FailoverPhases): number {
   return writeOkAtUs < 0 ? externalWriteAtUs : writeOkAtUs;
 }
 
-function isUnnecessary({ outcome, isForced, hasMasterEnded }: FailoverAnatomy): boolean {
+function isUnnecessary({ outcome, isForced, hasMasterEnded }: FailoverPhases): boolean {
   return outcome === 'won' && !isForced && !hasMasterEnded;
 }
 
@@ -113,7 +113,7 @@ export function outagesOf({ interruptions, failovers, nowUs }: Facts): readonly 
  */
 function startUs(
   { shard, lastOkUs, fromUs }: Interruption,
-  failovers: readonly FailoverAnatomy[],
+  failovers: readonly FailoverPhases[],
 ): number {
   const cause = failovers.find(
     (one) => one.shard === shard && distanceUs(one.faultAtUs, lastOkUs, fromUs) <= IN_FLIGHT_US,

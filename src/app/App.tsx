@@ -4,7 +4,7 @@ import { useT } from '../i18n/useT.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { isLessonOpen, useLesson } from '../store/lesson/lesson.ts';
 import { useRun } from '../store/run.ts';
-import { fetchLaterParts, later } from '../ui/later.tsx';
+import { fetchLazyParts, lazyComponent } from '../ui/lazy.tsx';
 import { useIsNarrow } from '../ui/useMedia.ts';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import styles from './App.module.css';
@@ -18,15 +18,23 @@ import { PhoneLayout } from './PhoneLayout.tsx';
 import { listenForDrops } from './drops.ts';
 import { listenForKeys } from './shortcuts.ts';
 
-const CrashNotice = later(() => import('./CrashNotice.tsx').then((part) => part.CrashNotice));
-const LinkNotice = later(() => import('./LinkNotice.tsx').then((part) => part.LinkNotice));
-const EmbedFrame = later(() => import('./EmbedFrame.tsx').then((part) => part.EmbedFrame));
-const EmbeddedRun = later(() => import('./EmbedFrame.tsx').then((part) => part.EmbeddedRun));
-const LessonLayout = later(() => import('./LessonLayout.tsx').then((part) => part.LessonLayout));
-const RunsButton = later(() =>
+const CrashNotice = lazyComponent(() =>
+  import('./CrashNotice.tsx').then((part) => part.CrashNotice),
+);
+const LinkNotice = lazyComponent(() => import('./LinkNotice.tsx').then((part) => part.LinkNotice));
+const EmbedFrame = lazyComponent(() => import('./EmbedFrame.tsx').then((part) => part.EmbedFrame));
+const EmbeddedRun = lazyComponent(() =>
+  import('./EmbedFrame.tsx').then((part) => part.EmbeddedRun),
+);
+const LessonLayout = lazyComponent(() =>
+  import('./LessonLayout.tsx').then((part) => part.LessonLayout),
+);
+const RunsButton = lazyComponent(() =>
   import('../views/runs/RunsButton.tsx').then((part) => part.RunsButton),
 );
-const ScenarioLine = later(() => import('./ScenarioLine.tsx').then((part) => part.ScenarioLine));
+const ScenarioLine = lazyComponent(() =>
+  import('./ScenarioLine.tsx').then((part) => part.ScenarioLine),
+);
 
 /**
  * The root component: the top bar, panels and dialogs, or a placeholder screen while no run is
@@ -42,7 +50,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   // A lesson's first paint needs some lazy-loaded parts, so fetch them while its run is being
   // computed.
   useEffect(() => {
-    if (isInLesson) fetchLaterParts();
+    if (isInLesson) fetchLazyParts();
   }, [isInLesson]);
   return (
     <Tooltip.Provider delayDuration={400} skipDelayDuration={200}>

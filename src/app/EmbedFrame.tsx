@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useT } from '../i18n/useT.ts';
-import { order } from '../store/actions.ts';
+import { requestOrNotify } from '../store/actions.ts';
 import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { Button } from '../ui/Button.tsx';
@@ -24,12 +24,12 @@ export function EmbedFrame({ children }: { readonly children: ReactNode }) {
   const [hasStarted, start] = useState(false);
   useEffect(() => talkToParent(parentOrigin(location.search, document.referrer)), []);
   useEffect(() => {
-    if (!hasStarted) void order('transport.pause', null);
+    if (!hasStarted) void requestOrNotify('transport.pause', null);
   }, [hasStarted]);
   useEffect(() => (frame.current ? pauseOutOfView(frame.current) : undefined), []);
   const onStart = (): void => {
     start(true);
-    if (!isLessonOpen(lessonStore.getState())) void order('transport.play', null);
+    if (!isLessonOpen(lessonStore.getState())) void requestOrNotify('transport.play', null);
   };
   return (
     <div ref={frame} className={styles.frame}>
@@ -48,7 +48,7 @@ export function EmbedFrame({ children }: { readonly children: ReactNode }) {
 
 function pauseOutOfView(element: HTMLElement): () => void {
   const observer = new IntersectionObserver(([entry]) => {
-    if (entry?.isIntersecting === false) void order('transport.pause', null);
+    if (entry?.isIntersecting === false) void requestOrNotify('transport.pause', null);
   });
   observer.observe(element);
   return () => observer.disconnect();

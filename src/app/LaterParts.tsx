@@ -1,35 +1,39 @@
 import { useEffect } from 'react';
-import { fetchLaterParts, later } from '../ui/later.tsx';
+import { fetchLazyParts, lazyComponent } from '../ui/lazy.tsx';
 import { OverlayBoundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
-const PartitionDialog = later(() =>
+const PartitionDialog = lazyComponent(() =>
   import('../views/faults/PartitionDialog.tsx').then((part) => part.PartitionDialog),
 );
-const SetupDialog = later(() =>
+const SetupDialog = lazyComponent(() =>
   import('../views/setup/SetupDialog.tsx').then((part) => part.SetupDialog),
 );
-const ShareDialog = later(() =>
+const ShareDialog = lazyComponent(() =>
   import('../views/share/ShareDialog.tsx').then((part) => part.ShareDialog),
 );
-const HelpDialog = later(() =>
+const HelpDialog = lazyComponent(() =>
   import('../views/help/HelpDialog.tsx').then((part) => part.HelpDialog),
 );
-const Start = later(() => import('./Start.tsx').then((part) => part.Start));
-const RunsPage = later(() => import('../views/runs/RunsPage.tsx').then((part) => part.RunsPage));
-const TruthDialog = later(() =>
-  import('../views/truth/TruthDialog.tsx').then((part) => part.TruthDialog),
+const Start = lazyComponent(() => import('./Start.tsx').then((part) => part.Start));
+const RunsPage = lazyComponent(() =>
+  import('../views/runs/RunsPage.tsx').then((part) => part.RunsPage),
 );
-const Palette = later(() => import('./Palette.tsx').then((part) => part.Palette));
-const HarmWatch = later(() => import('./HarmWatch.ts').then((part) => part.HarmWatch));
-const Notices = later(() => import('./Notices.tsx').then((part) => part.Notices));
+const FidelityDialog = lazyComponent(() =>
+  import('../views/truth/FidelityDialog.tsx').then((part) => part.FidelityDialog),
+);
+const Palette = lazyComponent(() => import('./Palette.tsx').then((part) => part.Palette));
+const ImpactMonitor = lazyComponent(() =>
+  import('./ImpactMonitor.ts').then((part) => part.ImpactMonitor),
+);
+const Notices = lazyComponent(() => import('./Notices.tsx').then((part) => part.Notices));
 
 /**
  * Lazy-loaded dialogs and toasts. Mounting this also fetches the panels that are not visible yet
  * (see their `panel.tsx`).
  */
 export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
-  useEffect(fetchLaterParts, []);
+  useEffect(fetchLazyParts, []);
   return (
     <>
       <OverlayBoundary dialog="partition">
@@ -51,13 +55,13 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
         <RunsPage />
       </OverlayBoundary>
       <OverlayBoundary dialog="truth">
-        <TruthDialog />
+        <FidelityDialog />
       </OverlayBoundary>
       <OverlayBoundary dialog="palette">
         <Palette />
       </OverlayBoundary>
       <OverlayBoundary>
-        <HarmWatch />
+        <ImpactMonitor />
       </OverlayBoundary>
       <OverlayBoundary>
         <Notices isNarrow={isNarrow} />

@@ -1,8 +1,8 @@
 import { isolate } from '../base/isolate.ts';
-import { sayCode, useT, type T } from '../i18n/useT.ts';
+import { translateCode, useT, type T } from '../i18n/useT.ts';
 import type { SharedNote } from '../protocol/RunOutcome.ts';
 import { nameAt } from '../protocol/deployment.ts';
-import { newsOf, outcomeChanges } from '../analysis/story/outcomeChanges.ts';
+import { replayDifferenceOf, outcomeChanges } from '../analysis/story/outcomeChanges.ts';
 import { runStore, useRun } from '../store/run.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './LinkNotice.module.css';
@@ -44,7 +44,7 @@ function useSharedTexts(): readonly string[] {
   const engineVersion = useRun((run) => run.engineVersion);
   const cards = useRun((run) => run.summary?.nodes);
   if (note === null) return [];
-  const news = newsOf(note, engineVersion);
+  const news = replayDifferenceOf(note, engineVersion);
   const nameOf = (node: number): string => nameAt(cards, node, String(node));
   return [
     ...(note.dropped.length > 0 ? [sayDropped(note, t)] : []),
@@ -61,7 +61,7 @@ function sayDropped({ dropped }: SharedNote, t: T): string {
 function sayChanges({ told, found }: SharedNote, nameOf: (node: number) => string, t: T): string {
   const changes = told === null ? [] : outcomeChanges(told, found, nameOf);
   const list = changes.map((change) =>
-    sayCode(`app.shared_${change.what}`, { told: change.told, found: change.found }, ''),
+    translateCode(`app.shared_${change.what}`, { told: change.told, found: change.found }, ''),
   );
   return t('app.sharedDiffers', { changes: list.join(', ') });
 }

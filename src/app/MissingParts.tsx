@@ -1,6 +1,6 @@
 import { useT } from '../i18n/useT.ts';
 import { Button } from '../ui/Button.tsx';
-import { fetchLaterParts, useHasMissingParts } from '../ui/later.tsx';
+import { fetchLazyParts, useHasMissingParts } from '../ui/lazy.tsx';
 import styles from './LinkNotice.module.css';
 
 /**
@@ -13,7 +13,7 @@ export function MissingParts() {
   return (
     <div className={styles.notice} role="alert">
       <span>{t('app.partsMissing')}</span>
-      <Button onClick={fetchLaterParts}>{t('app.tryAgain')}</Button>
+      <Button onClick={fetchLazyParts}>{t('app.tryAgain')}</Button>
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { toast, Toaster } from 'sonner';
-import { sayCode } from '../i18n/useT.ts';
+import { translateCode } from '../i18n/useT.ts';
 import { noticeStore, type Notice, type NoticeState } from '../store/notices.ts';
 import { useSettings } from '../store/settings.ts';
 import styles from './Notices.module.css';
@@ -40,7 +40,8 @@ function showChanged(standing: NoticeState['standing'], former: NoticeState['sta
 }
 
 function show(notice: Notice): void {
-  const text = sayCode(`notices.${notice.code}`, notice.params, '');
-  const message = text === '' ? sayCode('notices.error', { text: notice.text }, notice.text) : text;
+  const text = translateCode(`notices.${notice.code}`, notice.params, '');
+  const message =
+    text === '' ? translateCode('notices.error', { text: notice.text }, notice.text) : text;
   toast(message, { id: notice.id, className: styles[notice.tone] ?? '' });
 }

@@ -1,13 +1,13 @@
 import { useEffect } from 'react';
 import type { T } from '../i18n/useT.ts';
-import { want } from '../store/link/wants.ts';
+import { subscribeToSections } from '../store/link/subscriptions.ts';
 import type { Panel } from '../views/Panel.ts';
 import { Boundary } from './Boundary.tsx';
 
 /** Renders a panel and, while it is visible, subscribes to the frame sections that it reads. */
 export function PanelPane({ panel }: { readonly panel: Panel }) {
   const { wants } = panel;
-  useEffect(() => (wants ? want(wants) : undefined), [wants]);
+  useEffect(() => (wants ? subscribeToSections(wants) : undefined), [wants]);
   return (
     <Boundary key={panel.name}>
       <PanelContent panel={panel} />

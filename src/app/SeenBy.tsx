@@ -1,6 +1,6 @@
 import { useT } from '../i18n/useT.ts';
 import { holdsData } from '../protocol/deployment.ts';
-import { EVERYONE, lookThrough, useLayout } from '../store/layout.ts';
+import { ACTUAL_STATE, showViewOf, useLayout } from '../store/layout.ts';
 import { isClusterRun, useRun } from '../store/run.ts';
 import { NodeSelect } from '../views/NodeSelect.tsx';
 import styles from './SeenBy.module.css';
@@ -13,7 +13,7 @@ export function SeenBy() {
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   if (!isCluster) return null;
   return (
-    <label className={styles.seen} data-eye={seenBy !== EVERYONE || undefined}>
+    <label className={styles.seen} data-eye={seenBy !== ACTUAL_STATE || undefined}>
       <span className={styles.word}>{t('app.seenBy')}</span>
       <NodeSelect
         className={styles.select}
@@ -21,7 +21,7 @@ export function SeenBy() {
         cards={cards.filter(holdsData)}
         node={seenBy}
         none={t('app.everyone')}
-        onChoose={lookThrough}
+        onChoose={showViewOf}
       />
     </label>
   );

@@ -4,12 +4,12 @@
  */
 import { useEffect } from 'react';
 import { canOpenStart, useLayout } from '../store/layout.ts';
-import { keepOpenRuns } from '../views/start/keepOpenRun.ts';
+import { startAutosave } from '../views/start/saveOpenRun.ts';
 import { StartSheet } from '../views/start/StartSheet.tsx';
-import { isOffered, offeredRuns } from './offeredRuns.ts';
+import { isBuiltInRun, builtInRuns } from './builtInRuns.ts';
 
 export function Start({ isNarrow }: { readonly isNarrow: boolean }) {
   const isOpen = useLayout((layout) => layout.dialog === 'start');
-  useEffect(() => (canOpenStart() ? keepOpenRuns(isOffered) : undefined), []);
-  return isOpen ? <StartSheet offered={offeredRuns} isNarrow={isNarrow} /> : null;
+  useEffect(() => (canOpenStart() ? startAutosave(isBuiltInRun) : undefined), []);
+  return isOpen ? <StartSheet offered={builtInRuns} isNarrow={isNarrow} /> : null;
 }

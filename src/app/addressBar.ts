@@ -21,7 +21,7 @@ const QUIET_MS = 400;
 /** The link that the address bar currently holds. */
 let written = '';
 let writtenGeneration = 0;
-/** The value of `deeds` when the link in the bar was rejected, or null if it was not rejected. */
+/** The value of `actionFingerprint` when the link in the bar was rejected, or null if it was not rejected. */
 let refusedAfter: string | null = null;
 /** The generation of the run for which the "too long for a link" notice was already shown. */
 let longGeneration = 0;
@@ -47,7 +47,7 @@ export function keepAddressBar(): void {
   addEventListener('popstate', () => void follow());
   addEventListener('hashchange', () => void follow());
   const { linkError, sharedNote } = runStore.getState();
-  if (linkError !== null) refusedAfter = deeds();
+  if (linkError !== null) refusedAfter = actionFingerprint();
   else if (isLessonOpen(lessonStore.getState())) written = entryNow();
   else if (sharedNote !== null) void keepOpened();
   else later();
@@ -66,7 +66,7 @@ function isWorthWriting(run: RunState, former: RunState): boolean {
 /**
  * Returns a fingerprint that changes with each user action in the run or lesson, but not with time.
  */
-function deeds(): string {
+function actionFingerprint(): string {
   const { generation, branches } = runStore.getState();
   const inputs = branches.reduce((sum, one) => sum + one.inputs.length, 0);
   return `${generation}/${inputs}/${lessonStore.getState().state?.at ?? ''}`;
@@ -83,8 +83,8 @@ export async function openEntry(): Promise<boolean> {
   const text = broughtLesson();
   if (text === null) return false;
   return openLast(async () => {
-    const { openWritten } = await import('../files/openWritten.ts');
-    return openWritten(text);
+    const { openLessonText } = await import('../files/openLessonText.ts');
+    return openLessonText(text);
   });
 }
 
@@ -101,7 +101,7 @@ async function follow(): Promise<void> {
   const isOpen = await (entry === '' ? openLast(() => openRun(DEFAULT_SETUP)) : openEntry());
   // The user navigated again in the meantime.
   if (entry !== entryNow()) return;
-  refusedAfter = isOpen ? null : deeds();
+  refusedAfter = isOpen ? null : actionFingerprint();
   if (isOpen && !isLessonOpen(lessonStore.getState())) await keepOpened();
   later();
 }
@@ -123,7 +123,7 @@ async function keepOpened(): Promise<void> {
 
 async function write(): Promise<void> {
   const { phase, generation } = runStore.getState();
-  if (phase !== 'running' || isOpeningAddress() || deeds() === refusedAfter) return;
+  if (phase !== 'running' || isOpeningAddress() || actionFingerprint() === refusedAfter) return;
   // Keep a question's link while its results are shown.
   if (layoutStore.getState().dialog === 'runs' && isQuestionAddress(linkInAddressBar())) return;
   if (lessonStore.getState().state !== null) return writeLesson();

@@ -4,7 +4,7 @@
  * it before anything fails.
  */
 import type { Translated } from '../i18n/Translated.ts';
-import type { Advice, CauseWords } from '../protocol/causes/CauseRow.ts';
+import type { Advice, CauseText } from '../protocol/causes/CauseRow.ts';
 import type { CauseId } from '../protocol/causes/causes.table.ts';
 import {
   ENGLISH_CAUSES,
@@ -23,7 +23,7 @@ export const loadChinese = async (): Promise<{ readonly chinese: Translated<type
 
 /** @param space the separator between sentences */
 function wordsOf(
-  causes: Readonly<Record<CauseId, CauseWords>>,
+  causes: Readonly<Record<CauseId, CauseText>>,
   space: string,
 ): Readonly<Record<Key, string>> {
   const words: Record<string, string> = {};

@@ -1,20 +1,20 @@
 /** All commands of the command palette. Their keys are bound in shortcuts.ts. */
-import { isCrowd } from '../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../charts/crowd/isLargeCluster.ts';
 import type { T } from '../i18n/useT.ts';
 import { isSentinel } from '../protocol/deployment.ts';
 import { addSentinel, addServer } from '../store/addServer.ts';
-import { openRun, order, setSpeed, togglePlaying } from '../store/actions.ts';
-import type { NodeCard } from '../protocol/Summary.ts';
-import { OFFERED } from '../scenarios/offered.ts';
+import { openRun, requestOrNotify, setSpeed, togglePlaying } from '../store/actions.ts';
+import type { NodeSummary } from '../protocol/Summary.ts';
+import { SCENARIO_GROUPS } from '../scenarios/scenarioGroups.ts';
 import { chooseRunFile } from '../files/openJson.ts';
-import { FAULT_ACTIONS, OFFERS } from '../store/faultActions.ts';
+import { FAULT_ACTIONS, FAULT_ACTION_SPECS } from '../store/faultActions.ts';
 import {
   canOpenStart,
   layoutStore,
-  lookThrough,
+  showViewOf,
   openDialog,
   openStart,
-  setDrawingWall,
+  setDrawingPartition,
   setPresenting,
   showCentreTab,
 } from '../store/layout.ts';
@@ -57,7 +57,7 @@ function runCommands(t: T): readonly Command[] {
       name: `${t('topbar.speed')}: ${speed === 0 ? t('topbar.speedMax') : `${speed}×`}`,
       run: () => setSpeed(speed),
     })),
-    ...OFFERED.flatMap(({ scenarios }) => scenarios).map(({ name, choices: [first] }) => ({
+    ...SCENARIO_GROUPS.flatMap(({ scenarios }) => scenarios).map(({ name, choices: [first] }) => ({
       name: `${t('topbar.scenario')}: ${t(`topbar.scenario_${name}` as 'topbar.scenario_three')}`,
       run: () => first && void openRun(first.setup, first.inputs),
     })),
@@ -80,7 +80,7 @@ function faultCommands(t: T): readonly Command[] {
       const target = action === 'heal' ? undefined : selectionName(t);
       return {
         name: target === undefined ? label : `${label}: ${target}`,
-        keys: OFFERS[action].keys,
+        keys: FAULT_ACTION_SPECS[action].keys,
         whyNot: plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`),
         run: () => void runFault(action),
       };
@@ -92,7 +92,7 @@ function faultCommands(t: T): readonly Command[] {
       })),
     ),
     ...joinCommands(t),
-    { name: t('faults.wall'), keys: 'D', run: () => setDrawingWall(true) },
+    { name: t('faults.wall'), keys: 'D', run: () => setDrawingPartition(true) },
     { name: `${t('faults.partitionNetwork')}…`, run: () => openDialog('partition') },
   ];
 }
@@ -122,16 +122,16 @@ function selectionName(t: T): string {
 
 function nodeCommands(t: T): readonly Command[] {
   const cards = runStore.getState().summary?.nodes ?? [];
-  const isOneOfMany = isCrowd(cards.length);
-  const select = (card: NodeCard): Command => ({
+  const isOneOfMany = isLargeCluster(cards.length);
+  const select = (card: NodeSummary): Command => ({
     name: t('help.paletteSelect', { name: card.name }),
     isOneOfMany,
     run: () => selectNode(card.index),
   });
-  const look = (card: NodeCard): Command => ({
+  const look = (card: NodeSummary): Command => ({
     name: `${t('app.seenBy')} ${card.name}`,
     isOneOfMany,
-    run: () => lookThrough(card.index),
+    run: () => showViewOf(card.index),
   });
   const hasBeliefs = isClusterRun(runStore.getState());
   return cards.flatMap((card) => (hasBeliefs ? [select(card), look(card)] : [select(card)]));
@@ -166,7 +166,7 @@ function pageCommands(t: T): readonly Command[] {
     { name: t('topbar.share'), run: () => openDialog('share') },
     { name: t('topbar.openFile'), run: chooseRunFile },
     { name: t('topbar.saveFile'), run: () => void saveRunFile() },
-    { name: t('help.crashTest'), run: () => void order('debug.crash', null) },
+    { name: t('help.crashTest'), run: () => void requestOrNotify('debug.crash', null) },
     { name: t('topbar.help'), keys: '?', run: () => openDialog('help') },
     {
       name: t('topbar.language'),

@@ -4,7 +4,7 @@
  */
 import { readLessonAddress } from '../store/lesson/lessonAddress.ts';
 import { lessonStore } from '../store/lesson/lesson.ts';
-import { order } from '../store/actions.ts';
+import { requestOrNotify } from '../store/actions.ts';
 import { runStore } from '../store/run.ts';
 import { openAddress } from './openAddress.ts';
 
@@ -69,7 +69,8 @@ export function talkToParent(origin: string | null): () => void {
   };
   const onTouch = (): void => keys.touch();
   const onMessage = (event: MessageEvent): void => {
-    if (event.source === globalThis.parent && event.origin === origin) void obey(event.data);
+    if (event.source === globalThis.parent && event.origin === origin)
+      void handleMessage(event.data);
   };
   addEventListener('keydown', onKey, true);
   addEventListener('pointerdown', onTouch, true);
@@ -90,13 +91,14 @@ export function talkToParent(origin: string | null): () => void {
 }
 
 /** Handles a message from the parent page. Unknown messages are ignored. */
-async function obey(data: unknown): Promise<void> {
+async function handleMessage(data: unknown): Promise<void> {
   const { slotscope, address } = (typeof data === 'object' && data !== null ? data : {}) as Record<
     string,
     unknown
   >;
   if (slotscope === 'play' || slotscope === 'pause') {
-    if (runStore.getState().phase === 'running') void order(`transport.${slotscope}`, null);
+    if (runStore.getState().phase === 'running')
+      void requestOrNotify(`transport.${slotscope}`, null);
   } else if (slotscope === 'next' || slotscope === 'back') {
     const { goBack, goOn } = await import('../store/lesson/playLesson.ts');
     void (slotscope === 'next' ? goOn() : goBack());

@@ -10,11 +10,11 @@ import {
   type FaultTrace,
   type FaultType,
 } from '../protocol/faults/faults.table.ts';
-import type { EventWords, OfferWords } from '../protocol/faults/FaultRow.ts';
+import type { FaultEventText, FaultActionText } from '../protocol/faults/FaultRow.ts';
 
-type Deed = FaultTrace extends `fault.${infer Name}` ? Name : never;
+type FaultName = FaultTrace extends `fault.${infer Name}` ? Name : never;
 /** `link_…` is the label of an action when it applies to the link between two groups of nodes. */
-type Key = `${'name' | 'signal' | 'link'}_${FaultAction}` | `${'event' | 'mark'}_${Deed}`;
+type Key = `${'name' | 'signal' | 'link'}_${FaultAction}` | `${'event' | 'mark'}_${FaultName}`;
 
 export const english = wordsOf(FAULT_ROWS);
 
@@ -23,8 +23,8 @@ export const loadChinese = async (): Promise<{ readonly chinese: Translated<type
   return { chinese: wordsOf(CHINESE_FAULTS) };
 };
 
-interface InWords extends EventWords {
-  readonly offers: Readonly<Record<string, OfferWords>>;
+interface InWords extends FaultEventText {
+  readonly offers: Readonly<Record<string, FaultActionText>>;
 }
 
 function wordsOf(faults: Readonly<Record<FaultType, InWords>>): Readonly<Record<Key, string>> {

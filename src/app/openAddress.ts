@@ -10,7 +10,7 @@ import { openLink } from '../files/sharedRuns.ts';
 
 const inTurn = oneAtATime();
 /** The total number of open requests, and the number still pending. */
-let wishes = 0;
+let requestCount = 0;
 let waiting = 0;
 
 /** Whether a request to open something else is pending. */
@@ -29,11 +29,11 @@ export function openAddress(address: string): Promise<boolean> {
 
 /** Like `openAddress`, for any other operation that replaces the page's content. */
 export function openLast(open: () => Promise<boolean>): Promise<boolean> {
-  const wish = ++wishes;
+  const wish = ++requestCount;
   waiting++;
   return inTurn(async () => {
     try {
-      return wish === wishes && (await open());
+      return wish === requestCount && (await open());
     } finally {
       waiting--;
     }

@@ -1,6 +1,6 @@
-import type { OfferedRun } from '../views/start/OfferedRun.ts';
+import type { BuiltInRun } from '../views/start/BuiltInRun.ts';
 
-export interface OwnRun extends Pick<OfferedRun, 'name' | 'title' | 'picture' | 'nodes'> {
+export interface OwnRun extends Pick<BuiltInRun, 'name' | 'title' | 'picture' | 'nodes'> {
   /** Fetches the run file when the user opens it. */
   readonly load: () => Promise<{ readonly text: string }>;
 }

@@ -2,15 +2,15 @@
  * Global keyboard shortcuts. Single-letter shortcuts can be disabled (WCAG 2.1.4). They are ignored
  * while the user is typing, while a dialog is open, or if a panel has already handled the key.
  */
-import { setSpeed, wantedSpeed } from '../store/actions.ts';
+import { setSpeed, requestedSpeed } from '../store/actions.ts';
 import {
   canOpenStart,
   layoutStore,
-  lookThrough,
-  EVERYONE,
+  showViewOf,
+  ACTUAL_STATE,
   openDialog,
   openStart,
-  setDrawingWall,
+  setDrawingPartition,
   setPresenting,
   showCentreTab,
 } from '../store/layout.ts';
@@ -84,8 +84,8 @@ function actionOf(event: KeyboardEvent): (() => void) | null {
 }
 
 function escape(): void {
-  if (layoutStore.getState().isDrawingWall) setDrawingWall(false);
-  else if (layoutStore.getState().seenBy !== EVERYONE) lookThrough(EVERYONE);
+  if (layoutStore.getState().isDrawingWall) setDrawingPartition(false);
+  else if (layoutStore.getState().seenBy !== ACTUAL_STATE) showViewOf(ACTUAL_STATE);
   else if (layoutStore.getState().isPresenting) setPresenting(false);
   else selectNode(null);
 }
@@ -100,7 +100,7 @@ const FAULT_LETTERS = Object.fromEntries(
 
 const LETTERS: Readonly<Record<string, () => void>> = {
   ...FAULT_LETTERS,
-  d: () => setDrawingWall(!layoutStore.getState().isDrawingWall),
+  d: () => setDrawingPartition(!layoutStore.getState().isDrawingWall),
   g: () =>
     canOpenStart() && openStart(isLessonOpen(lessonStore.getState()) ? 'lessons' : 'scenarios'),
   z: () => setPresenting(!layoutStore.getState().isPresenting),
@@ -119,6 +119,6 @@ const LETTERS: Readonly<Record<string, () => void>> = {
 };
 
 function nudgeSpeed(by: number): void {
-  const position = positionOf(wantedSpeed()) + by;
+  const position = positionOf(requestedSpeed()) + by;
   setSpeed(speedAt(Math.max(0, Math.min(POSITION_MAX, position))));
 }

@@ -1,7 +1,7 @@
 /** The composition root: sets up strings, theme, host and the first run, and renders the page. */
 import { createRoot } from 'react-dom/client';
 import './theme.css';
-import { startSpeaking } from './speak.ts';
+import { initLanguage } from './language.ts';
 import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { attachRun, openRun } from '../store/actions.ts';
 import { onFrame } from '../store/link/frameLoop.ts';
@@ -9,11 +9,11 @@ import { connectHost } from '../store/link/link.ts';
 import { readOverdueFacts } from '../store/nodeFacts.ts';
 import { runStore } from '../store/run.ts';
 import { settingsStore } from '../store/settings.ts';
-import { sendWants } from '../store/link/wants.ts';
-import type { WallPort } from '../store/link/WorkerLink.ts';
+import { sendSubscription } from '../store/link/subscriptions.ts';
+import type { WorkerPort } from '../store/link/WorkerLink.ts';
 import { App } from './App.tsx';
 import { keepAddressBar, openEntry } from './addressBar.ts';
-import { applyLooks } from './applyLooks.ts';
+import { applyAppearance } from './applyAppearance.ts';
 import { Boundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
@@ -21,10 +21,10 @@ import { PANELS } from './panels.ts';
  * @param makePort creates a new host on each call, because the page starts another after a crash
  * @param isLive whether the host already has a running world for the page to attach to
  */
-export async function startPage(makePort: () => WallPort, isLive = false): Promise<void> {
+export async function startPage(makePort: () => WorkerPort, isLive = false): Promise<void> {
   runStore.setState({ isLive });
-  applyLooks();
-  await startSpeaking(settingsStore.getState().language);
+  applyAppearance();
+  await initLanguage(settingsStore.getState().language);
   const root = document.getElementById('root');
   if (!root) return;
   const restart = () => start(makePort, false);
@@ -40,7 +40,7 @@ export async function startPage(makePort: () => WallPort, isLive = false): Promi
 }
 
 /** @param opensEntry whether to open the content of the current history entry */
-async function start(makePort: () => WallPort, opensEntry: boolean): Promise<void> {
+async function start(makePort: () => WorkerPort, opensEntry: boolean): Promise<void> {
   runStore.setState({ phase: 'loading', crash: null, linkError: null });
   // A worker's messages arrive asynchronously, so `onmessage` is set before any can arrive.
   try {
@@ -50,13 +50,13 @@ async function start(makePort: () => WallPort, opensEntry: boolean): Promise<voi
     runStore.setState({ phase: 'lost' });
     return;
   }
-  sendWants(true);
+  sendSubscription(true);
   if (runStore.getState().isLive) await attachRun();
   else {
     if (opensEntry) await openEntry();
     if (runStore.getState().phase === 'loading') await openInstead();
   }
-  sendWants(true);
+  sendSubscription(true);
 }
 
 /** Opens the default run, keeping the link error visible until another run is opened. */

@@ -16,7 +16,7 @@ import { fnv1a } from './fnv.ts';
  */
 const TAG = 0x7f00_0000;
 const NUMBER = 0x00ff_ffff;
-const PLACES_MIN = 8;
+const BUCKETS_MIN = 8;
 const NONE = -1;
 
 /** Read-only view of a chunk. */
@@ -38,7 +38,7 @@ export class SmallTable<V> implements Entries<V> {
 
   constructor(
     names: (string | undefined)[] = [],
-    index: Int32Array = new Int32Array(PLACES_MIN),
+    index: Int32Array = new Int32Array(BUCKETS_MIN),
     held: (V | undefined)[] = [],
   ) {
     this.names = names;
@@ -129,7 +129,7 @@ export class SmallTable<V> implements Entries<V> {
   /** Drops removed entries and resizes the index so that the number of entries can double. */
   private rebuild(): void {
     const { held, names } = this;
-    let places = PLACES_MIN;
+    let places = BUCKETS_MIN;
     while (places < this.size * 4) places *= 2;
     this.index = new Int32Array(places);
     this.isShared = false;

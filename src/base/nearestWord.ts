@@ -1,22 +1,22 @@
 /** "Did you mean" suggestions for misspelled words. */
 
 /** Beyond this edit distance, the input is treated as a different word and not as a typo. */
-const WRONG_MAX = 3;
+const EDIT_DISTANCE_MAX = 3;
 
 /** @returns null if no known word is close enough */
 export function nearestWord(word: string, known: readonly string[]): string | null {
   let best: string | null = null;
-  let least = Math.min(WRONG_MAX, Math.floor(word.length / 3)) + 1;
+  let least = Math.min(EDIT_DISTANCE_MAX, Math.floor(word.length / 3)) + 1;
   for (const one of known) {
     if (Math.abs(one.length - word.length) >= least) continue;
-    const wrong = lettersWrong(word.toLowerCase(), one.toLowerCase());
+    const wrong = editDistance(word.toLowerCase(), one.toLowerCase());
     if (wrong < least) [best, least] = [one, wrong];
   }
   return best;
 }
 
 /** Edit distance, counting insertions, deletions, substitutions and transpositions. */
-function lettersWrong(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let [before, last] = [[] as number[], Array.from({ length: b.length + 1 }, (_, at) => at)];
   for (let i = 1; i <= a.length; i++) {
     const row = [i];
@@ -41,7 +41,7 @@ const LISTED_MAX = 40;
 /**
  * Formats the error for an unknown word: `there is no event node.pfial, did you mean node.pfail?`
  */
-export function refuseWord(kind: string, word: string, known: readonly string[]): string {
+export function unknownWordError(kind: string, word: string, known: readonly string[]): string {
   const nearest = nearestWord(word, known);
   if (nearest !== null) return `there is no ${kind} ${word}, did you mean ${nearest}?`;
   const all =

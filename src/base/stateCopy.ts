@@ -26,17 +26,17 @@ export function copyState<T extends object>(state: T, moved: readonly object[] =
  * created through this function and restored worlds run as fast as new ones. (Filling an empty
  * object field by field would put a large one in dictionary mode.)
  */
-export function laidOut<T extends object>(fresh: T): T {
+export function withCopyLayout<T extends object>(fresh: T): T {
   return { ...fresh };
 }
 
 // Warm-up: once the function is hot, the first few object shapes that it sees get separate hidden
 // classes, so use those up here.
 const KINDS = [{ a: 0 }, { b: 0 }, { c: 0 }, { d: 0 }, { e: 0 }, { f: 0 }];
-for (let round = 0; round < 200; round++) for (const kind of KINDS) laidOut(kind);
+for (let round = 0; round < 200; round++) for (const kind of KINDS) withCopyLayout(kind);
 
 /**
- * Applies `laidOut` recursively to the plain objects in an object's fields. There must be no other
+ * Applies `withCopyLayout` recursively to the plain objects in an object's fields. There must be no other
  * references to them yet.
  */
 export function layOutFields(owner: object): void {
@@ -45,7 +45,7 @@ export function layOutFields(owner: object): void {
     const field = fields[name];
     if (typeof field !== 'object' || field === null || SHARED_FIELDS.has(name)) continue;
     if (Object.getPrototypeOf(field) !== PLAIN) continue;
-    const plain = laidOut(field);
+    const plain = withCopyLayout(field);
     layOutFields(plain);
     fields[name] = plain;
   }
@@ -62,7 +62,7 @@ function copyObject(value: object, seen: Map<object, object>): object {
   if (known !== undefined) return known;
   const twin = copyContainer(value, seen);
   if (twin !== undefined) return twin;
-  const plain = laidOut(value) as Record<string, unknown>;
+  const plain = withCopyLayout(value) as Record<string, unknown>;
   seen.set(value, plain);
   for (const key in plain) {
     const field = plain[key];
@@ -74,7 +74,7 @@ function copyObject(value: object, seen: Map<object, object>): object {
 
 function copyContainer(value: object, seen: Map<object, object>): object | undefined {
   if (Array.isArray(value)) {
-    // `slice` preserves the original's memory layout, even for an empty array. See `laidOut`.
+    // `slice` preserves the original's memory layout, even for an empty array. See `withCopyLayout`.
     const twin: unknown[] = value.slice();
     seen.set(value, twin);
     for (let i = 0; i < twin.length; i++) {
@@ -124,7 +124,7 @@ const words = new Uint32Array(floats.buffer);
 const LOW = 0x9747b28c;
 const HIGH = 0x3c6ef372;
 /** The value hashed for a circular reference to an object that is still being hashed. */
-const ITSELF = 16;
+const CIRCULAR_REFERENCE = 16;
 
 class StateHasher {
   private low = LOW;
@@ -157,7 +157,7 @@ class StateHasher {
   private object(value: object): void {
     const known = this.seen.get(value);
     if (known !== undefined) return this.number(known);
-    this.seen.set(value, ITSELF);
+    this.seen.set(value, CIRCULAR_REFERENCE);
     const { low, high } = this;
     this.low = LOW;
     this.high = HIGH;

@@ -9,7 +9,7 @@ import type { OutsideInput } from '../protocol/WorldInput.ts';
 import type { Clock } from './Clock.ts';
 import { callerName } from './callerName.ts';
 import { Connection } from './Connection.ts';
-import { Doors } from './Doors.ts';
+import { Listeners } from './Listeners.ts';
 import { Loop } from './Loop.ts';
 import { Starts } from './Starts.ts';
 
@@ -19,7 +19,7 @@ type OnTurn = () => void;
 export class BridgeServer {
   readonly loop: Loop;
   readonly starts: Starts;
-  private readonly doors: Doors;
+  private readonly doors: Listeners;
   private readonly connections = new Map<number, Connection>();
   /** The node of each connection. */
   private readonly nodes = new WeakMap<Connection, number>();
@@ -42,7 +42,7 @@ export class BridgeServer {
       },
     });
     const take = (node: number, socket: Socket): void => this.accept(node, socket);
-    this.doors = new Doors(host, world.ports(), take, say);
+    this.doors = new Listeners(host, world.ports(), take, say);
     this.starts = new Starts(this.loop.act.bind(this.loop), this.doors);
   }
 

@@ -6,14 +6,14 @@ import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { liveEngineApi } from '../host/live/liveEngineApi.ts';
-import { drownsInGossip } from '../base/drownsInGossip.ts';
+import { hasExcessiveGossip } from '../base/hasExcessiveGossip.ts';
 import { isLoopback } from './access.ts';
-import { beginWorld, type Life } from './beginWorld.ts';
+import { beginWorld, type WorldSession } from './beginWorld.ts';
 import { BridgeServer } from './BridgeServer.ts';
 import type { ControlContext } from './control/ControlContext.ts';
 import { ControlServer } from './control/ControlServer.ts';
 import { crashText } from './crashText.ts';
-import { leap } from './leap.ts';
+import { fastForward } from './fastForward.ts';
 import { MemoryWatch } from './MemoryWatch.ts';
 import { nodeCount, type Options } from './parseOptions.ts';
 import { inFreeBlock } from './PortBlock.ts';
@@ -28,7 +28,7 @@ import '../engine/lua.ts';
  */
 const PAGE = '../../../dist';
 
-export interface Manner {
+export interface BridgeHosting {
   readonly say: (text: string) => void;
   /**
    * True if the bridge runs inside a test's process. It then does not monitor memory, and receives
@@ -44,15 +44,15 @@ export class OpenBridge {
   pageUrl: string | null = null;
   private readonly options: Options;
   private readonly ip: string;
-  private readonly manner: Manner;
+  private readonly manner: BridgeHosting;
   private readonly server: BridgeServer;
   private readonly opened: { close(): void }[] = [];
-  private life: Life;
+  private life: WorldSession;
   private memory: MemoryWatch | null = null;
   private pages: PageServer | null = null;
 
   /** Opens a bridge. On failure, closes everything and rejects with a readable message. */
-  static async open(wished: Options, manner: Manner): Promise<OpenBridge> {
+  static async open(wished: Options, manner: BridgeHosting): Promise<OpenBridge> {
     const ip = await announcedIp(wished.host);
     for (const remark of remarksOn(wished, ip)) manner.say(remark);
     const openAt = (port: number): Promise<OpenBridge> => {
@@ -67,7 +67,7 @@ export class OpenBridge {
     return bridge.orClose(() => bridge.openServices());
   }
 
-  private constructor(options: Options, ip: string, manner: Manner) {
+  private constructor(options: Options, ip: string, manner: BridgeHosting) {
     this.options = options;
     this.ip = ip;
     this.manner = manner;
@@ -81,7 +81,7 @@ export class OpenBridge {
       act: (work) => loop.act(work),
       give: (input) => starts.give(input),
       recorder: () => this.life.recorder,
-      leap: (us, isDone) => leap(loop, us, isDone),
+      leap: (us, isDone) => fastForward(loop, us, isDone),
       reset: () => starts.inTurn(() => this.reset()),
       disconnect: (nodes) => this.server.disconnect(nodes),
     };
@@ -119,7 +119,7 @@ export class OpenBridge {
     }
   }
 
-  private begin(): Life {
+  private begin(): WorldSession {
     const { options, manner } = this;
     const life = beginWorld(options, this.ip, manner.say);
     if (manner.isGuest || options.controlPort !== null) life.world.nameWrites();
@@ -180,7 +180,7 @@ async function announcedIp(host: string): Promise<string> {
 function gossipWarning({ mode, masters, replicas, nodeTimeoutMs, config }: Options): string | null {
   const nodes = masters * (1 + replicas);
   const timeoutMs = Number(config['cluster-node-timeout'] ?? nodeTimeoutMs);
-  if (mode !== 'cluster' || !drownsInGossip(nodes, timeoutMs)) return null;
+  if (mode !== 'cluster' || !hasExcessiveGossip(nodes, timeoutMs)) return null;
   return `${nodes} nodes send so many heartbeats at a cluster-node-timeout of ${timeoutMs} ms that the simulation may fall behind real time; Redis's default is 15000`;
 }
 

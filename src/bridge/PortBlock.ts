@@ -9,7 +9,7 @@
  */
 import { randomInt } from 'node:crypto';
 import { createServer, type Server } from 'node:net';
-import { PortRefused } from './Doors.ts';
+import { PortRefused } from './Listeners.ts';
 
 const FIRST_PORT = 27_100;
 const BLOCK_PORTS = 10;

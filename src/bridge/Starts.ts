@@ -3,11 +3,11 @@
  * port is opened before the node starts, and any error is returned to the caller.
  */
 import { fail, type Result } from '../base/Result.ts';
-import type { Awaitable } from '../base/whenThere.ts';
+import type { Awaitable } from '../base/whenResolved.ts';
 import type { LiveWorld } from '../host/live/LiveWorld.ts';
 import type { RequestError } from '../protocol/messages.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
-import { PortRefused, type Doors } from './Doors.ts';
+import { PortRefused, type Listeners } from './Listeners.ts';
 
 type Given = Result<null, RequestError>;
 type Act = <T>(work: (world: LiveWorld) => T) => T;
@@ -18,14 +18,14 @@ const PORT_MAX = 65_535;
 
 export class Starts {
   private readonly act: Act;
-  private readonly doors: Doors;
+  private readonly doors: Listeners;
   /**
    * The most recently queued start. Starts run one at a time, so that two starts of one node do not
    * compete for its port.
    */
   private last: Promise<unknown> = Promise.resolve();
 
-  constructor(act: Act, doors: Doors) {
+  constructor(act: Act, doors: Listeners) {
     this.act = act;
     this.doors = doors;
   }

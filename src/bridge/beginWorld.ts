@@ -2,7 +2,7 @@
  * Builds a live world from the options, and runs it through its warm-up so that its nodes accept
  * clients.
  */
-import { guardLook } from '../host/guardLook.ts';
+import { guardObservers } from '../host/guardObservers.ts';
 import { liveEngineApi } from '../host/live/liveEngineApi.ts';
 import { liveSetup, WARM_UP_US } from '../host/live/liveSetup.ts';
 import { LiveWorld } from '../host/live/LiveWorld.ts';
@@ -12,7 +12,7 @@ import type { Options } from './parseOptions.ts';
 import { wallMs } from './realTime.ts';
 
 /** The state that RESET replaces. */
-export interface Life {
+export interface WorldSession {
   readonly world: LiveWorld;
   readonly clock: Clock;
   readonly recorder: WorkloadRecorder;
@@ -23,7 +23,11 @@ export interface Life {
  *
  * @param ip the address that nodes announce
  */
-export function beginWorld(options: Options, ip: string, say: (text: string) => void): Life {
+export function beginWorld(
+  options: Options,
+  ip: string,
+  say: (text: string) => void,
+): WorldSession {
   const startWallUs = wallMs() * 1_000 - WARM_UP_US;
   const clock = new Clock(WARM_UP_US, startWallUs);
   const { look } = liveEngineApi;
@@ -31,7 +35,7 @@ export function beginWorld(options: Options, ip: string, say: (text: string) => 
     look.refuseConfig(name, value),
   );
   if (!setup.ok) throw new Error(setup.error.text);
-  const engine = { ...liveEngineApi, look: guardLook(look, say) };
+  const engine = { ...liveEngineApi, look: guardObservers(look, say) };
   const world = new LiveWorld(engine, setup.value, options.uiPort !== null);
   while (!world.advance(WARM_UP_US, 100_000));
   world.history.remember(world.world);

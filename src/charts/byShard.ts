@@ -1,12 +1,12 @@
-import type { NodeCard } from '../protocol/Summary.ts';
+import type { NodeSummary } from '../protocol/Summary.ts';
 
 /**
  * Sorts nodes by shard, with each replica after its master. The run's own order has all masters
  * first.
  */
-export function byShard(nodes: readonly NodeCard[]): readonly NodeCard[] {
+export function byShard(nodes: readonly NodeSummary[]): readonly NodeSummary[] {
   // Nodes without a shard go last.
-  const place = ({ shard }: NodeCard): number => (shard < 0 ? Infinity : shard);
+  const place = ({ shard }: NodeSummary): number => (shard < 0 ? Infinity : shard);
   return nodes.toSorted((a, b) =>
     place(a) === place(b) ? a.index - b.index : place(a) - place(b),
   );

@@ -28,12 +28,12 @@ export function formatCount(value: number): string {
 }
 
 /** Formats a count in full, with digit grouping. */
-export function formatWhole(value: number): string {
+export function formatInteger(value: number): string {
   return groupDigits(value);
 }
 
 /** Formats a fraction as a percentage, such as `33.3 %`. It never rounds to 0 % or 100 %. */
-export function formatShare(share: number): string {
+export function formatPercent(share: number): string {
   if (share > 0 && share < 0.001) return '< 0.1 %';
   if (share < 1 && share > 0.999) return '> 99.9 %';
   return `${(share * 100).toFixed(share === 0 || share === 1 ? 0 : 1)} %`;

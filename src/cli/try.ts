@@ -21,7 +21,7 @@ import { SEEDS_MAX, type Question } from '../formats/questions/Question.ts';
 import { readQuestionFile, readQuestionLink } from '../formats/questions/questionFile.ts';
 import { passwordsOf } from '../formats/questions/redactQuestion.ts';
 import { redact } from '../formats/redact.ts';
-import { inquiryRows } from '../analysis/experiments/runRows.ts';
+import { experimentRows } from '../analysis/experiments/runRows.ts';
 import { readCommandLine } from './arguments.ts';
 import { answerJson, answerText, invalidText } from './try/answerText.ts';
 import { servePlans, Threads } from './try/Threads.ts';
@@ -105,7 +105,7 @@ async function main(words: readonly string[]): Promise<void> {
   if (failure !== null) refuse(redact(failure.text, passwordsOf(question)));
   const conclusion = conclusionOf(inquiry, options['each'] === true);
   const holds = conclusion === 'met';
-  if (options['csv']) process.stdout.write(csvOf(inquiryRows(inquiry)));
+  if (options['csv']) process.stdout.write(csvOf(experimentRows(inquiry)));
   else console.log(options['json'] ? answerJson(inquiry, holds) : answerText(inquiry));
   if (conclusion === 'invalid') complain(invalidText(inquiry));
   process.exitCode = EXIT_CODES[conclusion];

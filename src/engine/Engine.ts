@@ -9,11 +9,11 @@ import type {
   ClientSecond,
   ConsoleReply,
   DirectiveVerdict,
-  Foresight,
+  DryRunResult,
   InspectAnswer,
   InspectTopic,
   SlotAnswer,
-  ViewWants,
+  ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
@@ -22,7 +22,7 @@ import type { LedgerSummary, RunSummary } from '../protocol/Summary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
-import type { RefuseConfig } from '../protocol/Directives.ts';
+import type { DirectiveValidator } from '../protocol/Directives.ts';
 
 /** The fields of a world that the host may read. */
 export interface EngineWorld {
@@ -105,7 +105,7 @@ export interface Observers {
   /** Fills a frame; `take` hands out a buffer of at least that many bytes. */
   fillFrame(
     world: EngineWorld,
-    wants: ViewWants,
+    wants: ViewSubscription,
     clock: FrameClock,
     take: (byteLength: number) => ArrayBuffer,
   ): ArrayBuffer;
@@ -113,7 +113,7 @@ export interface Observers {
   clientSecond(world: EngineWorld): ClientSecond;
   /**
    * `trace` holds all retained events of this branch; a plain list is taken to end at the current
-   * time. For `streamsOf`, see `ViewWants`.
+   * time. For `streamsOf`, see `ViewSubscription`.
    */
   summarize(
     world: EngineWorld,
@@ -131,7 +131,7 @@ export interface Observers {
     world: EngineWorld,
     console: number,
     slots: readonly number[],
-  ): Omit<Foresight, 'text' | 'lastsUs' | 'isOver'>;
+  ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
   /**
    * Groups slots by the owner that each node has on record. Each group has a key to write and a
    * node to send it to.
@@ -145,8 +145,8 @@ export interface Observers {
   initialOf(name: string): string | null;
   commandHelp(): readonly CommandHelp[];
   readDirective(name: string, value: string): DirectiveVerdict;
-  /** See `RefuseConfig`. */
-  refuseConfig(...directive: Parameters<RefuseConfig>): string | null;
+  /** See `DirectiveValidator`. */
+  refuseConfig(...directive: Parameters<DirectiveValidator>): string | null;
   /** An English notice if this value is stored but has no effect; otherwise null. */
   remarkOnConfig(name: string, value: string): string | null;
   /** Estimates the memory, in bytes, that one more copy of this world needs. */

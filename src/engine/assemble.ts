@@ -13,11 +13,11 @@ import { aclExtension } from './acl/aclExtension.ts';
 import { ledgerExtension, listenToWrites } from './ledger/ledgerExtension.ts';
 import { onClientTimer, runClients } from './clients/driver.ts';
 import { onReplyArrive } from './clients/expectedReply.ts';
-import { runOutside } from './clients/outside.ts';
+import { runExternalClients } from './clients/externalClients.ts';
 import { onTimer } from './cluster/readAhead.ts';
 import { clusterExtension } from './cluster/clusterExtension.ts';
 import { onHeartbeatArrive } from './cluster/expectedHeartbeat.ts';
-import { handleRestingEvents } from './cluster/resting/handleRestingEvents.ts';
+import { handleSocketlessEvents } from './cluster/resting/handleSocketlessEvents.ts';
 import { bitsExtension } from './commands/bits/bitfield.ts';
 import { dumpExtension } from './commands/dump/dump.ts';
 import { evictionExtension } from './database/evictionExtension.ts';
@@ -44,7 +44,7 @@ import {
   type ProcessDriver,
 } from './kernel/Process.ts';
 import { migrateExtension } from './migrate/migrateExtension.ts';
-import { SOCKET_WORDS, Word } from './network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from './network/Network.ts';
 import { handleNetworkEvents } from './network/handleNetworkEvents.ts';
 import {
   handlePersistenceEvents,
@@ -105,7 +105,7 @@ const DRIVERS: Readonly<Record<ProcessKind, ProcessDriver>> = {
   server: runServerLoop,
   sentinel: runServerLoop,
   clients: runClients,
-  outside: runOutside,
+  outside: runExternalClients,
 };
 
 /**
@@ -125,7 +125,7 @@ export function assembleEngine(): void {
   // Replaces the network's handler, because each kind of receiver has a fast path for expected
   // messages.
   handleEvents(EventKind.netArrive, onArrive);
-  handleRestingEvents();
+  handleSocketlessEvents();
   handlePersistenceEvents();
   listenToWrites();
 }
@@ -141,7 +141,7 @@ function handleKernelEvents(): void {
 
 /** Handles `netArrive` by trying the fast path for the receiver's kind of process. */
 function onArrive(world: World, from: number, generation: number, seg: number): void {
-  const receiver = world.net.words[(from ^ 1) * SOCKET_WORDS + Word.process];
+  const receiver = world.net.words[(from ^ 1) * SOCKET_FIELDS + SocketField.process];
   if (receiver === world.clients.process) onReplyArrive(world, from, generation, seg);
   else onHeartbeatArrive(world, from, generation, seg);
 }

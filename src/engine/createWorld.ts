@@ -7,20 +7,20 @@ import { createLedger } from './ledger/Ledger.ts';
 import { createClients } from './clients/createClients.ts';
 import { configureSearches } from './clients/sentinel/configureSearches.ts';
 import { loginsOf } from './clients/logins.ts';
-import { createOutside } from './clients/outside.ts';
+import { createExternalClients } from './clients/externalClients.ts';
 import { setWorkload } from './clients/Workload.ts';
 import { createBusTable } from './cluster/BusTable.ts';
-import { createResting } from './cluster/resting/Resting.ts';
+import { createSocketlessLinks } from './cluster/resting/SocketlessLinks.ts';
 import { createDisks } from './disk/Disk.ts';
 import { emptyScratch } from './kernel/failure.ts';
 import { EventKind } from './kernel/EventKind.ts';
-import { CLIENTS, createProcess, OUTSIDE } from './kernel/Process.ts';
+import { CLIENTS, createProcess, EXTERNAL_CLIENTS } from './kernel/Process.ts';
 import type { TraceSink } from './kernel/TraceSink.ts';
 import { createKernel, type World } from './kernel/World.ts';
 import { createNetwork } from './network/Network.ts';
 import { machineNumber, machineProfile } from './server/MachineProfile.ts';
 import { writeFirstNodesConf } from './setup/firstNodesConf.ts';
-import { letsLinksRest, startSettled } from './setup/settledStart.ts';
+import { usesSocketlessLinks, startSettled } from './setup/settledStart.ts';
 import { slotShards } from './setup/slotShards.ts';
 import { assembleEngine } from './assemble.ts';
 
@@ -54,15 +54,15 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   world.net = createNetwork(world, { ...setup.network }, clientHost);
   world.disks = createDisks(world.hosts.length);
   world.bus = createBusTable(world, nodes, nodes);
-  world.resting = createResting(letsLinksRest(setup));
+  world.resting = createSocketlessLinks(usesSocketlessLinks(setup));
   world.logFiles = [];
   world.nodesConf = processes.map(() => ({ shared: null }));
   writeFirstNodesConf(world, processes);
   scheduleStarts(world, nodes);
   startClients(world, clientHost);
-  letOutsideIn(world, setup);
+  addExternalClients(world, setup);
   startSettled(world);
-  // Give the world the same memory layout as its copies (see `laidOut`).
+  // Give the world the same memory layout as its copies (see `withCopyLayout`).
   return copyState(world, largeArraysOf(world));
 }
 
@@ -87,14 +87,14 @@ function startClients(world: World, host: number): void {
 }
 
 /** Adds a host and a process from which external clients connect. */
-function letOutsideIn(world: World, { live }: RunSetup): void {
+function addExternalClients(world: World, { live }: RunSetup): void {
   world.outside = null;
   if (live === undefined) return;
   const host = world.hosts.length;
   world.hosts.push({ index: host, ip: live.ip, isUp: true, wallOffsetUs: 0 });
-  startClientProcess(world, OUTSIDE, 'outside', host);
+  startClientProcess(world, EXTERNAL_CLIENTS, 'outside', host);
   world.net.outsideHost = host;
-  world.outside = createOutside(OUTSIDE);
+  world.outside = createExternalClients(EXTERNAL_CLIENTS);
 }
 
 function startClientProcess(

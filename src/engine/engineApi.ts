@@ -26,7 +26,7 @@ import {
   summarize,
   summarizeLedger,
   wasStep,
-  weighWorld,
+  estimateWorldSize,
 } from './index.ts';
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import type { Engine } from './Engine.ts';
@@ -62,6 +62,6 @@ export const engineApi: Engine = {
     readDirective,
     refuseConfig,
     remarkOnConfig,
-    weigh: weighWorld,
+    weigh: estimateWorldSize,
   },
 };

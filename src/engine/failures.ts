@@ -9,16 +9,16 @@
 import { shorten } from '../base/shorten.ts';
 import type { ProcessCrashInput } from '../protocol/WorldInput.ts';
 import { stopClients } from './clients/stopClients.ts';
-import { breakOffAll } from './clients/outside.ts';
+import { abortAllConnections } from './clients/externalClients.ts';
 import { EventKind } from './kernel/EventKind.ts';
-import { emptyScratch, takeNoted } from './kernel/failure.ts';
-import { CLIENTS, OUTSIDE, runningProcess, type Process } from './kernel/Process.ts';
+import { emptyScratch, takeFailureContext } from './kernel/failure.ts';
+import { CLIENTS, EXTERNAL_CLIENTS, runningProcess, type Process } from './kernel/Process.ts';
 import { emit } from './kernel/trace.ts';
 import type { World } from './kernel/World.ts';
-import { SOCKET_WORDS, Word } from './network/Network.ts';
-import { shownWordsAt } from './commands/monitoring/shownWords.ts';
+import { SOCKET_FIELDS, SocketField } from './network/Network.ts';
+import { redactedArgumentsOn } from './commands/monitoring/redactedArguments.ts';
 import { crashServer } from './server/crashServer.ts';
-import { commandInHand } from './server/propagation.ts';
+import { currentCommand } from './server/propagation.ts';
 import type { ServerState } from './server/ServerState.ts';
 
 export interface Failure {
@@ -33,8 +33,8 @@ export interface Failure {
 }
 
 /** Limits for the reported arguments. The length matches what a crashed redis-server prints. */
-const WORDS_MAX = 16;
-const WORD_BYTES_MAX = 128;
+const ARGUMENTS_MAX = 16;
+const ARGUMENT_BYTES_MAX = 128;
 /** Maximum number of the command's characters in the event's description. */
 const COMMAND_CHARS_MAX = 40;
 
@@ -43,8 +43,8 @@ const COMMAND_CHARS_MAX = 40;
  * identified.
  */
 export function failureIn(world: World, thrown: unknown): Failure | null {
-  const noted = takeNoted(thrown);
-  const argv = commandInHand();
+  const noted = takeFailureContext(thrown);
+  const argv = currentCommand();
   const process = runningProcess()?.index ?? noted?.owner ?? ownerOfEvent(world);
   emptyScratch();
   if (noted === null || process === null) return null;
@@ -58,8 +58,8 @@ export function failureIn(world: World, thrown: unknown): Failure | null {
 
 function shownOf(server: ServerState | null, argv: readonly string[]): string[] {
   if (argv.length === 0) return [];
-  const shown = shownWordsAt(server, argv);
-  return shown.slice(0, WORDS_MAX).map((word) => word.slice(0, WORD_BYTES_MAX));
+  const shown = redactedArgumentsOn(server, argv);
+  return shown.slice(0, ARGUMENTS_MAX).map((word) => word.slice(0, ARGUMENT_BYTES_MAX));
 }
 
 /** Events whose first operand is a process. */
@@ -80,7 +80,7 @@ const OF_PROCESSES: ReadonlySet<number> = new Set([
 function ownerOfEvent({ wheel, net }: World): number | null {
   if (OF_PROCESSES.has(wheel.kind)) return wheel.a;
   if (wheel.kind !== EventKind.netArrive) return null;
-  return net.words[(wheel.a ^ 1) * SOCKET_WORDS + Word.process] ?? null;
+  return net.words[(wheel.a ^ 1) * SOCKET_FIELDS + SocketField.process] ?? null;
 }
 
 /** Handles the `process.crash` input. */
@@ -90,5 +90,6 @@ export function crashProcess(world: World, input: ProcessCrashInput): void {
   if (process >= 0) return crashServer(world, world.processes[process] as Process, facts, words);
   world.cause = emit(world, -1, 'client.crashed', facts);
   if (process === CLIENTS) stopClients(world);
-  else if (process === OUTSIDE && world.outside !== null) breakOffAll(world, world.outside);
+  else if (process === EXTERNAL_CLIENTS && world.outside !== null)
+    abortAllConnections(world, world.outside);
 }

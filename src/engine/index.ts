@@ -45,7 +45,7 @@ export {
   seesDistinctEpochs,
 } from './observers/clusterViews.ts';
 
-export { longestAnswerMs } from './observers/answerTimes.ts';
+export { longestAnswerMs } from './observers/roundTripTimes.ts';
 export { busTraffic } from './observers/busTraffic.ts';
 export { fillFrame } from './observers/fillFrame.ts';
 export {
@@ -72,7 +72,7 @@ export { clientSecond, summarize } from './observers/summarize.ts';
 export { wasStep } from './observers/lastStep.ts';
 export { nextArrivalUs } from './observers/packets.ts';
 export { whyUnsettled } from './observers/settled/whyUnsettled.ts';
-export { weighWorld } from './observers/weigh.ts';
+export { estimateWorldSize } from './observers/weigh.ts';
 
 // RESP encoding and parsing for byte streams, which the control port also uses.
 export { encodeReply } from './server/encodeReply.ts';
@@ -140,9 +140,9 @@ export { addPacedWriter, writerOutcomes } from './clients/PacedWriter.ts';
 export { writeHeld } from './observers/survivors.ts';
 
 // Invariant checkers for simulation tests. They are read-only too.
-export { whoMissesSlots } from './checkers/disowned.ts';
+export { findMemberWithDisownedSlot } from './checkers/disowned.ts';
 export { broken, excepted, type Finding } from './checkers/Finding.ts';
-export { ackedWrites, checkPromise, heldWrites } from './checkers/promises.ts';
+export { ackedWrites, checkDurability, heldWrites } from './checkers/durability.ts';
 export { checkElections } from './checkers/elections.ts';
-export { judgeAlways, judgeAtRest } from './checkers/judge.ts';
+export { checkInvariants, checkConvergedInvariants } from './checkers/invariants.ts';
 export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';

@@ -9,14 +9,19 @@ import { fail, ok, type Result } from '../base/Result.ts';
 import type { NodeIndex, OutsideInput, WorldInput } from '../protocol/WorldInput.ts';
 import type { RequestError } from '../protocol/messages.ts';
 import { onConsoleCommand, onConsoleInterrupt } from './clients/console.ts';
-import { closeOutside, openOutside, noteOutsideTaken, takeOutsideData } from './clients/outside.ts';
+import {
+  closeOutside,
+  openOutside,
+  noteOutsideTaken,
+  takeOutsideData,
+} from './clients/externalClients.ts';
 import { setWorkload } from './clients/Workload.ts';
 import { crashProcess } from './failures.ts';
-import { addLinkFault, giveFault, isFault, noSuchNode } from './faults/deeds.ts';
+import { addLinkFault, applyFault, isFault, noSuchNode } from './faults/faultHandlers.ts';
 import { noteFailedInput } from './kernel/failure.ts';
-import { CLIENTS, OUTSIDE, type Process } from './kernel/Process.ts';
+import { CLIENTS, EXTERNAL_CLIENTS, type Process } from './kernel/Process.ts';
 import type { World } from './kernel/World.ts';
-import { giveFiles } from './faults/giveFiles.ts';
+import { installFiles } from './faults/installFiles.ts';
 import { moveClock } from './faults/moveClock.ts';
 import {
   interruptOperator,
@@ -46,7 +51,7 @@ export function giveInput(world: World, input: WorldInput): Outcome {
 
 function tryTo(world: World, input: WorldInput): Outcome {
   try {
-    return act(world, input);
+    return dispatchInput(world, input);
   } catch (thrown) {
     noteFailedInput(thrown, ownerOf(input));
     throw thrown;
@@ -56,11 +61,11 @@ function tryTo(world: World, input: WorldInput): Outcome {
 /** The process that an input is attributed to: a node, or else the relevant client process. */
 function ownerOf(input: WorldInput): number {
   if (input.type === 'files.give' || (isFault(input) && 'node' in input)) return input.node;
-  return input.type.startsWith('outside.') ? OUTSIDE : CLIENTS;
+  return input.type.startsWith('outside.') ? EXTERNAL_CLIENTS : CLIENTS;
 }
 
-function act(world: World, input: WorldInput): Outcome {
-  if (isFault(input)) return giveFault(world, input);
+function dispatchInput(world: World, input: WorldInput): Outcome {
+  if (isFault(input)) return applyFault(world, input);
   switch (input.type) {
     case 'console.command':
       return onNode(world, input.node, () => {
@@ -78,7 +83,7 @@ function act(world: World, input: WorldInput): Outcome {
     case 'files.give': {
       const process = world.processes[input.node];
       if (process === undefined) return noSuchNode(world, input.node);
-      const given = giveFiles(world, process, input);
+      const given = installFiles(world, process, input);
       return given.ok ? given : fail({ code: 'input.badFile', text: given.error });
     }
     case 'process.add':
@@ -90,14 +95,14 @@ function act(world: World, input: WorldInput): Outcome {
       world.net.options.latencyUs = input.latencyUs;
       return ok(null);
     default:
-      return onOutsideInput(world, input);
+      return onExternalInput(world, input);
   }
 }
 
 /**
  * Handles inputs that occur only in a live world, where the host supplies them, and in its replays.
  */
-function onOutsideInput(world: World, input: OutsideInput): Outcome {
+function onExternalInput(world: World, input: OutsideInput): Outcome {
   if (input.type === 'clock.set') {
     const byUs = input.offsetUs - world.wallOffsetUs;
     world.wallOffsetUs = input.offsetUs;
@@ -139,9 +144,9 @@ function onOutsideInput(world: World, input: OutsideInput): Outcome {
   }
 }
 
-function onNode(world: World, node: NodeIndex, act: (process: Process) => void): Outcome {
+function onNode(world: World, node: NodeIndex, dispatchInput: (process: Process) => void): Outcome {
   const process = world.processes[node];
   if (process === undefined) return noSuchNode(world, node);
-  act(process);
+  dispatchInput(process);
   return ok(null);
 }

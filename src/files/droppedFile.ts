@@ -3,7 +3,7 @@
  */
 import { REPLAY_BYTES_MAX } from '../protocol/limits.ts';
 import { withoutBinaries } from './binaryFiles.ts';
-import { giveTexts, readGivenText } from './givenTexts.ts';
+import { importTexts, readImportedText } from './importedTexts.ts';
 import { isJsonFile } from '../formats/jsonFile.ts';
 import { notifyTooLarge } from '../store/notices.ts';
 import { openJson } from './openJson.ts';
@@ -20,7 +20,7 @@ export async function dropFiles(files: readonly File[]): Promise<void> {
   }
   if (texts.length === 0) return;
   const read = texts.map(async (file) =>
-    readGivenText(file.name, decodeText(new Uint8Array(await file.arrayBuffer()))),
+    readImportedText(file.name, decodeText(new Uint8Array(await file.arrayBuffer()))),
   );
-  await giveTexts((await Promise.all(read)).flat());
+  await importTexts((await Promise.all(read)).flat());
 }

@@ -1,10 +1,10 @@
 /** Downloads and uploads a node's RDB file and append-only directory. */
 import { writeTar } from '../base/tar.ts';
 import { GIVEN_BYTES_MAX } from '../protocol/limits.ts';
-import type { GivenFile, NodeIndex } from '../protocol/WorldInput.ts';
-import { giveInput, order } from '../store/actions.ts';
+import type { UploadedFile, NodeIndex } from '../protocol/WorldInput.ts';
+import { giveInput, requestOrNotify } from '../store/actions.ts';
 import { withoutKinds } from './binaryFiles.ts';
-import { isPacked, readGiven } from './givenFiles.ts';
+import { isPacked, readUpload } from './uploadedFiles.ts';
 import { notifyTooLarge } from '../store/notices.ts';
 import { download } from './download.ts';
 
@@ -24,8 +24,8 @@ export async function downloadFolder(node: NodeIndex, name: string): Promise<boo
   return folder.length > 0;
 }
 
-async function filesOf(node: NodeIndex): Promise<GivenFile[]> {
-  const answer = await order('inspect.node', { node, topic: 'files' });
+async function filesOf(node: NodeIndex): Promise<UploadedFile[]> {
+  const answer = await requestOrNotify('inspect.node', { node, topic: 'files' });
   if (!answer.ok) return [];
   return answer.value.rows.map(([name, text]) => ({ name: String(name), text: String(text) }));
 }
@@ -45,7 +45,7 @@ export function chooseFilesFor(node: NodeIndex): void {
   const input = document.createElement('input');
   input.type = 'file';
   input.multiple = true;
-  input.addEventListener('change', () => void giveFiles(node, [...(input.files ?? [])]));
+  input.addEventListener('change', () => void uploadFiles(node, [...(input.files ?? [])]));
   input.click();
 }
 
@@ -54,7 +54,7 @@ export function chooseFilesFor(node: NodeIndex): void {
  *
  * @returns false if the files were rejected
  */
-export async function giveFiles(node: NodeIndex, chosen: readonly File[]): Promise<boolean> {
+export async function uploadFiles(node: NodeIndex, chosen: readonly File[]): Promise<boolean> {
   const known = await withoutKinds(chosen, NOT_FOR_NODES);
   const sizes = await Promise.all(
     known.map(async (file) => ((await isPacked(file)) ? 0 : file.size)),
@@ -62,7 +62,7 @@ export async function giveFiles(node: NodeIndex, chosen: readonly File[]): Promi
   const names = known.map(({ name }) => name).join(', ');
   const bytes = sumOf(sizes);
   if (bytes > GIVEN_BYTES_MAX) return tooLarge('givenTooLarge', names, bytes);
-  const files = (await Promise.all(known.map(readGiven))).flat();
+  const files = (await Promise.all(known.map(readUpload))).flat();
   const unpacked = sumOf(files.map(({ text }) => text.length));
   if (unpacked > GIVEN_BYTES_MAX) return tooLarge('givenUnpacksTooLarge', names, unpacked);
   return files.length > 0 && giveInput({ type: 'files.give', node, files });

@@ -3,7 +3,7 @@ import { chooseFiles } from './chooseFiles.ts';
 import { isLessonText, isQuestionText, readJsonFile } from '../formats/jsonFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
 import { notify } from '../store/notices.ts';
-import { hasNoText } from '../formats/decodeText.ts';
+import { hasInvalidUtf8 } from '../formats/decodeText.ts';
 import { openRunFile } from './sharedRuns.ts';
 
 /** Opens a question, a lesson or a saved run. */
@@ -30,11 +30,11 @@ const LESSON_BYTES_MAX = 1_000_000;
 async function openLessonFile(file: File): Promise<boolean> {
   const text = file.size > LESSON_BYTES_MAX ? '' : await readJsonFile(file);
   if (!isLessonText(text)) return false;
-  if (hasNoText(text)) {
+  if (hasInvalidUtf8(text)) {
     notify('lessonBad', 'bad', { why: 'its text is not UTF-8; save it as UTF-8' });
     return true;
   }
-  const { openWritten } = await import('./openWritten.ts');
-  await openWritten(text);
+  const { openLessonText } = await import('./openLessonText.ts');
+  await openLessonText(text);
   return true;
 }

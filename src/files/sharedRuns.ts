@@ -1,7 +1,7 @@
 /** Exports and imports runs as links, or as files if they are too long for a link. */
 import { RUN_FILE_CHARS_MAX } from '../protocol/limits.ts';
 import type { RequestError } from '../protocol/messages.ts';
-import { becomeOpened } from '../store/actions.ts';
+import { applyOpenedRun } from '../store/actions.ts';
 import { readJsonFile } from '../formats/jsonFile.ts';
 import { askHost } from '../store/link/link.ts';
 import { notify, notifyTooLarge } from '../store/notices.ts';
@@ -20,7 +20,7 @@ export async function openLink(address: string): Promise<boolean> {
   const [link = '', query = ''] = address.split('?');
   const answer = await askHost('run.openLink', { link });
   if (answer.ok) {
-    becomeOpened(answer.value);
+    applyOpenedRun(answer.value);
     runStore.setState({
       sharedTitle: new URLSearchParams(query).get('title')?.slice(0, 200) ?? null,
     });
@@ -34,7 +34,7 @@ export async function openRunFile(file: File): Promise<void> {
   if (file.size > FILE_BYTES_MAX)
     return notifyTooLarge('runFileTooLarge', file.name, file.size, RUN_FILE_CHARS_MAX);
   const answer = await askHost('run.openFile', { text: await readJsonFile(file) });
-  if (answer.ok) becomeOpened(answer.value);
+  if (answer.ok) applyOpenedRun(answer.value);
   else notifyFileError(answer.error);
 }
 

@@ -26,7 +26,7 @@ export function reading<T>(read: () => T): Result<T, RequestError> {
 }
 
 /** Unwraps a validation result, throwing `InputError` on failure. */
-export function taken<T>(checked: Result<T, RequestError>): T {
+export function unwrapOrThrow<T>(checked: Result<T, RequestError>): T {
   if (checked.ok) return checked.value;
   throw new InputError(checked.error.code, checked.error.text, checked.error.params);
 }

@@ -15,7 +15,7 @@ export function decodeText(bytes: Uint8Array): string {
 }
 
 /** Whether the text contains bytes that are not valid UTF-8, or replacement characters. */
-export function hasNoText(text: string): boolean {
+export function hasInvalidUtf8(text: string): boolean {
   return NOT_TEXT.test(text);
 }
 

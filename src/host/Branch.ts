@@ -2,10 +2,10 @@
  * One branch of a run's history: its inputs, how far it has been simulated, and its checkpoints and
  * logs.
  */
-import type { BranchCard } from '../protocol/messages.ts';
+import type { BranchSummary } from '../protocol/messages.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Checkpoints } from './Checkpoints.ts';
-import type { Moment } from './Moment.ts';
+import type { RunPosition } from './RunPosition.ts';
 import type { ClientLog } from './ClientLog.ts';
 import type { TraceLog } from './TraceLog.ts';
 
@@ -17,7 +17,7 @@ export interface Branch {
   /** All inputs since the start of the run, including those inherited from the parent branch. */
   readonly inputs: TimedInput[];
   /** The furthest position that has been simulated. */
-  head: Moment;
+  head: RunPosition;
   readonly checkpoints: Checkpoints;
   readonly trace: TraceLog;
   readonly clients: ClientLog;
@@ -25,12 +25,12 @@ export interface Branch {
   repliesShown: number;
 }
 
-export function branchCard({
+export function branchSummary({
   id,
   parent,
   forkedAtUs,
   inputs,
   head,
-}: Pick<Branch, 'id' | 'parent' | 'forkedAtUs' | 'inputs' | 'head'>): BranchCard {
+}: Pick<Branch, 'id' | 'parent' | 'forkedAtUs' | 'inputs' | 'head'>): BranchSummary {
   return { id, parent, forkedAtUs, headUs: head.nowUs, inputs: inputs.slice() };
 }

@@ -10,10 +10,10 @@
  */
 import { must } from '../base/assert.ts';
 import type { EngineWorld, Weight } from '../engine/Engine.ts';
-import { isBefore, type Moment } from './Moment.ts';
+import { isBefore, type RunPosition } from './RunPosition.ts';
 
 export interface Checkpoint {
-  readonly moment: Moment;
+  readonly moment: RunPosition;
   /**
    * A snapshot that is never advanced; it is copied again before use. Null for the start of a heavy
    * run.
@@ -26,7 +26,7 @@ export interface Checkpoint {
 const COUNT_MAX = 128;
 export const COPIES_BYTES_MAX = 320 * 1024 * 1024;
 /** Number of checkpoints kept for an inactive branch, enough to switch back to it. */
-const COUNT_LEFT = 6;
+const INACTIVE_COUNT_MAX = 6;
 
 export class Checkpoints {
   private list: Checkpoint[];
@@ -49,7 +49,7 @@ export class Checkpoints {
    * Returns the last checkpoint that satisfies `isUsable`, i.e. that is at or before the target
    * position.
    */
-  lastWhere(isUsable: (moment: Moment) => boolean): Checkpoint {
+  lastWhere(isUsable: (moment: RunPosition) => boolean): Checkpoint {
     for (let i = this.list.length - 1; i > 0; i--) {
       const checkpoint = this.list[i] as Checkpoint;
       if (isUsable(checkpoint.moment)) return checkpoint;
@@ -58,7 +58,7 @@ export class Checkpoints {
   }
 
   /** Yields the snapshots from before the given position, newest first. */
-  *worldsBefore({ events }: Moment): IterableIterator<EngineWorld> {
+  *worldsBefore({ events }: RunPosition): IterableIterator<EngineWorld> {
     for (let i = this.list.length - 1; i >= 0; i--) {
       const { moment, world } = this.list[i] as Checkpoint;
       if (moment.events < events && world !== null) yield world;
@@ -69,7 +69,7 @@ export class Checkpoints {
    * Returns the number of events since the previous checkpoint, which determines whether a new one
    * is worthwhile.
    */
-  eventsSinceLast(moment: Moment): number {
+  eventsSinceLast(moment: RunPosition): number {
     return moment.events - this.lastWhere((one) => one.events <= moment.events).moment.events;
   }
 
@@ -103,7 +103,7 @@ export class Checkpoints {
   }
 
   /** Returns the checkpoints shared with a branch that forks at this position. */
-  upTo(moment: Moment): Checkpoints {
+  upTo(moment: RunPosition): Checkpoints {
     return new Checkpoints(this.list.filter((one) => !isBefore(moment, one.moment)));
   }
 
@@ -112,7 +112,7 @@ export class Checkpoints {
    * heavy run.
    */
   rest(): void {
-    while (this.list.length > (this.isHeavy ? 1 : COUNT_LEFT)) this.dropOne(null);
+    while (this.list.length > (this.isHeavy ? 1 : INACTIVE_COUNT_MAX)) this.dropOne(null);
   }
 
   private bytes(): number {

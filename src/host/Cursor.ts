@@ -3,7 +3,7 @@ import { must } from '../base/assert.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
-import { isBefore, type Moment } from './Moment.ts';
+import { isBefore, type RunPosition } from './RunPosition.ts';
 import { runUpToInput } from '../analysis/runUpToInput.ts';
 
 const SECOND_US = 1_000_000;
@@ -25,7 +25,7 @@ export class Cursor {
     this.inputs = 0;
   }
 
-  get moment(): Moment {
+  get moment(): RunPosition {
     return { nowUs: this.world.nowUs, events: this.events, inputs: this.inputs };
   }
 
@@ -34,7 +34,7 @@ export class Cursor {
   }
 
   /** Moves the cursor directly to another position, without replaying. */
-  jump(branch: Branch, world: EngineWorld, moment: Moment): void {
+  jump(branch: Branch, world: EngineWorld, moment: RunPosition): void {
     this.branch = branch;
     this.world = world;
     this.events = moment.events;
@@ -69,7 +69,7 @@ export class Cursor {
    * Replays forward to a position that this branch has already reached. Does not change the
    * settings of the sink.
    */
-  catchUp({ nowUs, events, inputs }: Moment): void {
+  catchUp({ nowUs, events, inputs }: RunPosition): void {
     while (this.inputs < inputs) {
       const next = must(this.branch.inputs[this.inputs], 'the branch has a record of its inputs');
       this.approach(next, Infinity);

@@ -16,17 +16,17 @@ import {
   type Answer,
   type CrashReport,
   type RequestName,
-  type ViewWants,
+  type ViewSubscription,
   type RequestError,
 } from '../protocol/messages.ts';
 import type { Engine } from '../engine/Engine.ts';
 import { FramePool } from './FramePool.ts';
-import { guardLook, LookFailure } from './guardLook.ts';
+import { guardObservers, ObserverError } from './guardObservers.ts';
 import type { HostPort } from './HostPort.ts';
 import type { HostContext, Reply } from './HostContext.ts';
 import { HANDLERS } from './handlers.ts';
 import { LuaGate } from './LuaGate.ts';
-import { NOTHING_WANTED } from './Publisher.ts';
+import { EMPTY_SUBSCRIPTION } from './Publisher.ts';
 import { Session } from './Session.ts';
 import { Run } from './Run.ts';
 
@@ -39,7 +39,7 @@ const AFTER_FAILURE_MS = 15;
 export class Host implements HostContext {
   session: Session | null = null;
   /** The page's subscription. It is kept across runs, because the visible panels do not change. */
-  wants: ViewWants = NOTHING_WANTED;
+  wants: ViewSubscription = EMPTY_SUBSCRIPTION;
   readonly port: HostPort;
   readonly engine: Engine;
   private readonly lua: LuaGate;
@@ -58,7 +58,7 @@ export class Host implements HostContext {
     this.lua = new LuaGate(port);
     const tell = (text: string): void =>
       port.post({ kind: 'event', name: 'problem', payload: { text } }, []);
-    this.engine = { ...engine, look: guardLook(engine.look, tell) };
+    this.engine = { ...engine, look: guardObservers(engine.look, tell) };
   }
 
   start(): void {
@@ -148,11 +148,11 @@ export class Host implements HostContext {
    * Runs `work` and catches internal errors. An error in an observer leaves the run intact; any
    * other crashes the run.
    */
-  private guard(work: () => void, onLookFailure: (failure: LookFailure) => void): void {
+  private guard(work: () => void, onLookFailure: (failure: ObserverError) => void): void {
     try {
       work();
     } catch (thrown) {
-      if (thrown instanceof LookFailure) onLookFailure(thrown);
+      if (thrown instanceof ObserverError) onLookFailure(thrown);
       else this.crash(thrown instanceof Error ? thrown : new Error(String(thrown)));
     }
   }

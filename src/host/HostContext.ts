@@ -3,7 +3,7 @@ import type {
   Answer,
   RequestName,
   Requests,
-  ViewWants,
+  ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
@@ -16,7 +16,7 @@ export type Reply<K extends RequestName> = (answer: Answer<Requests[K][1]>) => v
 
 export interface HostContext {
   readonly session: Session | null;
-  wants: ViewWants;
+  wants: ViewSubscription;
   readonly port: HostPort;
   readonly engine: Engine;
   /**

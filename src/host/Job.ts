@@ -8,7 +8,7 @@ export interface Job {
 }
 
 /** Returns a job that runs two jobs in sequence. */
-export function inTurn(first: Job, then: () => Job): Job {
+export function chainJobs(first: Job, then: () => Job): Job {
   let second: Job | null = null;
   return {
     work() {
@@ -20,4 +20,4 @@ export function inTurn(first: Job, then: () => Job): Job {
 }
 
 /** Number of events processed between two checks of the clock. */
-export const EVENTS_PER_LOOK = 256;
+export const EVENTS_PER_CLOCK_CHECK = 256;

@@ -10,21 +10,22 @@ import type { HostPort } from './HostPort.ts';
  * files (which may contain function libraries), and raw data from external clients (which only a
  * node can parse).
  */
-const SIGNS =
+const LUA_PATTERN =
   /^(?:(?:eval|evalsha|fcall)(?:_ro)?|script|function|files\.give|outside\.data)$|^rename-command /i;
 
 /**
- * Whether any string or key in the payload, at any depth, matches `SIGNS`. A false positive only
+ * Whether any string or key in the payload, at any depth, matches `LUA_PATTERN`. A false positive only
  * costs a download.
  */
 export function mayNeedLua(payload: unknown): boolean {
   const found = new Set<unknown>([payload]);
   for (const value of found) {
     if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) continue;
-    if (!Array.isArray(value) && Object.keys(value).some((name) => SIGNS.test(name))) return true;
+    if (!Array.isArray(value) && Object.keys(value).some((name) => LUA_PATTERN.test(name)))
+      return true;
     for (const inner of Object.values(value)) {
       if (typeof inner === 'object') found.add(inner);
-      else if (typeof inner === 'string' && SIGNS.test(inner)) return true;
+      else if (typeof inner === 'string' && LUA_PATTERN.test(inner)) return true;
     }
   }
   return false;

@@ -11,15 +11,15 @@ const WINDOW_MS = 1_000;
 /** Minimum measurement period for deciding whether the run is behind. */
 const WINDOW_MIN_MS = 400;
 /** Maximum backlog in wall-clock ms. Anything beyond it is discarded. */
-const DEBT_MS_MAX = 150;
-const HEAVY_DEBT_MS_MAX = 5_000;
+const BACKLOG_MS_MAX = 150;
+const HEAVY_BACKLOG_MS_MAX = 5_000;
 /** Speed multiplier at which a run catches up on a larger backlog. */
-const HURRY = 3;
+const CATCH_UP_FACTOR = 3;
 const BEHIND_BELOW = 0.93;
 const AHEAD_ABOVE = 0.98;
 
 /** A target clock for the run to follow. It is set back when the run falls too far behind. */
-class Lead {
+class TargetClock {
   private speed = 1;
   private anchorMs = 0;
   private anchorUs = 0;
@@ -50,19 +50,19 @@ export class Pace {
   achieved = 0;
   isBehind = false;
   private speed = 1;
-  private readonly even: Lead;
-  private readonly hurried = new Lead(DEBT_MS_MAX);
+  private readonly even: TargetClock;
+  private readonly hurried = new TargetClock(BACKLOG_MS_MAX);
   private samples: { readonly ms: number; readonly us: number }[] = [];
 
   constructor(isHeavy: boolean) {
-    this.even = new Lead(isHeavy ? HEAVY_DEBT_MS_MAX : DEBT_MS_MAX);
+    this.even = new TargetClock(isHeavy ? HEAVY_BACKLOG_MS_MAX : BACKLOG_MS_MAX);
   }
 
   /** Resets the reference point. Called after play, pause, seek and every change of speed. */
   restart(speed: number, nowMs: number, nowUs: number): void {
     this.speed = speed;
     this.even.set(speed, nowMs, nowUs);
-    this.hurried.set(speed * HURRY, nowMs, nowUs);
+    this.hurried.set(speed * CATCH_UP_FACTOR, nowMs, nowUs);
     this.samples = [{ ms: nowMs, us: nowUs }];
     this.isBehind = false;
     this.achieved = 0;

@@ -5,8 +5,8 @@
  * The player has no timer of its own. `Session` calls it once per turn and asks when the next turn
  * is due.
  */
-import type { Leg, RunUntil } from '../protocol/messages.ts';
-import { EVENTS_PER_LOOK } from './Job.ts';
+import type { PlaybackSegment, RunUntil } from '../protocol/messages.ts';
+import { EVENTS_PER_CLOCK_CHECK } from './Job.ts';
 import { RUN_US_MAX } from '../protocol/limits.ts';
 import { Pace } from './Pace.ts';
 import type { Run } from './Run.ts';
@@ -20,7 +20,7 @@ export class Player {
   isPlaying = false;
   until: RunUntil | null = null;
   /** The remaining playback segments, starting with the current one. */
-  private legs: readonly Leg[] = [];
+  private legs: readonly PlaybackSegment[] = [];
   private legSpeed = 1;
   private stopsAfterLegs = false;
   private ownSpeed = 1;
@@ -56,7 +56,7 @@ export class Player {
   }
 
   /** @param stops whether to pause after the last segment */
-  glide(legs: readonly Leg[], stops: boolean, nowMs: number): void {
+  glide(legs: readonly PlaybackSegment[], stops: boolean, nowMs: number): void {
     this.legs = legs.filter(({ untilUs }) => untilUs > this.run.nowUs);
     this.stopsAfterLegs = stops;
     this.until = null;
@@ -104,7 +104,7 @@ export class Player {
     for (;;) {
       const untilUs = Math.min(targetUs, this.run.nowUs + LEAP_US);
       if (this.until !== null) this.watch(this.until, untilUs);
-      else this.run.advance(untilUs, EVENTS_PER_LOOK);
+      else this.run.advance(untilUs, EVENTS_PER_CLOCK_CHECK);
       const isThere = this.run.nowUs >= targetUs;
       if (!this.isPlaying || isThere || nowMs() >= sliceEndMs) break;
     }
@@ -129,14 +129,14 @@ export class Player {
     const { run } = this;
     const endUs = until.kind === 'time' ? until.atUs : until.atMostUs;
     const nextUs = Math.min(untilUs, endUs);
-    if (until.kind === 'time') run.advance(nextUs, EVENTS_PER_LOOK);
+    if (until.kind === 'time') run.advance(nextUs, EVENTS_PER_CLOCK_CHECK);
     else this.watchTrace(until.eventKinds, nextUs);
     if (run.nowUs >= endUs) this.isPlaying = false;
   }
 
   private watchTrace(eventKinds: readonly string[], untilUs: number): void {
     const { run } = this;
-    for (let i = 0; i < EVENTS_PER_LOOK && this.isPlaying; i++) {
+    for (let i = 0; i < EVENTS_PER_CLOCK_CHECK && this.isPlaying; i++) {
       const fromSeq = run.cursor.world.traceSeq;
       if (run.advance(untilUs, 1)) return;
       const toSeq = run.cursor.world.traceSeq;

@@ -3,19 +3,19 @@
  * console replies.
  *
  * Each is sent only when it has changed, and is rate-limited: at most one frame per animation frame
- * and ten summaries per second, or fewer when they are expensive to build (`Cadence`).
+ * and ten summaries per second, or fewer when they are expensive to build (`UpdateThrottle`).
  */
 import type {
   ConsoleReply,
   EventName,
   TransportState,
-  ViewWants,
-  WallEvents,
+  ViewSubscription,
+  HostEvents,
 } from '../protocol/messages.ts';
-import type { NodeCard, RunSummary } from '../protocol/Summary.ts';
+import type { NodeSummary, RunSummary } from '../protocol/Summary.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
-import { branchCard } from './Branch.ts';
-import { Cadence } from './Cadence.ts';
+import { branchSummary } from './Branch.ts';
+import { UpdateThrottle } from './UpdateThrottle.ts';
 import type { ClientLog } from './ClientLog.ts';
 import type { Engine, NumberedReply } from '../engine/Engine.ts';
 import type { HostPort } from './HostPort.ts';
@@ -24,8 +24,8 @@ import type { PublishedRun } from './PublishedRun.ts';
 import { TraceFeed } from './trace/TraceFeed.ts';
 import type { TraceLog } from './TraceLog.ts';
 import { readFrame } from '../protocol/Frame.ts';
-import { readLagMoment, type LagMoment } from '../protocol/LagMoment.ts';
-import { LookFailure } from './guardLook.ts';
+import { readLagSnapshot, type LagSnapshot } from '../protocol/LagSnapshot.ts';
+import { ObserverError } from './guardObservers.ts';
 
 const FRAME_MS = 15;
 const SUMMARY_MS = 100;
@@ -36,7 +36,7 @@ const SUMMARY_MS = 100;
 const LARGE_SUMMARY_MS = 250;
 const CLOCK_MS = 50;
 
-export const NOTHING_WANTED: ViewWants = {
+export const EMPTY_SUBSCRIPTION: ViewSubscription = {
   beliefs: false,
   slots: false,
   seenBy: -1,
@@ -44,18 +44,18 @@ export const NOTHING_WANTED: ViewWants = {
 };
 
 export class Publisher {
-  wants = NOTHING_WANTED;
+  wants = EMPTY_SUBSCRIPTION;
   readonly pool: FramePool;
   private readonly port: Pick<HostPort, 'post' | 'nowMs'>;
   private readonly engine: Engine;
   private readonly run: PublishedRun;
   /** The trace of the current branch, with the state of the summary's incremental readers. */
   private past: { readonly log: TraceLog; readonly read: TracePast } | null = null;
-  private readonly frames = new Cadence();
-  private readonly summaries = new Cadence();
+  private readonly frames = new UpdateThrottle();
+  private readonly summaries = new UpdateThrottle();
   private feed: TraceFeed | null = null;
   private wasPlaying = false;
-  private sentCards: readonly NodeCard[] = [];
+  private sentCards: readonly NodeSummary[] = [];
   private sentBranch = -1;
   private sentSecond = 0;
   private isClockDue = false;
@@ -64,7 +64,7 @@ export class Publisher {
   private sentNowUs = -1;
   private sentHeadUs = -1;
   private sentBranches = '';
-  private passedLag: { readonly branch: number; readonly moment: LagMoment }[] = [];
+  private passedLag: { readonly branch: number; readonly moment: LagSnapshot }[] = [];
 
   constructor(
     port: Pick<HostPort, 'post' | 'nowMs'>,
@@ -100,14 +100,17 @@ export class Publisher {
     try {
       const buffer = this.engine.look.fillFrame(
         world,
-        NOTHING_WANTED,
+        EMPTY_SUBSCRIPTION,
         clock,
         (bytes) => new ArrayBuffer(bytes),
       );
-      this.passedLag.push({ branch: this.run.branch.id, moment: readLagMoment(readFrame(buffer)) });
+      this.passedLag.push({
+        branch: this.run.branch.id,
+        moment: readLagSnapshot(readFrame(buffer)),
+      });
     } catch (thrown) {
-      // `guardLook` has already reported the error, and the seek must continue.
-      if (!(thrown instanceof LookFailure)) throw thrown;
+      // `guardObservers` has already reported the error, and the seek must continue.
+      if (!(thrown instanceof ObserverError)) throw thrown;
     }
   }
 
@@ -198,7 +201,7 @@ export class Publisher {
     const text = branches.map((one) => one.inputs.length).join();
     if (text === this.sentBranches) return;
     this.sentBranches = text;
-    this.post('branches', branches.map(branchCard));
+    this.post('branches', branches.map(branchSummary));
   }
 
   /** Sends the new part of the branch's history, or all of it after a switch to another branch. */
@@ -236,7 +239,7 @@ export class Publisher {
     this.post('clients.seconds', { seconds, reset });
   }
 
-  private post<K extends EventName>(name: K, payload: WallEvents[K]): void {
+  private post<K extends EventName>(name: K, payload: HostEvents[K]): void {
     this.port.post({ kind: 'event', name, payload } as Parameters<HostPort['post']>[0], []);
   }
 }
@@ -245,9 +248,9 @@ export class Publisher {
  * Whether the node cards are unchanged. Shards are derived from the cards, so they need no separate
  * comparison.
  */
-function areSame(cards: readonly NodeCard[], former: readonly NodeCard[]): boolean {
-  const fields = Object.keys(cards[0] ?? {}) as (keyof NodeCard)[];
-  const isSame = (card: NodeCard, at: number): boolean =>
+function areSame(cards: readonly NodeSummary[], former: readonly NodeSummary[]): boolean {
+  const fields = Object.keys(cards[0] ?? {}) as (keyof NodeSummary)[];
+  const isSame = (card: NodeSummary, at: number): boolean =>
     fields.every((field) => card[field] === former[at]?.[field]);
   return cards.length === former.length && cards.every(isSame);
 }

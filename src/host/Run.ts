@@ -18,7 +18,7 @@ import { crashInput, isCrashedAgain } from './crashInput.ts';
 import type { Engine, EngineWorld, HistorySink, NumberedReply } from '../engine/Engine.ts';
 import { isHeavy } from './isHeavy.ts';
 import { beyond } from '../formats/validation/keepWithin.ts';
-import { isBefore, START, type Moment } from './Moment.ts';
+import { isBefore, START, type RunPosition } from './RunPosition.ts';
 import { TraceLog } from './TraceLog.ts';
 
 /**
@@ -28,7 +28,7 @@ import { TraceLog } from './TraceLog.ts';
 const EVENTS_PER_US_MAX = 1_000_000;
 
 /** A section of history that was recorded elsewhere. Its worlds write to `sink`. */
-export interface PastStretch {
+export interface HistorySection {
   readonly branch: Branch;
   readonly sink: HistorySink;
 }
@@ -57,7 +57,7 @@ export class Run {
     engine: Engine,
     setup: RunSetup,
     inputs: readonly TimedInput[],
-    past: PastStretch | null = null,
+    past: HistorySection | null = null,
   ) {
     this.engine = engine;
     this.setup = setup;
@@ -144,7 +144,7 @@ export class Run {
    * Moves to the latest usable starting point for a replay: either the current position or a
    * checkpoint.
    */
-  rewind(isUsable: (moment: Moment) => boolean): void {
+  rewind(isUsable: (moment: RunPosition) => boolean): void {
     const here = this.cursor.moment;
     const { moment } = this.branch.checkpoints.lastWhere(isUsable);
     if (isUsable(here) && !isBefore(here, moment)) return;
@@ -156,7 +156,7 @@ export class Run {
   }
 
   /** Restores the last usable checkpoint, regardless of the current position. */
-  goBack(isUsable: (moment: Moment) => boolean): void {
+  goBack(isUsable: (moment: RunPosition) => boolean): void {
     const checkpoint = this.branch.checkpoints.lastWhere(isUsable);
     this.cursor.jump(this.branch, this.restore(checkpoint), checkpoint.moment);
   }
@@ -312,7 +312,7 @@ export class Run {
     };
   }
 
-  private enter(branch: Branch, moment: Moment): void {
+  private enter(branch: Branch, moment: RunPosition): void {
     this.branches.push(branch);
     this.branch.checkpoints.rest();
     this.cursor.jump(branch, this.cursor.world, moment);

@@ -7,10 +7,10 @@
  */
 import type {
   Answer,
-  Leg,
+  PlaybackSegment,
   RunUntil,
   TransportState,
-  ViewWants,
+  ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';
 import { ok, type Result } from '../base/Result.ts';
@@ -122,7 +122,7 @@ export class Session {
   }
 
   /** Plays segments of the run, each at its own speed. See `Player.glide`. */
-  glide(legs: readonly Leg[], stops: boolean): void {
+  glide(legs: readonly PlaybackSegment[], stops: boolean): void {
     this.player.glide(legs, stops, this.port.nowMs());
   }
 
@@ -174,7 +174,7 @@ export class Session {
   }
 
   /** Changes which sections are included in subsequent frames. */
-  show(wants: ViewWants): void {
+  show(wants: ViewSubscription): void {
     this.publisher.wants = wants;
     this.publisher.noteChange();
   }

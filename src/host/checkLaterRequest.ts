@@ -6,7 +6,7 @@ import { RUN_US_MAX } from '../protocol/limits.ts';
 import {
   INSPECT_TOPICS,
   type InspectTopic,
-  type Leg,
+  type PlaybackSegment,
   type RunUntil,
 } from '../protocol/messages.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
@@ -14,19 +14,19 @@ import type { Checker } from '../formats/validation/Checker.ts';
 import type { StepBy } from './stepJob.ts';
 
 /** Maximum on-screen duration of a playback segment. One hour is more than any real use needs. */
-const LEG_SECONDS_MAX = 3_600;
+const SEGMENT_SECONDS_MAX = 3_600;
 
 export function readGlide(
   check: Checker,
   payload: unknown,
-): { readonly legs: readonly Leg[]; readonly stops: boolean } {
+): { readonly legs: readonly PlaybackSegment[]; readonly stops: boolean } {
   const given = check.record(payload, 'payload');
   const legs = check.list(given['legs'], 'legs', 0, 64).map((one) => {
     const { untilUs, seconds } = check.record(one, 'legs');
-    const isRight = typeof seconds === 'number' && seconds >= 0 && seconds <= LEG_SECONDS_MAX;
+    const isRight = typeof seconds === 'number' && seconds >= 0 && seconds <= SEGMENT_SECONDS_MAX;
     if (!isRight) {
-      const text = `seconds must be a number from 0 to ${LEG_SECONDS_MAX}.`;
-      check.refuse('badNumber', text, { name: 'seconds', min: 0, max: LEG_SECONDS_MAX });
+      const text = `seconds must be a number from 0 to ${SEGMENT_SECONDS_MAX}.`;
+      check.refuse('badNumber', text, { name: 'seconds', min: 0, max: SEGMENT_SECONDS_MAX });
     }
     const end = check.whole(untilUs, 'untilUs', 0, RUN_US_MAX);
     return { untilUs: end, seconds: isRight ? seconds : 0 };

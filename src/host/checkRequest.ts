@@ -2,13 +2,13 @@
  * Validates the small requests that are needed for the first run: seek target, speed and view
  * subscription.
  */
-import type { ViewWants } from '../protocol/messages.ts';
+import type { ViewSubscription } from '../protocol/messages.ts';
 import type { Checker } from '../formats/validation/Checker.ts';
 import { NODES_MAX, RUN_US_MAX } from '../protocol/limits.ts';
 
-type Given = Readonly<Record<string, unknown>>;
+type RawObject = Readonly<Record<string, unknown>>;
 
-export function readMoment(check: Checker, given: Given): number {
+export function readTimeUs(check: Checker, given: RawObject): number {
   return check.whole(given['atUs'], 'atUs', 0, RUN_US_MAX);
 }
 
@@ -22,7 +22,7 @@ export function readSpeed(check: Checker, payload: unknown): number {
   return 1;
 }
 
-export function readWants(check: Checker, payload: unknown): ViewWants {
+export function readWants(check: Checker, payload: unknown): ViewSubscription {
   const given = check.record(payload, 'payload');
   return {
     beliefs: check.flag(given['beliefs'], 'beliefs'),

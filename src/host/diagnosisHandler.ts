@@ -9,15 +9,16 @@ import { DiagnosisRunner, type DiagnosisRequest } from './DiagnosisRunner.ts';
 
 const SLICE_MS = 20;
 
-const desks = new WeakMap<HostContext, DiagnosisRunner>();
+const runners = new WeakMap<HostContext, DiagnosisRunner>();
 
 export function diagnosisHandler(name: DiagnosisRequest) {
   return (context: HostContext, payload: unknown, reply: (answer: Answer<null>) => void): void => {
     const checked = checkHistory(context.engine, payload, 'atUs');
     if (!checked.ok) return reply(checked);
     const { momentUs, ...run } = checked.value;
-    const desk = desks.get(context) ?? new DiagnosisRunner(context.engine, context.port, SLICE_MS);
-    desks.set(context, desk);
+    const desk =
+      runners.get(context) ?? new DiagnosisRunner(context.engine, context.port, SLICE_MS);
+    runners.set(context, desk);
     desk.begin(name, run, momentUs, reply);
   };
 }

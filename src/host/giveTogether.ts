@@ -7,12 +7,12 @@
  * node on the same machine.
  */
 import { fail, type Result } from '../base/Result.ts';
-import type { Awaitable } from '../base/whenThere.ts';
+import type { Awaitable } from '../base/whenResolved.ts';
 import type { Answer, RequestError } from '../protocol/messages.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
 import { checkInput } from '../formats/validation/checkInput.ts';
 
-type Given = Answer<{ readonly branched: boolean; readonly branch: number }>;
+type InputResult = Answer<{ readonly branched: boolean; readonly branch: number }>;
 
 /** Maximum number of inputs in one request. It exceeds the number of nodes in any run. */
 const INPUTS_MAX = 2_000;
@@ -27,8 +27,8 @@ const BAD_LIST: RequestError = {
 export function giveTogether(
   payload: unknown,
   nodeCount: number,
-  give: (input: WorldInput) => Awaitable<Given>,
-): Awaitable<Given> {
+  give: (input: WorldInput) => Awaitable<InputResult>,
+): Awaitable<InputResult> {
   if (!Array.isArray(payload) || payload.length === 0 || payload.length > INPUTS_MAX)
     return fail(BAD_LIST);
   const inputs: WorldInput[] = [];
@@ -39,12 +39,12 @@ export function giveTogether(
   }
   const answers = inputs.map(give);
   if (!answers.some((answer) => answer instanceof Promise))
-    return sumUp(answers as readonly Given[]);
-  return Promise.all(answers.map((answer) => Promise.resolve(answer))).then(sumUp);
+    return combineResults(answers as readonly InputResult[]);
+  return Promise.all(answers.map((answer) => Promise.resolve(answer))).then(combineResults);
 }
 
 /** Combines the results. The request fails only if every input was rejected. */
-function sumUp(answers: readonly Given[]): Given {
+function combineResults(answers: readonly InputResult[]): InputResult {
   const given = answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
   const last = given.at(-1);
   if (last === undefined) return answers[0] ?? fail(BAD_LIST);

@@ -7,15 +7,15 @@
  */
 import { assert } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
-import { whenThere } from '../base/whenThere.ts';
+import { whenResolved } from '../base/whenResolved.ts';
 import type { RequestName, Requests, RequestError } from '../protocol/messages.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
-import { branchCard } from './Branch.ts';
+import { branchSummary } from './Branch.ts';
 import { Checker } from '../formats/validation/Checker.ts';
 import { checkHistory } from '../formats/validation/checkHistory.ts';
 import { checkInput, checkInputs } from '../formats/validation/checkInput.ts';
 import { readGlide, readStep, readTopic, readUntil } from './checkLaterRequest.ts';
-import { readMoment, readSpeed, readWants } from './checkRequest.ts';
+import { readTimeUs, readSpeed, readWants } from './checkRequest.ts';
 import type { HostContext, Reply } from './HostContext.ts';
 import type { Session } from './Session.ts';
 import { giveTogether } from './giveTogether.ts';
@@ -77,13 +77,13 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   }),
   'input.giveAll': withRun(
     (session, _context, payload, reply) =>
-      void whenThere(
+      void whenResolved(
         giveTogether(payload, session.run.nodeCount, (input) => session.give(input)),
         reply,
       ),
   ),
   'branch.switch': withRun(onBranchSwitch),
-  'branch.list': now((session) => session.run.branches.map(branchCard)),
+  'branch.list': now((session) => session.run.branches.map(branchSummary)),
   'view.subscribe': onSubscribe,
   'inspect.node': withRun((session, context, payload, reply) => {
     const check = new Checker();
@@ -150,7 +150,7 @@ function onSeek(context: HostContext, payload: unknown, reply: Reply<'transport.
   const { session } = context;
   if (session === null) return reply(fail(NO_RUN));
   const check = new Checker();
-  const atUs = readMoment(check, check.record(payload, 'payload'));
+  const atUs = readTimeUs(check, check.record(payload, 'payload'));
   if (check.error !== null) return reply(fail(check.error));
   session.seek(atUs, () => reply(ok(null)));
 }
@@ -163,7 +163,7 @@ function onAgain(
 ): void {
   const check = new Checker();
   const given = check.record(payload, 'payload');
-  const atUs = readMoment(check, given);
+  const atUs = readTimeUs(check, given);
   const inputs = checkInputs(given['inputs'], session.run.nodeCount);
   if (!inputs.ok) return reply(inputs);
   if (inputs.value.some((input) => input.atUs < atUs))

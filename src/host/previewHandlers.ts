@@ -15,13 +15,13 @@ import { checkInput } from '../formats/validation/checkInput.ts';
 import type { Claim } from '../protocol/claims/Claim.ts';
 import { isOperatorLine } from '../protocol/isOperatorLine.ts';
 import { RUN_US_MAX } from '../protocol/limits.ts';
-import type { Ahead, Answer, RequestError } from '../protocol/messages.ts';
+import type { Lookahead, Answer, RequestError } from '../protocol/messages.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
 import type { HostContext, Reply } from './HostContext.ts';
 import type { Run } from './Run.ts';
 import { runInSlices } from './runInSlices.ts';
 import type { Session } from './Session.ts';
-import { foldAlike } from './trace/foldAlike.ts';
+import { groupSimilarEvents } from './trace/groupSimilarEvents.ts';
 
 const SLICE_MS = 8;
 /** The console number used for dry runs. The page never uses this console itself. */
@@ -107,7 +107,7 @@ function* lookAhead(
   { cursor, setup }: Run,
   claims: readonly Claim[],
   withinUs: number,
-): Steps<Answer<Ahead>> {
+): Steps<Answer<Lookahead>> {
   const { world, moment, branch } = cursor;
   const { traceSeq: startSeq } = world;
   const inputs = branch.inputs.slice();
@@ -119,7 +119,7 @@ function* lookAhead(
   const { foundUs, replies } = search;
   const { nowUs, traceSeq } = sandbox.world;
   const events = trace.isLarge
-    ? foldAlike(trace, startSeq, traceSeq)
+    ? groupSimilarEvents(trace, startSeq, traceSeq)
     : sandbox.eventsFrom(startSeq);
   return ok({ foundUs, nowUs, summary: sandbox.summarize(), events, replies, inputs });
 }

@@ -4,7 +4,13 @@
  */
 import { assert } from '../base/assert.ts';
 import { FrameHeader, readFrame } from '../protocol/Frame.ts';
-import type { Requests, RequestName, RunOpened, ToPage, ViewWants } from '../protocol/messages.ts';
+import type {
+  Requests,
+  RequestName,
+  RunOpened,
+  ToPage,
+  ViewSubscription,
+} from '../protocol/messages.ts';
 import type { Opening, EventMessage } from '../protocol/Opening.ts';
 import type { Engine } from '../engine/Engine.ts';
 import { Host } from './Host.ts';
@@ -81,7 +87,7 @@ function copyOf({ payload }: Extract<EventMessage, { readonly name: 'frame' }>):
 export function recordOpening(
   engine: Engine,
   request: Opening['request'],
-  wants: ViewWants,
+  wants: ViewSubscription,
   lastsMs: number,
 ): Opening {
   const recorder = new Recorder(engine);

@@ -1,7 +1,7 @@
 /** Seeking: restores the nearest earlier checkpoint and replays from there. */
-import { EVENTS_PER_LOOK, type Job } from './Job.ts';
+import { EVENTS_PER_CLOCK_CHECK, type Job } from './Job.ts';
 import type { Run } from './Run.ts';
-import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagMoment.ts';
+import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagSnapshot.ts';
 
 /**
  * Moves the run to the state in which everything up to and including `atUs` has happened.
@@ -10,12 +10,12 @@ import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagMoment.ts';
  */
 export function seekTo(run: Run, atUs: number, sample?: () => void): Job {
   run.rewind((moment) => moment.nowUs <= atUs);
-  if (sample === undefined) return { work: () => run.advance(atUs, EVENTS_PER_LOOK) };
+  if (sample === undefined) return { work: () => run.advance(atUs, EVENTS_PER_CLOCK_CHECK) };
   const fromUs = Math.max(run.nowUs, atUs - LAG_SPAN_US);
   let nextUs = (Math.floor(fromUs / LAG_STEP_US) + 1) * LAG_STEP_US;
   return {
     work() {
-      if (!run.advance(Math.min(nextUs, atUs), EVENTS_PER_LOOK)) return false;
+      if (!run.advance(Math.min(nextUs, atUs), EVENTS_PER_CLOCK_CHECK)) return false;
       if (nextUs >= atUs) return true;
       sample();
       nextUs += LAG_STEP_US;
@@ -31,7 +31,7 @@ export function seekToEvent(run: Run, events: number, untilUs: number): Job {
     work() {
       const left = events - run.cursor.moment.events;
       if (left <= 0) return true;
-      return run.advance(untilUs, Math.min(left, EVENTS_PER_LOOK));
+      return run.advance(untilUs, Math.min(left, EVENTS_PER_CLOCK_CHECK));
     },
   };
 }

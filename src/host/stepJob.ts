@@ -6,7 +6,7 @@
  * message arrives, so the message is shown in flight and the next step delivers it.
  */
 import type { Observers } from '../engine/Engine.ts';
-import { EVENTS_PER_LOOK, inTurn, type Job } from './Job.ts';
+import { EVENTS_PER_CLOCK_CHECK, chainJobs, type Job } from './Job.ts';
 import type { Run } from './Run.ts';
 import { seekToEvent } from './seekJob.ts';
 
@@ -15,13 +15,13 @@ export type StepBy = 'event' | 'message' | 'tick';
 /** The length of a step when nothing happens in the world. */
 const QUIET_US = 1_000_000;
 /** A message step stops this long before the message arrives. */
-const DOOR_US = 1;
+const BEFORE_ARRIVAL_US = 1;
 
 export function stepForward(run: Run, look: Observers, by: StepBy): Job {
   if (by !== 'message') return runToStep(run, look, by);
-  const isAtDoor = look.nextArrivalUs(run.cursor.world) <= run.nowUs + DOOR_US;
+  const isAtDoor = look.nextArrivalUs(run.cursor.world) <= run.nowUs + BEFORE_ARRIVAL_US;
   return isAtDoor
-    ? inTurn(runToStep(run, look, by), () => approach(run, look))
+    ? chainJobs(runToStep(run, look, by), () => approach(run, look))
     : approach(run, look);
 }
 
@@ -30,8 +30,8 @@ function approach(run: Run, look: Observers): Job {
   const quietUs = run.nowUs + QUIET_US;
   return {
     work() {
-      for (let i = 0; i < EVENTS_PER_LOOK; i++) {
-        const doorUs = Math.min(quietUs, look.nextArrivalUs(run.cursor.world) - DOOR_US);
+      for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
+        const doorUs = Math.min(quietUs, look.nextArrivalUs(run.cursor.world) - BEFORE_ARRIVAL_US);
         if (doorUs <= run.nowUs || run.advance(doorUs, 1)) return true;
       }
       return false;
@@ -43,7 +43,7 @@ function runToStep(run: Run, look: Observers, by: StepBy): Job {
   const untilUs = run.nowUs + QUIET_US;
   return {
     work() {
-      for (let i = 0; i < EVENTS_PER_LOOK; i++) {
+      for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
         if (run.advance(untilUs, 1)) return true;
         if (isStep(run, look, by)) return true;
       }
@@ -83,7 +83,7 @@ class BackJob implements Job {
 
   work(): boolean {
     if (this.landing !== null) return this.landing.work();
-    for (let i = 0; i < EVENTS_PER_LOOK; i++) {
+    for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
       if (this.run.cursor.moment.events >= this.end) {
         this.closeInterval();
         return false;
@@ -97,7 +97,7 @@ class BackJob implements Job {
   private landBefore(step: number): Job {
     const { run, look, by, untilUs } = this;
     const before = seekToEvent(run, step - 1, untilUs);
-    return by === 'message' ? inTurn(before, () => approach(run, look)) : before;
+    return by === 'message' ? chainJobs(before, () => approach(run, look)) : before;
   }
 
   /**

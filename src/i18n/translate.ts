@@ -24,11 +24,11 @@ type KeysOf<
   Part extends keyof PageWords,
   Name = keyof PageWords[Part],
 > = `${Part}.${Stem<Name & string, Name>}`;
-export type WordKey = { [Part in keyof PageWords]: KeysOf<Part> }[keyof PageWords];
+export type StringKey = { [Part in keyof PageWords]: KeysOf<Part> }[keyof PageWords];
 
 /** Values to interpolate. Unused entries are ignored. */
 export type Params = Readonly<Record<string, string | number | boolean | null | undefined>>;
-export type T = (key: WordKey, params?: Params) => string;
+export type T = (key: StringKey, params?: Params) => string;
 
 type Strings = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
@@ -43,7 +43,7 @@ const FALLBACK = 'en';
 const languages = new Map<string, Language>();
 
 /** Adds or replaces whole parts of a language's strings. */
-export function addWords(name: string, words: Strings): void {
+export function addStrings(name: string, words: Strings): void {
   const known = languages.get(name);
   languages.set(name, {
     words: { ...known?.words, ...words },
@@ -60,7 +60,7 @@ export function knowsLanguage(name: string): boolean {
  * Returns a language's translate function. Its identity changes only when strings are added, so
  * that components re-render.
  */
-export function wordsIn(name: string): T {
+export function translatorFor(name: string): T {
   const language = languages.get(name) ?? languages.get(FALLBACK);
   return language?.t ?? ((key) => key);
 }

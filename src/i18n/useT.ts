@@ -1,21 +1,21 @@
 /** The page's current language. */
 import { useSyncExternalStore } from 'react';
-import { translate, wordsIn, type Params, type T } from './translate.ts';
+import { translate, translatorFor, type Params, type T } from './translate.ts';
 
 export type { T };
 
-let spoken = 'en';
+let currentLanguage = 'en';
 const listeners = new Set<() => void>();
 
 /** Switches to a language whose strings are already loaded. */
-export function speakIn(language: string): void {
-  spoken = language;
+export function setCurrentLanguage(language: string): void {
+  currentLanguage = language;
   for (const listener of listeners) listener();
 }
 
 /** Re-renders all text after more strings have loaded. */
-export function sayAgain(): void {
-  speakIn(spoken);
+export function refreshStrings(): void {
+  setCurrentLanguage(currentLanguage);
 }
 
 /**
@@ -27,7 +27,7 @@ export function useT(): T {
 }
 
 function currentWords(): T {
-  return wordsIn(spoken);
+  return translatorFor(currentLanguage);
 }
 
 function listen(listener: () => void): () => void {
@@ -38,6 +38,6 @@ function listen(listener: () => void): () => void {
 /**
  * Translates a dynamic key, such as an error code. Returns the fallback if the key does not exist.
  */
-export function sayCode(key: string, params: Params, fallback: string): string {
-  return translate(spoken, key, params) ?? fallback;
+export function translateCode(key: string, params: Params, fallback: string): string {
+  return translate(currentLanguage, key, params) ?? fallback;
 }

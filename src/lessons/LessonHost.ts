@@ -1,5 +1,5 @@
 import type { Answer, RequestName, Requests, RunOpened } from '../protocol/messages.ts';
-import type { Beat } from './beats.ts';
+import type { SlowSegment } from './slowSegments.ts';
 import type { LessonState } from './LessonState.ts';
 
 /** The environment that a lesson runs in: a simulation host, driven by the page or a test. */
@@ -11,6 +11,6 @@ export interface LessonHost {
   /** Called when a different run has been opened. */
   readonly opened: (run: RunOpened) => void;
   /** Plays the segments, and resolves when the run is paused at the end of the last one. */
-  readonly play: (beats: readonly Beat[]) => Promise<void>;
+  readonly play: (beats: readonly SlowSegment[]) => Promise<void>;
   readonly changed: (state: LessonState) => void;
 }

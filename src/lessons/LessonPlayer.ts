@@ -3,43 +3,43 @@
  * pauses there until the learner continues. It is independent of the page: `LessonHost` supplies
  * the run and the display.
  */
-import type { Ahead } from '../protocol/messages.ts';
+import type { Lookahead } from '../protocol/messages.ts';
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
-import { asItWas, planBeats, shortened } from './beats.ts';
-import type { Act, Lesson, Said, Step } from '../formats/lessons/Lesson.ts';
+import { realTimeSegment, planSlowSegments, shortened } from './slowSegments.ts';
+import type { LessonAction, Lesson, LocalizedText, Step } from '../formats/lessons/Lesson.ts';
 import {
-  betBefore,
+  predictionBefore,
   canRepeat,
   failedOverSince,
   isAsked,
-  needsBet,
+  needsPrediction,
   offersChoice,
-  placeAfter,
+  nextStepIndex,
   type LessonState,
 } from './LessonState.ts';
-import { LessonWorldKeeper, type Place } from './LessonWorldKeeper.ts';
+import { LessonRun, type LessonPosition } from './LessonRun.ts';
 import type { LessonHost } from './LessonHost.ts';
-import { beatsTo, lookFor, REPEAT_S } from './nextStep.ts';
-import { missedAt, truthsAt } from './secondRound.ts';
-import { aheadOf, isOpening, judgeLast, stepAfter, UNTOUCHED } from './stepStates.ts';
+import { segmentsTo, lookFor, REPEAT_S } from './nextStep.ts';
+import { missedAt, correctOptionsAt } from './secondRound.ts';
+import { aheadOf, isOpening, evaluateLastAttempt, stepAfter, UNTOUCHED } from './stepStates.ts';
 
 const TRIES_MAX = 3;
-const OWN_WAY: Said = { en: 'your own way', zh: '你自己的办法' };
+const OWN_WAY: LocalizedText = { en: 'your own way', zh: '你自己的办法' };
 
 /** A closed lesson, with enough state to return to any of its steps. */
-export interface LeftLesson {
+export interface SuspendedLesson {
   readonly state: LessonState;
-  readonly places: readonly { readonly state: LessonState; readonly place: Place }[];
+  readonly places: readonly { readonly state: LessonState; readonly place: LessonPosition }[];
 }
 
 export class LessonPlayer {
   state: LessonState | null = null;
   private readonly host: LessonHost;
-  private readonly world: LessonWorldKeeper;
+  private readonly world: LessonRun;
   /** The state and run position at which each step was shown. */
-  places: LeftLesson['places'][number][] = [];
+  places: SuspendedLesson['places'][number][] = [];
   /** The look-ahead result for the next step. */
-  private ahead: Ahead | null = null;
+  private ahead: Lookahead | null = null;
   /** A request counter, used to discard the results of superseded requests. */
   private wish = 0;
   /** A second player that runs ahead with another seed. */
@@ -47,7 +47,7 @@ export class LessonPlayer {
 
   constructor(host: LessonHost) {
     this.host = host;
-    this.world = new LessonWorldKeeper(host);
+    this.world = new LessonRun(host);
   }
 
   /** @param at index of the first step to show; earlier steps are treated as solved */
@@ -66,7 +66,7 @@ export class LessonPlayer {
    *
    * @returns the state for `resume`, or null if no step was shown yet
    */
-  close(): LeftLesson | null {
+  close(): SuspendedLesson | null {
     const { state, places } = this;
     this.stray();
     this.state = null;
@@ -74,7 +74,7 @@ export class LessonPlayer {
   }
 
   /** Returns to the step at which the lesson was closed, with the world that it had there. */
-  async resume({ state, places }: LeftLesson): Promise<void> {
+  async resume({ state, places }: SuspendedLesson): Promise<void> {
     this.places = [...places];
     this.state = state;
     await this.goTo(state.at);
@@ -160,7 +160,7 @@ export class LessonPlayer {
     this.world.nowUs = place.atUs;
     this.ahead = aheadOf(state.facts, place.atUs);
     this.set({ ...state, phase: 'moving' });
-    await this.host.play([asItWas(fromUs, place.atUs)]);
+    await this.host.play([realTimeSegment(fromUs, place.atUs)]);
     if (wish !== this.wish) return;
     this.set({ ...state, phase: 'told' });
     await this.setOut(state);
@@ -195,7 +195,7 @@ export class LessonPlayer {
     if (wish !== this.wish) return;
     this.ahead = aheadOf(facts, untilUs);
     const { latencyUs } = facts.setup.network;
-    const beats = planBeats({ fromUs, untilUs, events: facts.events, latencyUs }, REPEAT_S);
+    const beats = planSlowSegments({ fromUs, untilUs, events: facts.events, latencyUs }, REPEAT_S);
     await this.host.play(shortened(beats, REPEAT_S));
     if (wish !== this.wish) return;
     const others = [...state.others, facts];
@@ -208,11 +208,11 @@ export class LessonPlayer {
    * @returns the time at which the prediction that the last step resolves is asked
    */
   async redo(
-    places: LeftLesson['places'],
+    places: SuspendedLesson['places'],
     { lesson, at, deeds }: LessonState,
     seed: number,
   ): Promise<number> {
-    const bet = betBefore(lesson, at);
+    const bet = predictionBefore(lesson, at);
     const from = Math.max(
       0,
       lesson.steps.findLastIndex(({ again }, place) => place <= bet && again !== undefined),
@@ -248,7 +248,7 @@ export class LessonPlayer {
    * Continues after the step's action was performed without its button: by a key, a menu or a
    * console.
    */
-  async actDone(act: Act): Promise<void> {
+  async actDone(act: LessonAction): Promise<void> {
     const { state } = this;
     if (isOpening(act) || state === null) return this.act(act);
     this.state = { ...state, deeds: { ...state.deeds, [state.at]: act } };
@@ -257,7 +257,7 @@ export class LessonPlayer {
   }
 
   /** Performs one of the step's actions and continues. */
-  async act(act: Act, travels = true, plays = true): Promise<void> {
+  async act(act: LessonAction, travels = true, plays = true): Promise<void> {
     if (this.state === null) return;
     const { at, deeds } = this.state;
     const state = { ...this.state, deeds: { ...deeds, [at]: act } };
@@ -289,7 +289,7 @@ export class LessonPlayer {
    */
   async tryTyped(): Promise<void> {
     const { state, step, wish } = this;
-    const goal = state?.lesson.steps[placeAfter(state)]?.waits;
+    const goal = state?.lesson.steps[nextStepIndex(state)]?.waits;
     const isReached = await this.world.isReachedByLine(goal);
     const act = step?.acts?.[0];
     if (isReached && wish === this.wish && act !== undefined) await this.actDone(act);
@@ -309,7 +309,7 @@ export class LessonPlayer {
   private async pass(plays: boolean): Promise<void> {
     const { step, state } = this;
     if (step === undefined || state === null) return;
-    if (needsBet(state)) this.set({ ...state, bets: { ...state.bets, [state.at]: -1 } });
+    if (needsPrediction(state)) this.set({ ...state, bets: { ...state.bets, [state.at]: -1 } });
     const usual = step.acts?.find(({ solves }) => solves) ?? step.acts?.[0];
     const act = state.deeds[state.at] ?? usual;
     if (act !== undefined) await this.act(act, false, plays);
@@ -317,7 +317,7 @@ export class LessonPlayer {
   }
 
   /** Records an action as an attempt if the step offered a choice. */
-  private note(says: Said): void {
+  private note(says: LocalizedText): void {
     if (this.state === null || !offersChoice(this.step)) return;
     const tries = [...this.state.tries, { says, isSolved: null }].slice(-TRIES_MAX);
     this.set({ ...this.state, tries });
@@ -330,8 +330,8 @@ export class LessonPlayer {
     this.set({
       ...state,
       missed: missedAt(state),
-      truths: truthsAt(state),
-      tries: judgeLast(state),
+      truths: correctOptionsAt(state),
+      tries: evaluateLastAttempt(state),
     });
     if (plays) await this.setOut(state);
   }
@@ -341,14 +341,14 @@ export class LessonPlayer {
    * entered automatically.
    */
   private async setOut(state: LessonState): Promise<void> {
-    const next = state.lesson.steps[placeAfter(state)];
+    const next = state.lesson.steps[nextStepIndex(state)];
     if (!isAsked(state) && next !== undefined && next.again === undefined) await this.leave(true);
   }
 
   /** Advances the run towards the next step. */
   private async leave(plays: boolean): Promise<void> {
     const { state } = this;
-    const next = state?.lesson.steps[placeAfter(state)];
+    const next = state?.lesson.steps[nextStepIndex(state)];
     if (state === null || next === undefined) return;
     const wish = ++this.wish;
     if (next.again !== undefined) {
@@ -366,20 +366,20 @@ export class LessonPlayer {
     if (wish === this.wish && this.state) this.set({ ...this.state, phase: 'there' });
   }
 
-  private async travel(ahead: Ahead, plays: boolean): Promise<void> {
+  private async travel(ahead: Lookahead, plays: boolean): Promise<void> {
     const { state } = this;
     const fromUs = this.world.nowUs;
     this.world.nowUs = ahead.nowUs;
     if (state === null || ahead.nowUs === fromUs) return;
     if (!plays) return void (await this.host.ask('transport.seek', { atUs: ahead.nowUs }));
     this.set({ ...state, phase: 'moving' });
-    await this.host.play(beatsTo(ahead, fromUs, state));
+    await this.host.play(segmentsTo(ahead, fromUs, state));
   }
 
   /** Shows the next step once the run has reached its event. */
   private async arrive(plays: boolean): Promise<void> {
     const { ahead, state } = this;
-    const step = state?.lesson.steps[placeAfter(state)];
+    const step = state?.lesson.steps[nextStepIndex(state)];
     if (ahead === null || state === null || step === undefined) return;
     const facts = this.world.factsOf(ahead, state.facts);
     const isElse = step.waits !== undefined && ahead.foundUs.length === 0;

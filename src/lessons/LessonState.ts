@@ -1,7 +1,7 @@
 /** A lesson's progress, and what it currently requires of the learner. */
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
-import type { Act, Lesson, Option, Step } from '../formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson, Option, Step } from '../formats/lessons/Lesson.ts';
 
 export interface LessonState {
   readonly lesson: Lesson;
@@ -20,7 +20,7 @@ export interface LessonState {
   /** The chosen prediction options by step index; -1 for a show of hands. */
   readonly bets: Readonly<Record<number, number>>;
   /** The actions taken, by step index. There is no entry where the learner did something else. */
-  readonly deeds: Readonly<Record<number, Act>>;
+  readonly deeds: Readonly<Record<number, LessonAction>>;
   /** Step indices of the wrongly answered predictions. */
   readonly missed: readonly number[];
   /** The options that came true, by the step index of their prediction. */
@@ -28,15 +28,15 @@ export interface LessonState {
   /** Step indices of the predictions being asked again, or null in the first round. */
   readonly round: readonly number[] | null;
   /** The attempts at steps with a choice, oldest first, and whether each reached the goal. */
-  readonly tries: readonly Try[];
+  readonly tries: readonly Attempt[];
   /** This step's result in the lesson's own run, saved while a run with another seed is shown. */
   readonly first: RunFacts | null;
   /** This step's results in runs with other seeds, oldest first. */
   readonly others: readonly RunFacts[];
 }
 
-export interface Try {
-  readonly says: Act['says'];
+export interface Attempt {
+  readonly says: LessonAction['says'];
   /** Null until the attempt has been evaluated. */
   readonly isSolved: boolean | null;
 }
@@ -44,7 +44,7 @@ export interface Try {
 type Asking = Pick<LessonState, 'lesson' | 'at' | 'bets' | 'phase' | 'first'>;
 
 /** Whether the step's prediction is still unanswered. */
-export function needsBet({ lesson, at, bets }: Asking): boolean {
+export function needsPrediction({ lesson, at, bets }: Asking): boolean {
   return lesson.steps[at]?.bet !== undefined && bets[at] === undefined;
 }
 
@@ -61,7 +61,7 @@ export function isQuestionOpen({ lesson, at, bets, phase, first }: Asking): bool
 /** Whether the lesson is waiting for the learner. */
 export function isAsked(state: Asking): boolean {
   const isToAct = state.lesson.steps[state.at]?.acts !== undefined;
-  return state.phase === 'told' && state.first === null && (needsBet(state) || isToAct);
+  return state.phase === 'told' && state.first === null && (needsPrediction(state) || isToAct);
 }
 
 /**
@@ -88,7 +88,7 @@ export function failedOverSince({ facts, first, phase }: LessonState): number | 
 }
 
 /** Returns the index of the next step, or the number of steps if there is none. */
-export function placeAfter({ lesson, at, round }: LessonState): number {
+export function nextStepIndex({ lesson, at, round }: LessonState): number {
   const isDecided = lesson.steps[at]?.reveals === true;
   if (round === null || !isDecided) return at + 1;
   return round.find((place) => place > at) ?? lesson.steps.length;
@@ -97,7 +97,7 @@ export function placeAfter({ lesson, at, round }: LessonState): number {
 /** Whether this is the lesson's last step. */
 export function isAtEnd(state: LessonState): boolean {
   const { lesson, phase, first } = state;
-  return placeAfter(state) === lesson.steps.length && phase === 'told' && first === null;
+  return nextStepIndex(state) === lesson.steps.length && phase === 'told' && first === null;
 }
 
 /** Whether the learner's last attempt missed the lesson's goal. */
@@ -116,11 +116,11 @@ export function puzzleOf({ steps }: Lesson): number {
 }
 
 /** Returns the correct option of the prediction that this step resolves. */
-export function truthOf(
+export function correctOptionOf(
   { lesson, at }: Pick<LessonState, 'lesson' | 'at'>,
   facts: RunFacts,
 ): Option | undefined {
-  return lesson.steps[betBefore(lesson, at)]?.bet?.options.find((option) =>
+  return lesson.steps[predictionBefore(lesson, at)]?.bet?.options.find((option) =>
     isTrue(option.isTrue, facts),
   );
 }
@@ -134,11 +134,11 @@ export function ownAnswer({
   at,
   bets,
 }: Pick<LessonState, 'lesson' | 'at' | 'bets'>): Option | undefined {
-  const asked = betBefore(lesson, at);
+  const asked = predictionBefore(lesson, at);
   return lesson.steps[asked]?.bet?.options[bets[asked] ?? -1];
 }
 
 /** Returns the index of the last step with a prediction up to this one, or -1. */
-export function betBefore({ steps }: Lesson, at: number): number {
+export function predictionBefore({ steps }: Lesson, at: number): number {
   return steps.findLastIndex(({ bet }, place) => place <= at && bet !== undefined);
 }

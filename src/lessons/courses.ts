@@ -71,7 +71,7 @@ export const COURSES: readonly Course[] = [
 export const LESSONS: readonly Lesson[] = COURSES.flatMap(({ lessons }) => lessons);
 
 /** Returns a lesson's course and its 1-based position there, or null for a user-supplied lesson. */
-export function placeOf(lesson: Lesson): { course: Course; at: number } | null {
+export function coursePositionOf(lesson: Lesson): { course: Course; at: number } | null {
   const course = COURSES.find(({ lessons }) => lessons.includes(lesson));
   return course === undefined ? null : { course, at: course.lessons.indexOf(lesson) + 1 };
 }

@@ -7,7 +7,7 @@ import type { WorldInput } from '../protocol/WorldInput.ts';
 import { NodeDirectory, type NodeEntry } from '../formats/faults/NodeDirectory.ts';
 import { readAction } from '../formats/faults/readFaults.ts';
 import { reading } from '../formats/InputError.ts';
-import type { Act } from '../formats/lessons/Lesson.ts';
+import type { LessonAction } from '../formats/lessons/Lesson.ts';
 
 /**
  * @param inputs the learner's inputs, in any order
@@ -15,11 +15,11 @@ import type { Act } from '../formats/lessons/Lesson.ts';
  * @returns the action that the inputs complete, `begun` if they are part of one, or null
  */
 export function doneByHand(
-  acts: readonly Act[],
+  acts: readonly LessonAction[],
   inputs: readonly WorldInput[],
   setup: RunSetup,
   nodes: readonly Pick<NodeEntry, 'name' | 'port'>[] = setup.processes,
-): Act | 'begun' | null {
+): LessonAction | 'begun' | null {
   const done = inputs.map(textOf);
   const proposed = acts.map(({ does = [] }) =>
     does.flatMap((line) => {

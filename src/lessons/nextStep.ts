@@ -1,19 +1,22 @@
 /** Finds the event that a lesson's next step waits for, and plans the playback up to it. */
 import type { Step } from '../formats/lessons/Lesson.ts';
-import type { Ahead } from '../protocol/messages.ts';
-import { planBeats, shortened, type Beat } from './beats.ts';
+import type { Lookahead } from '../protocol/messages.ts';
+import { planSlowSegments, shortened, type SlowSegment } from './slowSegments.ts';
 import type { LessonHost } from './LessonHost.ts';
-import { placeAfter, type LessonState } from './LessonState.ts';
+import { nextStepIndex, type LessonState } from './LessonState.ts';
 import { readingSeconds } from './reading.ts';
 
 /** How long to wait for a step's event before giving up. */
-const PATIENCE_US = 60_000_000;
+const WAIT_TIMEOUT_US = 60_000_000;
 /** Screen time for replaying a sequence that the learner has already seen. */
 export const REPEAT_S = 8;
 
 /** @returns null if the step's event does not occur */
-export async function lookFor(host: LessonHost, { waits, waitsS }: Step): Promise<Ahead | null> {
-  const withinUs = waitsS === undefined ? PATIENCE_US : waitsS * 1_000_000;
+export async function lookFor(
+  host: LessonHost,
+  { waits, waitsS }: Step,
+): Promise<Lookahead | null> {
+  const withinUs = waitsS === undefined ? WAIT_TIMEOUT_US : waitsS * 1_000_000;
   const answer = await host.ask(
     'run.ahead',
     waits === undefined
@@ -25,17 +28,17 @@ export async function lookFor(host: LessonHost, { waits, waitsS }: Step): Promis
   return isFound ? answer.value : null;
 }
 
-export function beatsTo(
-  { events, nowUs }: Ahead,
+export function segmentsTo(
+  { events, nowUs }: Lookahead,
   fromUs: number,
   state: LessonState,
-): readonly Beat[] {
+): readonly SlowSegment[] {
   const { latencyUs } = state.facts.setup.network;
   const { steps } = state.lesson;
   const seconds = readingSeconds(steps[state.at]);
-  const beats = planBeats({ fromUs, untilUs: nowUs, events, latencyUs }, seconds);
+  const beats = planSlowSegments({ fromUs, untilUs: nowUs, events, latencyUs }, seconds);
   const isSeen =
-    steps[placeAfter(state)]?.quickly === true ||
+    steps[nextStepIndex(state)]?.quickly === true ||
     steps.slice(0, state.at + 1).some(({ again }) => again !== undefined);
   return isSeen ? shortened(beats, REPEAT_S) : beats;
 }

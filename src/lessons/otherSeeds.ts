@@ -2,7 +2,7 @@
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { RequestError } from '../protocol/messages.ts';
 import type { LessonHost } from './LessonHost.ts';
-import { LessonPlayer, type LeftLesson } from './LessonPlayer.ts';
+import { LessonPlayer, type SuspendedLesson } from './LessonPlayer.ts';
 
 export const OTHER_SEEDS = 20;
 
@@ -20,7 +20,7 @@ export interface OtherRun {
  * @returns null when all seeds have run, or the error that stopped a host, such as being closed
  */
 export async function playOtherSeeds(
-  { state, places }: LeftLesson,
+  { state, places }: SuspendedLesson,
   hosts: readonly LessonHost['ask'][],
   onPlayed: (run: OtherRun) => void,
 ): Promise<RequestError | null> {

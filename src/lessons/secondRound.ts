@@ -1,40 +1,50 @@
 /** The second round of a lesson, which repeats only the wrongly answered predictions. */
-import type { Lesson, Option, Said } from '../formats/lessons/Lesson.ts';
-import { betBefore, offersChoice, ownAnswer, truthOf, type LessonState } from './LessonState.ts';
+import type { Lesson, Option, LocalizedText } from '../formats/lessons/Lesson.ts';
+import {
+  predictionBefore,
+  offersChoice,
+  ownAnswer,
+  correctOptionOf,
+  type LessonState,
+} from './LessonState.ts';
 
 /** Returns the wrongly answered predictions, including the one that this step resolves. */
 export function missedAt(state: LessonState): readonly number[] {
   const { lesson, at, facts, missed } = state;
   if (lesson.steps[at]?.reveals !== true) return missed;
-  const bet = betBefore(lesson, at);
+  const bet = predictionBefore(lesson, at);
   const own = ownAnswer(state);
   const others = missed.filter((place) => place !== bet);
-  return own === undefined || own === truthOf(state, facts) ? others : [...others, bet];
+  return own === undefined || own === correctOptionOf(state, facts) ? others : [...others, bet];
 }
 
 /** Returns the correct options, including that of the prediction that this step resolves. */
-export function truthsAt(state: LessonState): LessonState['truths'] {
+export function correctOptionsAt(state: LessonState): LessonState['truths'] {
   const { lesson, at, facts, truths } = state;
-  const truth = lesson.steps[at]?.reveals === true ? truthOf(state, facts) : undefined;
-  return truth === undefined ? truths : { ...truths, [betBefore(lesson, at)]: truth };
+  const truth = lesson.steps[at]?.reveals === true ? correctOptionOf(state, facts) : undefined;
+  return truth === undefined ? truths : { ...truths, [predictionBefore(lesson, at)]: truth };
 }
 
-export interface DecidedBet {
+export interface ResolvedPrediction {
   readonly place: number;
   /** The prediction's question or, if all predictions ask the same question, the step's text. */
-  readonly about: Said;
+  readonly about: LocalizedText;
   readonly said: Option;
   readonly truth: Option;
 }
 
 /** Maximum number of predictions in the end-of-lesson review. */
-const LOOKED_BACK_MAX = 3;
+const REVIEWED_MAX = 3;
 
 /**
  * Returns the learner's answers next to the correct ones, in order. If there are many, wrong
  * answers take priority.
  */
-export function lookBack({ lesson, bets, truths }: LessonState): readonly DecidedBet[] {
+export function reviewPredictions({
+  lesson,
+  bets,
+  truths,
+}: LessonState): readonly ResolvedPrediction[] {
   const questions = lesson.steps.flatMap(({ bet }) => bet?.asks.en ?? []);
   const all = lesson.steps.flatMap(({ bet, says }, place) => {
     const [said, truth] = [bet?.options[bets[place] ?? -1], truths[place]];
@@ -44,7 +54,7 @@ export function lookBack({ lesson, bets, truths }: LessonState): readonly Decide
   });
   return all
     .toSorted((a, b) => Number(a.said === a.truth) - Number(b.said === b.truth))
-    .slice(0, LOOKED_BACK_MAX)
+    .slice(0, REVIEWED_MAX)
     .toSorted((a, b) => a.place - b.place);
 }
 

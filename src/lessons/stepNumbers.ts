@@ -9,7 +9,7 @@ export function numberOfStep({ steps }: Lesson, at: number): number {
 }
 
 /** Returns the index of the step with this number, clamped to the last step. */
-export function placeOfStep(lesson: Lesson, number: number): number {
+export function indexOfStep(lesson: Lesson, number: number): number {
   const at = lesson.steps.findIndex((_, place) => numberOfStep(lesson, place) >= number);
   return at < 0 ? lesson.steps.length - 1 : at;
 }

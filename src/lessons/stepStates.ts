@@ -1,9 +1,9 @@
 /** Helpers that build a lesson's state when a step is reached. */
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
-import type { Ahead } from '../protocol/messages.ts';
-import type { Act } from '../formats/lessons/Lesson.ts';
-import { placeAfter, type LessonState, type Try } from './LessonState.ts';
+import type { Lookahead } from '../protocol/messages.ts';
+import type { LessonAction } from '../formats/lessons/Lesson.ts';
+import { nextStepIndex, type LessonState, type Attempt } from './LessonState.ts';
 
 /** The state of a lesson before the learner has done anything. */
 export const UNTOUCHED = {
@@ -21,21 +21,21 @@ export const UNTOUCHED = {
 } as const satisfies Partial<LessonState>;
 
 export function stepAfter(state: LessonState, facts: RunFacts, isElse: boolean): LessonState {
-  return { ...state, at: placeAfter(state), phase: 'told', facts, isElse, others: [] };
+  return { ...state, at: nextStepIndex(state), phase: 'told', facts, isElse, others: [] };
 }
 
 /** Whether an action restarts the run. */
-export function isOpening(act: Act | undefined): boolean {
+export function isOpening(act: LessonAction | undefined): boolean {
   return act?.world !== undefined || act?.script !== undefined;
 }
 
 /** Wraps facts that are already known as a look-ahead result. */
-export function aheadOf({ summary, events }: RunFacts, nowUs: number): Ahead {
+export function aheadOf({ summary, events }: RunFacts, nowUs: number): Lookahead {
   return { foundUs: [], nowUs, summary, events, replies: [], inputs: [] };
 }
 
 /** An attempt is evaluated only at the last step, because its result can change until then. */
-export function judgeLast({ tries, lesson, at, facts }: LessonState): readonly Try[] {
+export function evaluateLastAttempt({ tries, lesson, at, facts }: LessonState): readonly Attempt[] {
   const last = tries.at(-1);
   if (last === undefined || at < lesson.steps.length - 1) return tries;
   return [...tries.slice(0, -1), { ...last, isSolved: isTrue(lesson.goal, facts) }];

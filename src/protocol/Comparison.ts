@@ -16,7 +16,7 @@
 export type Agreement = 'differs' | 'uncertain' | 'tooFewRecordings' | 'agrees' | 'notJudged';
 
 /** A metric measured in each run of an experiment. Its values are in ascending order. */
-export interface ComparedFigure {
+export interface ComparedMetric {
   /** The metric's name in the recordings, such as `pfail_first`. */
   readonly name: string;
   readonly agreement: Agreement;
@@ -45,5 +45,5 @@ export interface ComparedExperiment {
   readonly settings: Readonly<Record<string, string | number | boolean>>;
   /** Number of recorded runs, including stalled ones. */
   readonly recordedRuns: number;
-  readonly figures: readonly ComparedFigure[];
+  readonly figures: readonly ComparedMetric[];
 }

@@ -3,7 +3,7 @@
  * with what-if simulations that each omit or add something. The result holds only codes and
  * numbers; the page turns them into text.
  */
-import type { ProgramCause } from './causes/causes.table.ts';
+import type { ExternalClientCause } from './causes/causes.table.ts';
 import type { TraceEvent } from './Trace.ts';
 import type { NodeIndex, WorldInput } from './WorldInput.ts';
 
@@ -51,10 +51,10 @@ export interface Symptom {
 }
 
 /** Timeout settings that are compared with the response time. */
-export type PatienceSetting = 'cluster-node-timeout' | 'down-after-milliseconds';
+export type TimeoutSetting = 'cluster-node-timeout' | 'down-after-milliseconds';
 
 /** A contributing factor: without it, the symptom would not occur. */
-export type Element =
+export type CauseFactor =
   /** A single action, or the same action on several nodes at about the same time. */
   | { readonly kind: 'deed'; readonly atUs: number; readonly inputs: readonly WorldInput[] }
   /** Nodes were restarted with an empty data directory or at a different address. */
@@ -70,14 +70,14 @@ export type Element =
   | { readonly kind: 'unlike'; readonly names: readonly string[] }
   | {
       readonly kind: 'impatience';
-      readonly setting: PatienceSetting;
+      readonly setting: TimeoutSetting;
       readonly valueMs: number;
       readonly answerMs: number;
     }
   /** An external client does not handle this error from this node. */
   | {
       readonly kind: 'program';
-      readonly id: ProgramCause;
+      readonly id: ExternalClientCause;
       readonly node: NodeIndex;
       readonly error: string;
     }
@@ -90,9 +90,9 @@ export interface Cause {
    * The factors named in the explanation. If there are several, they cause the symptom only in
    * combination.
    */
-  readonly named: readonly Element[];
+  readonly named: readonly CauseFactor[];
   /** All contributing factors, oldest first. */
-  readonly chain: readonly Element[];
+  readonly chain: readonly CauseFactor[];
 }
 
 /** An action that could be taken now to fix the symptom. */
@@ -121,10 +121,10 @@ export type Remedy =
   | { readonly kind: 'askForAddress' };
 
 /** How long the effect of a remedy is observed, in µs. */
-export const WATCHED_US = 30_000_000;
+export const OBSERVATION_US = 30_000_000;
 
 /** The outcome of a what-if simulation with these inputs. */
-export interface Future {
+export interface WhatIfOutcome {
   readonly inputs: readonly WorldInput[];
   /** µs until service was fully and permanently restored, or -1 if it was not. */
   readonly servedAfterUs: number;
@@ -139,7 +139,7 @@ export interface Future {
   readonly events: readonly TraceEvent[] | null;
 }
 
-export interface Trial extends Future {
+export interface RemedyResult extends WhatIfOutcome {
   readonly remedy: Remedy;
   /** Whether the remedy ended the symptom. */
   readonly helps: boolean;
@@ -154,7 +154,7 @@ export interface Trial extends Future {
 }
 
 /** The result of sending an external client's writes to one node in a what-if simulation. */
-export interface ProgramTrial {
+export interface ClientProbeResult {
   readonly node: NodeIndex;
   /** Whether the client follows redirections, as a cluster-mode client does. */
   readonly follows: boolean;
@@ -172,14 +172,14 @@ export interface Diagnosis {
   /** Null while the search is running, or if no single change prevents the symptom. */
   readonly cause: Cause | null;
   /** The tested remedies, best first. Those that did not help come last. */
-  readonly trials: readonly Trial[];
+  readonly trials: readonly RemedyResult[];
   /** If no symptom persists, the results of undoing the active faults. */
-  readonly repairs: readonly Trial[];
+  readonly repairs: readonly RemedyResult[];
   /**
    * If an external client is being rejected, the results of its current way of connecting, followed
    * by alternatives.
    */
-  readonly asked: readonly ProgramTrial[];
+  readonly asked: readonly ClientProbeResult[];
   /**
    * The total number of remedies to test, and the number skipped because the cluster is too large.
    */

@@ -3,6 +3,6 @@
  *
  * @param file all directives of the sentinel.conf that contains it; omitted for a redis.conf
  */
-export type RefuseConfig = (name: string, value: string, file?: Directives) => string | null;
+export type DirectiveValidator = (name: string, value: string, file?: Directives) => string | null;
 
 export type Directives = Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@
  * that is transferred to the page and back.
  *
  * Sections are typed-array views on that buffer, and `readFrame` locates them from the header. All
- * values are in virtual µs, bytes or counts. Indices are node indices (see `NodeCard`).
+ * values are in virtual µs, bytes or counts. Indices are node indices (see `NodeSummary`).
  */
 import type { Beliefs } from '../base/Beliefs.ts';
 import { SLOT_COUNT } from '../base/slotCount.ts';

@@ -6,14 +6,14 @@
 /** Positions are in thousandths of the thumbnail's width. */
 export const MINIATURE_WIDTH = 1_000;
 
-export type Stretch = readonly [from: number, to: number];
+export type MiniatureInterval = readonly [from: number, to: number];
 
-export type LaneLook = 'master' | 'replica' | 'watcher' | 'dead' | 'paused' | 'copying';
+export type LaneStyle = 'master' | 'replica' | 'watcher' | 'dead' | 'paused' | 'copying';
 
 export interface MiniatureLane {
   readonly name: string;
   /** In paint order: later spans cover earlier ones. */
-  readonly spans: readonly (readonly [from: number, to: number, look: LaneLook, shard: number])[];
+  readonly spans: readonly (readonly [from: number, to: number, look: LaneStyle, shard: number])[];
   /** Positions at which slots migrated to this node. */
   readonly arrivals: readonly number[];
 }
@@ -39,15 +39,15 @@ export interface Miniature {
    * The position from which clients were served, except during `failing`; null if they never were.
    */
   readonly servedFrom: number | null;
-  readonly failing: readonly Stretch[];
+  readonly failing: readonly MiniatureInterval[];
   /** Intervals in which a network or machine fault is active. */
-  readonly disturbed: readonly Stretch[];
+  readonly disturbed: readonly MiniatureInterval[];
   readonly losses: readonly number[];
   readonly outcome: MiniatureOutcome;
 }
 
 /** The precomputed thumbnail of a built-in scenario. */
-export interface RunPicture {
+export interface RunThumbnail {
   readonly name: string;
   /** Checksum of everything that determines the thumbnail. */
   readonly key: string;

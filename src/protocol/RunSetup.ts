@@ -168,7 +168,10 @@ export const NO_WORKLOAD: WorkloadSetup = {
 };
 
 /** Returns the same workload without `fixedAddress`. */
-export function asking({ fixedAddress: _former, ...workload }: WorkloadSetup): WorkloadSetup {
+export function withoutFixedAddress({
+  fixedAddress: _former,
+  ...workload
+}: WorkloadSetup): WorkloadSetup {
   return workload;
 }
 

@@ -2,19 +2,19 @@
  * The run summary that the page receives at most ten times a second: nodes, shards, failovers,
  * clients and write counts. It consists of plain objects; fast-changing numbers are in `Frame`.
  */
-import type { ProgramGroup } from './Programs.ts';
+import type { ExternalClientGroup } from './ExternalClients.ts';
 import type { ClientLibrary } from './RunSetup.ts';
 import type { LinkFault, NodeFault, NodeIndex } from './WorldInput.ts';
 import type { UnsafeGroup } from './Writes.ts';
 import type {
   FailoverCause,
-  ForeseenCause,
-  ProgramCause,
+  PredictableCause,
+  ExternalClientCause,
   PromotionCause,
-  ReignCause,
+  NeedlessFailoverCause,
   RedirectCause,
   SyncCause,
-  TrustCause,
+  FalseFailureCause,
   VoteDenial,
   WriteCause,
 } from './causes/causes.table.ts';
@@ -26,7 +26,7 @@ import type { Interruption } from './Interruption.ts';
 import type { OpenSlot, OperatorView } from './SlotMigration.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 
-export interface NodeCard {
+export interface NodeSummary {
   readonly index: NodeIndex;
   readonly kind: NodeKind;
   /**
@@ -43,7 +43,7 @@ export interface NodeCard {
 }
 
 /** A shard. Its colour and letter are tied to its initial slots. */
-export interface ShardCard {
+export interface ShardSummary {
   readonly index: number;
   readonly letter: string;
   readonly nodes: readonly NodeIndex[];
@@ -53,7 +53,7 @@ export interface ShardCard {
  * The phases of one failover, measured from the fault that caused it. All times are in virtual µs,
  * or -1 if the phase has not been reached.
  */
-export type FailoverAnatomy = ClusterFailover | SentinelFailover;
+export type FailoverPhases = ClusterFailover | SentinelFailover;
 
 /** The fields common to Cluster and Sentinel failovers. */
 interface Failover {
@@ -145,7 +145,7 @@ export interface SentinelFailover extends Failover {
   /** The time at which the last running Sentinel began directing clients to the new master. */
   readonly switchedAtUs: number;
   /** Why a healthy master was failed over, if the Sentinels alone caused it. */
-  readonly unrest: ReignCause | null;
+  readonly unrest: NeedlessFailoverCause | null;
   readonly waitingFor: SentinelWait | null;
 }
 
@@ -216,8 +216,8 @@ export interface FailoverWait {
  * A current reason why replicas are out of sync, masters reject writes, or another problem
  * persists.
  */
-export interface StandingCause {
-  readonly id: SyncCause | WriteCause | TrustCause | RedirectCause | ProgramCause;
+export interface ActiveCause {
+  readonly id: SyncCause | WriteCause | FalseFailureCause | RedirectCause | ExternalClientCause;
   readonly stops: 'sync' | 'write' | 'trust' | 'redirect' | 'program';
   /** The affected nodes. The other fields describe the first of them. */
   readonly nodes: readonly NodeIndex[];
@@ -243,7 +243,7 @@ export interface StandingCause {
  * A manual failover (CLUSTER FAILOVER or FAILOVER). Times are in µs, or -1 if the phase has not
  * been reached.
  */
-export interface Handover {
+export interface ManualFailover {
   /**
    * `force` and `takeover` do not involve the master, which may be down. `plain` is the FAILOVER
    * command, outside Cluster.
@@ -276,7 +276,7 @@ export interface Merger {
 
 /** A reason why running masters could not be failed over if they failed now. */
 export interface ExposedMaster {
-  readonly id: ForeseenCause;
+  readonly id: PredictableCause;
   /** The affected masters. The other fields describe the first of them. */
   readonly masters: readonly NodeIndex[];
   /**
@@ -360,16 +360,16 @@ export interface BusTraffic {
 
 export interface RunSummary {
   readonly nowUs: number;
-  readonly nodes: readonly NodeCard[];
-  readonly shards: readonly ShardCard[];
+  readonly nodes: readonly NodeSummary[];
+  readonly shards: readonly ShardSummary[];
   readonly faults: readonly LinkFault[];
   /** The active faults on individual machines. */
   readonly nodeFaults: readonly NodeFault[];
-  readonly failovers: readonly FailoverAnatomy[];
-  readonly causes: readonly StandingCause[];
+  readonly failovers: readonly FailoverPhases[];
+  readonly causes: readonly ActiveCause[];
   readonly exposed: readonly ExposedMaster[];
   /** The last fifty manual failovers, oldest first. */
-  readonly handovers: readonly Handover[];
+  readonly handovers: readonly ManualFailover[];
   /** The most recent merge of two clusters, if any. */
   readonly mergers: readonly Merger[];
   /** Each running Sentinel's view of each master that it monitors. */
@@ -392,7 +392,7 @@ export interface RunSummary {
   /** Open connections of real clients; absent in a world that has none. */
   readonly externalConnections?: number;
   /** External clients that are failing, waiting or subscribed, most affected first. */
-  readonly programs: readonly ProgramGroup[];
+  readonly programs: readonly ExternalClientGroup[];
   readonly operators: readonly OperatorView[];
   /** The open slots in ascending order, truncated if there are very many. */
   readonly openSlots: readonly OpenSlot[];

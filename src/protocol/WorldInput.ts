@@ -47,10 +47,10 @@ export interface FilesInput {
   readonly type: 'files.give';
   readonly node: NodeIndex;
   /** An RDB file, an append-only file, or an append-only directory with its manifest. */
-  readonly files: readonly GivenFile[];
+  readonly files: readonly UploadedFile[];
 }
 
-export interface GivenFile {
+export interface UploadedFile {
   /** The file name, without a directory. */
   readonly name: string;
   /** The contents as a binary string. */

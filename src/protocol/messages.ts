@@ -13,10 +13,10 @@ import type { RunSetup, WorkloadSetup } from './RunSetup.ts';
 import type { ScriptViews } from './ScriptView.ts';
 import type { RunSummary } from './Summary.ts';
 import type { AnswerCounts, OpenSlot, SlotTransfer } from './SlotMigration.ts';
-import type { Survey } from './Survey.ts';
+import type { ResilienceReport } from './ResilienceReport.ts';
 import type { TraceEvent } from './Trace.ts';
 import type { NodeIndex, TimedInput, WorldInput } from './WorldInput.ts';
-import type { LagMoment } from './LagMoment.ts';
+import type { LagSnapshot } from './LagSnapshot.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -35,7 +35,7 @@ export type Answer<T> =
   | { readonly ok: false; readonly error: RequestError };
 
 /** A branch of the run's history. It shares its parent's inputs up to `forkedAtUs`. */
-export interface BranchCard {
+export interface BranchSummary {
   readonly id: number;
   readonly parent: number;
   readonly forkedAtUs: number;
@@ -59,14 +59,14 @@ export interface TransportState {
 }
 
 /** A slow-motion segment, timed to last as long on screen as its caption takes to read. */
-export interface Leg {
+export interface PlaybackSegment {
   readonly untilUs: number;
   /** Duration on screen, or 0 to play the segment as fast as possible. */
   readonly seconds: number;
 }
 
 /** A look-ahead: what will happen if the user does nothing. */
-export interface Ahead {
+export interface Lookahead {
   /**
    * The time at which each claim became true, in order. Has fewer entries than requested if the
    * time limit was reached.
@@ -162,7 +162,7 @@ export interface SlotAnswer {
 }
 
 /** The result of a dry run of an operator job, assuming no other inputs. */
-export interface Foresight {
+export interface DryRunResult {
   /** False if the job would still be running after `lastsUs`. */
   readonly isOver: boolean;
   readonly lastsUs: number;
@@ -178,7 +178,7 @@ export interface Foresight {
   readonly slots: readonly OpenSlot[];
 }
 
-export interface RunMoment {
+export interface RunPosition {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
   readonly atUs: number;
@@ -187,7 +187,7 @@ export interface RunMoment {
 /** Request name → [payload, answer value]. */
 export interface Requests {
   /** Starts a new run, discarding the old one. `inputs` replay a shared run up to `atUs`. */
-  'run.open': [RunMoment, RunOpened];
+  'run.open': [RunPosition, RunOpened];
   /** Computes the summary of a run at `untilUs` without affecting the open run. */
   'run.try': [
     { readonly setup: RunSetup; readonly inputs: readonly TimedInput[]; readonly untilUs: number },
@@ -198,19 +198,19 @@ export interface Requests {
    * second or more, so it should go to an otherwise idle host. A live world takes null and
    * diagnoses its current state.
    */
-  'run.diagnose': [RunMoment | null, null];
+  'run.diagnose': [RunPosition | null, null];
   /**
    * Like `run.diagnose`, but tests the loss of each node, machine and site, and streams `survey`
    * events.
    */
-  'run.survey': [RunMoment | null, null];
+  'run.survey': [RunPosition | null, null];
   /** Returns the metrics of each run of a plan. It blocks the host until it is done. */
   'run.measure': [RunPlan, readonly RunMetrics[]];
   /**
    * Finds when a sequence of claims will become true. The look-ahead does not move the run, which
    * may keep playing.
    */
-  'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Ahead];
+  'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Lookahead];
   /** Rewinds to `atUs` on a branch whose only later inputs are `inputs`, and pauses there. */
   'run.again': [{ readonly atUs: number; readonly inputs: readonly TimedInput[] }, null];
   /** Cancels all scheduled inputs, so that only the user's own actions happen from now on. */
@@ -232,19 +232,22 @@ export interface Requests {
   'transport.step': [{ readonly by: 'event' | 'message' | 'tick'; readonly back: boolean }, null];
   'transport.runUntil': [RunUntil, null];
   /** Plays these segments in order, each at its own speed, then pauses or resumes playback. */
-  'transport.glide': [{ readonly legs: readonly Leg[]; readonly stops: boolean }, null];
+  'transport.glide': [{ readonly legs: readonly PlaybackSegment[]; readonly stops: boolean }, null];
   'transport.seek': [{ readonly atUs: number }, null];
   /** Applies an input now. After a rewind, it first creates a branch (`branched` is true). */
   'input.give': [WorldInput, { readonly branched: boolean; readonly branch: number }];
   /** Applies several inputs as one action: see `giveTogether` in `host/giveTogether.ts`. */
   'input.giveAll': [readonly WorldInput[], { readonly branched: boolean; readonly branch: number }];
   'branch.switch': [{ readonly branch: number }, null];
-  'branch.list': [null, readonly BranchCard[]];
-  'view.subscribe': [ViewWants, null];
+  'branch.list': [null, readonly BranchSummary[]];
+  'view.subscribe': [ViewSubscription, null];
   'inspect.node': [{ readonly node: NodeIndex; readonly topic: InspectTopic }, InspectAnswer];
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
-  'operator.foresee': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, Foresight];
+  'operator.foresee': [
+    { readonly node: NodeIndex; readonly argv: readonly string[] },
+    DryRunResult,
+  ];
   /** Names of commands and their syntax, for completion in the console. */
   'console.commands': [
     null,
@@ -269,7 +272,7 @@ export interface RunOpened {
 }
 
 /** The frame sections that the page subscribes to. Subscriptions never change the run. */
-export interface ViewWants {
+export interface ViewSubscription {
   readonly beliefs: boolean;
   readonly slots: boolean;
   /** The node whose slot table is shown, or -1 for the actual state. */
@@ -324,7 +327,7 @@ export interface ClientSecond {
 }
 
 /** Event name → payload. */
-export interface WallEvents {
+export interface HostEvents {
   'host.ready': { readonly protocolVersion: number; readonly engineVersion: number };
   'transport.state': TransportState;
   /** The buffer is transferred; the page returns it with `frame.return`. */
@@ -351,10 +354,10 @@ export interface WallEvents {
    * Lag samples for the times that a seek skipped without sending frames. Samples after
    * `validUntilUs` must be discarded.
    */
-  'lag.passed': { readonly moments: readonly LagMoment[]; readonly validUntilUs: number | null };
-  branches: readonly BranchCard[];
+  'lag.passed': { readonly moments: readonly LagSnapshot[]; readonly validUntilUs: number | null };
+  branches: readonly BranchSummary[];
   diagnosis: Diagnosis;
-  survey: Survey;
+  survey: ResilienceReport;
   'console.reply': ConsoleReply;
   /** An English message explaining why something could not be displayed. The run continues. */
   problem: { readonly text: string };
@@ -362,7 +365,7 @@ export interface WallEvents {
 }
 
 export type RequestName = keyof Requests;
-export type EventName = keyof WallEvents;
+export type EventName = keyof HostEvents;
 
 export type ToHost =
   | {
@@ -380,6 +383,6 @@ export type ToPage =
       readonly [K in EventName]: {
         readonly kind: 'event';
         readonly name: K;
-        readonly payload: WallEvents[K];
+        readonly payload: HostEvents[K];
       };
     }[EventName];

@@ -82,7 +82,7 @@ export const TRACE_FACTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The allowed values of enumerated facts, keyed by event kind and fact name. */
-export const FACT_WORDS: Readonly<Record<string, readonly string[]>> = {
+export const FACT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'sentinel.event event': Object.keys(SENTINEL_EVENTS),
   'cluster.state state': ['ok', 'fail'],
   'cluster.state reason': ['slots', 'minority', 'startup', 'ok'],

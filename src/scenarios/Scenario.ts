@@ -10,14 +10,14 @@ import type { TimedInput } from '../protocol/WorldInput.ts';
  * Localized text that belongs to one scenario. The scenario's name is in the page's string tables
  * instead.
  */
-export interface Said {
+export interface LocalizedText {
   readonly en: string;
   readonly zh: string;
 }
 
 export interface Choice {
   /** The label of this option in the scenario's switch. Absent if the scenario has no switch. */
-  readonly label?: Said;
+  readonly label?: LocalizedText;
   /**
    * If the scenario has a switch, the run is named after the scenario, a hyphen and the option's
    * index.
@@ -31,9 +31,9 @@ export interface Scenario {
   /** `topbar.scenario_<name>` */
   readonly name: string;
   /** What to watch for. Absent if the name or the headline already explains it. */
-  readonly about?: Said;
+  readonly about?: LocalizedText;
   /** The setting in which the scenario's runs differ. */
-  readonly setting?: Said;
+  readonly setting?: LocalizedText;
   /**
    * At least one. The first is opened by default, and is the one that shows the failure if there is
    * any.

@@ -3,7 +3,7 @@
  * survives.
  */
 import type { TimedInput } from '../protocol/WorldInput.ts';
-import { operation, typed } from './operate/cluster.ts';
+import { operation, consoleCommand } from './operate/cluster.ts';
 import type { Scenario } from './Scenario.ts';
 import { at, cut, HEAL, kill } from './sentinel/watch.ts';
 
@@ -20,16 +20,16 @@ const take = (worker: string): string =>
  * has just arrived.
  */
 const BEFORE: readonly TimedInput[] = [
-  ...at(5, typed(B, 'XGROUP CREATE jobs workers $ MKSTREAM')),
-  ...['kim', 'lee', 'max'].flatMap((to, n) => at(5.5 + n / 2, typed(B, add(n + 1, to)))),
-  ...at(7, typed(B, take('ann'))),
-  ...at(7.5, typed(B, 'XACK jobs workers 1')),
-  ...at(8, typed(B, take('ann'))),
+  ...at(5, consoleCommand(B, 'XGROUP CREATE jobs workers $ MKSTREAM')),
+  ...['kim', 'lee', 'max'].flatMap((to, n) => at(5.5 + n / 2, consoleCommand(B, add(n + 1, to)))),
+  ...at(7, consoleCommand(B, take('ann'))),
+  ...at(7.5, consoleCommand(B, 'XACK jobs workers 1')),
+  ...at(8, consoleCommand(B, take('ann'))),
 ];
 const LAST_SECOND: readonly TimedInput[] = [
-  ...at(9.2, typed(B, 'XACK jobs workers 2')),
-  ...at(9.4, typed(B, take('ann'))),
-  ...at(9.6, typed(B, add(4, 'noa'))),
+  ...at(9.2, consoleCommand(B, 'XACK jobs workers 2')),
+  ...at(9.4, consoleCommand(B, take('ann'))),
+  ...at(9.6, consoleCommand(B, add(4, 'noa'))),
   ...at(10, ...kill(B)),
 ];
 /**
@@ -37,11 +37,11 @@ const LAST_SECOND: readonly TimedInput[] = [
  * undelivered jobs.
  */
 const after = (done: string): readonly TimedInput[] => [
-  ...at(16, typed(B1, 'XPENDING jobs workers - + 10')),
-  ...at(18, typed(B1, 'XAUTOCLAIM jobs workers bob 5000 0')),
-  ...at(20, typed(B1, take('bob'))),
-  ...at(22, typed(B1, `XACK jobs workers ${done}`)),
-  ...at(24, typed(B1, 'XLEN jobs')),
+  ...at(16, consoleCommand(B1, 'XPENDING jobs workers - + 10')),
+  ...at(18, consoleCommand(B1, 'XAUTOCLAIM jobs workers bob 5000 0')),
+  ...at(20, consoleCommand(B1, take('bob'))),
+  ...at(22, consoleCommand(B1, `XACK jobs workers ${done}`)),
+  ...at(24, consoleCommand(B1, 'XLEN jobs')),
 ];
 
 export const JOB_QUEUE: Scenario = operation(

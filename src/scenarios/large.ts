@@ -7,7 +7,7 @@ import type { RunSetup } from '../protocol/RunSetup.ts';
 import { nodesBySite, overSites } from '../formats/setup/sites.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
-import type { Choice, Said, Scenario } from './Scenario.ts';
+import type { Choice, LocalizedText, Scenario } from './Scenario.ts';
 import { at, cut, kill } from './sentinel/watch.ts';
 
 /** One-way latency for a 1 ms round trip, as between the zones of a cloud region. */
@@ -15,7 +15,7 @@ const SITE_LATENCY_US = 500;
 const FAULT_S = 10;
 
 interface Run {
-  readonly label: string | Said;
+  readonly label: string | LocalizedText;
   readonly config?: RunSetup['config'];
   readonly inputs: (sites: readonly (readonly number[])[]) => readonly TimedInput[];
 }
@@ -46,7 +46,7 @@ function choicesOf(
  */
 const [IP, IQ] = [249, 250];
 
-function cutOffAndKill(label: Said, master: number): Run {
+function cutOffAndKill(label: LocalizedText, master: number): Run {
   return {
     label,
     config: { 'cluster-require-full-coverage': 'no' },

@@ -18,7 +18,7 @@ export const SENTINELS: SentinelCounts = {
   knowReplicas: true,
 };
 
-export const WATCHED: CountedSetup = {
+export const SENTINEL_SETUP: CountedSetup = {
   ...DEFAULT_SETUP,
   scenario: 'watched',
   topology: { ...REPLICATED, sentinels: SENTINELS },
@@ -26,8 +26,8 @@ export const WATCHED: CountedSetup = {
 };
 
 /** The same deployment without Sentinels, so failover is manual. */
-export const PLAIN: CountedSetup = {
-  ...WATCHED,
+export const STANDALONE_SETUP: CountedSetup = {
+  ...SENTINEL_SETUP,
   scenario: 'plain',
   topology: REPLICATED,
 };

@@ -14,17 +14,17 @@ import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { dropClockStep } from './link/applyTransport.ts';
 import { topologyOf } from '../formats/setup/countSetup.ts';
 import { cursorStore } from './time/cursor.ts';
-import { noteDeed } from './lesson/lesson.ts';
+import { recordUserAction } from './lesson/lesson.ts';
 import { isolateNames } from './isolateNames.ts';
 import { askHost } from './link/link.ts';
 import { endNotice, endNotices, notify } from './notices.ts';
 import { runStore } from './run.ts';
 import { clearSelection, selectNode } from './selection.ts';
-import { beginConsole } from './console/consoleLog.ts';
-import { lookThrough, EVERYONE } from './layout.ts';
+import { resetConsole } from './console/consoleLog.ts';
+import { showViewOf, ACTUAL_STATE } from './layout.ts';
 
 /** Requests that start or stop playback. */
-const STEERING: ReadonlySet<RequestName> = new Set([
+const PLAYBACK_REQUESTS: ReadonlySet<RequestName> = new Set([
   'transport.play',
   'transport.pause',
   'transport.runUntil',
@@ -36,17 +36,17 @@ let timesSteered = 0;
  * Returns a function that reports whether the user has played, paused or stepped since this call.
  * Used by tasks that start playback when they finish.
  */
-export function watchSteering(): () => boolean {
+export function watchPlaybackControl(): () => boolean {
   const before = timesSteered;
   return () => timesSteered !== before;
 }
 
 /** Sends a request to the host, and shows a notice if it is rejected. */
-export async function order<K extends RequestName>(
+export async function requestOrNotify<K extends RequestName>(
   name: K,
   payload: Requests[K][0],
 ): Promise<Answer<Requests[K][1]>> {
-  if (STEERING.has(name)) timesSteered++;
+  if (PLAYBACK_REQUESTS.has(name)) timesSteered++;
   const answer = await askHost(name, payload);
   if (answer.ok) endNotice('deed');
   // A crash has its own screen, which may appear shortly after this reply.
@@ -70,7 +70,7 @@ function notifyRefusal({ code, params = {}, text }: RequestError): void {
 /** @returns false if the input was rejected */
 export async function giveInput(input: WorldInput): Promise<boolean> {
   cursorStore.setState({ atUs: null });
-  return noteGiven(await order('input.give', input), [input]);
+  return noteGiven(await requestOrNotify('input.give', input), [input]);
 }
 
 /**
@@ -81,7 +81,7 @@ export async function giveTogether(inputs: readonly WorldInput[]): Promise<boole
   const [first] = inputs;
   if (first !== undefined && inputs.length === 1) return giveInput(first);
   cursorStore.setState({ atUs: null });
-  return noteGiven(await order('input.giveAll', inputs), inputs);
+  return noteGiven(await requestOrNotify('input.giveAll', inputs), inputs);
 }
 
 function noteGiven(
@@ -89,29 +89,29 @@ function noteGiven(
   inputs: readonly WorldInput[],
 ): boolean {
   if (answer.ok && answer.value.branched) notify('branched', 'calm');
-  if (answer.ok) inputs.forEach(noteDeed);
+  if (answer.ok) inputs.forEach(recordUserAction);
   return answer.ok;
 }
 
 /** @returns false if the workload was rejected */
 export async function setWorkload(workload: WorkloadSetup): Promise<boolean> {
-  const answer = await order('workload.set', workload);
+  const answer = await requestOrNotify('workload.set', workload);
   if (answer.ok && answer.value.branched) notify('branched', 'calm');
-  if (answer.ok) noteDeed({ type: 'workload.set', workload });
+  if (answer.ok) recordUserAction({ type: 'workload.set', workload });
   return answer.ok;
 }
 
 export function togglePlaying(): void {
   const { playing } = runStore.getState().transport;
   cursorStore.setState({ atUs: null });
-  void order(playing ? 'transport.pause' : 'transport.play', null);
+  void requestOrNotify(playing ? 'transport.pause' : 'transport.play', null);
 }
 
 let speedOrdered: number | null = null;
 
 export function setSpeed(speed: number): void {
   speedOrdered = speed;
-  void order('transport.speed', { speed }).then(() => {
+  void requestOrNotify('transport.speed', { speed }).then(() => {
     if (speedOrdered === speed) speedOrdered = null;
   });
 }
@@ -120,13 +120,13 @@ export function setSpeed(speed: number): void {
  * Returns the most recently requested speed, so that repeated key presses need not wait for the
  * host to confirm it.
  */
-export function wantedSpeed(): number {
+export function requestedSpeed(): number {
   return speedOrdered ?? runStore.getState().transport.speed;
 }
 
 export function switchBranch(branch: number): void {
   endNotice('branch');
-  void order('branch.switch', { branch });
+  void requestOrNotify('branch.switch', { branch });
 }
 
 /**
@@ -156,29 +156,29 @@ export async function openRun(
 ): Promise<boolean> {
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
   const atUs = momentUs ?? settledAtUs(setup);
-  const wasSteered = watchSteering();
+  const wasSteered = watchPlaybackControl();
   // A large cluster takes seconds to start and longer to reach the target time, so open it at 0 and
   // show the seek.
   const isSlow = setup.processes.length > FEW_NODES_MAX;
   if (isSlow) notify('starting');
-  const answer = await order('run.open', { setup, inputs, atUs: isSlow ? 0 : atUs });
+  const answer = await requestOrNotify('run.open', { setup, inputs, atUs: isSlow ? 0 : atUs });
   if (!answer.ok) return false;
-  becomeOpened(answer.value);
-  if (isSlow) await order('transport.seek', { atUs });
-  if (!wasSteered()) void order('transport.play', null);
+  applyOpenedRun(answer.value);
+  if (isSlow) await requestOrNotify('transport.seek', { atUs });
+  if (!wasSteered()) void requestOrNotify('transport.play', null);
   return true;
 }
 
 /** Attaches to the world that the host is already running. */
 export async function attachRun(): Promise<void> {
   const answer = await askHost('run.attach', null);
-  if (answer.ok) becomeOpened(answer.value);
+  if (answer.ok) applyOpenedRun(answer.value);
 }
 
 /**
  * Switches the page to a newly opened run, and clears all state that referred to the previous one.
  */
-export function becomeOpened(opened: RunOpened): void {
+export function applyOpenedRun(opened: RunOpened): void {
   dropClockStep();
   endNotices();
   // Select the first master so that the fault buttons are usable immediately. A large cluster
@@ -186,8 +186,8 @@ export function becomeOpened(opened: RunOpened): void {
   clearSelection();
   const { length } = opened.summary.nodes;
   selectNode(length > 0 && length <= FEW_NODES_MAX ? 0 : null);
-  beginConsole();
-  lookThrough(EVERYONE);
+  resetConsole();
+  showViewOf(ACTUAL_STATE);
   cursorStore.setState({ atUs: null, hoverAtUs: null });
   runStore.setState((state) => ({
     phase: 'running',

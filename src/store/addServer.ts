@@ -5,20 +5,20 @@
  */
 import { isSentinel } from '../protocol/deployment.ts';
 import { hostIp, shardLetter } from '../formats/setup/expandSetup.ts';
-import type { NodeCard } from '../protocol/Summary.ts';
+import type { NodeSummary } from '../protocol/Summary.ts';
 import { mastersNamed } from '../formats/setup/mastersNamed.ts';
 import type { SentinelView } from '../protocol/sentinel/SentinelView.ts';
 import type { ProcessAddInput } from '../protocol/WorldInput.ts';
 import { giveInput } from './actions.ts';
-import { latestOf, masterToCopy } from './masterToCopy.ts';
+import { latestOf, masterToReplicate } from './masterToReplicate.ts';
 import { factsOfNow, isRunningMaster } from './nodeFacts.ts';
-import { typeAt } from './console/openConsoleLine.ts';
+import { typeAt } from './console/submitConsoleLine.ts';
 import { isClusterRun, runStore } from './run.ts';
 import { selectionStore, selectNode } from './selection.ts';
 
 const FIRST_PORT = 7_000;
 
-type Known = Pick<NodeCard, 'name' | 'ip' | 'port' | 'shard' | 'kind'>;
+type KnownNode = Pick<NodeSummary, 'name' | 'ip' | 'port' | 'shard' | 'kind'>;
 
 /** Returns the first value of `make` that is not taken, counting up from `from`. */
 function free<T>(make: (at: number) => T, taken: readonly T[], from: number): T {
@@ -28,7 +28,7 @@ function free<T>(make: (at: number) => T, taken: readonly T[], from: number): T 
 }
 
 /** Returns an unused IP address and an unused port. */
-function freePlace(cards: readonly Known[]): { readonly ip: string; readonly port: number } {
+function freeAddress(cards: readonly KnownNode[]): { readonly ip: string; readonly port: number } {
   const addresses = cards.map(({ ip }) => ip);
   const ports = cards.map(({ port }) => port);
   return {
@@ -42,14 +42,14 @@ function freePlace(cards: readonly Known[]): { readonly ip: string; readonly por
  *
  * @param master the master to replicate from startup, or null for an empty node with no peers
  */
-export function newServer(cards: readonly Known[], master: Known | null): ProcessAddInput {
+export function newServer(cards: readonly KnownNode[], master: KnownNode | null): ProcessAddInput {
   const names = cards.map(({ name }) => name);
   const shards = Math.max(-1, ...cards.map(({ shard }) => shard)) + 1;
   // Use the name of the shard's first node, because after a failover the master has a replica's
   // name.
   const first = cards.find(({ shard }) => shard === master?.shard)?.name ?? '';
   const nameOf = (at: number): string => (master === null ? shardLetter(at) : `${first}/${at}`);
-  const { ip, port } = freePlace(cards);
+  const { ip, port } = freeAddress(cards);
   return {
     type: 'process.add',
     process: {
@@ -69,7 +69,7 @@ export async function addServer(): Promise<void> {
   const facts = factsOfNow();
   const isCluster = isClusterRun(run);
   const chosen = selectionStore.getState().node;
-  const source = isCluster ? null : masterToCopy({ cards: nodes, facts, sentinels }, chosen);
+  const source = isCluster ? null : masterToReplicate({ cards: nodes, facts, sentinels }, chosen);
   const input = newServer(nodes, nodes[source ?? -1] ?? null);
   if (!(await giveInput(input))) return;
   selectWhenThere(nodes.length);
@@ -81,7 +81,7 @@ export async function addServer(): Promise<void> {
 /**
  * Matches sentinel.conf lines that are specific to one Sentinel or that record its runtime state.
  */
-const ITS_OWN = /^sentinel (myid|known-|announce-|(current|config|leader)-epoch)/;
+const INSTANCE_SPECIFIC = /^sentinel (myid|known-|announce-|(current|config|leader)-epoch)/;
 
 /**
  * Builds the input that adds a Sentinel. It gets the first Sentinel's initial configuration,
@@ -93,13 +93,15 @@ const ITS_OWN = /^sentinel (myid|known-|announce-|(current|config|leader)-epoch)
  * @param masters the running masters, used as a fallback if no Sentinel has a view
  */
 export function newSentinel(
-  cards: readonly Known[],
+  cards: readonly KnownNode[],
   told: Readonly<Record<string, string>>,
   views: readonly SentinelView[],
-  masters: readonly Known[],
+  masters: readonly KnownNode[],
 ): ProcessAddInput {
   const names = cards.map(({ name }) => name);
-  const config = Object.fromEntries(Object.entries(told).filter(([line]) => !ITS_OWN.test(line)));
+  const config = Object.fromEntries(
+    Object.entries(told).filter(([line]) => !INSTANCE_SPECIFIC.test(line)),
+  );
   for (const { line, name, ip, port, quorum } of mastersNamed(told)) {
     const view = latestOf(views.filter((each) => each.name === name));
     const shard = cards.find((card) => card.ip === ip && card.port === port)?.shard;
@@ -111,7 +113,7 @@ export function newSentinel(
       config[`sentinel known-replica ${name} ${replica.ip} ${replica.port}`] = '';
     }
   }
-  const { ip, port } = freePlace(cards);
+  const { ip, port } = freeAddress(cards);
   const name = free((at) => `S${at}`, names, 1);
   return {
     type: 'process.add',

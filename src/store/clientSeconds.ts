@@ -1,9 +1,9 @@
 /**
  * The per-second client results received from the host, for use by charts. Stored outside React.
  */
-import type { ClientSecond, WallEvents } from '../protocol/messages.ts';
+import type { ClientSecond, HostEvents } from '../protocol/messages.ts';
 
-type Listener = (told: WallEvents['clients.seconds']) => void;
+type Listener = (told: HostEvents['clients.seconds']) => void;
 
 /** Older seconds are dropped, as on the host. The limit is more than the charts show. */
 const SECONDS_MAX = 3_600;
@@ -11,7 +11,7 @@ const SECONDS_MAX = 3_600;
 let seconds: readonly ClientSecond[] = [];
 const listeners = new Set<Listener>();
 
-export function applyClientSeconds(told: WallEvents['clients.seconds']): void {
+export function applyClientSeconds(told: HostEvents['clients.seconds']): void {
   const known = told.reset ? [] : seconds;
   seconds = [...known, ...told.seconds].slice(-SECONDS_MAX);
   for (const listener of listeners) listener(told);

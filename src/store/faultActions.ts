@@ -12,25 +12,32 @@ import {
   type FaultInput,
   type FaultType,
 } from '../protocol/faults/faults.table.ts';
-import { NEEDS, type Need, type NodeState, type Offer } from '../protocol/faults/FaultRow.ts';
+import {
+  NEEDS,
+  type Need,
+  type NodeState,
+  type FaultActionRow,
+} from '../protocol/faults/FaultRow.ts';
 import type { LinkFault, NodeFault, NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 
-interface Offered extends Offer {
+interface FaultActionSpec extends FaultActionRow {
   readonly type: FaultType;
   readonly icon: FaultIcon;
 }
 
 /** The definition of each action, in menu order. */
-export const OFFERS = Object.fromEntries(
+export const FAULT_ACTION_SPECS = Object.fromEntries(
   FAULT_TYPES.flatMap((type) =>
     Object.entries(FAULT_ROWS[type].offers).map(([action, offer]) => [action, { ...offer, type }]),
   ),
-) as unknown as Readonly<Record<FaultAction, Offered>>;
+) as unknown as Readonly<Record<FaultAction, FaultActionSpec>>;
 
-export const FAULT_ACTIONS = Object.keys(OFFERS) as readonly FaultAction[];
+export const FAULT_ACTIONS = Object.keys(FAULT_ACTION_SPECS) as readonly FaultAction[];
 
 /** The distinct keyboard shortcuts, in the format that `Kbd` displays. */
-export const FAULT_KEYS = [...new Set(FAULT_ACTIONS.map((action) => OFFERS[action].keys))];
+export const FAULT_KEYS = [
+  ...new Set(FAULT_ACTIONS.map((action) => FAULT_ACTION_SPECS[action].keys)),
+];
 
 export type WhyNot =
   | 'nothingSelected'
@@ -61,7 +68,7 @@ export function decideFault(action: FaultAction, context: FaultContext): FaultPl
   if (action === 'heal') return heal(context.faults);
   const { group, states } = context;
   if (group.length === 0) return no('nothingSelected');
-  const { type, needs = FAULT_ROWS[type].needs } = OFFERS[action];
+  const { type, needs = FAULT_ROWS[type].needs } = FAULT_ACTION_SPECS[action];
   if (needs === undefined) {
     const others = states.map((_, node) => node).filter((node) => !group.includes(node));
     return others.length > 0 ? yes([linkFault(action, group, others)]) : no('everyone');
@@ -75,7 +82,7 @@ export function decideFault(action: FaultAction, context: FaultContext): FaultPl
 }
 
 function isUndoing(action: FaultAction): boolean {
-  return FAULT_ROWS[OFFERS[action].type].undoneBy === undefined;
+  return FAULT_ROWS[FAULT_ACTION_SPECS[action].type].undoneBy === undefined;
 }
 
 /**
@@ -83,7 +90,7 @@ function isUndoing(action: FaultAction): boolean {
  * a fault to undo.
  */
 export function actionOfKey(keys: string, context: FaultContext): FaultAction {
-  const sharing = FAULT_ACTIONS.filter((action) => OFFERS[action].keys === keys);
+  const sharing = FAULT_ACTIONS.filter((action) => FAULT_ACTION_SPECS[action].keys === keys);
   const undoing = sharing.find(
     (action) => isUndoing(action) && decideFault(action, context).canAct,
   );
@@ -95,14 +102,14 @@ export function actionOfKey(keys: string, context: FaultContext): FaultAction {
  * when they apply.
  */
 export function isWorthShowing(action: FaultAction, context: FaultContext): boolean {
-  const { keys, toolbar } = OFFERS[action];
+  const { keys, toolbar } = FAULT_ACTION_SPECS[action];
   if (actionOfKey(keys, context) !== action) return false;
   return toolbar !== undefined || !isUndoing(action) || decideFault(action, context).canAct;
 }
 
 /** Actions for the links between two groups. */
 export const LINK_ACTIONS = FAULT_ACTIONS.filter(
-  (action) => 'from' in FAULT_ROWS[OFFERS[action].type].fields,
+  (action) => 'from' in FAULT_ROWS[FAULT_ACTION_SPECS[action].type].fields,
 );
 
 /** Builds a fault that affects all links between two groups of nodes. */
@@ -116,7 +123,7 @@ export function linkFault(
 
 /** Builds a fault input from its target nodes and the fixed fields in the fault table. */
 function input(action: FaultAction, whom: Readonly<Record<string, unknown>>): WorldInput {
-  const { type, with: fields } = OFFERS[action];
+  const { type, with: fields } = FAULT_ACTION_SPECS[action];
   return { type, ...whom, ...fields } as FaultInput;
 }
 

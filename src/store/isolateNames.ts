@@ -1,12 +1,12 @@
 import { isolate } from '../base/isolate.ts';
-import type { NodeCard, RunSummary } from '../protocol/Summary.ts';
+import type { NodeSummary, RunSummary } from '../protocol/Summary.ts';
 
 /**
  * Makes node names safe to display (see `isolate`). Names from links and files are arbitrary text,
  * and must not disturb the sentences and drawings around them.
  */
 export function isolateNames(summary: RunSummary): RunSummary {
-  const isFit = ({ name }: NodeCard): boolean => isolate(name) === name;
+  const isFit = ({ name }: NodeSummary): boolean => isolate(name) === name;
   if (summary.nodes.every(isFit)) return summary;
   return {
     ...summary,

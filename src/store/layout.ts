@@ -37,7 +37,7 @@ export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
 
 /** The `seenBy` value that shows the actual state instead of one node's view. */
-export const EVERYONE = -1;
+export const ACTUAL_STATE = -1;
 
 export interface LayoutState {
   /** Name of the centre panel. An unknown name falls back to the Overview. */
@@ -48,7 +48,7 @@ export interface LayoutState {
   readonly openDocks: readonly DockName[];
   /** The part that the `start` dialog shows. */
   readonly startPart: StartPart;
-  /** The node whose view the topology and the slot map show, or `EVERYONE` for the actual state. */
+  /** The node whose view the topology and the slot map show, or `ACTUAL_STATE` for the actual state. */
   readonly seenBy: NodeIndex;
   /** Name of the panel that covers the right-hand panels, or null if there is none. */
   readonly cover: string | null;
@@ -65,7 +65,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   sheetTab: 'overview',
   openDocks: recallDocks(),
   startPart: 'scenarios',
-  seenBy: EVERYONE,
+  seenBy: ACTUAL_STATE,
   cover: null,
   dialog: null,
   isPresenting: false,
@@ -118,7 +118,7 @@ export function showInspectorTab(inspectorTab: InspectorTab): void {
   layoutStore.setState({ inspectorTab });
 }
 
-export function lookThrough(seenBy: NodeIndex): void {
+export function showViewOf(seenBy: NodeIndex): void {
   layoutStore.setState({ seenBy });
 }
 
@@ -138,6 +138,6 @@ export function canOpenStart(): boolean {
   return EMBEDDING === null && !runStore.getState().isLive;
 }
 
-export function setDrawingWall(isDrawingWall: boolean): void {
+export function setDrawingPartition(isDrawingWall: boolean): void {
   layoutStore.setState({ isDrawingWall });
 }

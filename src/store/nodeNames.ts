@@ -1,6 +1,6 @@
 /** The names of the run's nodes. */
 import { nameAt } from '../protocol/deployment.ts';
-import type { NodeCard } from '../protocol/Summary.ts';
+import type { NodeSummary } from '../protocol/Summary.ts';
 import { runStore, useRun, type RunState } from './run.ts';
 
 type NameOf = (node: number) => string;
@@ -19,7 +19,7 @@ export function useNameOf(): NameOf {
  */
 export const nameOf: NameOf = (node) => namesOf(runStore.getState())(node);
 
-const known: { cards: readonly NodeCard[]; nameOf: NameOf } = { cards: [], nameOf: namesIn([]) };
+const known: { cards: readonly NodeSummary[]; nameOf: NameOf } = { cards: [], nameOf: namesIn([]) };
 
 function namesOf({ summary }: Pick<RunState, 'summary'>): NameOf {
   const cards = summary?.nodes ?? [];
@@ -31,6 +31,6 @@ function namesOf({ summary }: Pick<RunState, 'summary'>): NameOf {
   return known.nameOf;
 }
 
-function namesIn(cards: readonly NodeCard[]): NameOf {
+function namesIn(cards: readonly NodeSummary[]): NameOf {
   return (node) => nameAt(cards, node);
 }

@@ -1,13 +1,13 @@
 /** The sources of the lag charts: frames, and the lag that the host sampled during a seek. */
-import type { WallEvents } from '../protocol/messages.ts';
+import type { HostEvents } from '../protocol/messages.ts';
 
-export { readLagMoment } from '../protocol/LagMoment.ts';
+export { readLagSnapshot } from '../protocol/LagSnapshot.ts';
 
-type Listener = (passed: WallEvents['lag.passed']) => void;
+type Listener = (passed: HostEvents['lag.passed']) => void;
 
 const listeners = new Set<Listener>();
 
-export function applyPassedLag(passed: WallEvents['lag.passed']): void {
+export function applyPassedLag(passed: HostEvents['lag.passed']): void {
   for (const listener of listeners) listener(passed);
 }
 

@@ -1,5 +1,5 @@
 /** The current workload, which may have been changed during the run. */
-import { asking, type WorkloadSetup } from '../protocol/RunSetup.ts';
+import { withoutFixedAddress, type WorkloadSetup } from '../protocol/RunSetup.ts';
 import { inputsOfBranch, runStore } from './run.ts';
 
 /**
@@ -10,7 +10,7 @@ import { inputsOfBranch, runStore } from './run.ts';
 export function workloadWith(isFixed: boolean): WorkloadSetup | null {
   const present = presentWorkload();
   if (present === null) return null;
-  return isFixed ? { ...present, fixedAddress: true } : asking(present);
+  return isFixed ? { ...present, fixedAddress: true } : withoutFixedAddress(present);
 }
 
 function presentWorkload(): WorkloadSetup | null {

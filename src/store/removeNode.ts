@@ -2,7 +2,7 @@
  * Removes a node from a cluster. A master first moves its slots to the other masters, then
  * redis-cli makes all nodes forget it.
  */
-import type { NodeCard } from '../protocol/Summary.ts';
+import type { NodeSummary } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import type { NodeFacts } from './nodeFacts.ts';
 import { isRunningMaster } from './nodeFacts.ts';
@@ -19,7 +19,7 @@ export interface Removal {
  */
 export function removalOf(
   node: NodeIndex,
-  cards: readonly NodeCard[],
+  cards: readonly NodeSummary[],
   facts: readonly NodeFacts[],
 ): Removal | null {
   const owns = (at: number): boolean => isRunningMaster(facts[at]) && (facts[at]?.slots ?? 0) > 0;

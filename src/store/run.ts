@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { hasSlots } from '../protocol/deployment.ts';
 import type { Diagnosis } from '../protocol/Diagnosis.ts';
 import type {
-  BranchCard,
+  BranchSummary,
   CrashReport,
   TransportState,
   RequestError,
@@ -12,7 +12,7 @@ import type {
 import type { SharedNote } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
-import type { Survey } from '../protocol/Survey.ts';
+import type { ResilienceReport } from '../protocol/ResilienceReport.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
 export interface RunState {
@@ -27,7 +27,7 @@ export interface RunState {
   readonly setup: RunSetup | null;
   readonly summary: RunSummary | null;
   readonly transport: TransportState;
-  readonly branches: readonly BranchCard[];
+  readonly branches: readonly BranchSummary[];
   readonly crash: CrashReport | null;
   /** Why the link in the address bar could not be opened. */
   readonly linkError: RequestError | null;
@@ -44,7 +44,7 @@ export interface RunState {
    * The simulated effect of each possible failure so far, or null if it has not been requested
    * since the last action.
    */
-  readonly survey: Survey | 'asked' | null;
+  readonly survey: ResilienceReport | 'asked' | null;
   /** Incremented whenever a run is opened. A change invalidates everything that was drawn. */
   readonly generation: number;
 }
@@ -88,7 +88,7 @@ export function inputsOfBranch(): readonly TimedInput[] {
  * Returns a key that changes with every new action, run or branch. A change invalidates earlier
  * analysis results.
  */
-export function deedsOf({ generation, branches, transport }: RunState): string {
+export function historyKeyOf({ generation, branches, transport }: RunState): string {
   const counts = branches.map(({ inputs }) => inputs.length).join('+');
   return `${generation}/${transport.branch}/${counts}`;
 }

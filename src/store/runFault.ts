@@ -3,12 +3,17 @@ import { NodeField, ProcessState } from '../protocol/Frame.ts';
 import type { FaultAction } from '../protocol/faults/faults.table.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { giveTogether } from './actions.ts';
-import { decideFault, OFFERS, type FaultContext, type FaultPlan } from './faultActions.ts';
+import {
+  decideFault,
+  FAULT_ACTION_SPECS,
+  type FaultContext,
+  type FaultPlan,
+} from './faultActions.ts';
 import { frames } from './link/link.ts';
 import { notify } from './notices.ts';
 import { readFacts } from './nodeFacts.ts';
 import { runStore } from './run.ts';
-import { aimOf, selectionStore } from './selection.ts';
+import { targetsOf, selectionStore } from './selection.ts';
 
 /** Returns the current state of the nodes that a fault would affect. */
 export function faultContext(
@@ -26,12 +31,12 @@ export function faultContext(
 
 /** Returns the fault context for the nodes that a keyboard shortcut currently targets. */
 export function contextOfKey(keys: string): FaultContext {
-  return faultContext(aimOf(selectionStore.getState(), keys));
+  return faultContext(targetsOf(selectionStore.getState(), keys));
 }
 
 export function planFault(
   action: FaultAction,
-  group: readonly NodeIndex[] = contextOfKey(OFFERS[action].keys).group,
+  group: readonly NodeIndex[] = contextOfKey(FAULT_ACTION_SPECS[action].keys).group,
 ): FaultPlan {
   return decideFault(action, faultContext(group));
 }

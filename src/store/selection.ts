@@ -22,10 +22,10 @@ export interface SelectionState {
    * The fault that a button currently suggests for one node. Its shortcut applies that fault while
    * nothing is selected.
    */
-  readonly offered: Offered | null;
+  readonly offered: SuggestedFault | null;
 }
 
-export interface Offered {
+export interface SuggestedFault {
   readonly keys: string;
   readonly group: readonly [NodeIndex];
 }
@@ -76,7 +76,7 @@ export function selectLink(link: readonly [NodeIndex, NodeIndex]): void {
 }
 
 /** Returns the nodes targeted by a fault palette shortcut and by its button. */
-export function aimOf(
+export function targetsOf(
   { group, link, offered }: Pick<SelectionState, 'group' | 'link' | 'offered'>,
   keys: string,
 ): readonly NodeIndex[] {
@@ -85,7 +85,7 @@ export function aimOf(
 }
 
 /** @param node the suggested node, or -1 to clear the suggestion */
-export function offerOn(node: NodeIndex, keys: string): void {
+export function suggestFaultOn(node: NodeIndex, keys: string): void {
   selectionStore.setState({ offered: node < 0 ? null : { keys, group: [node] } });
 }
 

@@ -30,12 +30,12 @@ export function useFollowedRow(
   }, [listId]);
   useEffect(() => {
     followed.current = row;
-    if (isFollowing.current && row >= 0) bringIntoSight(box.current, row * rowPx, rowPx);
+    if (isFollowing.current && row >= 0) scrollRowIntoView(box.current, row * rowPx, rowPx);
   }, [box, row, rowPx]);
 }
 
 /** Scrolls by the minimum needed to bring a row into view. */
-export function bringIntoSight(box: HTMLElement | null, top: number, rowPx: number): void {
+export function scrollRowIntoView(box: HTMLElement | null, top: number, rowPx: number): void {
   if (box === null) return;
   if (top < box.scrollTop) box.scrollTop = top;
   else if (top + rowPx > box.scrollTop + box.clientHeight)

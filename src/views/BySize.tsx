@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { useIsCrowd } from './useIsCrowd.ts';
+import { useIsLargeCluster } from './useIsLargeCluster.ts';
 
 /** Renders one of two views, depending on the number of nodes in the open run. */
 export function BySize({ few, crowd }: { readonly few: ReactNode; readonly crowd: ReactNode }) {
-  return useIsCrowd() ? crowd : few;
+  return useIsLargeCluster() ? crowd : few;
 }

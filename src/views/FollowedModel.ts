@@ -1,10 +1,10 @@
 /** Builds a `TimelineModel` from the trace list, and keeps it up to date. */
 import { isolate } from '../base/isolate.ts';
-import { isCrowd } from '../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../charts/crowd/isLargeCluster.ts';
 import { appendTrace } from '../charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../charts/timeline/TimelineModel.ts';
 import type { TimelineModel } from '../charts/timeline/TimelineModel.ts';
-import type { NodeCard, RunSummary } from '../protocol/Summary.ts';
+import type { NodeSummary, RunSummary } from '../protocol/Summary.ts';
 import { topologyOf } from '../formats/setup/countSetup.ts';
 import { inputsOfBranch, runStore } from '../store/run.ts';
 import { selectionStore } from '../store/selection.ts';
@@ -67,13 +67,13 @@ function lanedNodes(
   { nodes, shards }: RunSummary,
   focus: number | null,
 ): readonly number[] | undefined {
-  if (!isCrowd(nodes.length)) return undefined;
+  if (!isLargeCluster(nodes.length)) return undefined;
   const card = nodes[focus ?? -1];
   return card === undefined ? [] : (shards[card.shard]?.nodes ?? [card.index]);
 }
 
 /** Starts the lane of each added node at the time when it was added. */
-function beginJoined({ lanes }: TimelineModel, nodes: readonly NodeCard[]): void {
+function beginJoined({ lanes }: TimelineModel, nodes: readonly NodeSummary[]): void {
   for (const { atUs, input } of inputsOfBranch()) {
     if (input.type !== 'process.add') continue;
     const joined = nodes.find(({ name }) => name === isolate(input.process.name));

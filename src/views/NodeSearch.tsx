@@ -1,13 +1,13 @@
 import { Search } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { useT } from '../i18n/useT.ts';
-import type { NodeCard } from '../protocol/Summary.ts';
+import type { NodeSummary } from '../protocol/Summary.ts';
 import { CommandBox, type CommandRow } from '../ui/CommandBox.tsx';
 import styles from './NodeSearch.module.css';
 
 export interface NodeSelectProps {
   readonly label: string;
-  readonly cards: readonly NodeCard[];
+  readonly cards: readonly NodeSummary[];
   /** The selected node, or -1. */
   readonly node: number;
   /** The label of the "no node" option. If absent, a node must be chosen. */
@@ -65,6 +65,6 @@ export function NodeSearch(props: NodeSelectProps) {
   );
 }
 
-function withAddress({ name, ip, port }: NodeCard): string {
+function withAddress({ name, ip, port }: NodeSummary): string {
   return `${name} ${ip}:${port}`;
 }

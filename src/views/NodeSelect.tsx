@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
 import { byShard } from '../charts/byShard.ts';
-import { isCrowd } from '../charts/crowd/isCrowd.ts';
-import { later } from '../ui/later.tsx';
+import { isLargeCluster } from '../charts/crowd/isLargeCluster.ts';
+import { lazyComponent } from '../ui/lazy.tsx';
 import type { NodeSelectProps } from './NodeSearch.tsx';
 
-const NodeSearch = later(() => import('./NodeSearch.tsx').then((part) => part.NodeSearch));
+const NodeSearch = lazyComponent(() => import('./NodeSearch.tsx').then((part) => part.NodeSearch));
 
 /** A node picker: a list in a small run, and a search by name or address in a large one. */
 export function NodeSelect(props: NodeSelectProps) {
   const { label, cards, node, none, hasAddress, className, onChoose } = props;
   const inOrder = useMemo(() => byShard(cards), [cards]);
-  if (isCrowd(cards.length)) return <NodeSearch {...props} cards={inOrder} />;
+  if (isLargeCluster(cards.length)) return <NodeSearch {...props} cards={inOrder} />;
   return (
     <select
       className={className}

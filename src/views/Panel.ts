@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { PageWords } from '../i18n/translate.ts';
 import type { T } from '../i18n/useT.ts';
 import type { RunState } from '../store/run.ts';
-import type { Want } from '../store/link/wants.ts';
+import type { FrameSections } from '../store/link/subscriptions.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
 import type { DockName } from '../store/layout.ts';
 
@@ -25,14 +25,14 @@ export interface Panel {
    * The tab's label, repeated here because the panel's strings may load later (`src/app/words.ts`).
    */
   readonly tab: string;
-  readonly place: Place;
+  readonly place: PanelPlacement;
   readonly render: () => ReactNode;
   /** On a phone, the panel fills the screen instead of appearing below the topology. */
   readonly isTall?: true;
   /** Whether the panel applies to a run. Defaults to always. */
   readonly isFor?: (run: RunState) => boolean;
   /** The frame sections that the panel reads while it is visible. */
-  readonly wants?: Want;
+  readonly wants?: FrameSections;
   /** The panel has its own focusable controls, so the pane needs no tab stop itself. */
   readonly hasControls?: boolean;
   /** Called at page start to collect the history that the panel shows when it is opened later. */
@@ -47,7 +47,7 @@ export interface Panel {
  * Where a panel appears on a desktop. On a phone, every panel is an item in the Views menu, in list
  * order.
  */
-export type Place =
+export type PanelPlacement =
   /** One of the main views. `key` is its shortcut, and tabs are ordered by key. */
   | { readonly at: 'centre'; readonly key: string }
   /** The navigation column, used only by the shard list. */

@@ -1,15 +1,15 @@
 import { useState, type ComponentProps } from 'react';
 import { useT } from '../i18n/useT.ts';
-import type { Trial } from '../protocol/Diagnosis.ts';
+import type { RemedyResult } from '../protocol/Diagnosis.ts';
 import { nameOf } from '../store/nodeNames.ts';
-import { doRemedy } from '../store/story/doRemedy.ts';
+import { applyRemedy } from '../store/story/applyRemedy.ts';
 import { Button } from '../ui/Button.tsx';
 import { Modal } from '../ui/Modal.tsx';
-import { sayOutcome, sayRemedy } from './diagnosisWords.ts';
+import { describeOutcome, sayRemedy } from './diagnosisWords.ts';
 import styles from './Tried.module.css';
 
 interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
-  readonly trial: Trial;
+  readonly trial: RemedyResult;
 }
 
 /**
@@ -22,7 +22,7 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
   const isHarmful = trial.costs + trial.atRisk > 0;
   const act = (): void => {
     setAsking(false);
-    void doRemedy(trial);
+    void applyRemedy(trial);
   };
   return (
     <>
@@ -42,7 +42,7 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
         title={t(trial.costs > 0 ? 'proof.loseTitle' : 'proof.riskTitle')}
         intro={t('proof.outcomeOf', {
           remedy: sayRemedy(trial.remedy, nameOf, t),
-          outcome: sayOutcome(trial, t),
+          outcome: describeOutcome(trial, t),
         })}
         closeLabel={t('proof.close')}
         width={440}

@@ -4,7 +4,7 @@
 import { csvOf, type Rows } from '../base/csv.ts';
 import { pictureOf, pngFile, svgFile } from '../ui/picture/pictureOf.ts';
 
-export async function pictureFile(
+export async function imageFile(
   chart: Element,
   caption: string,
   form: 'svg' | 'png',

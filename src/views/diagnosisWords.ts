@@ -1,23 +1,29 @@
 /** Describes a diagnosis: what is wrong, why, and the result of each remedy. */
 import { formatClock, formatDuration } from '../charts/time/formatTime.ts';
 import type { T } from '../i18n/useT.ts';
-import type { Diagnosis, Element, Symptom, Remedy, Trial } from '../protocol/Diagnosis.ts';
+import type {
+  Diagnosis,
+  CauseFactor,
+  Symptom,
+  Remedy,
+  RemedyResult,
+} from '../protocol/Diagnosis.ts';
 import { FAULT_ROWS, type FaultType } from '../protocol/faults/faults.table.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import { SLOT_COUNT } from '../base/slotCount.ts';
-import { sayWhy } from './sayWhy.ts';
+import { describeCause } from './describeCause.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
 /** Above this many nodes, a count replaces the names. */
 const NAMES_MAX = 4;
 
-export function sayNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
+export function describeNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
   if (nodes.length > NAMES_MAX) return t('proof.nodes', { count: nodes.length });
   return nodes.map(nameOf).join(', ');
 }
 
-function sayHarm({ kind, amount, node }: Symptom, nameOf: NameOf, t: T): string {
+function describeSymptom({ kind, amount, node }: Symptom, nameOf: NameOf, t: T): string {
   if (kind === 'unserved')
     return t(amount < SLOT_COUNT ? 'proof.unservedSome' : 'proof.unservedAll');
   const about = { count: amount, slot: String(amount), node: nameOf(node) };
@@ -25,9 +31,9 @@ function sayHarm({ kind, amount, node }: Symptom, nameOf: NameOf, t: T): string 
 }
 
 /** Summarizes a diagnosis in one sentence. */
-export function sayDiagnosis({ harm, cause }: Diagnosis, nameOf: NameOf, t: T): string {
+export function describeDiagnosis({ harm, cause }: Diagnosis, nameOf: NameOf, t: T): string {
   if (harm === null) return '';
-  const said = sayHarm(harm, nameOf, t);
+  const said = describeSymptom(harm, nameOf, t);
   if (cause === null) return t('proof.unexplained', { harm: said });
   const causes = cause.named.map((element) => sayElement(element, nameOf, t));
   const last = causes.at(-1) ?? '';
@@ -36,13 +42,13 @@ export function sayDiagnosis({ harm, cause }: Diagnosis, nameOf: NameOf, t: T): 
   return t('proof.because', { harm: said, cause: all });
 }
 
-export function sayElement(element: Element, nameOf: NameOf, t: T): string {
+export function sayElement(element: CauseFactor, nameOf: NameOf, t: T): string {
   switch (element.kind) {
     case 'deed':
       return sayDeed(element, nameOf, t);
     case 'withoutFiles':
     case 'atNewAddress':
-      return t(`proof.${element.kind}`, { nodes: sayNodes(element.nodes, nameOf, t) });
+      return t(`proof.${element.kind}`, { nodes: describeNodes(element.nodes, nameOf, t) });
     case 'fixedAddress':
       return t('proof.fixedAddress');
     case 'setting':
@@ -55,7 +61,7 @@ export function sayElement(element: Element, nameOf: NameOf, t: T): string {
       return t(key, { setting, value: valueMs, answer: answerMs });
     }
     case 'program':
-      return sayWhy(t, element.id, {
+      return describeCause(t, element.id, {
         node: nameOf(element.node),
         master: '',
         error: element.error,
@@ -73,13 +79,13 @@ const LACKING = {
   sentinel: 'proof.lackingSentinel',
 } as const;
 
-type DeedElement = Extract<Element, { readonly kind: 'deed' }>;
+type DeedElement = Extract<CauseFactor, { readonly kind: 'deed' }>;
 
 function sayDeed({ atUs, inputs }: DeedElement, nameOf: NameOf, t: T): string {
   const [first] = inputs;
   if (first === undefined) return '';
   const nodes = inputs.flatMap((input) => ('node' in input ? [input.node] : []));
-  const names = sayNodes(nodes, nameOf, t);
+  const names = describeNodes(nodes, nameOf, t);
   if (first.type === 'console.command')
     return t('proof.command', { line: first.argv.join(' '), nodes: names });
   if (first.type === 'network.latency')
@@ -94,7 +100,7 @@ function sayDeed({ atUs, inputs }: DeedElement, nameOf: NameOf, t: T): string {
 function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<string, string>> {
   const facts: Record<string, string> = { files: '', address: '', directives: '' };
   for (const [name, value] of Object.entries(input)) {
-    if (Array.isArray(value)) facts[name] = sayNodes(value as readonly NodeIndex[], nameOf, t);
+    if (Array.isArray(value)) facts[name] = describeNodes(value as readonly NodeIndex[], nameOf, t);
     else if (name.endsWith('Us')) facts['amount'] = formatDuration(Number(value));
   }
   return facts;
@@ -103,7 +109,7 @@ function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<strin
 export function sayRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
   switch (remedy.kind) {
     case 'restart':
-      return t('proof.restart', { nodes: sayNodes(remedy.nodes, nameOf, t) });
+      return t('proof.restart', { nodes: describeNodes(remedy.nodes, nameOf, t) });
     case 'alike':
       return t('proof.alike', { names: remedy.names.join(', ') });
     case 'promote':
@@ -114,7 +120,7 @@ export function sayRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
       if (remedy.value === '') return t('proof.remove', { name: remedy.name });
       return t('proof.set', { name: remedy.name, value: remedy.value });
     case 'command':
-      return t('proof.run', { line: remedy.line, nodes: sayNodes(remedy.nodes, nameOf, t) });
+      return t('proof.run', { line: remedy.line, nodes: describeNodes(remedy.nodes, nameOf, t) });
     default:
       return t(`proof.${remedy.kind}`);
   }
@@ -127,12 +133,15 @@ function sayUndoing(input: WorldInput, nameOf: NameOf, t: T): string {
 }
 
 /** Describes the progress of the tests. */
-export function sayProgress(done: number, toTry: number, t: T): string {
+export function describeProgress(done: number, toTry: number, t: T): string {
   return toTry === 0 ? t('proof.looking') : t('proof.trying', { done: done + 1, of: toTry });
 }
 
 /** Describes the outcome of a remedy that helps. */
-export function sayOutcome({ servedAfterUs, costs, brings, lost, atRisk }: Trial, t: T): string {
+export function describeOutcome(
+  { servedAfterUs, costs, brings, lost, atRisk }: RemedyResult,
+  t: T,
+): string {
   const served =
     servedAfterUs === 0
       ? t('proof.atOnce')

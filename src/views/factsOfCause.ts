@@ -1,10 +1,10 @@
 /** Returns the names and numbers to interpolate into sentences about an active cause. */
-import type { StandingCause } from '../protocol/Summary.ts';
-import { patienceMs } from '../analysis/story/patienceMs.ts';
-import type { CauseFacts } from './sayWhy.ts';
+import type { ActiveCause } from '../protocol/Summary.ts';
+import { safeTimeoutMs } from '../analysis/story/safeTimeoutMs.ts';
+import type { CauseFacts } from './describeCause.ts';
 
 export function factsOfCause(
-  { nodes, master, command, have, need, error, name }: StandingCause,
+  { nodes, master, command, have, need, error, name }: ActiveCause,
   nameOf: (node: number) => string,
 ): CauseFacts {
   return {
@@ -15,6 +15,6 @@ export function factsOfCause(
     need,
     error,
     name,
-    enough: patienceMs(have),
+    enough: safeTimeoutMs(have),
   };
 }

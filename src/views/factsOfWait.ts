@@ -2,7 +2,7 @@
  * Returns the names and numbers to interpolate into sentences about a blocked Sentinel failover.
  */
 import type { SentinelFailover, SentinelWait } from '../protocol/Summary.ts';
-import type { CauseFacts } from './sayWhy.ts';
+import type { CauseFacts } from './describeCause.ts';
 
 export function factsOfWait(
   { missing, candidate, sentinel, have, need, keys }: SentinelWait,
@@ -14,7 +14,7 @@ export function factsOfWait(
 }
 
 /** Returns the same values for sentences about the failover of a healthy master. */
-export function factsOfUnrest(
+export function factsOfNeedlessFailover(
   { master, name, downAfterMs }: Pick<SentinelFailover, 'master' | 'name' | 'downAfterMs'>,
   nameOf: (node: number) => string,
 ): CauseFacts {

@@ -5,10 +5,10 @@
  */
 import { RingSeries } from '../charts/series/RingSeries.ts';
 import { FrameHeader, NodeField, type FrameView } from '../protocol/Frame.ts';
-import { LAG_STEP_US, LagField, type LagMoment } from '../protocol/LagMoment.ts';
-import type { WallEvents } from '../protocol/messages.ts';
+import { LAG_STEP_US, LagField, type LagSnapshot } from '../protocol/LagSnapshot.ts';
+import type { HostEvents } from '../protocol/messages.ts';
 import { onFrame } from '../store/link/frameLoop.ts';
-import { onPassedLag, readLagMoment } from '../store/passedLag.ts';
+import { onPassedLag, readLagSnapshot } from '../store/passedLag.ts';
 import { frames } from '../store/link/link.ts';
 
 /** The longest span a chart shows. */
@@ -39,7 +39,7 @@ export function shownLag(node: number): number {
   return shown[node] ?? 0;
 }
 
-function samplePassed({ moments, validUntilUs }: WallEvents['lag.passed']): void {
+function samplePassed({ moments, validUntilUs }: HostEvents['lag.passed']): void {
   if (validUntilUs !== null) {
     for (const one of series) one.forgetAfter(validUntilUs);
     // Skip any frame that is waiting to be drawn, because it belongs to the previous run or branch.
@@ -51,7 +51,7 @@ function samplePassed({ moments, validUntilUs }: WallEvents['lag.passed']): void
 function sampleFrame(frame: FrameView | null, timeMs: number, serial: number): void {
   if (frame === null || serial === lastSerial) return;
   lastSerial = serial;
-  const moment = readLagMoment(frame);
+  const moment = readLagSnapshot(frame);
   keep(moment);
   const { length } = moment.nodes;
   const isHeld = frame.header[FrameHeader.playing] === 1 && timeMs - shownAtMs < HOLD_MS;
@@ -63,7 +63,7 @@ function sampleFrame(frame: FrameView | null, timeMs: number, serial: number): v
   shownAtMs = timeMs;
 }
 
-function keep({ atUs, nodes }: LagMoment): void {
+function keep({ atUs, nodes }: LagSnapshot): void {
   for (const [node, lag] of nodes.entries())
     (series[node] ??= createSeries()).samplePeak(atUs, lag ?? UNKNOWN);
 }

@@ -27,13 +27,13 @@ export interface SavedChart {
 export async function saveChartAs(saved: SavedChart, form: ChartForm, t: T): Promise<void> {
   const { name, title, chart, rows, caption } = saved;
   try {
-    const { csvFile, pictureFile } = await import('./chartFile.ts');
+    const { csvFile, imageFile } = await import('./chartFile.ts');
     if (chart.current === null) return;
     const { setup, transport } = runStore.getState();
     const seed = setup?.seed ?? 0;
     const told = caption ?? t('picture.ofRun', { title, seed, at: formatClock(transport.nowUs) });
     const file =
-      form === 'csv' ? csvFile(rows?.() ?? []) : await pictureFile(chart.current, told, form);
+      form === 'csv' ? csvFile(rows?.() ?? []) : await imageFile(chart.current, told, form);
     download(file, `slotscope-${name}${caption === undefined ? `-${seed}` : ''}.${form}`);
   } catch (reason) {
     const why = reason instanceof Error ? reason.message : String(reason);

@@ -3,7 +3,7 @@ import type { T } from '../i18n/useT.ts';
 import type { SlotRange } from '../protocol/SlotOwnership.ts';
 
 /** Formats slots as a range (`0–5460`) if they are contiguous, otherwise as a count. */
-export function saySlots(t: T, ranges: readonly SlotRange[]): string {
+export function describeSlots(t: T, ranges: readonly SlotRange[]): string {
   const [only, ...others] = joinRanges(ranges, () => true);
   const count = countSlots(ranges);
   return only === undefined || others.length > 0

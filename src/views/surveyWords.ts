@@ -2,30 +2,34 @@
 import { SLOT_COUNT } from '../base/slotCount.ts';
 import { isolate } from '../base/isolate.ts';
 import type { T } from '../i18n/useT.ts';
-import type { Place, Risk, Survey } from '../protocol/Survey.ts';
+import type {
+  FailureDomain,
+  DomainFailureResult,
+  ResilienceReport,
+} from '../protocol/ResilienceReport.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
-import { sayNodes } from './diagnosisWords.ts';
+import { describeNodes } from './diagnosisWords.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
-function sayPlace({ kind, name, nodes }: Place, nameOf: NameOf, t: T): string {
-  if (kind === 'node') return sayNodes(nodes, nameOf, t);
+function describeDomain({ kind, name, nodes }: FailureDomain, nameOf: NameOf, t: T): string {
+  if (kind === 'node') return describeNodes(nodes, nameOf, t);
   return kind === 'site' ? t('safety.site', { name }) : isolate(name);
 }
 
 /** Describes a failure as an action, such as "Lose 10.0.0.22". */
-export function sayLoss(place: Place, nameOf: NameOf, t: T): string {
+export function describeLoss(place: FailureDomain, nameOf: NameOf, t: T): string {
   return t(place.kind === 'node' ? 'safety.kill' : 'safety.lose', {
-    place: sayPlace(place, nameOf, t),
+    place: describeDomain(place, nameOf, t),
   });
 }
 
 /** Describes a failure together with the affected nodes. */
-export function sayRow(place: Place, nameOf: NameOf, t: T): string {
-  const loss = sayLoss(place, nameOf, t);
+export function describeRow(place: FailureDomain, nameOf: NameOf, t: T): string {
+  const loss = describeLoss(place, nameOf, t);
   return place.kind === 'node'
     ? loss
-    : t('safety.with', { loss, nodes: sayNodes(place.nodes, nameOf, t) });
+    : t('safety.with', { loss, nodes: describeNodes(place.nodes, nameOf, t) });
 }
 
 /**
@@ -33,34 +37,34 @@ export function sayRow(place: Place, nameOf: NameOf, t: T): string {
  *
  * @param masters the number of masters in the deployment
  */
-export function sayWarning(
-  { place, unserved }: Risk,
+export function describeWarning(
+  { place, unserved }: DomainFailureResult,
   masters: number,
   nameOf: NameOf,
   t: T,
 ): string {
   const outcome =
     unserved < SLOT_COUNT ? t('safety.thenSome', { count: unserved }) : t('safety.thenNobody');
-  const about = { place: sayPlace(place, nameOf, t), outcome };
+  const about = { place: describeDomain(place, nameOf, t), outcome };
   if (place.kind === 'node') return t('safety.warnNode', about);
   if (place.masters.length > 1)
     return t('safety.warnMasters', { ...about, some: place.masters.length, all: masters });
-  return t('safety.warnTogether', { ...about, nodes: sayNodes(place.nodes, nameOf, t) });
+  return t('safety.warnTogether', { ...about, nodes: describeNodes(place.nodes, nameOf, t) });
 }
 
 /** Returns the verdict of the resilience check, based on the results so far. */
-export function sayVerdict(survey: Survey, nameOf: NameOf, t: T): string {
+export function describeVerdict(survey: ResilienceReport, nameOf: NameOf, t: T): string {
   const { risks, isServed, isComplete, masters } = survey;
   const [worst] = risks;
   if (!isServed) return t('safety.failing');
-  if (worst !== undefined && worst.unserved > 0) return sayWarning(worst, masters, nameOf, t);
+  if (worst !== undefined && worst.unserved > 0) return describeWarning(worst, masters, nameOf, t);
   if (!isComplete) return t('safety.trying');
   if (risks.some(({ servedAfterUs }) => servedAfterUs < 0)) return t('safety.notAllBack');
   const seconds = Math.max(0, ...risks.map(({ servedAfterUs }) => servedAfterUs)) / 1_000_000;
   return t('safety.safe', { count: risks.length, seconds });
 }
 
-export function sayRisk(risk: Risk, t: T): string {
+export function sayRisk(risk: DomainFailureResult, t: T): string {
   const { costs, endangers } = risk;
   return [
     sayService(risk, t),
@@ -69,7 +73,7 @@ export function sayRisk(risk: Risk, t: T): string {
   ].join(' ');
 }
 
-function sayService({ unserved, servedAfterUs }: Risk, t: T): string {
+function sayService({ unserved, servedAfterUs }: DomainFailureResult, t: T): string {
   if (unserved > 0)
     return t(unserved < SLOT_COUNT ? 'safety.someFail' : 'safety.allFail', { count: unserved });
   if (servedAfterUs < 0) return t('safety.stillErrors');

@@ -3,7 +3,7 @@ import type { RunSummary } from '../protocol/Summary.ts';
 import { factsOfNow, useNodeFacts, type NodeFacts } from '../store/nodeFacts.ts';
 import { useRun, type RunState } from '../store/run.ts';
 import { shareUnchanged } from '../store/shareUnchanged.ts';
-import { keeper } from './crowd/crowdNow.ts';
+import { memoizeLast } from './crowd/crowdNow.ts';
 
 type Derive<T> = (summary: RunSummary, nodes: readonly NodeFacts[]) => T;
 
@@ -20,7 +20,7 @@ export function useSummarized<T>(derive: Derive<T>): T | null {
 }
 
 function selectorOf<T>(derive: Derive<T>): (run: RunState) => T | null {
-  const keep = keeper<T | null>();
+  const keep = memoizeLast<T | null>();
   let former: T | null = null;
   return ({ summary }) => {
     const nodes = factsOfNow();

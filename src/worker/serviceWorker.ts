@@ -19,10 +19,10 @@ const PAGE = 'index.html';
  * The cache name includes the scope, because other copies of the page may be served from other
  * paths on the same host.
  */
-const OURS = `slotscope ${self.registration.scope} `;
-const KEPT = OURS + (FILES[PAGE] ?? '');
+const CACHE_PREFIX = `slotscope ${self.registration.scope} `;
+const CACHE_NAME = CACHE_PREFIX + (FILES[PAGE] ?? '');
 
-self.addEventListener('install', (event) => event.waitUntil(keepAll()));
+self.addEventListener('install', (event) => event.waitUntil(cacheAll()));
 self.addEventListener('activate', (event) => event.waitUntil(forgetOthers()));
 self.addEventListener('fetch', (event) => {
   const { request } = event;
@@ -32,24 +32,24 @@ self.addEventListener('fetch', (event) => {
   if (request.mode === 'navigate') {
     if (path === '' || path === PAGE) event.respondWith(openPage(event));
   } else if (path !== '') {
-    event.respondWith(keptOr(path, () => fetch(request)));
+    event.respondWith(cachedOr(path, () => fetch(request)));
   }
 });
 
-async function keepAll(): Promise<void> {
-  const kept = await caches.open(KEPT);
+async function cacheAll(): Promise<void> {
+  const kept = await caches.open(CACHE_NAME);
   try {
     const others = Object.keys(FILES).filter((path) => path !== PAGE);
-    await Promise.all(others.map((path) => keep(kept, path)));
+    await Promise.all(others.map((path) => cacheFile(kept, path)));
     // Cache the page last, so that its presence means that the build is complete.
-    await keep(kept, PAGE);
+    await cacheFile(kept, PAGE);
   } catch (problem) {
-    await caches.delete(KEPT);
+    await caches.delete(CACHE_NAME);
     throw problem;
   }
 }
 
-async function keep(kept: Cache, path: string): Promise<void> {
+async function cacheFile(kept: Cache, path: string): Promise<void> {
   const address = new URL(path, self.registration.scope);
   const response = await fetch(address, { cache: 'no-cache' });
   const bytes = await response.clone().arrayBuffer();
@@ -66,12 +66,12 @@ async function sumOf(bytes: ArrayBuffer): Promise<string> {
 
 async function forgetOthers(): Promise<void> {
   for (const name of await caches.keys())
-    if (name.startsWith(OURS) && name !== KEPT) await caches.delete(name);
+    if (name.startsWith(CACHE_PREFIX) && name !== CACHE_NAME) await caches.delete(name);
 }
 
 /** Serves a file from the latest cached build that has it. */
-async function keptOr(path: string, load: () => Promise<Response>): Promise<Response> {
-  const builds = (await caches.keys()).filter((name) => name.startsWith(OURS)).reverse();
+async function cachedOr(path: string, load: () => Promise<Response>): Promise<Response> {
+  const builds = (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX)).reverse();
   for (const build of builds) {
     const found = await (await caches.open(build)).match(new URL(path, self.registration.scope));
     if (found !== undefined) return found;
@@ -81,7 +81,7 @@ async function keptOr(path: string, load: () => Promise<Response>): Promise<Resp
 
 function openPage(event: FetchEvent): Promise<Response> {
   event.waitUntil(leaveToOthers(event));
-  return keptOr(PAGE, () => fetch(event.request));
+  return cachedOr(PAGE, () => fetch(event.request));
 }
 
 /**

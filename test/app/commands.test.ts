@@ -4,12 +4,12 @@ import { english } from '../../src/app/words.ts';
 import { runStore } from '../../src/store/run.ts';
 import { clearSelection, selectGroup, selectNode } from '../../src/store/selection.ts';
 import { fakeRun } from '../support/traceFixtures.ts';
-import { addWords, wordsIn } from '../../src/i18n/translate.ts';
+import { addStrings, translatorFor } from '../../src/i18n/translate.ts';
 
-addWords('en', english);
+addStrings('en', english);
 
 function names(): readonly string[] {
-  return commands(wordsIn('en')).map((command) => command.name);
+  return commands(translatorFor('en')).map((command) => command.name);
 }
 
 afterEach(() => {

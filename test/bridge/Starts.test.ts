@@ -1,11 +1,11 @@
 /** A node that comes back at another port, where the system has its say. */
 import { expect, test } from 'vitest';
-import { Doors, PortRefused } from '../../src/bridge/Doors.ts';
+import { Listeners, PortRefused } from '../../src/bridge/Listeners.ts';
 import { Starts } from '../../src/bridge/Starts.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 
 /** Every port that there is belongs to somebody. */
-class FullDoors extends Doors {
+class FullDoors extends Listeners {
   override listen(_node: number, port: number): Promise<never> {
     if (port > 65_535) return Promise.reject(new RangeError(`there is no port ${port}`));
     return Promise.reject(new PortRefused(`port ${port} is in use`, port));

@@ -13,7 +13,7 @@ import { rdbFilePieces } from '../../src/engine/persistence/rdbFile.ts';
 import { captureRdb } from '../../src/engine/persistence/rdbImage.ts';
 import { giveInput } from '../../src/engine/inputs.ts';
 import { savedFiles } from '../../src/engine/observers/savedFiles.ts';
-import type { GivenFile } from '../../src/protocol/WorldInput.ts';
+import type { UploadedFile } from '../../src/protocol/WorldInput.ts';
 import { setOutput } from '../../src/engine/server/buffers.ts';
 import { createClient, type Client } from '../../src/engine/server/Client.ts';
 import { commandBytes } from '../../src/engine/server/Command.ts';
@@ -98,7 +98,7 @@ export class SimulatedServer implements Looking {
   }
 
   /** Gives it files of a real server; the refusal, or null when it has loaded them. */
-  giveFiles(files: readonly GivenFile[]): string | null {
+  giveFiles(files: readonly UploadedFile[]): string | null {
     const given = giveInput(this.#world, { type: 'files.give', node: 0, files });
     if (!given.ok) return given.error.text;
     this.catchUp(5_000);

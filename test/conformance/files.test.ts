@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { crc64 } from '../../src/base/crc64.ts';
 import { rdbLength, rdbString } from '../../src/engine/keyspace/rdbString.ts';
-import type { GivenFile } from '../../src/protocol/WorldInput.ts';
+import type { UploadedFile } from '../../src/protocol/WorldInput.ts';
 import { datasetCommands } from '../support/datasets.ts';
 import { counter } from '../support/scriptCaller.ts';
 import { RealServer, type RealClient } from './RealServer.ts';
@@ -35,7 +35,7 @@ function filled(seed: number, config: Readonly<Record<string, string>>): Simulat
   return server;
 }
 
-function folderOf(server: RealServer): GivenFile[] {
+function folderOf(server: RealServer): UploadedFile[] {
   return server.names(FOLDER).map((name) => ({ name, text: server.file(`${FOLDER}/${name}`) }));
 }
 
@@ -48,7 +48,7 @@ async function rewritten(client: RealClient): Promise<void> {
 }
 
 /** What both hold after loading the same folder. */
-async function loadedBy(files: readonly GivenFile[]): Promise<readonly [string, string]> {
+async function loadedBy(files: readonly UploadedFile[]): Promise<readonly [string, string]> {
   const server = await real(
     AOF,
     files.map(({ name, text }) => [`${FOLDER}/${name}`, text] as const),
@@ -59,7 +59,7 @@ async function loadedBy(files: readonly GivenFile[]): Promise<readonly [string, 
   return [(await digestOf(await server.open())) ?? '', digest(simulated)];
 }
 
-const filesOf = (server: SimulatedServer): GivenFile[] =>
+const filesOf = (server: SimulatedServer): UploadedFile[] =>
   server.files().map(([path, text]) => ({ name: path.slice(FOLDER.length + 1), text }));
 
 // Scores take another form on their way through commands, for the real server too: only an RDB keeps the digest.

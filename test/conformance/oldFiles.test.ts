@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { crc64 } from '../../src/base/crc64.ts';
 import { rdbLength, rdbString } from '../../src/engine/keyspace/rdbString.ts';
-import type { GivenFile } from '../../src/protocol/WorldInput.ts';
+import type { UploadedFile } from '../../src/protocol/WorldInput.ts';
 import { hashZipmap, intset, ziplist } from '../support/oldEncodings.ts';
 import { RealServer } from './RealServer.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
@@ -32,7 +32,7 @@ interface Told {
 
 /** What a real server with these files in its folder holds. */
 async function real(
-  files: readonly GivenFile[],
+  files: readonly UploadedFile[],
   config: Readonly<Record<string, string>>,
 ): Promise<Told> {
   const placed = files.map(({ name, text }) => [name, text] as const);
@@ -44,23 +44,23 @@ async function real(
   return { starts: true, digest };
 }
 
-function simulated(files: readonly GivenFile[], config: Readonly<Record<string, string>>): Told {
+function simulated(files: readonly UploadedFile[], config: Readonly<Record<string, string>>): Told {
   const server = new SimulatedServer(1, config);
   const given = files.map(({ name, text }) => ({ name: name.replace(/^.*\//, ''), text }));
   if (server.giveFiles(given) !== null) return { starts: false, digest: '' };
   return { starts: true, digest: server.run(['DEBUG', 'DIGEST']) };
 }
 
-const only = (text: string): GivenFile[] => [{ name: 'appendonly.aof', text }];
-const dump = (text: string): GivenFile[] => [{ name: 'dump.rdb', text }];
-const folder = (manifest: string, ...texts: readonly string[]): GivenFile[] => [
+const only = (text: string): UploadedFile[] => [{ name: 'appendonly.aof', text }];
+const dump = (text: string): UploadedFile[] => [{ name: 'dump.rdb', text }];
+const folder = (manifest: string, ...texts: readonly string[]): UploadedFile[] => [
   { name: `${FOLDER}/${MANIFEST}`, text: manifest },
   ...texts.map((text, at) => ({ name: `${FOLDER}/${'bij'.charAt(at)}`, text })),
 ];
 const TWO = 'file b seq 1 type b\nfile i seq 1 type i\n';
 const THREE = `${TWO}file j seq 2 type i\n`;
 
-const aofs: readonly [what: string, files: GivenFile[]][] = [
+const aofs: readonly [what: string, files: UploadedFile[]][] = [
   ['plain commands', only(SET + MORE)],
   ['a dataset, then commands', only(BASE + MORE)],
   ['a dataset alone', only(BASE)],

@@ -1,7 +1,7 @@
 /** The longest sentences, questions and answers of all lessons, on every size and in a room: nothing leaves its place. */
 import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Said, Step } from '../../src/formats/lessons/Lesson.ts';
+import type { LocalizedText, Step } from '../../src/formats/lessons/Lesson.ts';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
 
@@ -14,11 +14,11 @@ const SIZES = [
 /** Of each kind of step. */
 const LONGEST = 6;
 
-type Language = keyof Said;
+type Language = keyof LocalizedText;
 
 /** Texts alone, in one language: nothing is awaited and nothing done. */
 function bare(step: Step, language: Language): object {
-  const text = (said: Said): string => said[language].replaceAll(/\{\w+\}/g, '2.01 s');
+  const text = (said: LocalizedText): string => said[language].replaceAll(/\{\w+\}/g, '2.01 s');
   const isTrue = { figure: 'served', atLeast: 0 };
   const options = step.bet?.options.map(({ says }) => ({ says: text(says), isTrue }));
   const acts = step.acts?.map(({ says }) => ({ says: text(says) }));

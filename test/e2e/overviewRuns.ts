@@ -2,7 +2,7 @@
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { OFFERED } from '../../src/scenarios/offered.ts';
+import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { HostBench } from '../support/hostBench.ts';
 
 const S = 1_000_000;
@@ -116,7 +116,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
 
 /** A link that opens the run, paused at that moment. */
 export function linkTo(run: Omit<OverviewRun, 'kind' | 'moments'>, atS: number): string {
-  const scenarios = OFFERED.flatMap((group) => group.scenarios);
+  const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
   const choice = scenarios.find(({ name }) => name === run.scenario)?.choices[run.choice ?? 0];
   if (choice === undefined) throw new Error(`there is no scenario ${run.scenario}`);
   const setup = 'processes' in choice.setup ? choice.setup : expandSetup(choice.setup);

@@ -1,6 +1,6 @@
 /** A room to watch Sentinels in: the topology, what one of them believes, and what all of them tell. */
 import { expect, type Page } from '@playwright/test';
-import { WATCHED } from '../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -24,14 +24,14 @@ function linkAfter(seconds: number): string {
   const bench = new HostBench(engineApi);
   const inputs = [{ atUs: KILLED_S * S, input: { type: 'node.kill', node: 0 } }] as const;
   const atUs = (KILLED_S + seconds) * S;
-  bench.get('run.open', { setup: expandSetup(WATCHED), inputs, atUs });
+  bench.get('run.open', { setup: expandSetup(SENTINEL_SETUP), inputs, atUs });
   return bench.get('run.link', null);
 }
 
 /** A link to a run in which all is well. */
 function healthyLink(): string {
   const bench = new HostBench(engineApi);
-  bench.get('run.open', { setup: expandSetup(WATCHED), inputs: [], atUs: KILLED_S * S });
+  bench.get('run.open', { setup: expandSetup(SENTINEL_SETUP), inputs: [], atUs: KILLED_S * S });
   return bench.get('run.link', null);
 }
 

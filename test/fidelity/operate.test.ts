@@ -5,7 +5,7 @@ import {
   cleanRuns,
   DEFAULT_SCENARIO,
   groupsOf,
-  refuseOptions,
+  optionsError,
   runOperateTrial,
   valuesOf,
   type RecordedFile,
@@ -97,5 +97,5 @@ test.each([
   ['reshard', { slots: 5_462 }, '--slots is 5462; the first of 3 masters has 5461'],
   ['reshard', { replicas: 0, slots: 5_461 }, null],
 ] as const)('%s with %o is refused where it makes no sense', (scenario, told, problem) => {
-  expect(refuseOptions({ ...DEFAULT_SCENARIO, ...told }, scenario)).toBe(problem);
+  expect(optionsError({ ...DEFAULT_SCENARIO, ...told }, scenario)).toBe(problem);
 });

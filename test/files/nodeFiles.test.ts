@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { giveFiles } from '../../src/files/nodeFiles.ts';
+import { uploadFiles } from '../../src/files/nodeFiles.ts';
 import { noticeStore } from '../../src/store/notices.ts';
 
 const MEGABYTE = 2 ** 20;
@@ -28,6 +28,6 @@ test.each([
     { code: 'file_zip', params: { names: 'dump.zip' } },
   ],
 ])('%s that no node would accept is rejected before any request', async (_, files, notice) => {
-  expect(await giveFiles(0, files)).toBe(false);
+  expect(await uploadFiles(0, files)).toBe(false);
   expect(noticeStore.getState().latest).toMatchObject(notice);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeText, hasNoText } from '../../src/formats/decodeText.ts';
+import { decodeText, hasInvalidUtf8 } from '../../src/formats/decodeText.ts';
 import { toBytes } from '../../src/formats/toBytes.ts';
 
 const TEXT = 'SET city Zürich\r\n';
@@ -22,7 +22,7 @@ test('a line in another encoding keeps its bytes, and the others their letters',
   const lines = ['requirepass Gr\xFC\xDFe', Buffer.from('# Grüße').toString('latin1'), 'hz 10'];
   const text = decodeText(Buffer.from(lines.join('\n'), 'latin1'));
 
-  expect(text.split('\n').map(hasNoText)).toEqual([true, false, false]);
+  expect(text.split('\n').map(hasInvalidUtf8)).toEqual([true, false, false]);
   expect(text.split('\n')[1]).toBe('# Grüße');
   expect(toBytes(text)).toBe(lines.join('\n'));
 });

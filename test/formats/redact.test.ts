@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { planExperiment } from '../../src/analysis/experiments/Experiment.ts';
-import { inquiryRows } from '../../src/analysis/experiments/runRows.ts';
+import { experimentRows } from '../../src/analysis/experiments/runRows.ts';
 import { answerJson, answerText } from '../../src/cli/try/answerText.ts';
 import { passwordsIn, redact } from '../../src/formats/redact.ts';
 import { answered, caseOf, questionOf } from '../support/manyRuns.ts';
@@ -56,7 +56,7 @@ test('no form of an answer holds a password', async () => {
   const forms = [
     answerText(experiment),
     answerJson(experiment, true),
-    inquiryRows(experiment).join(),
+    experimentRows(experiment).join(),
   ];
 
   expect(forms.filter((form) => form.includes('secret'))).toEqual([]);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
-import { LagField } from '../../src/protocol/LagMoment.ts';
+import { LagField } from '../../src/protocol/LagSnapshot.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
 

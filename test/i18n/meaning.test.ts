@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { english, loadChinese } from '../../src/app/words.ts';
 import { COURSES } from '../../src/lessons/courses.ts';
-import { OFFERED } from '../../src/scenarios/offered.ts';
+import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { differences, pairsIn, sharedBy, type Pair } from '../support/sameMeaning.ts';
 
 type Tables = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -27,7 +27,7 @@ const wrongIn = (pairs: readonly Pair[]): readonly string[] =>
 
 test.each([
   ['lessons', LESSONS],
-  ['scenarios', pairsIn(OFFERED, 'scenarios')],
+  ['scenarios', pairsIn(SCENARIO_GROUPS, 'scenarios')],
   ['the page', PAGE],
 ] as const)('%s: both languages say the same', (_, pairs) => {
   expect(pairs.length).toBeGreaterThan(0);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { addWords, translate } from '../../src/i18n/translate.ts';
+import { addStrings, translate } from '../../src/i18n/translate.ts';
 
 // These tests use languages that no other test uses, because the string tables are global.
-addWords('en', { test: { only: 'only {{here}}' } });
-addWords('fr', {
+addStrings('en', { test: { only: 'only {{here}}' } });
+addStrings('fr', {
   test: {
     named: '{{node}} suit {{master}}, et {{node}} le sait',
     nodes_one: '{{count}} nœud',
@@ -41,7 +41,7 @@ test('missing strings fall back to English only', () => {
 });
 
 test('adding strings later keeps the existing ones', () => {
-  addWords('fr', { later: { word: 'mot' } });
+  addStrings('fr', { later: { word: 'mot' } });
   expect(translate('fr', 'later.word', {})).toBe('mot');
   expect(say('nodes', { count: 2 })).toBe('2 nœuds');
 });

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Act, Lesson } from '../../src/formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson } from '../../src/formats/lessons/Lesson.ts';
 
 /** Size units as in redis.conf, so `1gb` is 1073741824. */
 const SIZES: Readonly<Record<string, number>> = { kb: 1_024, mb: 1_048_576, gb: 1_073_741_824 };
@@ -16,7 +16,7 @@ function inBytes(text: string): string {
 }
 
 /** The console commands and the configuration of an action, as text. */
-function typedBy({ does = [], script = [], world }: Act): string {
+function typedBy({ does = [], script = [], world }: LessonAction): string {
   const settings = Object.entries(world?.config ?? {}).map((setting) => setting.join(' '));
   return inBytes([...does, ...script, ...settings].join('\n'));
 }
@@ -35,7 +35,7 @@ function secondsIn(label: string): readonly number[] {
 }
 
 /** All durations that an action involves. */
-function secondsOf({ script = [], world }: Act, { opensAtS }: Lesson): readonly number[] {
+function secondsOf({ script = [], world }: LessonAction, { opensAtS }: Lesson): readonly number[] {
   const moments = script.map((line) => Number(line.split(' ')[0]) - opensAtS);
   const times = Object.values(world?.config ?? {}).map((value) => Number(value) / 1_000);
   return [...moments, ...times].map((seconds) => Math.round(seconds * 1_000) / 1_000);
@@ -45,14 +45,14 @@ function secondsOf({ script = [], world }: Act, { opensAtS }: Lesson): readonly 
  * The changed settings and redis-cli flags that a label omits. A reader must be able to repeat the
  * action from its label.
  */
-function unsaid(label: string, { does = [] }: Act): readonly string[] {
+function unsaid(label: string, { does = [] }: LessonAction): readonly string[] {
   const settings = does.flatMap((deed) => /CONFIG SET (\S+ .+)$/.exec(deed)?.[1] ?? []);
   const flags = does.flatMap((deed) => deed.match(/(?<=redis-cli --cluster .*)--[\w-]+/g) ?? []);
   const typed = [...settings, ...(label.includes('--') ? flags : [])];
   return typed.filter((words) => !inBytes(label).includes(words));
 }
 
-function faults(act: Act, lesson: Lesson): readonly string[] {
+function faults(act: LessonAction, lesson: Lesson): readonly string[] {
   return (['en', 'zh'] as const).flatMap((language) => {
     const label = act.says[language];
     const typed = typedBy(act);
@@ -72,9 +72,9 @@ test('every button does what it says', () => {
 });
 
 const LESSON = { name: 'mine', opensAtS: 8 } as Lesson;
-const both = (text: string): Act['says'] => ({ en: text, zh: text });
+const both = (text: string): LessonAction['says'] => ({ en: text, zh: text });
 
-test.each<[string, Act]>([
+test.each<[string, LessonAction]>([
   [
     'a setting with another value',
     { says: both('maxclients 1'), does: ['A> CONFIG SET maxclients 1000'] },

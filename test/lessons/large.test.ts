@@ -4,7 +4,7 @@ import { CrowdNodes } from '../../src/charts/crowd/CrowdNodes.ts';
 import { GOSSIP } from '../../src/lessons/large/gossip.ts';
 import { RACK } from '../../src/lessons/large/rack.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
-import { sayStep } from '../../src/lessons/sayStep.ts';
+import { formatStep } from '../../src/lessons/formatStep.ts';
 import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
 import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../../src/protocol/claims/RunFacts.ts';
@@ -27,7 +27,7 @@ async function play(lesson: Lesson) {
   expect(stops.flatMap(contradictions)).toEqual([]);
   for (const stop of stops) {
     expect(claimsOf(stop, 'zh')).toEqual(claimsOf(stop, 'en'));
-    expect(sayStep(stop.said, 'en', stop.facts, String)).not.toMatch(/–|NaN/);
+    expect(formatStep(stop.said, 'en', stop.facts, String)).not.toMatch(/–|NaN/);
   }
   return {
     factsAt,

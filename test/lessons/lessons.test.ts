@@ -4,10 +4,10 @@
  */
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Lesson, Said, Step } from '../../src/formats/lessons/Lesson.ts';
+import type { Lesson, LocalizedText, Step } from '../../src/formats/lessons/Lesson.ts';
 import type { LessonState } from '../../src/lessons/LessonState.ts';
 import { LENGTH_MAX } from '../../src/lessons/reading.ts';
-import { sayStep } from '../../src/lessons/sayStep.ts';
+import { formatStep } from '../../src/lessons/formatStep.ts';
 import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { SMALL_LESSONS } from '../support/smallLessons.ts';
@@ -63,10 +63,10 @@ const idleUs = ({ world }: Lesson): number =>
 
 const say = (value: number): string => String(Math.round(value));
 
-function textOf(state: LessonState, language: keyof Said): string {
+function textOf(state: LessonState, language: keyof LocalizedText): string {
   const step = state.lesson.steps[state.at] as Step;
   const said = state.isElse ? (step.orElse ?? step.says) : step.says;
-  return sayStep(said, language, state.facts, say);
+  return formatStep(said, language, state.facts, say);
 }
 
 /** The state of the step that resolves a prediction. */

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import type { LessonHost } from '../../src/lessons/LessonHost.ts';
-import type { LeftLesson } from '../../src/lessons/LessonPlayer.ts';
+import type { SuspendedLesson } from '../../src/lessons/LessonPlayer.ts';
 import { playOtherSeeds, type OtherRun } from '../../src/lessons/otherSeeds.ts';
-import { spreadIn } from '../../src/lessons/sayStep.ts';
+import { spreadIn } from '../../src/lessons/formatStep.ts';
 import { ManyRuns } from '../../src/analysis/experiments/ManyRuns.ts';
 import { costsOf, timeoutQuestion } from '../../src/analysis/experiments/timeoutQuestion.ts';
 import { LessonBench } from '../support/LessonBench.ts';
@@ -22,7 +22,7 @@ test('clicking a dot opens exactly that run, and a closed host produces no more 
       async (name, payload) =>
         runs.length < 4 ? bench.ask(name, payload) : { ok: false, error: CLOSED },
   );
-  const way = { state: player.state, places: player.places } as LeftLesson;
+  const way = { state: player.state, places: player.places } as SuspendedLesson;
 
   expect(await playOtherSeeds(way, hosts, (run) => runs.push(run))).toBe(CLOSED);
   expect(runs.map(({ seed }) => seed).toSorted((a, b) => a - b)).toEqual([43, 44, 45, 46]);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
 import { PATIENCE } from '../../src/lessons/failover/patience.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
-import { canRepeat, failedOverSince, truthOf } from '../../src/lessons/LessonState.ts';
+import { canRepeat, failedOverSince, correctOptionOf } from '../../src/lessons/LessonState.ts';
 import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
@@ -31,7 +31,7 @@ test('a prediction can be rerun with another seed, and the user can return to th
 
   expect(other).toMatchObject({ at: ELECTED, phase: 'told', first: own.facts });
   expect(other.facts.setup).toEqual({ ...own.facts.setup, seed: 43 });
-  expect(truthOf(other, other.facts)).toBe(truthOf(own, own.facts));
+  expect(correctOptionOf(other, other.facts)).toBe(correctOptionOf(own, own.facts));
   expect(CLAIM_METRICS.vote.read(other.facts)).not.toBe(CLAIM_METRICS.vote.read(own.facts));
   expect(bench.bench.host.session?.run.nowUs).toBe(other.facts.summary.nowUs);
   // The replay runs from the prediction to its outcome, faster than the first time.

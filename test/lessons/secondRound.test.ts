@@ -1,7 +1,7 @@
 /** The second round repeats only the questions that were answered incorrectly. */
 import { expect, test } from 'vitest';
 import type { Lesson, Step } from '../../src/formats/lessons/Lesson.ts';
-import { isAtEnd, needsBet } from '../../src/lessons/LessonState.ts';
+import { isAtEnd, needsPrediction } from '../../src/lessons/LessonState.ts';
 import { canAskAgain } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
@@ -39,7 +39,7 @@ async function answer({ player }: LessonBench, answers: readonly number[]): Prom
   for (let turns = 0; turns < 20; turns++) {
     const { state } = player;
     if (state === null || isAtEnd(state)) break;
-    if (!needsBet(state)) await player.next();
+    if (!needsPrediction(state)) await player.next();
     else await player.bet(answers[asked.push(state.at) - 1] ?? RIGHT);
   }
   return asked;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import type { Lesson, Step } from '../../src/formats/lessons/Lesson.ts';
-import { numberOfStep, placeOfStep } from '../../src/lessons/stepNumbers.ts';
+import { numberOfStep, indexOfStep } from '../../src/lessons/stepNumbers.ts';
 
 const named = (name: string): Lesson => LESSONS.find((one) => one.name === name) as Lesson;
 
@@ -48,11 +48,11 @@ test.each<[string, number, Partial<Step>]>([
   ['cut-off', 7, { waits: { figure: 'lost', atLeast: 1 }, waitsS: 22 }],
 ])('%s keeps its content at number %i after a step was added', (name, number, step) => {
   const lesson = named(name);
-  expect(lesson.steps[placeOfStep(lesson, number)]).toMatchObject(step);
+  expect(lesson.steps[indexOfStep(lesson, number)]).toMatchObject(step);
 });
 
 test('a merged step shares its number, which leads to the first of the two', () => {
   const lesson = named('payment');
   expect(lesson.steps.map((_, at) => numberOfStep(lesson, at))).toEqual([0, 1, 1, 2, 3, 4]);
-  expect([0, 1, 2, 4, 99].map((number) => placeOfStep(lesson, number))).toEqual([0, 1, 3, 5, 5]);
+  expect([0, 1, 2, 4, 99].map((number) => indexOfStep(lesson, number))).toEqual([0, 1, 3, 5, 5]);
 });

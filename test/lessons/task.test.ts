@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import { ANYBODY } from '../../src/lessons/failover/anybody.ts';
 import { ONE_SERVER } from '../../src/lessons/failover/oneServer.ts';
-import { lookBack } from '../../src/lessons/secondRound.ts';
+import { reviewPredictions } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
 test('any command that reaches the goal advances the lesson, and no other', async () => {
@@ -27,7 +27,7 @@ test('the recap shows each answer beside the outcome of its own run', async () =
   const end = await new LessonBench().solve(ANYBODY);
 
   expect(
-    lookBack(end).map(({ about, said, truth }) => [
+    reviewPredictions(end).map(({ about, said, truth }) => [
       about.en.slice(0, 4),
       said.says.en,
       truth.says.en,
@@ -37,7 +37,7 @@ test('the recap shows each answer beside the outcome of its own run', async () =
     ['B/1 ', 'yes', 'yes'],
     ['Four', 'yes', 'no'],
   ]);
-  expect(lookBack({ ...end, bets: { 0: -1 } })).toEqual([]);
+  expect(reviewPredictions({ ...end, bets: { 0: -1 } })).toEqual([]);
 });
 
 test('every lesson has a takeaway', () => {

@@ -4,7 +4,7 @@ import { LESSONS } from '../../src/lessons/courses.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { setupsOf } from '../../src/formats/lessons/setupOf.ts';
-import { numberOfStep, placeOfStep } from '../../src/lessons/stepNumbers.ts';
+import { numberOfStep, indexOfStep } from '../../src/lessons/stepNumbers.ts';
 import { readLessonAddress, type LessonAddress } from '../../src/store/lesson/lessonAddress.ts';
 import { readKept } from './keptRuns.ts';
 
@@ -41,5 +41,5 @@ test.each(ADDRESSES)('a lesson address leads to its step: $address', ({ address,
   const lesson = LESSONS.find(({ name }) => name === read.name);
 
   expect(readLessonAddress(address)).toEqual(read);
-  expect(lesson && numberOfStep(lesson, placeOfStep(lesson, read.step))).toBe(read.step);
+  expect(lesson && numberOfStep(lesson, indexOfStep(lesson, read.step))).toBe(read.step);
 });

@@ -1,6 +1,6 @@
 import { inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { formatWhole } from '../../src/charts/formatQuantity.ts';
+import { formatInteger } from '../../src/charts/formatQuantity.ts';
 import { formatClock } from '../../src/charts/time/formatTime.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { ProcessState, readFrame } from '../../src/protocol/Frame.ts';
@@ -37,9 +37,9 @@ function factsOf(bench: HostBench, { nowUs, setup, summary }: RunOpened): ShownF
   });
   const { acked, lost, staleReads } = summary.ledger;
   const ledger = {
-    acknowledged: formatWhole(acked),
-    lost: formatWhole(lost),
-    'stale reads': formatWhole(staleReads),
+    acknowledged: formatInteger(acked),
+    lost: formatInteger(lost),
+    'stale reads': formatInteger(staleReads),
   };
   return {
     clock: formatClock(nowUs, 1),

@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { RunPicture } from '../../src/protocol/Miniature.ts';
+import type { RunThumbnail } from '../../src/protocol/Miniature.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import { nodesBySite } from '../../src/formats/setup/sites.ts';
 import { LARGE_SCENARIOS } from '../../src/scenarios/large.ts';
-import { picturedRuns } from '../../src/scenarios/picturedRuns.ts';
+import { thumbnailRuns } from '../../src/scenarios/picturedRuns.ts';
 
 const PICTURES = readFileSync(
   new URL('../../src/scenarios/pictures.jsonl', import.meta.url),
@@ -16,11 +16,11 @@ const PICTURES = readFileSync(
 )
   .trim()
   .split('\n')
-  .map((line) => JSON.parse(line) as RunPicture);
+  .map((line) => JSON.parse(line) as RunThumbnail);
 
 /** The saved outcome of the current version of a scenario. */
 function outcomeOf(name: string) {
-  const key = picturedRuns().find((run) => run.name === name)?.key;
+  const key = thumbnailRuns().find((run) => run.name === name)?.key;
   return PICTURES.find((picture) => picture.key === key)?.miniature.outcome;
 }
 

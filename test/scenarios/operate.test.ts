@@ -1,6 +1,6 @@
 /** Checks that each cluster operations scenario does what it says, in each of its variants. */
 import { describe, expect, test, vi } from 'vitest';
-import { idOf, OPERATOR, VISITOR } from '../../src/scenarios/operate/cluster.ts';
+import { idOf, OPERATOR, CLIENT_CONSOLE } from '../../src/scenarios/operate/cluster.ts';
 import {
   BARRIER,
   MAJORITY_LOST,
@@ -92,8 +92,8 @@ describe('slot migration', () => {
   });
 
   test('keys of one command share a slot, and are in one place', () => {
-    const apart = new PlayedScenario(SEVERAL_KEYS, 'u:1 u:2', 8).printed(VISITOR);
-    const together = new PlayedScenario(SEVERAL_KEYS, '{u}:1 {u}:2', 20).printed(VISITOR);
+    const apart = new PlayedScenario(SEVERAL_KEYS, 'u:1 u:2', 8).printed(CLIENT_CONSOLE);
+    const together = new PlayedScenario(SEVERAL_KEYS, '{u}:1 {u}:2', 20).printed(CLIENT_CONSOLE);
 
     expect(apart).toContain('CROSSSLOT');
     expect(together).toMatch(/OK[^]*TRYAGAIN[^]*1\) "1"\n2\) "2"/);
@@ -183,7 +183,7 @@ describe('real-world incidents', () => {
     ['no', 'ok'],
   ])('the source dies, full coverage %s: the target says %s, B ok', (coverage, state) => {
     const played = new PlayedScenario(SOURCE_DIES, coverage, 36);
-    const asked = played.printed(VISITOR);
+    const asked = played.printed(CLIENT_CONSOLE);
 
     expect(asked).toMatch(/\(nil\)[^]*"v1"[^]*"v40"/);
     const states = [...played.printed(0).matchAll(/cluster_state:(\w+)/g)].map(([, word]) => word);
@@ -197,10 +197,10 @@ describe('real-world incidents', () => {
     const circle =
       /(located at 10\.0\.0\.1:7000\n-> Redirected to slot \[15891\] located at 10\.0\.0\.3:7002\n[^]*){3}/;
 
-    expect(left.printed(VISITOR)).toMatch(circle);
-    expect(left.printed(VISITOR)).not.toContain('v40');
-    expect(closed.printed(VISITOR)).toMatch(circle);
-    expect(closed.printed(VISITOR)).toContain('"v40"');
+    expect(left.printed(CLIENT_CONSOLE)).toMatch(circle);
+    expect(left.printed(CLIENT_CONSOLE)).not.toContain('v40');
+    expect(closed.printed(CLIENT_CONSOLE)).toMatch(circle);
+    expect(closed.printed(CLIENT_CONSOLE)).toContain('"v40"');
   });
 
   test('a slow key ends up on both nodes, or causes its master to be replaced', () => {

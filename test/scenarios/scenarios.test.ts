@@ -3,7 +3,7 @@ import { checkInputs } from '../../src/formats/validation/checkInput.ts';
 import { checkSetup, nodeCountOf } from '../../src/formats/validation/checkSetup.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { OFFERED } from '../../src/scenarios/offered.ts';
+import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { chinese } from '../../src/views/topbar/chinese.ts';
 import { english } from '../../src/views/topbar/english.ts';
 
@@ -11,7 +11,7 @@ const refuse = (...directive: Parameters<typeof engineApi.look.refuseConfig>): s
   engineApi.look.refuseConfig(...directive);
 
 describe('scenarios', () => {
-  const scenarios = OFFERED.flatMap((group) => group.scenarios);
+  const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
 
   test('names are different, and said in both languages', () => {
     const names = scenarios.map(({ name }) => name);

@@ -3,7 +3,7 @@
  * power.
  */
 import { expect, test } from 'vitest';
-import { promisedAgeMs, runDisks } from '../../tools/simulation/runDisks.ts';
+import { guaranteedAgeMs, runDisks } from '../../tools/simulation/runDisks.ts';
 
 /** Allows for a busy machine. */
 const TIMEOUT_MS = 120_000;
@@ -16,8 +16,8 @@ test.each(SEEDS)('guaranteed writes survive, seed %i', { timeout: TIMEOUT_MS }, 
 });
 
 test('always guarantees every write, and the other policies guarantee writes that are old enough', () => {
-  expect(promisedAgeMs('always', 'host.powerCut', 1_500)).toBe(0);
-  expect(promisedAgeMs('no', 'node.kill', 0)).toBe(0);
-  expect(promisedAgeMs('everysec', 'node.kill', 0)).toBeLessThan(300);
-  expect(promisedAgeMs('everysec', 'host.powerCut', 0)).toBeLessThan(1_500);
+  expect(guaranteedAgeMs('always', 'host.powerCut', 1_500)).toBe(0);
+  expect(guaranteedAgeMs('no', 'node.kill', 0)).toBe(0);
+  expect(guaranteedAgeMs('everysec', 'node.kill', 0)).toBeLessThan(300);
+  expect(guaranteedAgeMs('everysec', 'host.powerCut', 0)).toBeLessThan(1_500);
 });

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Miniature } from '../../src/protocol/Miniature.ts';
-import type { KeptRun, RunStorage } from '../../src/store/kept/KeptRun.ts';
-import { RunKeeper, UNNAMED_MAX } from '../../src/store/kept/RunKeeper.ts';
+import type { SavedRun, RunStorage } from '../../src/store/kept/SavedRun.ts';
+import { RunSaver, UNNAMED_MAX } from '../../src/store/kept/RunSaver.ts';
 
 /**
  * A browser's storage, shared by several tabs. A run is represented by one letter per user action.
  */
 function browser() {
-  const kept = new Map<string, { run: KeptRun; text: string }>();
+  const kept = new Map<string, { run: SavedRun; text: string }>();
   const state = { isFull: false, clock: 0, persistenceRequests: 0 };
   const storage: RunStorage = {
     list: async () => [...kept.values()].map(({ run }) => run),
@@ -20,7 +20,7 @@ function browser() {
     },
   };
   const tab = () => {
-    const keeper = new RunKeeper(storage);
+    const keeper = new RunSaver(storage);
     const keep = (line: string, deeds: string, atUs = deeds.length, name?: string) => {
       const text = JSON.stringify({ run: { s: {}, i: deeds, t: atUs } });
       const facts = { scenario: deeds, atUs, keptAtMs: state.clock++, miniature: {} as Miniature };
@@ -91,7 +91,7 @@ test('a deleted open run is not saved again until it changes, and can be restore
   const { tab, told, runs, storage } = browser();
   const { keep, keeper } = tab();
   await keep('1/0', 'k');
-  const [run] = runs() as [KeptRun];
+  const [run] = runs() as [SavedRun];
   const text = await storage.textOf(run.key);
   const bringBack = await keeper.delete(run);
   await keep('1/0', 'k', 5);

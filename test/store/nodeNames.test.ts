@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { NodeCard } from '../../src/protocol/Summary.ts';
+import type { NodeSummary } from '../../src/protocol/Summary.ts';
 import { nameOf } from '../../src/store/nodeNames.ts';
 import { runStore } from '../../src/store/run.ts';
 import { emptySummary } from '../support/emptySummary.ts';
 
 test('names come from the open run, and no node is shown as a dash', () => {
   const open = (...names: readonly string[]): readonly string[] => {
-    const nodes = names.map((name) => ({ name }) as NodeCard);
+    const nodes = names.map((name) => ({ name }) as NodeSummary);
     runStore.setState({ summary: { ...emptySummary, nodes } });
     return [0, 1, 2, -1].map(nameOf);
   };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { KeptRun } from '../../src/store/kept/KeptRun.ts';
+import type { SavedRun } from '../../src/store/kept/SavedRun.ts';
 import { readCard } from '../../src/store/kept/readCard.ts';
 
 const CARD = {
@@ -40,7 +40,7 @@ test('an intact card is read as it is', () => {
   expect(readCard('k', CARD)).toEqual(CARD);
 });
 
-test.each<[keyof KeptRun, unknown]>([
+test.each<[keyof SavedRun, unknown]>([
   ['key', 'k'],
   ['name', ''],
   ['scenario', 'custom'],

@@ -3,18 +3,18 @@
  * immediately.
  */
 import { engineApi } from '../../src/engine/engineApi.ts';
-import type { Beat } from '../../src/lessons/beats.ts';
+import type { SlowSegment } from '../../src/lessons/slowSegments.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import type { LessonHost } from '../../src/lessons/LessonHost.ts';
 import { LessonPlayer } from '../../src/lessons/LessonPlayer.ts';
-import { isAsked, needsBet, type LessonState } from '../../src/lessons/LessonState.ts';
+import { isAsked, needsPrediction, type LessonState } from '../../src/lessons/LessonState.ts';
 import { HostBench } from './hostBench.ts';
 
 export class LessonBench {
   readonly bench = new HostBench(engineApi);
   readonly player: LessonPlayer;
   /** The segments that were played, oldest first. */
-  readonly played: (readonly Beat[])[] = [];
+  readonly played: (readonly SlowSegment[])[] = [];
   /** Every state that the player published, in order. */
   readonly told: LessonState[] = [];
 
@@ -44,7 +44,7 @@ export class LessonBench {
       if (state.phase === 'missed')
         throw new Error(`${lesson.name}: step ${state.at + 2} never comes`);
       if (state.at === lesson.steps.length - 1) return state;
-      if (needsBet(state)) await this.player.bet(0);
+      if (needsPrediction(state)) await this.player.bet(0);
       else if (isAsked(state))
         await this.player.act(step.acts?.find(({ solves }) => solves) ?? (step.acts?.[0] as never));
       else await this.player.next();

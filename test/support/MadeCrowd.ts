@@ -2,9 +2,9 @@
  * A hand-built large cluster without an engine. A test marks nodes as killed, partitioned or
  * promoted, and checks how the views present them.
  */
-import { groupCrowd, type Crowd } from '../../src/charts/crowd/groupCrowd.ts';
-import type { Standing } from '../../src/charts/crowd/Standing.ts';
-import { standingOf } from '../../src/charts/crowd/standingOf.ts';
+import { groupCrowd, type LargeCluster } from '../../src/charts/crowd/groupCrowd.ts';
+import type { ClusterStatus } from '../../src/charts/crowd/ClusterStatus.ts';
+import { clusterStatusOf } from '../../src/charts/crowd/clusterStatusOf.ts';
 import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NodeField, NodeRole, ProcessState } from '../../src/protocol/Frame.ts';
@@ -52,12 +52,12 @@ export class MadeCrowd {
     else if (master !== node) this.set(node, { role: NodeRole.replica, master, hasCopy: 1 });
   }
 
-  get crowd(): Crowd {
+  get crowd(): LargeCluster {
     return groupCrowd(this.setup, this.summary);
   }
 
-  get standing(): Standing {
-    return standingOf(this.crowd, this.fields, this.summary);
+  get standing(): ClusterStatus {
+    return clusterStatusOf(this.crowd, this.fields, this.summary);
   }
 
   node(name: string): number {

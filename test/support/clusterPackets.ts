@@ -1,8 +1,8 @@
 /**
  * Hand-built cluster bus packets, either as a node would send them now or with fields overridden.
  */
-import type { Waiting } from '../../src/engine/cluster/ClusterState.ts';
-import { SOCKET_WORDS, Word } from '../../src/engine/network/Network.ts';
+import type { QueuedMessages } from '../../src/engine/cluster/ClusterState.ts';
+import { SOCKET_FIELDS, SocketField } from '../../src/engine/network/Network.ts';
 import { NodeFlag } from '../../src/engine/cluster/BusTable.ts';
 import {
   ENTRY_COLUMN,
@@ -133,14 +133,14 @@ export function gossipOf(
 }
 
 /** The socket writes that a node has queued in the current iteration. */
-export function outboxOf(c: TestCluster, sender: string): Waiting[] {
+export function outboxOf(c: TestCluster, sender: string): QueuedMessages[] {
   return c.node(sender).cluster.outbox.filter((waiting) => typeof waiting !== 'number');
 }
 
 /** The messages that a node has queued in the current iteration, each with its recipient. */
 export function queuedBy(c: TestCluster, sender: string): { to: string; message: BusMessage }[] {
   return outboxOf(c, sender).flatMap(({ socket, messages }) => {
-    const process = c.world.net.words[(socket ^ 1) * SOCKET_WORDS + Word.process] as number;
+    const process = c.world.net.words[(socket ^ 1) * SOCKET_FIELDS + SocketField.process] as number;
     return messages.map((message) => ({ to: c.nodes[process]?.name ?? '', message }));
   });
 }

@@ -1,5 +1,5 @@
 /**
- * A `WallPort` that serves the fake world over the real worker protocol, for developing and testing
+ * A `WorkerPort` that serves the fake world over the real worker protocol, for developing and testing
  * views.
  */
 import type {
@@ -8,18 +8,23 @@ import type {
   ToHost,
   ToPage,
   TransportState,
-  ViewWants,
+  ViewSubscription,
 } from '../../src/protocol/messages.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
-import type { WallPort } from '../../src/store/link/WorkerLink.ts';
+import type { WorkerPort } from '../../src/store/link/WorkerLink.ts';
 import { fakeFrame, fakeSummary } from './fake/fakeFrame.ts';
 import { FakeWorld } from './fake/FakeWorld.ts';
 
-const NOTHING_WANTED: ViewWants = { beliefs: false, slots: false, seenBy: -1, packets: false };
+const NOTHING_WANTED: ViewSubscription = {
+  beliefs: false,
+  slots: false,
+  seenBy: -1,
+  packets: false,
+};
 
-export class FakeHost implements WallPort {
-  onmessage: WallPort['onmessage'] = null;
-  onerror: WallPort['onerror'] = null;
+export class FakeHost implements WorkerPort {
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
   readonly asked: { readonly name: string; readonly payload: unknown }[] = [];
   world: FakeWorld | null = null;
   state: TransportState = {
@@ -93,7 +98,7 @@ export class FakeHost implements WallPort {
         if (this.world) this.world.nowUs = (payload as { atUs: number }).atUs;
         return this.#setState({ playing: false });
       case 'view.subscribe':
-        this.#wants = payload as ViewWants;
+        this.#wants = payload as ViewSubscription;
         return null;
       case 'input.give':
         return this.#give(payload as Requests['input.give'][0]);

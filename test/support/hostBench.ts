@@ -12,7 +12,7 @@ import type {
   RequestName,
   Requests,
   ToPage,
-  WallEvents,
+  HostEvents,
 } from '../../src/protocol/messages.ts';
 
 export const nodeCodec: Codec = {
@@ -81,9 +81,9 @@ export class HostBench {
     this.nowMs = Math.max(this.nowMs, endMs);
   }
 
-  events<K extends EventName>(name: K): readonly WallEvents[K][] {
+  events<K extends EventName>(name: K): readonly HostEvents[K][] {
     return this.told.flatMap((message) =>
-      message.kind === 'event' && message.name === name ? [message.payload as WallEvents[K]] : [],
+      message.kind === 'event' && message.name === name ? [message.payload as HostEvents[K]] : [],
     );
   }
 

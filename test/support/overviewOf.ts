@@ -1,7 +1,7 @@
 /** Puts a simulated run into the page's stores, and reads what the Overview would show of it. */
-import { tellStory } from '../../src/analysis/story/story.ts';
+import { chooseStory } from '../../src/analysis/story/story.ts';
 import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
-import { wordsIn } from '../../src/i18n/translate.ts';
+import { translatorFor } from '../../src/i18n/translate.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
@@ -11,7 +11,7 @@ import { applyTrace } from '../../src/store/trace.ts';
 import { readTimeline, type TimelineData } from '../../src/views/failover/readTimeline.ts';
 import { AUTOMATIC, type TimelineChoice } from '../../src/views/failover/timelineChoice.ts';
 import { CAST } from '../../src/views/story/cast.ts';
-import { sayStory } from '../../src/views/story/storyWords.ts';
+import { formatStory } from '../../src/views/story/storyWords.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
 /** The stores are reset between files, but the views' caches are not, and they are keyed by this number. */
@@ -29,7 +29,7 @@ export function openOnPage(run: WatchedRun): readonly [RunSummary, readonly Node
 
 export function timelineOf(run: WatchedRun, choice: TimelineChoice = AUTOMATIC): TimelineData {
   const [summary] = openOnPage(run);
-  const wishes = { t: wordsIn('en'), choice, isNarrow: false, cursorUs: summary.nowUs };
+  const wishes = { t: translatorFor('en'), choice, isNarrow: false, cursorUs: summary.nowUs };
   const timeline = readTimeline(summary, wishes);
   if (timeline === null) throw new Error('no run is open');
   return timeline;
@@ -45,7 +45,7 @@ export function headlineOf(run: WatchedRun): string {
     strangers: null,
   };
   const isCluster = summary.slots !== undefined;
-  return sayStory(tellStory({ summary, nodes, isCluster, ...past }), CAST);
+  return formatStory(chooseStory({ summary, nodes, isCluster, ...past }), CAST);
 }
 
 export function restart(node: number): WorldInput {

@@ -6,12 +6,12 @@ import { Host } from '../../src/host/Host.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { Answer, ToHost, ToPage } from '../../src/protocol/messages.ts';
 import { connectHost } from '../../src/store/link/link.ts';
-import type { WallPort } from '../../src/store/link/WorkerLink.ts';
+import type { WorkerPort } from '../../src/store/link/WorkerLink.ts';
 import { nodeCodec } from './hostBench.ts';
 
-export class QuickHost implements WallPort {
-  onmessage: WallPort['onmessage'] = null;
-  onerror: WallPort['onerror'] = null;
+export class QuickHost implements WorkerPort {
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
   /** The names of the requests to reject. */
   readonly refused = new Set<string>();
   readonly host: Host;

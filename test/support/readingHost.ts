@@ -3,10 +3,10 @@ import { ok } from '../../src/base/Result.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { readConfig } from '../../src/host/readConfig.ts';
 import { connectHost } from '../../src/store/link/link.ts';
-import type { WallPort } from '../../src/store/link/WorkerLink.ts';
+import type { WorkerPort } from '../../src/store/link/WorkerLink.ts';
 
 export function connectReadingHost(): void {
-  const port: WallPort = {
+  const port: WorkerPort = {
     onmessage: null,
     onerror: null,
     postMessage(message) {

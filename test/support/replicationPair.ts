@@ -30,8 +30,8 @@ import {
   createNetwork,
   SocketBit,
   type NetworkOptions,
-  SOCKET_WORDS,
-  Word,
+  SOCKET_FIELDS,
+  SocketField,
 } from '../../src/engine/network/Network.ts';
 import { closeSocket, readSegments, takeEvents } from '../../src/engine/network/sockets.ts';
 import { send } from '../../src/engine/network/transmit.ts';
@@ -257,7 +257,7 @@ export class Servers {
     if (follower?.link !== 'connected') return false;
     const mine = leader?.replicas.find(
       (client) =>
-        this.world.net.words[(client.socket ^ 1) * SOCKET_WORDS + Word.process] === replica,
+        this.world.net.words[(client.socket ^ 1) * SOCKET_FIELDS + SocketField.process] === replica,
     );
     return mine?.replica?.state === 'online' && !mine.replica.isHeld;
   }

@@ -1,5 +1,5 @@
 /** Worlds that start settled, and equivalent worlds in which every link always has sockets. */
-import { outSocket } from '../../src/engine/cluster/resting/wake.ts';
+import { outSocket } from '../../src/engine/cluster/resting/createSockets.ts';
 import { NEAR, Near, NodeFlag } from '../../src/engine/cluster/BusTable.ts';
 import { failureReportsCount } from '../../src/engine/cluster/failure.ts';
 import {

@@ -2,9 +2,9 @@
  * Loads all of the page's strings in both languages, as the page does shortly after first paint.
  */
 import { english, loadChinese } from '../../src/app/words.ts';
-import { addWords } from '../../src/i18n/translate.ts';
+import { addStrings } from '../../src/i18n/translate.ts';
 
 export async function startWords(): Promise<void> {
-  addWords('en', english);
-  addWords('zh-CN', await loadChinese());
+  addStrings('en', english);
+  addStrings('zh-CN', await loadChinese());
 }

@@ -3,14 +3,14 @@ import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import { currentFailover } from '../../src/analysis/story/currentFailover.ts';
 import { readFacts } from '../../src/store/nodeFacts.ts';
-import { tellStory } from '../../src/analysis/story/story.ts';
+import { chooseStory } from '../../src/analysis/story/story.ts';
 import { exposedSentence } from '../../src/views/anatomy/exposedSentence.ts';
 import { failoverSentence } from '../../src/views/anatomy/failoverSentence.ts';
-import { standingSentence } from '../../src/views/anatomy/standingSentence.ts';
-import { sayStory } from '../../src/views/story/storyWords.ts';
+import { activeCauseSentence } from '../../src/views/anatomy/activeCauseSentence.ts';
+import { formatStory } from '../../src/views/story/storyWords.ts';
 import { eventText } from '../../src/views/timeline/eventText.ts';
 import type { WatchedRun } from './watchedRun.ts';
-import { wordsIn } from '../../src/i18n/translate.ts';
+import { translatorFor } from '../../src/i18n/translate.ts';
 
 export interface Told {
   readonly story: string;
@@ -21,7 +21,7 @@ export interface Told {
 }
 
 export function toldByPage({ world, summary, sink }: WatchedRun): Told {
-  const t = wordsIn('en');
+  const t = translatorFor('en');
   const count = summary.nodes.length;
   const fields = new Float64Array(count * NodeField.size);
   fillNodes(world, fields);
@@ -35,13 +35,13 @@ export function toldByPage({ world, summary, sink }: WatchedRun): Told {
     wasCut: false,
     strangers: null,
   };
-  const story = tellStory({ summary, nodes, isCluster, ...past });
+  const story = chooseStory({ summary, nodes, isCluster, ...past });
   const failover = currentFailover(summary.failovers);
   const about = { nameOf, nowUs: world.nowUs, hasClients: summary.clients.clients > 0 };
   const sentence = failover === null ? '' : failoverSentence({ failover, ...about }, t);
-  const causes = summary.causes.map((cause) => standingSentence(cause, nameOf, t));
+  const causes = summary.causes.map((cause) => activeCauseSentence(cause, nameOf, t));
   return {
-    story: sayStory(story, { nameOf }),
+    story: formatStory(story, { nameOf }),
     panel: [sentence, ...causes].join('\n'),
     warnings: summary.exposed.map((one) => exposedSentence(one, nameOf, t)),
     events: sink.events.map((event) => eventText(event, nameOf, nameOf, t)).join('\n'),

@@ -1,5 +1,5 @@
 import { english } from '../../src/app/words.ts';
-import { layoutWatched } from '../../src/charts/stage/watchedLayout.ts';
+import { layoutWithSentinels } from '../../src/charts/stage/sentinelLayout.ts';
 import { FrameHeader, NodeField, ProcessState, type FrameView } from '../../src/protocol/Frame.ts';
 import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
 import type { ClientsSummary } from '../../src/protocol/Summary.ts';
@@ -7,9 +7,9 @@ import type { Scene } from '../../src/views/stage/Scene.ts';
 import { stageWords } from '../../src/views/stage/stageWords.ts';
 import { emptySummary } from './emptySummary.ts';
 import { fakeRun } from './traceFixtures.ts';
-import { addWords, wordsIn } from '../../src/i18n/translate.ts';
+import { addStrings, translatorFor } from '../../src/i18n/translate.ts';
 
-addWords('en', english);
+addStrings('en', english);
 
 interface Watched {
   readonly sentinels: readonly SentinelView[];
@@ -44,13 +44,13 @@ export function watchedScene({ sentinels, killed = [], clients, nowUs = 0 }: Wat
     sentinels,
     clients: { ...emptySummary.clients, clients: 8, ...clients },
   };
-  const layout = layoutWatched([{ shard: 0, nodes: [0, 1, 2] }], [3, 4, 5], 886, 500);
+  const layout = layoutWithSentinels([{ shard: 0, nodes: [0, 1, 2] }], [3, 4, 5], 886, 500);
   const scene: Partial<Scene> = {
     layout,
     summary,
     nodeCount: 6,
     frame: { nodes: fields, header } as FrameView,
-    words: stageWords(wordsIn('en')),
+    words: stageWords(translatorFor('en')),
   };
   return scene as Scene;
 }

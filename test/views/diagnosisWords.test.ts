@@ -1,12 +1,17 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Diagnosis, Element, Remedy, Trial } from '../../src/protocol/Diagnosis.ts';
-import { wordsIn, type T } from '../../src/i18n/translate.ts';
-import { sayDiagnosis, sayElement, sayOutcome, sayRemedy } from '../../src/views/diagnosisWords.ts';
+import type { Diagnosis, CauseFactor, Remedy, RemedyResult } from '../../src/protocol/Diagnosis.ts';
+import { translatorFor, type T } from '../../src/i18n/translate.ts';
+import {
+  describeDiagnosis,
+  sayElement,
+  describeOutcome,
+  sayRemedy,
+} from '../../src/views/diagnosisWords.ts';
 import { startWords } from '../support/startWords.ts';
 
 beforeAll(startWords);
 
-const t: T = (key, params) => wordsIn('en')(key, params);
+const t: T = (key, params) => translatorFor('en')(key, params);
 const nameOf = (node: number): string => 'ABC'[node] ?? '–';
 const KNOWN: Diagnosis = {
   atUs: 20_000_000,
@@ -21,16 +26,16 @@ const KNOWN: Diagnosis = {
   isComplete: false,
 };
 
-const kill = (node: number): Element => ({
+const kill = (node: number): CauseFactor => ({
   kind: 'deed',
   atUs: 10_000_000,
   inputs: [{ type: 'node.kill', node }],
 });
 
 test('symptom and cause form one sentence', () => {
-  expect(sayDiagnosis(KNOWN, nameOf, t)).toBe('Writes fail.');
+  expect(describeDiagnosis(KNOWN, nameOf, t)).toBe('Writes fail.');
   const named = [kill(0), kill(1)];
-  expect(sayDiagnosis({ ...KNOWN, cause: { named, chain: named } }, nameOf, t)).toBe(
+  expect(describeDiagnosis({ ...KNOWN, cause: { named, chain: named } }, nameOf, t)).toBe(
     'Writes fail: A is killed (kill -9), and B is killed (kill -9).',
   );
 });
@@ -38,9 +43,9 @@ test('symptom and cause form one sentence', () => {
 describe('an element of a cause', () => {
   const impatience = { kind: 'impatience', setting: 'cluster-node-timeout', valueMs: 250 } as const;
   const typed = { type: 'console.command', console: 0, follow: false } as const;
-  const given = (input: object): Element =>
-    ({ kind: 'deed', atUs: 5_000_000, inputs: [input] }) as Element;
-  test.each<readonly [Element, string]>([
+  const given = (input: object): CauseFactor =>
+    ({ kind: 'deed', atUs: 5_000_000, inputs: [input] }) as CauseFactor;
+  test.each<readonly [CauseFactor, string]>([
     [
       { ...impatience, answerMs: 300 },
       'replies take 300 ms, longer than cluster-node-timeout (250)',
@@ -79,7 +84,7 @@ test.each<readonly [Remedy, string]>([
 });
 
 test("a remedy's result lists every write that it loses, restores or leaves lost", () => {
-  const trial: Trial = {
+  const trial: RemedyResult = {
     remedy: { kind: 'wait' },
     inputs: [],
     servedAfterUs: 5_000_000,
@@ -93,8 +98,8 @@ test("a remedy's result lists every write that it loses, restores or leaves lost
     brings: 0,
     refusal: '',
   };
-  expect(sayOutcome(trial, t)).toBe('Service recovers after 5 s. No writes are lost.');
-  expect(sayOutcome({ ...trial, servedAfterUs: 0, lost: 12, costs: 7, brings: 1 }, t)).toBe(
+  expect(describeOutcome(trial, t)).toBe('Service recovers after 5 s. No writes are lost.');
+  expect(describeOutcome({ ...trial, servedAfterUs: 0, lost: 12, costs: 7, brings: 1 }, t)).toBe(
     'Service recovers immediately. This loses 7 acknowledged writes. This makes 1 write safe again. 5 writes stay lost.',
   );
 });

@@ -1,14 +1,14 @@
 import { beforeAll, expect, test } from 'vitest';
-import { wordsIn } from '../../src/i18n/translate.ts';
-import type { Risk } from '../../src/protocol/Survey.ts';
-import { sayRisk, sayVerdict } from '../../src/views/surveyWords.ts';
+import { translatorFor } from '../../src/i18n/translate.ts';
+import type { DomainFailureResult } from '../../src/protocol/ResilienceReport.ts';
+import { sayRisk, describeVerdict } from '../../src/views/surveyWords.ts';
 import { startWords } from '../support/startWords.ts';
 
 beforeAll(startWords);
 
 test('a loss after which clients still fail is not called safe, though every slot has a master', () => {
-  const t = wordsIn('en');
-  const risk: Risk = {
+  const t = translatorFor('en');
+  const risk: DomainFailureResult = {
     place: { kind: 'site', name: '1', nodes: [0], masters: [0] },
     inputs: [],
     outages: [[0, 30e6]],
@@ -22,5 +22,7 @@ test('a loss after which clients still fail is not called safe, though every slo
   const done = { atUs: 0, watchedUs: 30e6, isServed: true, isComplete: true, toTry: 1, untried: 0 };
 
   expect(sayRisk(risk, t)).toContain('clients still get errors');
-  expect(sayVerdict({ ...done, masters: 3, risks: [risk] }, String, t)).toContain('not always');
+  expect(describeVerdict({ ...done, masters: 3, risks: [risk] }, String, t)).toContain(
+    'not always',
+  );
 });

@@ -13,7 +13,7 @@ import { runInNewContext } from 'node:vm';
 import type { Clock } from './measureSlices.ts';
 import { holdKeys, measureBareMap, measureExecution } from './executionBenchmarks.ts';
 
-type Figures = Record<string, unknown>;
+type Metrics = Record<string, unknown>;
 
 const SOURCE = 'test/bench/peers';
 const FOLDER = '.build/benchPeers';
@@ -30,10 +30,10 @@ interface PeerRate {
  * Measures commands per second for one simulated node, a bare JavaScript Map, ioredis-mock and
  * redis-mock (16 commands in flight), and the simulator's speed-up over each.
  */
-export function measurePeers(cpuNow: Clock, rounds: number): Figures[] {
+export function measurePeers(cpuNow: Clock, rounds: number): Metrics[] {
   const maps = new Map(measureBareMap(cpuNow, rounds).map((row) => [row.command, row.perSecond]));
   let rates: PeerRate[] = [];
-  const problems: Figures[] = [];
+  const problems: Metrics[] = [];
   try {
     rates = ratesOfMocks();
   } catch (problem) {
@@ -41,8 +41,8 @@ export function measurePeers(cpuNow: Clock, rounds: number): Figures[] {
   }
   const rateOf = (peer: string, command: string): number | undefined =>
     rates.find((rate) => rate.peer === peer && rate.command === command)?.perSecond;
-  const rows = measureExecution(cpuNow, rounds).map(({ command, perSecond }): Figures => {
-    const row: Figures = { command, slotscope: perSecond };
+  const rows = measureExecution(cpuNow, rounds).map(({ command, perSecond }): Metrics => {
+    const row: Metrics = { command, slotscope: perSecond };
     const others = {
       map: maps.get(command),
       'ioredis-mock': rateOf('ioredis-mock', command),
@@ -78,13 +78,13 @@ function ratesOfMocks(): PeerRate[] {
  * Measures the memory of a million small keys: the simulator's heap use, its INFO output, and a
  * real server's used_memory.
  */
-export async function measureMemory(keys: number): Promise<Figures[]> {
+export async function measureMemory(keys: number): Promise<Metrics[]> {
   const heap = collectedHeap();
   const empty = holdKeys(0).usedMemory();
   const client = holdKeys(keys);
   const heapBytes = collectedHeap() - heap;
   const told = client.usedMemory() - empty;
-  const rows: Figures[] = [
+  const rows: Metrics[] = [
     { holder: 'simulated node, JavaScript heap', keys, bytesPerKey: heapBytes / keys },
     { holder: 'simulated node, used_memory', keys, bytesPerKey: told / keys },
   ];

@@ -12,9 +12,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { measureIdle, measureLoad } from './engineBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
-import { measureWatched } from './sentinelBenchmarks.ts';
+import { measureSentinels } from './sentinelBenchmarks.ts';
 
-type Figures = Record<string, unknown>;
+type Metrics = Record<string, unknown>;
 
 export const run = promisify(execFile);
 
@@ -23,7 +23,7 @@ const CLIENTS = 50;
 const START_MS = 30_000;
 
 /** Measures redis-benchmark's commands per second, with and without pipelining. */
-export async function measureBridge(requests: number): Promise<Figures[]> {
+export async function measureBridge(requests: number): Promise<Metrics[]> {
   return withPrograms(async (programs) => {
     const [real, ours] = [await freePort(), await freePort()];
     programs.push(startRedis(real, []));
@@ -34,7 +34,7 @@ export async function measureBridge(requests: number): Promise<Figures[]> {
       }),
     );
     await Promise.all([answers(real), answers(ours)]);
-    const rows: Figures[] = [];
+    const rows: Metrics[] = [];
     for (const pipeline of [1, 16]) {
       const theirs = await rates(real, requests * pipeline, pipeline);
       const bridged = await rates(ours, requests * pipeline, pipeline);
@@ -52,7 +52,7 @@ export async function measureReal(
   nodes: number,
   nodeTimeoutMs: number,
   cpuNow: Clock,
-): Promise<Figures> {
+): Promise<Metrics> {
   const [row] = await withPrograms(async (programs) => {
     const ports = await Promise.all(Array.from({ length: nodes }, () => freePort()));
     const cluster = ['--cluster-enabled', 'yes', '--cluster-node-timeout', String(nodeTimeoutMs)];
@@ -61,7 +61,7 @@ export async function measureReal(
     const addresses = ports.map((port) => `127.0.0.1:${port}`);
     await run('redis-cli', ['--cluster', 'create', ...addresses, '--cluster-yes']);
     await pause(SETTLE_MS);
-    const { realMs, perSecond: realPings } = await measureRest(programs, () =>
+    const { realMs, perSecond: realPings } = await measureIdleProcesses(programs, () =>
       sumOf(ports, ['CLUSTER', 'INFO'], 'messages_ping_sent'),
     );
     const size = { masters: nodes, replicas: 0 };
@@ -77,7 +77,7 @@ export async function measureReal(
  * Measures the CPU ms per second of an idle master with two replicas and three Sentinels, real and
  * simulated.
  */
-export async function measureRealWatched(cpuNow: Clock, firstPort: number): Promise<Figures> {
+export async function measureRealSentinels(cpuNow: Clock, firstPort: number): Promise<Metrics> {
   const size = { masters: 1, replicas: 2, sentinels: 3 };
   const [row] = await withPrograms(async (programs) => {
     const ports = await freePorts(firstPort, 1 + size.replicas + size.sentinels);
@@ -90,10 +90,10 @@ export async function measureRealWatched(cpuNow: Clock, firstPort: number): Prom
     for (const port of sentinels) programs.push(startSentinel(port, master));
     await Promise.all(sentinels.map(answers));
     await pause(SETTLE_MS);
-    const { realMs, perSecond: realCommands } = await measureRest(programs, () =>
+    const { realMs, perSecond: realCommands } = await measureIdleProcesses(programs, () =>
       sumOf(ports, ['INFO', 'stats'], 'total_commands_processed'),
     );
-    const { msPerVirtualSecond: simulatedMs, commandsPerSecond } = measureWatched(
+    const { msPerVirtualSecond: simulatedMs, commandsPerSecond } = measureSentinels(
       size,
       MEASURED,
       cpuNow,
@@ -107,13 +107,13 @@ export async function measureRealWatched(cpuNow: Clock, firstPort: number): Prom
  * Measures the full path of client commands, half of them writes: redis-benchmark on a redis-server
  * with a replica, and simulated clients on three masters with one replica each.
  */
-export async function measureRealLoad(requests: number, nowMs: Clock): Promise<Figures[]> {
+export async function measureRealLoad(requests: number, nowMs: Clock): Promise<Metrics[]> {
   return withPrograms(async (programs) => {
     const [master, replica] = [await freePort(), await freePort()];
     programs.push(startRedis(master, []));
     programs.push(startRedis(replica, ['--replicaof', '127.0.0.1', String(master)]));
     await Promise.all([answers(master), answers(replica)]);
-    const rows: Figures[] = [];
+    const rows: Metrics[] = [];
     for (const pipeline of [1, 16]) {
       const real = await rates(master, requests * pipeline, pipeline, 'set,get');
       // The load is half writes and half reads, so average their times, not their rates.
@@ -141,8 +141,8 @@ const WINDOW_MS = 30_000;
 const MEASURED = { warm: 300, measured: 1_500 };
 
 export async function withPrograms(
-  measure: (programs: ChildProcess[]) => Promise<Figures[]>,
-): Promise<Figures[]> {
+  measure: (programs: ChildProcess[]) => Promise<Metrics[]>,
+): Promise<Metrics[]> {
   const programs: ChildProcess[] = [];
   try {
     return await measure(programs);
@@ -240,7 +240,7 @@ function cpuOf(programs: readonly ChildProcess[]): number {
 }
 
 /** Measures idle processes: their CPU ms per second, and the rate of the given counter. */
-async function measureRest(
+async function measureIdleProcesses(
   programs: readonly ChildProcess[],
   count: () => Promise<number>,
 ): Promise<{ readonly realMs: number; readonly perSecond: number }> {

@@ -28,7 +28,7 @@ export function crowdSetup(masters: number): RunSetup {
   return overSites(plain, 3, 500);
 }
 
-export interface PhaseFigures {
+export interface PhaseMetrics {
   readonly phase: string;
   /** Virtual seconds per wall-clock second; 1 is real time. */
   readonly pace: number;
@@ -50,7 +50,7 @@ export interface PhaseFigures {
   readonly rows: number;
 }
 
-export function measureCrowd(masters: number, nowMs: Clock, codec: Codec): PhaseFigures[] {
+export function measureCrowd(masters: number, nowMs: Clock, codec: Codec): PhaseMetrics[] {
   const setup = crowdSetup(masters);
   const page = new TimedPage(nowMs, codec);
   page.send('view.subscribe', { beliefs: true, slots: true, packets: true, seenBy: -1 });
@@ -104,7 +104,7 @@ class TimedPage {
     this.host.receive({ id: ++this.lastId, name, payload });
   }
 
-  play(phase: string, seconds: number, input?: WorldInput): PhaseFigures {
+  play(phase: string, seconds: number, input?: WorldInput): PhaseMetrics {
     const [tally, startMs, start] = [(this.tally = emptyTally()), this.nowMs(), this.place()];
     if (input !== undefined) this.send('input.give', input);
     while (this.place().nowUs < start.nowUs + seconds * 1e6) {

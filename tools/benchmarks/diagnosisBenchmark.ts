@@ -8,10 +8,10 @@ import { finish } from '../../src/analysis/Sandbox.ts';
 import type { WhatIfRun } from '../../src/analysis/diagnosis/WhatIfRun.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
-import { OFFERED } from '../../src/scenarios/offered.ts';
+import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import type { Clock } from './measureSlices.ts';
 
-export interface DiagnosisFigures {
+export interface DiagnosisMetrics {
   readonly runs: string;
   /** Number of runs with a persistent symptom. */
   readonly harmed: number;
@@ -23,8 +23,8 @@ export interface DiagnosisFigures {
 const AFTER_US = 5_000_000;
 
 /** Excludes the runs with hundreds of nodes, each of which would outweigh all the others. */
-export function measureOffered(nowMs: Clock): DiagnosisFigures {
-  const offered = OFFERED.filter(({ name }) => name !== 'large')
+export function measureScenarios(nowMs: Clock): DiagnosisMetrics {
+  const offered = SCENARIO_GROUPS.filter(({ name }) => name !== 'large')
     .flatMap(({ scenarios }) => scenarios.flatMap(({ choices }) => choices.slice(0, 1)))
     .flatMap(({ setup, inputs }): WhatIfRun[] =>
       inputs.length === 0
@@ -35,7 +35,7 @@ export function measureOffered(nowMs: Clock): DiagnosisFigures {
 }
 
 /** A master dies with its only replica. */
-export function measureLostShard(masters: number, nowMs: Clock): DiagnosisFigures {
+export function measureLostShard(masters: number, nowMs: Clock): DiagnosisMetrics {
   const topology = { ...DEFAULT_SETUP.topology, masters, replicasPerMaster: 1 };
   const kill = (node: number) =>
     ({ atUs: 10_000_000, input: { type: 'node.kill', node } }) as const;
@@ -44,7 +44,7 @@ export function measureLostShard(masters: number, nowMs: Clock): DiagnosisFigure
   return measure(`${masters * 2} nodes`, [run], nowMs);
 }
 
-function measure(runs: string, all: readonly WhatIfRun[], nowMs: Clock): DiagnosisFigures {
+function measure(runs: string, all: readonly WhatIfRun[], nowMs: Clock): DiagnosisMetrics {
   const causes: number[] = [];
   const remedies: number[] = [];
   for (const run of all) {
@@ -61,7 +61,7 @@ function measure(runs: string, all: readonly WhatIfRun[], nowMs: Clock): Diagnos
   return { runs, harmed: causes.length, causeMs: spread(causes), remediesMs: spread(remedies) };
 }
 
-function spread(values: readonly number[]): DiagnosisFigures['causeMs'] {
+function spread(values: readonly number[]): DiagnosisMetrics['causeMs'] {
   const sorted = values.toSorted((a, b) => a - b);
   return {
     median: Math.round(sorted[sorted.length >> 1] ?? 0),

@@ -16,7 +16,7 @@ import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { WorkloadSetup } from '../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
-import { measureSlices, type Clock, type SliceFigures } from './measureSlices.ts';
+import { measureSlices, type Clock, type SliceMetrics } from './measureSlices.ts';
 
 const QUIET: WorkloadSetup = { ...DEFAULT_SETUP.workload, clients: 0, ratePerSecond: 0 };
 
@@ -40,7 +40,7 @@ export function benchWorld(
 
 const PING = 0;
 
-export interface IdleFigures extends SliceFigures {
+export interface IdleMetrics extends SliceMetrics {
   readonly nodes: number;
   readonly nodeTimeoutMs: number;
   /**
@@ -63,7 +63,7 @@ export function measureIdle(
   nodeTimeoutMs: number,
   seconds: { warm: number; measured: number },
   nowMs: Clock,
-): IdleFigures {
+): IdleMetrics {
   const startMs = nowMs();
   const world = benchWorld(nodes.masters, nodes.replicas, nodeTimeoutMs);
   runEvents(world, START_SECONDS * 1e6, Infinity);
@@ -86,7 +86,7 @@ function totalPings(world: World): number {
   return sum;
 }
 
-export interface LoadFigures {
+export interface LoadMetrics {
   readonly operations: number;
   readonly operationsPerWallSecond: number;
   readonly usPerOperation: number;
@@ -104,7 +104,7 @@ export function measureLoad(
   seconds: { warm: number; measured: number },
   nowMs: Clock,
   isRestored = false,
-): LoadFigures {
+): LoadMetrics {
   const fresh = benchWorld(3, 1, 2000, workload);
   runEvents(fresh, seconds.warm * 1e6, Infinity);
   const world = isRestored ? copyWorld(fresh) : fresh;
@@ -121,7 +121,7 @@ export function measureLoad(
   };
 }
 
-export interface CheckpointFigures {
+export interface CheckpointMetrics {
   readonly worldCopyMs: number;
   readonly worldHashMs: number;
   readonly millionCopyMs: number;
@@ -136,7 +136,7 @@ const MILLION = 1_000_000;
  * Measures a checkpoint of a loaded 6-node world, and of a million-entry collection with its next
  * writes.
  */
-export function measureCheckpoint(nowMs: Clock): CheckpointFigures {
+export function measureCheckpoint(nowMs: Clock): CheckpointMetrics {
   const world = benchWorld(3, 1, 2000, { clients: 20, ratePerSecond: 5000, readPercent: 0 });
   runEvents(world, 10e6, Infinity);
   const worldCopyMs = best(nowMs, 20, () => copyWorld(world));

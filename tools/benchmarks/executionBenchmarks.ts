@@ -21,7 +21,7 @@ const ROUND = 100_000;
 /** Number of members added by each command that fills a collection. */
 const FILL = 500;
 
-export interface ExecutionFigures {
+export interface ExecutionMetrics {
   readonly command: string;
   readonly perSecond: number;
   /** Number of error replies. A result with any errors is invalid. */
@@ -130,7 +130,7 @@ export function loneWorld(): World {
 }
 
 /** Best of `rounds` rounds for each command. */
-export function measureExecution(nowMs: Clock, rounds: number): ExecutionFigures[] {
+export function measureExecution(nowMs: Clock, rounds: number): ExecutionMetrics[] {
   const client = newClient();
   const numbers = picks(ROUND, KEYS);
   return ROWS.map(({ name, fill, words, share = 1 }) => {
@@ -148,7 +148,7 @@ export function measureExecution(nowMs: Clock, rounds: number): ExecutionFigures
 }
 
 /** Measures the same keys in a bare Map, as an upper bound for JavaScript. */
-export function measureBareMap(nowMs: Clock, rounds: number): Omit<ExecutionFigures, 'errors'>[] {
+export function measureBareMap(nowMs: Clock, rounds: number): Omit<ExecutionMetrics, 'errors'>[] {
   const [texts, counts] = [new Map<string, string>(), new Map<string, number>()];
   const numbers = picks(ROUND, KEYS);
   const asked = numbers.map(key);
@@ -175,7 +175,7 @@ function bestOf(rounds: number, nowMs: Clock, work: () => void): number {
   return least;
 }
 
-export interface ComplexityFigures {
+export interface ComplexityMetrics {
   readonly command: string;
   /** Time in µs of one command on a collection of ten thousand elements, and of a million. */
   readonly smallUs: number;
@@ -207,7 +207,7 @@ const GROWTH_COMMANDS = 10_000;
  * Measures single commands on a sorted set, a hash and a list, with 10,000 and with `large`
  * elements.
  */
-export function measureComplexity(nowMs: Clock, large: number): ComplexityFigures[] {
+export function measureComplexity(nowMs: Clock, large: number): ComplexityMetrics[] {
   const [small, big] = [measureGrowth(nowMs, 10_000), measureGrowth(nowMs, large)];
   return GROWTH.map(({ name }, at) => {
     const [{ us: smallUs, errors: few }, { us: largeUs, errors: many }] = [

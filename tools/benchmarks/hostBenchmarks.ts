@@ -14,7 +14,7 @@ import { crowdSetup } from './crowdBenchmark.ts';
 import { benchWorld, best } from './engineBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
 
-export interface SeekFigures {
+export interface SeekMetrics {
   readonly nodes: number;
   readonly seconds: number;
   readonly medianMs: number;
@@ -36,7 +36,7 @@ export function measureSeek(
   minutes: number,
   nowMs: Clock,
   codec: Codec,
-): SeekFigures {
+): SeekMetrics {
   const page = new BlockingPage(nowMs, codec);
   const setup: CountedSetup = {
     ...DEFAULT_SETUP,
@@ -94,7 +94,7 @@ class BlockingPage {
   }
 }
 
-export interface FrameFigures {
+export interface FrameMetrics {
   readonly nodes: number;
   readonly bytes: number;
   readonly buildMs: number;
@@ -105,7 +105,7 @@ export interface FrameFigures {
 }
 
 /** Measures building a frame with every section, a summary and a checkpoint for an idle cluster. */
-export function measureFrame(masters: number, replicas: number, nowMs: Clock): FrameFigures {
+export function measureFrame(masters: number, replicas: number, nowMs: Clock): FrameMetrics {
   const world =
     masters > 100
       ? createWorld(crowdSetup(masters), createTraceSink(false))

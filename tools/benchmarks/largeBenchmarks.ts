@@ -60,7 +60,7 @@ const FAULTS = {
 export type LargeCase = keyof typeof FAULTS;
 export const LARGE_CASES = Object.keys(FAULTS) as readonly LargeCase[];
 
-export interface LargeFigures {
+export interface LargeMetrics {
   readonly what: string;
   readonly startSeconds: number;
   /** Virtual seconds per clock second. */
@@ -78,13 +78,13 @@ export function measureLarge(
   what: LargeCase,
   nowMs: Clock,
   heldMb: () => number,
-): readonly LargeFigures[] {
+): readonly LargeMetrics[] {
   const setup = largeSetup(masters);
   const startMs = nowMs();
   const world = createWorld(setup, createTraceSink(false));
   const startSeconds = (nowMs() - startMs) / 1000;
   runEvents(world, WARM_SECONDS * 1e6, Infinity);
-  const row = (name: string, inputs: readonly WorldInput[], seconds: number): LargeFigures => ({
+  const row = (name: string, inputs: readonly WorldInput[], seconds: number): LargeMetrics => ({
     what: name,
     startSeconds,
     ...live(world, inputs, seconds, nowMs),

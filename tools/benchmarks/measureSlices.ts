@@ -6,7 +6,7 @@ import { runEvents, type World } from '../../src/engine/index.ts';
 
 export type Clock = () => number;
 
-export interface SliceFigures {
+export interface SliceMetrics {
   /** Computed from the median slice. */
   readonly virtualPerWall: number;
   readonly msPerVirtualSecond: number;
@@ -22,7 +22,7 @@ export function measureSlices(
   world: World,
   seconds: { readonly warm: number; readonly measured: number },
   nowMs: Clock,
-): SliceFigures {
+): SliceMetrics {
   const slice = seconds.measured / SLICES;
   const costs: number[] = [];
   let events = 0;

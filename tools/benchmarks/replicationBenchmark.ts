@@ -42,13 +42,13 @@ function benchTree(replicasPerMaster: number, workload: Partial<WorkloadSetup>):
   return world;
 }
 
-export interface FullSyncFigures {
+export interface FullSyncMetrics {
   readonly work: string;
   /** Time on the given clock, from when the replica starts without files. */
   readonly ms: number;
 }
 
-export function measureFullSync(keys: number, nowMs: Clock): FullSyncFigures {
+export function measureFullSync(keys: number, nowMs: Clock): FullSyncMetrics {
   const world = benchTree(1, {});
   const { prepare, run } = directClient(world, 0);
   run(prepare('DEBUG', 'POPULATE', String(keys), 'key', '32'));
@@ -63,14 +63,14 @@ export function measureFullSync(keys: number, nowMs: Clock): FullSyncFigures {
   return { work: `full copy of ${keys} keys`, ms };
 }
 
-export interface StreamFigures {
+export interface StreamMetrics {
   readonly work: string;
   readonly virtualSecondsPerSecond: number;
   readonly usPerWrite: number;
 }
 
 /** 2,000 writes a second, which all replicas execute. */
-export function measureStream(replicas: number, seconds: number, nowMs: Clock): StreamFigures {
+export function measureStream(replicas: number, seconds: number, nowMs: Clock): StreamMetrics {
   const world = benchTree(replicas, {
     clients: 20,
     ratePerSecond: 2_000,

@@ -14,10 +14,10 @@ import {
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
-import { idOf, placeOf, runOperator } from '../simulation/runOperator.ts';
+import { idOf, addressOf, runOperator } from '../simulation/runOperator.ts';
 import type { Clock } from './measureSlices.ts';
 
-export interface ReshardFigures {
+export interface ReshardMetrics {
   readonly slots: number;
   readonly keys: number;
   readonly virtualSeconds: number;
@@ -26,20 +26,20 @@ export interface ReshardFigures {
 }
 
 const VALUE = 'x'.repeat(100);
-const LOOK_US = 100_000;
+const POLL_US = 100_000;
 const LIMIT_US = 3_600_000_000;
 
 /** Migrates the first master's lowest slots, which hold all the keys, to the second master. */
-export function measureReshard(slots: number, keys: number, nowMs: Clock): ReshardFigures {
+export function measureReshard(slots: number, keys: number, nowMs: Clock): ReshardMetrics {
   const topology = { masters: 3, replicasPerMaster: 0, emptyNodes: 0, start: 'formed' } as const;
   const setup = { ...DEFAULT_SETUP, seed: 1, topology, workload: NO_WORKLOAD };
   const world = createWorld(expandSetup(setup), createTraceSink());
-  const advance = (): void => void runEvents(world, world.nowUs + LOOK_US, Infinity);
+  const advance = (): void => void runEvents(world, world.nowUs + POLL_US, Infinity);
   while (!isHealthy(world)) advance();
   const { prepare, run } = directClient(world, 0);
   for (let key = 0; key < keys; key++)
     run(prepare('SET', keyOfSlot(key % slots, Math.floor(key / slots)), VALUE));
-  const line = `reshard ${placeOf(world, 0)} --cluster-from ${idOf(world, 0)} \
+  const line = `reshard ${addressOf(world, 0)} --cluster-from ${idOf(world, 0)} \
 --cluster-to ${idOf(world, 1)} --cluster-slots ${slots} --cluster-yes`;
   const [startUs, startMs] = [world.nowUs, nowMs()];
   runOperator(world, line, { console: 0, limitUs: LIMIT_US, advance });

@@ -12,7 +12,7 @@ import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
-export interface RewriteFigures {
+export interface RewriteMetrics {
   readonly keys: number;
   /** Simulation time for each logged command. */
   readonly usPerWrite: number;
@@ -25,9 +25,9 @@ const VALUE = 'x'.repeat(32);
 /** Maximum number of writes in one iteration of a real server's event loop. */
 const WRITES_PER_TURN = 1_000;
 const TURN_US = 1_000;
-const LOOK_US = 10_000_000;
+const POLL_US = 10_000_000;
 
-export function measureRewrite(keys: number, nowMs: Clock): RewriteFigures {
+export function measureRewrite(keys: number, nowMs: Clock): RewriteMetrics {
   const topology = {
     masters: 1,
     replicasPerMaster: 0,
@@ -43,22 +43,22 @@ export function measureRewrite(keys: number, nowMs: Clock): RewriteFigures {
     act();
     return nowMs() - startMs;
   };
-  runEvents(world, LOOK_US, Infinity);
+  runEvents(world, POLL_US, Infinity);
   const { prepare, run } = directClient(world, 0);
   const writeMs = timed(() => {
     for (let key = 0; key < keys; key++) {
       run(prepare('SET', `key:${String(key).padStart(12, '0')}`, VALUE));
       if (key % WRITES_PER_TURN === 0) runEvents(world, world.nowUs + TURN_US, Infinity);
     }
-    runEvents(world, world.nowUs + LOOK_US, Infinity);
+    runEvents(world, world.nowUs + POLL_US, Infinity);
   });
   const rewriteMs = timed(() => {
     run(prepare('BGREWRITEAOF'));
-    runEvents(world, world.nowUs + LOOK_US, Infinity);
+    runEvents(world, world.nowUs + POLL_US, Infinity);
   });
   const startMs = timed(() => {
     giveInput(world, { type: 'node.restart', node: 0, files: 'kept' });
-    runEvents(world, world.nowUs + LOOK_US, Infinity);
+    runEvents(world, world.nowUs + POLL_US, Infinity);
   });
   const found = nodeStatuses(world)[0]?.keys ?? 0;
   if (found !== keys) throw new Error(`${found} of ${keys} keys are there after the restart`);

@@ -6,7 +6,7 @@ import { directClient } from '../../src/engine/index.ts';
 import { loneWorld } from './executionBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
 
-export interface ScriptFigures {
+export interface ScriptMetrics {
   /** Time of one call in the best round, in µs. */
   readonly simulatedUs: number;
   /** The virtual µs charged to the simulated server for one call. */
@@ -17,7 +17,7 @@ export interface ScriptFigures {
 
 const ROUNDS = 4;
 
-export function measureScript(nowMs: Clock, argv: readonly string[], times: number): ScriptFigures {
+export function measureScript(nowMs: Clock, argv: readonly string[], times: number): ScriptMetrics {
   const world = loneWorld();
   const client = directClient(world, 0);
   const command = client.prepare(...argv);

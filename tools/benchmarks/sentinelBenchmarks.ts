@@ -7,16 +7,16 @@ import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
-import { measureSlices, type Clock, type SliceFigures } from './measureSlices.ts';
+import { measureSlices, type Clock, type SliceMetrics } from './measureSlices.ts';
 
-export interface WatchedSize {
+export interface SentinelDeploymentSize {
   readonly masters: number;
   /** Replicas per master. */
   readonly replicas: number;
   readonly sentinels: number;
 }
 
-export interface WatchedFigures extends WatchedSize, SliceFigures {
+export interface SentinelMetrics extends SentinelDeploymentSize, SliceMetrics {
   /** Time to build the world and for the Sentinels to discover all instances. */
   readonly startSeconds: number;
   /** Commands executed by all nodes and Sentinels per virtual second. */
@@ -26,11 +26,11 @@ export interface WatchedFigures extends WatchedSize, SliceFigures {
 const DOWN_AFTER_MS = 5_000;
 
 /** Measures an idle deployment, after a warm-up in which its Sentinels discover each other. */
-export function measureWatched(
-  size: WatchedSize,
+export function measureSentinels(
+  size: SentinelDeploymentSize,
   seconds: { warm: number; measured: number },
   nowMs: Clock,
-): WatchedFigures {
+): SentinelMetrics {
   const startMs = nowMs();
   const world = watchedWorld(size);
   runEvents(world, seconds.warm * 1e6, Infinity);
@@ -45,7 +45,7 @@ export function measureWatched(
   };
 }
 
-function watchedWorld({ masters, replicas, sentinels }: WatchedSize): World {
+function watchedWorld({ masters, replicas, sentinels }: SentinelDeploymentSize): World {
   const topology: TopologySetup = {
     masters,
     replicasPerMaster: replicas,

@@ -6,7 +6,7 @@ import { copyWorld, directClient, type DirectClient } from '../../src/engine/ind
 import { loneWorld } from './executionBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
 
-export interface QueueFigures {
+export interface QueueMetrics {
   readonly work: string;
   /** Time in µs with ten thousand entries, and with `entries`. */
   readonly smallUs: number;
@@ -34,7 +34,7 @@ const ROWS: Readonly<Record<string, (n: number, entries: number) => string>> = {
   'XRANGE (10)': (n, entries) => `XRANGE jobs ${(n * 7_919) % entries} + COUNT 10`,
 };
 
-export function measureQueue(nowMs: Clock, entries: number): QueueFigures[] {
+export function measureQueue(nowMs: Clock, entries: number): QueueMetrics[] {
   // The first measurement only warms up the code.
   const [, small, large] = [SMALL, SMALL, entries].map((size) => measureAt(nowMs, size));
   return [...(large?.us ?? [])].map(([work, largeUs]) => {

@@ -1,7 +1,7 @@
 /** Plays a run in the engine and creates its thumbnail. */
-import type { RunPicture } from '../../src/protocol/Miniature.ts';
+import type { RunThumbnail } from '../../src/protocol/Miniature.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
-import { EVENTS_PER_LOOK } from '../../src/host/Job.ts';
+import { EVENTS_PER_CLOCK_CHECK } from '../../src/host/Job.ts';
 import { Run } from '../../src/host/Run.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
@@ -12,7 +12,7 @@ import { miniatureOf } from '../../src/views/start/miniatureOf.ts';
 /** Time for the last input to take effect. */
 const AFTERMATH_US = 20_000_000;
 /** Extra time to wait if clients are still failing. TILT mode lasts 30 s. */
-const PATIENCE_US = 40_000_000;
+const EXTRA_WAIT_US = 40_000_000;
 
 /**
  * With Redis's default timeout, split elections are retried every minute. This allows for three
@@ -26,18 +26,18 @@ function waitsForRetry({ settled, config }: RunSetup, { failovers }: RunSummary)
   return settled === true && needsAll && failovers.some(({ outcome }) => outcome === 'running');
 }
 
-export function drawRun({ setup: given, inputs }: Choice): Omit<RunPicture, 'name' | 'key'> {
+export function drawRun({ setup: given, inputs }: Choice): Omit<RunThumbnail, 'name' | 'key'> {
   const setup = 'topology' in given ? expandSetup(given) : given;
   const run = new Run(engineApi, setup, inputs);
   const playUntil = (untilUs: number) => {
-    while (!run.advance(untilUs, EVENTS_PER_LOOK));
+    while (!run.advance(untilUs, EVENTS_PER_CLOCK_CHECK));
     const { world } = run.cursor;
     const events = run.branch.trace.between(0, world.traceSeq);
     return { events, summary: engineApi.look.summarize(world, events) };
   };
   const soon = playUntil((inputs.at(-1)?.atUs ?? 0) + AFTERMATH_US);
   const isFailing = soon.summary.clients.shardOk.includes(0);
-  let played = isFailing ? playUntil(run.nowUs + PATIENCE_US) : soon;
+  let played = isFailing ? playUntil(run.nowUs + EXTRA_WAIT_US) : soon;
   while (run.nowUs < RETRIES_US && waitsForRetry(setup, played.summary))
     played = playUntil(run.nowUs + AFTERMATH_US);
   const { events, summary } = played;

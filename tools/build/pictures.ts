@@ -3,13 +3,13 @@
  * named ones, and writes their thumbnails, one per line.
  */
 import { writeFileSync } from 'node:fs';
-import { picturedRuns } from '../../src/scenarios/picturedRuns.ts';
+import { thumbnailRuns } from '../../src/scenarios/picturedRuns.ts';
 import { drawRun } from './drawRun.ts';
 import '../../src/engine/lua.ts';
 
 const [file, ...names] = process.argv.slice(2);
 if (file === undefined) throw new Error('name the file to write');
-const lines = picturedRuns()
+const lines = thumbnailRuns()
   .filter(({ name }) => names.length === 0 || names.includes(name))
   .map((run) => `${JSON.stringify({ name: run.name, key: run.key, ...drawRun(run) })}\n`);
 writeFileSync(file, lines.join(''));

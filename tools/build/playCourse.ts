@@ -3,7 +3,7 @@ import { checkHistory } from '../../src/formats/validation/checkHistory.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { readRunFile } from '../../src/formats/runs/runFile.ts';
 import { readerOf } from '../../src/host/sharing.ts';
-import type { RunPicture } from '../../src/protocol/Miniature.ts';
+import type { RunThumbnail } from '../../src/protocol/Miniature.ts';
 import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
 import { drawRun } from './drawRun.ts';
 
@@ -15,7 +15,7 @@ export interface CourseJob {
 
 export interface PlayedRun {
   /** Null if the run has no inputs. */
-  readonly picture: Pick<RunPicture, 'miniature' | 'errors'> | null;
+  readonly picture: Pick<RunThumbnail, 'miniature' | 'errors'> | null;
   readonly nodes: readonly ProcessSetup[];
 }
 

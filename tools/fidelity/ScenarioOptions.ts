@@ -1,5 +1,5 @@
 /** The options of an experiment, for the command line and for recorded files. */
-import type { CRASHES, CUTS, KEPT, SYNCS } from './replicate/variants.ts';
+import type { CRASHES, CUTS, PERSISTENCE_MODES, SYNCS } from './replicate/variants.ts';
 import type { FAILOVER_MODES, KILLED, REFRESHES } from './operate/variants.ts';
 
 export const SCENARIOS = [
@@ -85,7 +85,7 @@ export interface ScenarioOptions {
   /** repl-crash: whether clients send WAIT 1 after each write. */
   readonly asksReplica: boolean;
   /** disk-crash: the server's persistence mode. */
-  readonly kept: (typeof KEPT)[number];
+  readonly kept: (typeof PERSISTENCE_MODES)[number];
 }
 
 export const DEFAULT_SCENARIO: ScenarioOptions = {

@@ -1,7 +1,7 @@
 /** Compares one recording with simulated runs, in the format that the page shows. */
-import type { ComparedExperiment, ComparedFigure } from '../../src/protocol/Comparison.ts';
+import type { ComparedExperiment, ComparedMetric } from '../../src/protocol/Comparison.ts';
 import { compareGroup } from './fidelity.ts';
-import { judgePhase, type Verdict } from './judge.ts';
+import { comparePhase, type Verdict } from './judge.ts';
 import { countedRuns, valuesOf, type RecordedFile, type RecordedRun } from './Recorded.ts';
 import type { RecordedGroup } from './RecordedGroup.ts';
 import { groupsOf } from './recordedGroups.ts';
@@ -77,7 +77,9 @@ function onlyRecorded(
   file: string,
   { masters = 0, nodeTimeout = 0, runs }: RecordedFile,
 ): ComparedExperiment {
-  const verdicts = MESSAGES.map((phase) => judgePhase(phase, 'machine', valuesOf(runs, phase), []));
+  const verdicts = MESSAGES.map((phase) =>
+    comparePhase(phase, 'machine', valuesOf(runs, phase), []),
+  );
   return {
     file,
     scenario: 'messages',
@@ -92,11 +94,11 @@ function settingsOf({ options }: RecordedGroup): ComparedExperiment['settings'] 
   return Object.fromEntries(given.filter(([, value]) => value !== false && value !== 0));
 }
 
-function isRecorded({ recorded, stalled }: ComparedFigure): boolean {
+function isRecorded({ recorded, stalled }: ComparedMetric): boolean {
   return recorded.length + stalled.length > 0;
 }
 
-function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): ComparedFigure {
+function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): ComparedMetric {
   const kept = (values: readonly number[]): number[] => values.map(rounded).sort((a, b) => a - b);
   return {
     name: verdict.phase,

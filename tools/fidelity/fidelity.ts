@@ -2,8 +2,8 @@
  * Compares one group of recorded runs with any number of simulated runs, and re-exports the related
  * helpers.
  */
-import { LONG_MS, judgePhase, judgeRate, type PooledSample, type Verdict } from './judge.ts';
-import { isOperateScenario, nameOfSort } from './operate/runOperateTrial.ts';
+import { LONG_MS, comparePhase, compareRate, type PooledSample, type Verdict } from './judge.ts';
+import { isOperateScenario, nameOfVariant } from './operate/runOperateTrial.ts';
 import { readingOf } from './phases.ts';
 import { valuesOf, type Phases } from './Recorded.ts';
 import type { RecordedGroup } from './RecordedGroup.ts';
@@ -12,17 +12,17 @@ import type { ScenarioName, ScenarioOptions } from './ScenarioOptions.ts';
 import { isSentinelScenario } from './sentinel/runSentinelTrial.ts';
 import { median } from './stats.ts';
 
-export { judgePooled } from './judge.ts';
+export { comparePooled } from './judge.ts';
 export { operateFile } from './operate/recordedShape.ts';
 export {
   isOperateScenario,
-  nameOfSort,
-  refuseOptions,
+  nameOfVariant,
+  optionsError,
   runOperateTrial,
-  sortsOf,
+  variantsOf,
 } from './operate/runOperateTrial.ts';
 export { FAILOVER_MODES, KILLED, REFRESHES } from './operate/variants.ts';
-export { CRASHES, CUTS, KEPT, SYNCS } from './replicate/variants.ts';
+export { CRASHES, CUTS, PERSISTENCE_MODES, SYNCS } from './replicate/variants.ts';
 export { readingOf } from './phases.ts';
 export { cleanRuns, countedRuns, valuesOf, type Phases, type RecordedFile } from './Recorded.ts';
 export { groupsOf } from './recordedGroups.ts';
@@ -57,10 +57,10 @@ export function compareGroup(group: RecordedGroup, runs: number): GroupCompariso
     const recorded = valuesOf(group.runs, phase);
     const own = valuesOf(simulated, phase);
     if (options.scenario === 'idle') {
-      verdicts.push(judgeRate(phase, recorded, own, !isCpuBound(options, recorded)));
+      verdicts.push(compareRate(phase, recorded, own, !isCpuBound(options, recorded)));
       continue;
     }
-    const verdict = judgePhase(phase, readingOf(phase), recorded, own);
+    const verdict = comparePhase(phase, readingOf(phase), recorded, own);
     verdicts.push(verdict);
     if (isPooled(verdict)) samples.push({ ...poolOf(options, phase), recorded, simulated: own });
   }
@@ -92,7 +92,7 @@ function poolOf(
 ): Pick<PooledSample, 'phase' | 'timeoutMs'> {
   const { scenario, nodeTimeoutMs, downAfterMs } = options;
   if (isOperateScenario(scenario)) {
-    const sort = nameOfSort(options, scenario);
+    const sort = nameOfVariant(options, scenario);
     return { phase: [scenario, sort, phase].filter(Boolean).join(' '), timeoutMs: nodeTimeoutMs };
   }
   return isSentinelScenario(scenario)

@@ -41,7 +41,7 @@ const NOT_JUDGED = { difference: 0, allowed: 0, agreement: 'notJudged' } as cons
 /**
  * `machine` phases measure the recording machine's throughput, so they are shown without a verdict.
  */
-export function judgePhase(
+export function comparePhase(
   phase: string,
   reading: Reading,
   recorded: readonly number[],
@@ -71,7 +71,7 @@ function agreementOf(difference: number, allowed: number, samplingError: number)
  * Rates must agree within a relative tolerance. A single recording can show a difference, because
  * each is a mean over many messages and the simulated runs give its sampling error.
  */
-export function judgeRate(
+export function compareRate(
   phase: string,
   recorded: readonly number[],
   simulated: readonly number[],
@@ -109,7 +109,7 @@ const ALPHA = 0.01;
  * Pools each phase across files. Each file contributes simulated runs in proportion to its recorded
  * runs, so that both pools have the same mix.
  */
-export function judgePooled(samples: readonly PooledSample[]): PooledVerdict[] {
+export function comparePooled(samples: readonly PooledSample[]): PooledVerdict[] {
   const phases = [...new Set(samples.map((sample) => sample.phase))];
   const tests = phases.map((phase) => {
     const own = samples.filter((sample) => sample.phase === phase && sample.recorded.length > 0);

@@ -31,7 +31,7 @@ import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { NodeIndex, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { readFacts, type NodeFacts } from '../../src/store/readFacts.ts';
-import { tellStory, type Story } from '../../src/analysis/story/story.ts';
+import { chooseStory, type Story } from '../../src/analysis/story/story.ts';
 import { isMasterUp, isUp } from '../../src/analysis/story/storyNodes.ts';
 import { isBreaking, troubleIn } from '../../src/analysis/story/troubleIn.ts';
 
@@ -39,8 +39,8 @@ const SECOND_US = 1_000_000;
 /** A claim that a master cannot be replaced is false if it is replaced within this time. */
 const AHEAD_US = 30 * SECOND_US;
 /** Longer than a running, reachable node takes to reply. */
-const PATIENCE_US = 2 * SECOND_US;
-const LOOK_US = 20_000;
+const REPLY_TIMEOUT_US = 2 * SECOND_US;
+const POLL_US = 20_000;
 const CONSOLE = 2_000;
 const CLOCK = { headUs: 0, pace: 1, behind: false, playing: true };
 
@@ -51,13 +51,13 @@ export class Scene {
   readonly isCluster: boolean;
   private readonly halt: Halt;
   private readonly setup: RunSetup;
-  private readonly tell: typeof tellStory;
+  private readonly tell: typeof chooseStory;
   private readonly frame: FrameView;
   private ahead: Scene | null = null;
   private probed: Service | null = null;
 
   /** @param tell the function that chooses the headline to check; defaults to the page's */
-  constructor(setup: RunSetup, halt: Halt, tell = tellStory) {
+  constructor(setup: RunSetup, halt: Halt, tell = chooseStory) {
     const { world, events, given } = halt;
     this.setup = setup;
     this.halt = halt;
@@ -94,7 +94,7 @@ export class Scene {
    * @param entry the node that the client contacts first; if it is not `node`, the client follows
    *   redirections
    */
-  answerOf(node: NodeIndex, patienceUs = PATIENCE_US, entry = node): string {
+  answerOf(node: NodeIndex, patienceUs = REPLY_TIMEOUT_US, entry = node): string {
     const { world } = this.halt;
     const own = this.isCluster ? frameOf(world, node).slots : null;
     const fates = engineApi.look.slotFates(world);
@@ -113,7 +113,7 @@ export class Scene {
     let answer = undefined as ConsoleReply | undefined;
     const isAnswered = (): boolean =>
       (answer ??= sandbox.takeReplies().find(isFinal)) !== undefined;
-    finish(sandbox.runUntil(isAnswered, LOOK_US, patienceUs));
+    finish(sandbox.runUntil(isAnswered, POLL_US, patienceUs));
     return answer === undefined ? '' : firstWord(answer.text);
   }
 
@@ -142,7 +142,7 @@ export class Scene {
     return this.heirIn(this.ahead, master);
   }
 
-  /** Like `heirOf`, but only up to a given time in the run. */
+  /** Like `syncedReplicaOf`, but only up to a given time in the run. */
   heirBefore(master: NodeIndex, untilUs: number): NodeIndex {
     const afterUs = Math.min(AHEAD_US, untilUs - this.halt.world.nowUs);
     return afterUs <= 0 ? -1 : this.heirIn(this.later(afterUs), master);
@@ -158,7 +158,7 @@ export class Scene {
     return [...last.values()].includes(true) || this.summary.clients.ok === 0;
   }
 
-  /** Like `heirOf`, if this running master is killed now. */
+  /** Like `syncedReplicaOf`, if this running master is killed now. */
   heirAfterDeath(master: NodeIndex): NodeIndex {
     return this.heirIn(this.later(AHEAD_US, { type: 'node.kill', node: master }), master);
   }

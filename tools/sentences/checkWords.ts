@@ -8,9 +8,9 @@ import { drawSentinels } from '../simulation/drawSentinels.ts';
 import { drawStrain } from '../simulation/drawStrain.ts';
 import { drawSwarm, type Swarm } from '../simulation/drawSwarm.ts';
 import { drawTrees } from '../simulation/drawTrees.ts';
-import { judgeDiagnosis } from './judgeDiagnosis.ts';
+import { checkDiagnosis } from './checkDiagnosis.ts';
 import { judge } from './judges.ts';
-import { sayPlainly } from './sayPlainly.ts';
+import { formatHeadline } from './formatHeadline.ts';
 import { Scene } from './Scene.ts';
 
 export interface WordsResult {
@@ -38,10 +38,10 @@ const DIAGNOSIS = 'diagnosis';
  * A sentence counts as wrong only if it is still shown after this time, because state takes time to
  * propagate and the page updates ten times a second.
  */
-const NEWS_US = 500_000;
+const PROPAGATION_US = 500_000;
 
 /** The run generators, used in rotation. */
-const DRAWERS: readonly ((seed: number) => Swarm)[] = [
+const GENERATORS: readonly ((seed: number) => Swarm)[] = [
   drawOperated,
   (seed) => drawSwarm(seed),
   drawSentinels,
@@ -51,16 +51,16 @@ const DRAWERS: readonly ((seed: number) => Swarm)[] = [
 ];
 
 /** In every thirteen runs of any kind, two also get password faults and one gets a slow network. */
-const MISHAPS_EVERY = 13;
-const MISHAPS: Readonly<Record<number, (swarm: Swarm) => Swarm>> = {
+const EXTRA_FAULTS_EVERY = 13;
+const EXTRA_FAULTS: Readonly<Record<number, (swarm: Swarm) => Swarm>> = {
   0: withPasswords,
   4: withPasswords,
   11: withSlowNetwork,
 };
 
 export function drawSpoken(seed: number): Swarm {
-  const swarm = (DRAWERS[seed % DRAWERS.length] ?? drawOperated)(seed);
-  return MISHAPS[seed % MISHAPS_EVERY]?.(swarm) ?? swarm;
+  const swarm = (GENERATORS[seed % GENERATORS.length] ?? drawOperated)(seed);
+  return EXTRA_FAULTS[seed % EXTRA_FAULTS_EVERY]?.(swarm) ?? swarm;
 }
 
 /** @param diagnoses whether to also test the diagnosis's advice, which takes most of the time */
@@ -74,7 +74,7 @@ export function checkWords(seed: number, { halts = HALTS, diagnoses = true } = {
     const { code } = scene.story;
     if (!isDiagnosed && scene.unserved() > 0) {
       isDiagnosed = true;
-      const why = judgeDiagnosis(scene);
+      const why = checkDiagnosis(scene);
       (why === undefined ? result.unchecked : result.checked).push(DIAGNOSIS);
       if (typeof why === 'string')
         wrong.push({ atUs: halt.world.nowUs, code: DIAGNOSIS, sentence: 'What helps?', why });
@@ -84,14 +84,14 @@ export function checkWords(seed: number, { halts = HALTS, diagnoses = true } = {
     result.checked.push(code);
     const lasting = why !== null ? stillWrong(scene) : null;
     if (lasting !== null)
-      wrong.push({ atUs: halt.world.nowUs, code, sentence: sayPlainly(scene), why: lasting });
+      wrong.push({ atUs: halt.world.nowUs, code, sentence: formatHeadline(scene), why: lasting });
   }
   return { ...result, wrong };
 }
 
 /** Returns the error if the same sentence is still shown, and still false, shortly afterwards. */
 function stillWrong(scene: Scene): string | null {
-  const after = scene.later(NEWS_US);
+  const after = scene.later(PROPAGATION_US);
   const isSame =
     after.story.code === scene.story.code &&
     after.story.node === scene.story.node &&

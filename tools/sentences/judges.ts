@@ -1,7 +1,7 @@
 /**
  * The conditions that must hold when the page shows a headline, with one check for each story code.
  */
-import type { FailoverAnatomy } from '../../src/protocol/Summary.ts';
+import type { FailoverPhases } from '../../src/protocol/Summary.ts';
 import type { NodeIndex } from '../../src/protocol/WorldInput.ts';
 import type { StoryCode } from '../../src/analysis/story/StoryCode.ts';
 import { isMasterUp, isOut, isUp } from '../../src/analysis/story/storyNodes.ts';
@@ -11,7 +11,7 @@ import { STATE_JUDGES } from './stateJudges.ts';
 /** Returns why the sentence is false, or null if it is true. */
 type Judge = (scene: Scene) => string | null;
 /** A check for a sentence about a failover. */
-type FailoverJudge = (scene: Scene, failover: FailoverAnatomy) => string | null;
+type FailoverJudge = (scene: Scene, failover: FailoverPhases) => string | null;
 
 const about =
   (judge: FailoverJudge): Judge =>

@@ -2,7 +2,7 @@
 import type { SwarmResult } from './runSwarm.ts';
 
 /** Number of findings printed for one failed seed. */
-const TOLD = 4;
+const FINDINGS_SHOWN = 4;
 
 export class SwarmTally {
   passed = 0;
@@ -44,9 +44,10 @@ export class SwarmTally {
     }
     this.failed++;
     const told = broken
-      .slice(0, TOLD)
+      .slice(0, FINDINGS_SHOWN)
       .map(({ atUs, checker, detail }) => `  ${(atUs / 1e6).toFixed(2)} s ${checker}: ${detail}`);
-    const more = broken.length > TOLD ? [`  and ${broken.length - TOLD} more`] : [];
+    const more =
+      broken.length > FINDINGS_SHOWN ? [`  and ${broken.length - FINDINGS_SHOWN} more`] : [];
     const command = `npm run sim -- --seed ${seed}${this.options}`;
     return [`seed ${seed} FAILED, repeat it with: ${command}`, ...told, ...more];
   }

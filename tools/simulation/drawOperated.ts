@@ -110,14 +110,14 @@ function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
   const node = below(dice, setup.processes.length);
   const backUs = atUs + below(dice, nodeTimeoutMs * 2_000);
   return [
-    { atUs, input: announce(node, NOBODYS_IP) },
+    { atUs, input: announce(node, UNUSED_IP) },
     { atUs: backUs, input: announce(node, '') },
     { atUs: Math.max(calmAtUs, backUs), input: announce(node, '') },
   ];
 }
 
 /** An unused address from the documentation range. */
-const NOBODYS_IP = '192.0.2.1';
+const UNUSED_IP = '192.0.2.1';
 
 /** Only one operator job runs at a time, so a new one interrupts the previous one. */
 function reshard(dice: Dice, { hosts, processes }: Swarm['setup'], masters: number): WorldInput[] {

@@ -8,18 +8,18 @@ import {
   giveInput,
   masterSeenBy,
   openSlots,
-  whoMissesSlots,
+  findMemberWithDisownedSlot,
   type Finding,
   type World,
 } from '../../src/engine/index.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { idOf, placeOf, runOperator } from './runOperator.ts';
+import { idOf, addressOf, runOperator } from './runOperator.ts';
 import { OPERATOR } from './drawOperated.ts';
 
 const LIMIT_US = 300_000_000;
-const LOOK_US = 100_000;
+const POLL_US = 100_000;
 /** Time for the last repair to reach every node. */
-const NEWS_US = 5_000_000;
+const PROPAGATION_US = 5_000_000;
 /** One repair may reveal another problem, so it is repeated until no slot is open. */
 const RUNS = 3;
 
@@ -68,21 +68,21 @@ export function repairSlots(
   advance: (world: World, untilUs: number) => void,
 ): Repair {
   giveInput(world, { type: 'console.interrupt', console: OPERATOR });
-  advance(world, world.nowUs + NEWS_US);
+  advance(world, world.nowUs + PROPAGATION_US);
   const { length: open } = openSlots(world);
   let text = '';
   for (let run = 0; run < RUNS; run++) {
-    const [node = whoMissesSlots(world)] = openSlots(world).flatMap(({ sides }) =>
+    const [node = findMemberWithDisownedSlot(world)] = openSlots(world).flatMap(({ sides }) =>
       sides.map((side) => side.node),
     );
     if (node < 0) break;
-    const printed = runOperator(world, `fix ${placeOf(world, node)} --cluster-yes`, {
+    const printed = runOperator(world, `fix ${addressOf(world, node)} --cluster-yes`, {
       console: OPERATOR,
       limitUs: LIMIT_US,
-      advance: () => advance(world, world.nowUs + LOOK_US),
+      advance: () => advance(world, world.nowUs + POLL_US),
     });
     text = printed ?? 'nothing, for minutes';
-    advance(world, world.nowUs + NEWS_US);
+    advance(world, world.nowUs + PROPAGATION_US);
   }
   const left = openSlots(world);
   const closed = open - left.length;

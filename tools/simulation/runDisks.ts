@@ -6,7 +6,7 @@
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import {
   ackedWrites,
-  checkPromise,
+  checkDurability,
   heldWrites,
   createTraceSink,
   createWorld,
@@ -44,7 +44,7 @@ const WRITE_BACK_MS = 36_000;
 /**
  * Returns the minimum age in ms at which an acknowledged write must survive this kind of failure.
  */
-export function promisedAgeMs(policy: Policy, end: End, slowMs: number): number {
+export function guaranteedAgeMs(policy: Policy, end: End, slowMs: number): number {
   if (policy === 'always') return 0;
   const waiting = policy === 'everysec' ? TICK_MS + (slowMs > 0 ? POSTPONED_MS : 0) : 0;
   if (end === 'node.kill') return waiting;
@@ -143,7 +143,7 @@ function runRound(trial: Trial): SwarmResult['broken'][number][] {
     runEvents(world, world.nowUs + STEP_US, Infinity);
     seen.push({ atUs: world.nowUs, acked: ackedWrites(world, held, newest) });
   }
-  const ageMs = promisedAgeMs(policy, end, slowMs);
+  const ageMs = guaranteedAgeMs(policy, end, slowMs);
   const promised = seen.findLast(({ atUs }) => atUs <= world.nowUs - ageMs * 1_000)?.acked ?? [];
   give(trial, { type: end, node: 0 });
   give(trial, { type: 'workload.set', workload: { ...workload, clients: 0 } });
@@ -151,7 +151,7 @@ function runRound(trial: Trial): SwarmResult['broken'][number][] {
   else give(trial, { type: 'node.restart', node: 0, files: 'kept' });
   if (slowMs > 0) give(trial, { type: 'disk.free', node: 0 });
   runEvents(world, world.nowUs + START_US, Infinity);
-  const found = checkPromise(world, 0, promised);
+  const found = checkDurability(world, 0, promised);
   for (const { detail } of found) tell(`${policy}, ${end}, ${slowMs} ms: ${detail}`);
   give(trial, { type: 'workload.set', workload });
   return found.map((finding) => ({ ...finding, atUs: world.nowUs }));

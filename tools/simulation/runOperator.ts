@@ -4,7 +4,7 @@
  */
 import { giveInput, type World } from '../../src/engine/index.ts';
 
-export interface Shift {
+export interface OperatorOptions {
   /** The console to run the job in. */
   readonly console: number;
   readonly limitUs: number;
@@ -25,7 +25,7 @@ const QUESTION = "(type 'yes' to accept): ";
 export function runOperator(
   world: World,
   line: string,
-  { console, limitUs, advance }: Shift,
+  { console, limitUs, advance }: OperatorOptions,
 ): string | null {
   const before = world.trace.replies.length;
   const argv = ['redis-cli', '--cluster', ...line.split(' ')];
@@ -47,7 +47,7 @@ export function runOperator(
 }
 
 /** Returns the `ip:port` at which a node was started. */
-export function placeOf({ processes, hosts }: World, node: number): string {
+export function addressOf({ processes, hosts }: World, node: number): string {
   const process = processes[node];
   return `${hosts[process?.host ?? -1]?.ip}:${process?.port}`;
 }

@@ -7,8 +7,8 @@ import {
   createTraceSink,
   createWorld,
   giveInput,
-  judgeAlways,
-  judgeAtRest,
+  checkInvariants,
+  checkConvergedInvariants,
   nodeStatuses,
   ownerSeenBy,
   runEvents,
@@ -66,7 +66,7 @@ export function runDrawn(swarm: Swarm, tell?: (line: string) => void): SwarmResu
   const world = createWorld(swarm.setup, sink);
   const found: Found = { broken: [], exceptions: [], closedSlots: 0 };
   try {
-    weather(world, swarm, found.broken);
+    runFaults(world, swarm, found.broken);
     if (swarm.isOperated === true) {
       const { closed, findings } = repairSlots(world, advance);
       found.closedSlots = closed;
@@ -101,7 +101,7 @@ function movedSlots(world: World): number {
 }
 
 /** Runs the faults and the ten node timeouts after them. */
-function weather(world: World, swarm: Swarm, broken: (Finding & { atUs: number })[]): void {
+function runFaults(world: World, swarm: Swarm, broken: (Finding & { atUs: number })[]): void {
   const stepUs = swarm.nodeTimeoutMs * 500;
   const endUs = swarm.calmAtUs + swarm.nodeTimeoutMs * 10_000;
   let next = 0;
@@ -111,15 +111,15 @@ function weather(world: World, swarm: Swarm, broken: (Finding & { atUs: number }
       advance(world, givenUs);
       giveInput(world, withIds(world, input));
     }
-    if (atUs >= swarm.calmAtUs && atUs - stepUs < swarm.calmAtUs) restartWhoEnded(world);
+    if (atUs >= swarm.calmAtUs && atUs - stepUs < swarm.calmAtUs) restartDeadNodes(world);
     advance(world, atUs);
-    for (const finding of judgeAlways(world))
+    for (const finding of checkInvariants(world))
       if (finding.exception === null) note(broken, finding, world.nowUs);
   }
 }
 
 /** A node may have exited because its disk was full, which the fault generator cannot know. */
-function restartWhoEnded(world: World): void {
+function restartDeadNodes(world: World): void {
   for (const { index, state } of nodeStatuses(world))
     if (state === 'dead') giveInput(world, { type: 'node.restart', node: index, files: 'kept' });
 }
@@ -127,7 +127,7 @@ function restartWhoEnded(world: World): void {
 function rest(world: World, swarm: Swarm, found: Found): void {
   giveInput(world, { type: 'workload.set', workload: { ...swarm.setup.workload, clients: 0 } });
   advance(world, world.nowUs + QUIET_US + (swarm.restMs ?? 0) * 1000);
-  for (const finding of judgeAtRest(world)) sort(found, finding, world.nowUs);
+  for (const finding of checkConvergedInvariants(world)) sort(found, finding, world.nowUs);
 }
 
 function sort(found: Found, finding: Finding, atUs: number): void {

@@ -12,7 +12,7 @@ interface Connection {
 /** Replies are delivered at least this often, simulated µs. */
 const STEP_US = 100_000;
 const REPLY_MS = 2;
-const PATIENCE_MS = 150;
+const TIMEOUT_MS = 150;
 
 export class ExternalClients {
   private readonly live: LiveWorld;
@@ -51,7 +51,7 @@ export class ExternalClients {
     const replies: Reply[] = [];
     this.send(node, commands, (reply) => replies.push(reply));
     const conn = this.opened;
-    for (let ms = 0; ms < PATIENCE_MS && this.connections.has(conn); ms += REPLY_MS)
+    for (let ms = 0; ms < TIMEOUT_MS && this.connections.has(conn); ms += REPLY_MS)
       this.wait(REPLY_MS);
     return [...replies];
   }

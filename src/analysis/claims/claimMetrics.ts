@@ -3,7 +3,7 @@
  * hard-coded.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { ClusterFailover, FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { ClusterFailover, FailoverPhases } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts';
@@ -173,7 +173,7 @@ function timeoutUs({ setup }: RunFacts): number {
   return Number(setup.config['cluster-node-timeout'] ?? REDIS_TIMEOUT_MS) * 1_000;
 }
 
-function lastFailover({ summary }: RunFacts): FailoverAnatomy | null {
+function lastFailover({ summary }: RunFacts): FailoverPhases | null {
   return summary.failovers.at(-1) ?? null;
 }
 

@@ -4,11 +4,11 @@ import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 
-type Happening = Extract<Claim, { readonly event: unknown }>;
+type EventClaim = Extract<Claim, { readonly event: unknown }>;
 
 export function isTrue(claim: Claim, facts: RunFacts): boolean {
   if ('event' in claim) {
-    const found = facts.events.reduce((sum, event) => sum + countLike(event, claim, facts), 0);
+    const found = facts.events.reduce((sum, event) => sum + countMatches(event, claim, facts), 0);
     return found >= (claim.times ?? 1);
   }
   if ('reply' in claim)
@@ -27,15 +27,15 @@ export function isTrue(claim: Claim, facts: RunFacts): boolean {
 }
 
 /** Whether an event matches the claim. */
-export function isLike(event: TraceEvent, claim: Happening, facts: RunFacts): boolean {
-  return countLike(event, claim, facts) > 0;
+export function matchesEvent(event: TraceEvent, claim: EventClaim, facts: RunFacts): boolean {
+  return countMatches(event, claim, facts) > 0;
 }
 
 /**
  * Counts the matches in one event. In a large run, one event can represent the events of many
  * nodes.
  */
-function countLike(event: TraceEvent, claim: Happening, facts: RunFacts): number {
+function countMatches(event: TraceEvent, claim: EventClaim, facts: RunFacts): number {
   if (event.kind !== claim.event) return 0;
   const hasFacts = Object.entries(claim.facts ?? {}).every(([name, wanted]) => {
     const found = event.facts[name];
@@ -47,7 +47,7 @@ function countLike(event: TraceEvent, claim: Happening, facts: RunFacts): number
 }
 
 /** Whether an event could match the claim, ignoring conditions on node names. */
-export function couldBe(event: TraceEvent, { event: kind, facts = {} }: Happening): boolean {
+export function couldMatch(event: TraceEvent, { event: kind, facts = {} }: EventClaim): boolean {
   if (event.kind !== kind) return false;
   return Object.entries(facts).every(([name, wanted]) => {
     const found = event.facts[name];

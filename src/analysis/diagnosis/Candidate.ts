@@ -1,5 +1,5 @@
 /** A change to a run's history that might prevent a symptom. */
-import type { Element } from '../../protocol/Diagnosis.ts';
+import type { CauseFactor } from '../../protocol/Diagnosis.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
 /**
@@ -11,7 +11,7 @@ export const CAUSE_PRIORITY = ['relation', 'manner', 'setting', 'deed', 'loss', 
 export type CausePriority = (typeof CAUSE_PRIORITY)[number];
 
 export interface Candidate {
-  readonly element: Element;
+  readonly element: CauseFactor;
   readonly surprise: CausePriority;
   /** The earliest time at which the changed run can diverge, or 0 for the start. */
   readonly fromUs: number;

@@ -5,7 +5,7 @@
  */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.ts';
-import { asking } from '../../protocol/RunSetup.ts';
+import { withoutFixedAddress } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { startsAsReplica, type Impact } from './measureImpact.ts';
 import type { Candidate, CausePriority } from './Candidate.ts';
@@ -49,7 +49,10 @@ export function candidatesOf(
 function deedCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
   const groups = groupAlike(episodesOf(inputs));
   return groups.flatMap((group) => {
-    const all = candidateOf(group, isLoss(group) && !isMost(setup.processes, nodesOf(group)));
+    const all = candidateOf(
+      group,
+      isLoss(group) && !exceedsFaultTolerance(setup.processes, nodesOf(group)),
+    );
     // In a small group, each episode is a separate candidate, because only one of them may be the
     // cause.
     if (group.length === 1 || group.length > 3) return [all];
@@ -123,7 +126,7 @@ function isLoss(group: readonly Episode[]): boolean {
  * Whether these nodes are more than a deployment is designed to lose: most masters of a cluster,
  * most Sentinels, or a master with all its replicas.
  */
-export function isMost(
+export function exceedsFaultTolerance(
   processes: WhatIfRun['setup']['processes'],
   nodes: readonly NodeIndex[],
 ): boolean {
@@ -185,7 +188,10 @@ function mannerCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
       element: { kind: 'fixedAddress' },
       surprise: 'manner',
       fromUs: 0,
-      change: (run) => ({ ...run, setup: { ...run.setup, workload: asking(run.setup.workload) } }),
+      change: (run) => ({
+        ...run,
+        setup: { ...run.setup, workload: withoutFixedAddress(run.setup.workload) },
+      }),
     });
   return manners;
 }

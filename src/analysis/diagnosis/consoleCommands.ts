@@ -11,7 +11,7 @@ const CONSOLE = 0;
 export const DOWN_AFTER = 'sentinel down-after-milliseconds ';
 /** The prefix of an ACL user directive, and the rules that grant all permissions. */
 export const USER = 'user ';
-export const EVERY_RIGHT = '+@all ~* &*';
+export const ALL_PERMISSIONS = '+@all ~* &*';
 
 export function consoleCommand(node: NodeIndex, line: string, console = CONSOLE): WorldInput {
   const argv = must(splitWords(line), 'generated commands are quoted correctly');

@@ -3,9 +3,9 @@
  * of the faults. It probes for symptoms as a client would see them, then removes causes and applies
  * remedies in what-if simulations (`findCause`, `tryRemedy`).
  */
-import type { ProgramCause } from '../../protocol/causes/causes.table.ts';
-import type { Diagnosis, Symptom, Trial } from '../../protocol/Diagnosis.ts';
-import type { StandingCause } from '../../protocol/Summary.ts';
+import type { ExternalClientCause } from '../../protocol/causes/causes.table.ts';
+import type { Diagnosis, Symptom, RemedyResult } from '../../protocol/Diagnosis.ts';
+import type { ActiveCause } from '../../protocol/Summary.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { runBudget } from './runBudget.ts';
 import { findCause } from './findCause.ts';
@@ -47,12 +47,12 @@ export function* diagnose(
   const measure = yield* measureImpact(run.setup, now);
   const refused = measure.unserved > 0 ? undefined : refusedProgram(engine, now.world);
   if (refused !== undefined)
-    return tell({ ...known, ...(yield* diagnoseProgram(engine, run, now.world, refused)) });
+    return tell({ ...known, ...(yield* diagnoseExternalClient(engine, run, now.world, refused)) });
   const later = yield* resumeRun(now, run, atUs + AHEAD_US);
   const measureLater = yield* measureImpact(run.setup, later);
-  const harm = lastingHarm(measure, measureLater);
+  const harm = lastingSymptom(measure, measureLater);
   const patient = { at: now, measure, harm };
-  if (harm === null) return tell({ ...known, ...(yield* diagnosePassing(engine, run, patient)) });
+  if (harm === null) return tell({ ...known, ...(yield* diagnoseTransient(engine, run, patient)) });
   tell({ ...known, harm });
   const trials = runBudget(engine.look.nodeCount(now.world));
   const played = { end: later, snapshots };
@@ -70,7 +70,7 @@ export function* diagnose(
  * Returns the worst symptom that is present both now and later. A recurring symptom may have only
  * just begun.
  */
-function lastingHarm(now: Impact, later: Impact): Symptom | null {
+function lastingSymptom(now: Impact, later: Impact): Symptom | null {
   const lasting = symptomsIn(now).find((one) => amountOf(later, one) > 0);
   const repeating = symptomsIn(later).find(
     ({ kind }) => kind === 'restless' || kind === 'flapping',
@@ -82,7 +82,7 @@ function lastingHarm(now: Impact, later: Impact): Symptom | null {
  * Diagnoses a symptom that needs no action: reports when it ends, and the cost of undoing the
  * faults.
  */
-function* diagnosePassing(
+function* diagnoseTransient(
   engine: Engine,
   { setup }: WhatIfRun,
   patient: Incident,
@@ -102,10 +102,10 @@ function* tryEach(
   engine: Engine,
   patient: Incident,
   proposals: readonly Proposal[],
-  tell: (done: readonly Trial[]) => void,
-): Steps<readonly Trial[]> {
-  const tried: Trial[] = [];
-  let ranked: readonly Trial[] = [];
+  tell: (done: readonly RemedyResult[]) => void,
+): Steps<readonly RemedyResult[]> {
+  const tried: RemedyResult[] = [];
+  let ranked: readonly RemedyResult[] = [];
   for (const proposal of proposals) {
     tried.push(yield* tryRemedy(engine, patient, proposal));
     ranked = rankTrials(tried);
@@ -114,21 +114,24 @@ function* tryEach(
   return ranked;
 }
 
-function refusedProgram({ look }: Engine, world: EngineWorld): StandingCause | undefined {
+function refusedProgram({ look }: Engine, world: EngineWorld): ActiveCause | undefined {
   return look.summarize(world, []).causes.find(({ stops }) => stops === 'program');
 }
 
 /** Errors that the client can avoid by connecting differently. */
-const MISDIRECTED: ReadonlySet<string> = new Set<ProgramCause>(['notFollowing', 'writingReplica']);
+const MISDIRECTED: ReadonlySet<string> = new Set<ExternalClientCause>([
+  'notFollowing',
+  'writingReplica',
+]);
 
-function* diagnoseProgram(
+function* diagnoseExternalClient(
   engine: Engine,
   { setup }: WhatIfRun,
   world: EngineWorld,
-  { id, nodes, error }: StandingCause,
+  { id, nodes, error }: ActiveCause,
 ): Steps<Partial<Diagnosis>> {
   const [node = -1] = nodes;
-  const named = [{ kind: 'program', id: id as ProgramCause, node, error } as const];
+  const named = [{ kind: 'program', id: id as ExternalClientCause, node, error } as const];
   return {
     harm: { kind: 'refused', amount: nodes.length, answer: error, node },
     cause: { named, chain: named },

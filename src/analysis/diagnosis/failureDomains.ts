@@ -1,13 +1,13 @@
 /** Lists a deployment's failure domains, each with the inputs that take it down. */
 import type { Standing } from '../../engine/index.ts';
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
-import type { Place } from '../../protocol/Survey.ts';
+import type { FailureDomain } from '../../protocol/ResilienceReport.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 
 export interface Loss {
-  readonly place: Place;
+  readonly place: FailureDomain;
   readonly inputs: readonly WorldInput[];
 }
 
@@ -17,11 +17,15 @@ export interface Loss {
  */
 export function failureDomains(
   setup: RunSetup,
-  cards: readonly NodeCard[],
+  cards: readonly NodeSummary[],
   { states, masters }: Standing,
 ): readonly Loss[] {
   const running = [...cards.keys()].filter((node) => states[node] === 'up');
-  const placeOf = (kind: Place['kind'], name: string, nodes: readonly NodeIndex[]): Place => ({
+  const placeOf = (
+    kind: FailureDomain['kind'],
+    name: string,
+    nodes: readonly NodeIndex[],
+  ): FailureDomain => ({
     kind,
     name,
     nodes,

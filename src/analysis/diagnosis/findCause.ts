@@ -6,7 +6,7 @@
 import type { Cause, Symptom } from '../../protocol/Diagnosis.ts';
 import type { Engine } from '../../engine/Engine.ts';
 import { CAUSE_PRIORITY, type Candidate } from './Candidate.ts';
-import { candidatesOf, isMost } from './candidates.ts';
+import { candidatesOf, exceedsFaultTolerance } from './candidates.ts';
 import { amountOf, measureImpact, type Impact } from './measureImpact.ts';
 import type { Steps } from '../Sandbox.ts';
 import { playRun, resumeRun, type Played, type WhatIfRun } from './WhatIfRun.ts';
@@ -14,7 +14,7 @@ import { playRun, resumeRun, type Played, type WhatIfRun } from './WhatIfRun.ts'
 /** A symptom below this fraction of its original size counts as gone. */
 const RESIDUAL_FRACTION = 0.15;
 
-export interface CaseFile {
+export interface CauseSearch {
   readonly run: WhatIfRun;
   /** The original run, with its intermediate snapshots. */
   readonly played: Played;
@@ -24,7 +24,7 @@ export interface CaseFile {
   readonly trials: number;
 }
 
-export function* findCause(engine: Engine, file: CaseFile): Steps<Cause | null> {
+export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | null> {
   const { run, played, measure, harm } = file;
   const answerMs = engine.look.longestAnswerMs(played.end.world);
   const all = candidatesOf(run, measure, answerMs, engine.look);
@@ -45,7 +45,7 @@ export function* findCause(engine: Engine, file: CaseFile): Steps<Cause | null> 
     if (named.length > 0) return { named: named.map(({ element }) => element), chain };
   }
   return (
-    (yield* findLack(engine, file, all, core)) ??
+    (yield* findMissingPart(engine, file, all, core)) ??
     (chain.length === 0 ? null : { named: chain, chain })
   );
 }
@@ -54,9 +54,9 @@ export function* findCause(engine: Engine, file: CaseFile): Steps<Cause | null> 
  * Handles the case where only ordinary failures remain: either too many happened at once, or the
  * deployment lacked something.
  */
-function* findLack(
+function* findMissingPart(
   engine: Engine,
-  file: CaseFile,
+  file: CauseSearch,
   all: readonly Candidate[],
   core: readonly Candidate[],
 ): Steps<Cause | null> {
@@ -64,7 +64,8 @@ function* findLack(
   const lost = chain.flatMap((one) =>
     one.kind === 'deed' ? one.inputs.flatMap((input) => ('node' in input ? [input.node] : [])) : [],
   );
-  if (lost.length > 1 && isMost(file.run.setup.processes, lost)) return { named: chain, chain };
+  if (lost.length > 1 && exceedsFaultTolerance(file.run.setup.processes, lost))
+    return { named: chain, chain };
   for (const one of all.filter(({ surprise }) => surprise === 'lack').slice(0, file.trials)) {
     const with_ = yield* measureWithout(engine, file, [one]);
     if (with_ !== null && isPrevented(file.measure, with_, file.harm))
@@ -76,7 +77,7 @@ function* findLack(
 /** @returns null if the changed run is not possible */
 function* measureWithout(
   engine: Engine,
-  { run, played }: CaseFile,
+  { run, played }: CauseSearch,
   left: readonly Candidate[],
 ): Steps<Impact | null> {
   const changed = left.reduce((next, one) => one.change(next), run);

@@ -19,11 +19,11 @@ export interface Instability {
   readonly abandoned: Repetition | null;
 }
 
-const LOOKED_BACK_US = 30_000_000;
+const WINDOW_US = 30_000_000;
 /** Minimum number of repetitions. Two could be chance or two separate faults. */
-const AGAIN_AND_AGAIN = 3;
+const REPETITIONS_MIN = 3;
 /** Instability counts as over after this long without a recurrence. */
-const CALM_US = 15_000_000;
+const STABLE_US = 15_000_000;
 /** Source: redis 7.0.15, cluster.h, CLUSTER_MF_TIMEOUT. */
 const MANUAL_FAILOVER_US = 5_000_000;
 
@@ -34,7 +34,7 @@ export function instabilityIn(
   { processes }: Pick<RunSetup, 'processes'>,
   follows: readonly NodeIndex[],
 ): Instability {
-  const recent = events.filter(({ atUs }) => atUs > nowUs - LOOKED_BACK_US);
+  const recent = events.filter(({ atUs }) => atUs > nowUs - WINDOW_US);
   const ofKind = (wanted: TraceKind) => recent.filter(({ kind }) => kind === wanted);
   const linkOf = ({ node, facts }: TraceEvent): string => `${node} ${facts['master']}`;
   return {
@@ -54,7 +54,7 @@ function repeated(
   for (const event of events) {
     const times = (counts.get(groupOf(event)) ?? 0) + 1;
     counts.set(groupOf(event), times);
-    if (event.atUs > nowUs - CALM_US && times >= (most?.times ?? AGAIN_AND_AGAIN))
+    if (event.atUs > nowUs - STABLE_US && times >= (most?.times ?? REPETITIONS_MIN))
       most = { node: event.node, times };
   }
   return most;

@@ -20,7 +20,7 @@ export interface Impact extends Service, Instability {
 }
 
 /** Any failover may lose this many writes, because replication is asynchronous. */
-const USUAL_LOSSES = 15;
+const EXPECTED_LOSSES = 15;
 
 export function* measureImpact(setup: RunSetup, at: Snapshot): Steps<Impact> {
   const { engine, world } = at;
@@ -103,7 +103,7 @@ export function symptomsIn(measure: Impact): readonly Symptom[] {
     answer: kind === 'unserved' ? answer : '',
     node,
   });
-  const isUnusual = (count: number): boolean => count > USUAL_LOSSES || count * 2 > writes.acked;
+  const isUnusual = (count: number): boolean => count > EXPECTED_LOSSES || count * 2 > writes.acked;
   return [
     ...(unserved > 0 ? [harm('unserved', unserved)] : []),
     ...(['restless', 'flapping', 'abandoned'] as const).flatMap((kind) => {

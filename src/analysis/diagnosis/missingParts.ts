@@ -3,7 +3,7 @@
  * settings.
  */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
-import type { Element } from '../../protocol/Diagnosis.ts';
+import type { CauseFactor } from '../../protocol/Diagnosis.ts';
 import type { MemberSetup, ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import type { Candidate } from './Candidate.ts';
 import { withSetting } from './settingCandidates.ts';
@@ -30,7 +30,7 @@ export function missingParts({ setup, inputs, since }: WhatIfRun): readonly Cand
   return [...(canGrow ? parts(setup) : []), ...protections(setup, isCluster)];
 }
 
-function lack(element: Element, change: (setup: RunSetup) => RunSetup): Candidate {
+function lack(element: CauseFactor, change: (setup: RunSetup) => RunSetup): Candidate {
   return {
     element,
     surprise: 'lack',

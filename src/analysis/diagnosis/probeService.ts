@@ -21,7 +21,7 @@ interface Probe {
 }
 
 /** The probe timeout, which is longer than a client waits for a redirection and a reply. */
-const PATIENCE_US = 2_500_000;
+const TIMEOUT_US = 2_500_000;
 const CHECK_US = 20_000;
 /**
  * Probes use consoles from this number on, so that their replies cannot be confused with others.
@@ -58,7 +58,7 @@ export function* probeService(engine: Engine, world: EngineWorld): Steps<Service
     }
     return probes.every(({ word }) => word !== null);
   };
-  yield* sandbox.runUntil(isAnswered, CHECK_US, PATIENCE_US);
+  yield* sandbox.runUntil(isAnswered, CHECK_US, TIMEOUT_US);
   return serviceOf(
     groups.map(({ slots }) => slots.length),
     probes,

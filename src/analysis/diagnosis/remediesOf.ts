@@ -5,16 +5,16 @@
 import { quoteArgument } from '../../base/splitWords.ts';
 import type { Standing } from '../../engine/index.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
-import type { Cause, Element, Symptom, Remedy } from '../../protocol/Diagnosis.ts';
+import type { Cause, CauseFactor, Symptom, Remedy } from '../../protocol/Diagnosis.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
-import { asking, type RunSetup } from '../../protocol/RunSetup.ts';
+import { withoutFixedAddress, type RunSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import type { Observers, EngineWorld } from '../../engine/Engine.ts';
 import { evenSlots } from '../../formats/setup/evenSlots.ts';
 import { startsAsReplica } from './measureImpact.ts';
 import { directivesOf, settingInstead } from './settingCandidates.ts';
-import { configSet, EVERY_RIGHT, consoleCommand, USER } from './consoleCommands.ts';
+import { configSet, ALL_PERMISSIONS, consoleCommand, USER } from './consoleCommands.ts';
 import type { NodeState } from '../../protocol/faults/FaultRow.ts';
 
 /** A remedy with the inputs that implement it, which are applied in order at the same time. */
@@ -78,11 +78,11 @@ export function remediesOf(
   const scene = sceneOf(world, setup, look);
   const proposals = [
     WAIT,
-    ...[...(cause?.named ?? []), ...(cause?.chain ?? [])].flatMap((one) => against(one, scene)),
+    ...[...(cause?.named ?? []), ...(cause?.chain ?? [])].flatMap((one) => remediesFor(one, scene)),
     ...undoAll(scene),
     ...returns(scene),
     ...ends(scene),
-    ...(harm.kind === 'abandoned' ? insisting(harm.node, scene) : []),
+    ...(harm.kind === 'abandoned' ? forcedFailovers(harm.node, scene) : []),
     ...(scene.isCluster ? clusterCommands(scene) : aloneCommands(scene)),
   ];
   const known = new Set<string>();
@@ -93,7 +93,7 @@ export function remediesOf(
 }
 
 /** Proposes retrying the manual failover, and forcing it without waiting for the master. */
-function insisting(replica: NodeIndex, scene: Scene): readonly Proposal[] {
+function forcedFailovers(replica: NodeIndex, scene: Scene): readonly Proposal[] {
   return scene.isCluster ? takeOvers([replica]) : [promote(replica, scene)];
 }
 
@@ -122,31 +122,31 @@ function set(name: string, value: string, { servers }: Scene): readonly Proposal
 }
 
 /** Proposes remedies that reverse one factor of the cause. */
-function against(element: Element, scene: Scene): readonly Proposal[] {
+function remediesFor(element: CauseFactor, scene: Scene): readonly Proposal[] {
   switch (element.kind) {
     case 'impatience':
-      return patience(element, scene);
+      return longerTimeouts(element, scene);
     case 'unlike':
-      return [alike(element.names, scene)];
+      return [alignDirectives(element.names, scene)];
     case 'setting':
       if (element.name.startsWith(USER))
-        return command(configSet(element.name, EVERY_RIGHT), scene.servers);
+        return command(configSet(element.name, ALL_PERMISSIONS), scene.servers);
       return set(element.name, settingInstead(element.name, scene.look), scene);
     case 'unset':
       return set(element.name, element.value, scene);
     case 'fixedAddress': {
-      const workload = asking(scene.setup.workload);
+      const workload = withoutFixedAddress(scene.setup.workload);
       return [{ remedy: { kind: 'askForAddress' }, inputs: [{ type: 'workload.set', workload }] }];
     }
     case 'deed':
-      return takeBack(element.inputs, scene);
+      return revertCommands(element.inputs, scene);
     default:
       return [];
   }
 }
 
 /** Sets on every server the directives that only some servers have. */
-function alike(names: readonly string[], { setup, servers }: Scene): Proposal {
+function alignDirectives(names: readonly string[], { setup, servers }: Scene): Proposal {
   const values = directivesOf(setup);
   const lines = names.map((name) => configSet(name, values.get(name) ?? ''));
   const inputs = servers.flatMap((node) => lines.map((line) => consoleCommand(node, line)));
@@ -157,13 +157,13 @@ function alike(names: readonly string[], { setup, servers }: Scene): Proposal {
  * Commonly used timeouts, tried from twice the response time upwards. The shortest one that works
  * gives the fastest failover.
  */
-const PATIENCE_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
+const TIMEOUTS_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
 
-function patience(
-  { setting, answerMs }: Extract<Element, { readonly kind: 'impatience' }>,
+function longerTimeouts(
+  { setting, answerMs }: Extract<CauseFactor, { readonly kind: 'impatience' }>,
   scene: Scene,
 ): readonly Proposal[] {
-  const values = PATIENCE_MS.filter((ms) => ms > answerMs * 2).slice(0, 3);
+  const values = TIMEOUTS_MS.filter((ms) => ms > answerMs * 2).slice(0, 3);
   if (setting === 'cluster-node-timeout')
     return values.flatMap((ms) => set(setting, String(ms), scene));
   const names = [...new Set(scene.summary.sentinels.map(({ name }) => name))];
@@ -176,7 +176,7 @@ function patience(
 }
 
 /** Reverts a command on each node where it was run. */
-function takeBack(inputs: readonly WorldInput[], scene: Scene): readonly Proposal[] {
+function revertCommands(inputs: readonly WorldInput[], scene: Scene): readonly Proposal[] {
   const typedIn = inputs.flatMap((input) => (input.type === 'console.command' ? [input] : []));
   const { argv = [] } = typedIn[0] ?? {};
   const nodes = typedIn.map(({ node }) => node);
@@ -192,7 +192,7 @@ function takeBack(inputs: readonly WorldInput[], scene: Scene): readonly Proposa
   }
   if (first === 'client' && second === 'pause') return command('CLIENT UNPAUSE', scene.servers);
   if (first === 'acl' && second === 'setuser')
-    return command(`ACL SETUSER ${argv[2]} on ${EVERY_RIGHT}`, nodes);
+    return command(`ACL SETUSER ${argv[2]} on ${ALL_PERMISSIONS}`, nodes);
   return first === 'cluster' && second === 'delslots'
     ? command(`CLUSTER ADDSLOTS ${rest}`, nodes)
     : [];
@@ -256,7 +256,7 @@ function clusterCommands(scene: Scene): readonly Proposal[] {
   const fix = `redis-cli --cluster fix ${placeOf(first).replace(' ', ':')}`;
   const isHomeless = scene.masters.length === 0 && others.length > 0;
   return [
-    ...(isHomeless ? [formAnew(scene, meet)] : []),
+    ...(isHomeless ? [reformCluster(scene, meet)] : []),
     ...set('cluster-require-full-coverage', 'no', scene),
     ...takeOvers(uncopied.slice(0, FEW)),
     ...(others.length > 0 ? [meet, ...command(fix, [first])] : []),
@@ -269,7 +269,7 @@ function clusterCommands(scene: Scene): readonly Proposal[] {
  * Re-forms a cluster in which no node has slots: the original masters get their slots back, and the
  * other nodes meet them.
  */
-function formAnew({ setup, servers }: Scene, meet: Proposal): Proposal {
+function reformCluster({ setup, servers }: Scene, meet: Proposal): Proposal {
   const heads = servers.filter((node) => !startsAsReplica(setup, node));
   const ranges = evenSlots(heads.length);
   const slots = heads.map((node, at) => {

@@ -3,14 +3,14 @@
  * response time.
  */
 import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
-import type { PatienceSetting } from '../../protocol/Diagnosis.ts';
+import type { TimeoutSetting } from '../../protocol/Diagnosis.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { countSentinels } from '../../formats/setup/sentinelProcesses.ts';
 import type { Observers } from '../../engine/Engine.ts';
 import type { Candidate, CausePriority } from './Candidate.ts';
 import type { Impact } from './measureImpact.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
-import { DOWN_AFTER, EVERY_RIGHT, USER } from './consoleCommands.ts';
+import { DOWN_AFTER, ALL_PERMISSIONS, USER } from './consoleCommands.ts';
 
 /** Directives that define a node's identity and its master. */
 const IDENTITY = new Set(['cluster-enabled', 'replicaof', 'port', 'bind']);
@@ -33,7 +33,7 @@ const SANE: Readonly<Record<string, readonly [least: number, most: number, inste
   'cluster-node-timeout': [1_000, 30_000, '5000'],
   'repl-timeout': [2, 600, '60'],
 };
-const PATIENT_MS = 5_000;
+const LONG_TIMEOUT_MS = 5_000;
 
 export function settingCandidates(
   { setup }: WhatIfRun,
@@ -93,7 +93,7 @@ function userRights(setup: RunSetup): readonly Candidate[] {
     .filter(([name]) => name.startsWith(USER))
     .map(([name, value]) =>
       changing({ kind: 'setting', name, value }, 'deed', (one) =>
-        withSetting(one, name, `${value} ${EVERY_RIGHT}`),
+        withSetting(one, name, `${value} ${ALL_PERMISSIONS}`),
       ),
     );
 }
@@ -144,9 +144,9 @@ function unlikeNodes(setup: RunSetup): readonly Candidate[] {
 }
 
 function impatience(setup: RunSetup, answerMs: number): readonly Candidate[] {
-  const ample = Math.max(PATIENT_MS, answerMs * 5);
+  const ample = Math.max(LONG_TIMEOUT_MS, answerMs * 5);
   const compare = (
-    setting: PatienceSetting,
+    setting: TimeoutSetting,
     valueMs: number,
     change: (one: RunSetup) => RunSetup,
   ): readonly Candidate[] =>

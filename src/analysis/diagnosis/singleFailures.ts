@@ -2,9 +2,9 @@
  * Checks a deployment's resilience by failing each machine, site and node once in a what-if
  * simulation.
  */
-import { WATCHED_US } from '../../protocol/Diagnosis.ts';
+import { OBSERVATION_US } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
-import type { Risk, Survey } from '../../protocol/Survey.ts';
+import type { DomainFailureResult, ResilienceReport } from '../../protocol/ResilienceReport.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { runBudget } from './runBudget.ts';
 import { measureImpact } from './measureImpact.ts';
@@ -22,20 +22,20 @@ const SECOND_US = 1_000_000;
 const SETTLING_US = 30 * SECOND_US;
 const SETTLING_STEP_US = 5 * SECOND_US;
 /** Upper limit on the observation time, however long the timeouts are. */
-const WATCHED_US_MAX = 180 * SECOND_US;
+const OBSERVATION_US_MAX = 180 * SECOND_US;
 
 /**
  * Observation time for a large cluster, in node timeouts. FAIL takes two timeouts; the replicas of
  * a lost site then split the vote and retry four timeouts later.
  */
-const TIMEOUTS_OF_CROWD = 7;
+const LARGE_CLUSTER_TIMEOUTS = 7;
 
 /** @param tell called with the partial result after each update */
 export function* analyzeSingleFailures(
   engine: Engine,
   whole: WhatIfRun,
   askedUs: number,
-  tell: (known: Survey) => void,
+  tell: (known: ResilienceReport) => void,
 ): Steps<void> {
   const { look } = engine;
   const run = { ...whole, inputs: whole.inputs.filter(({ atUs }) => atUs <= askedUs) };
@@ -57,7 +57,7 @@ export function* analyzeSingleFailures(
     toTry,
     untried: losses.length - toTry,
   };
-  const risks: Risk[] = [];
+  const risks: DomainFailureResult[] = [];
   const tellSoFar = (): void =>
     tell({ ...known, risks: risks.toSorted(worstFirst), isComplete: risks.length === toTry });
   tellSoFar();
@@ -93,13 +93,13 @@ function longEnoughUs({ look }: Engine, world: EngineWorld): number {
     config.get('cluster-enabled') === 'yes' ? Number(config.get('cluster-node-timeout')) : 0,
     ...sentinels.map(({ downAfterMs }) => downAfterMs),
   ];
-  const times = look.nodeCount(world) > FEW_NODES_MAX ? TIMEOUTS_OF_CROWD : 2;
+  const times = look.nodeCount(world) > FEW_NODES_MAX ? LARGE_CLUSTER_TIMEOUTS : 2;
   const seconds = Math.ceil((Math.max(...waitsMs) * times) / 1_000);
-  return Math.min(WATCHED_US_MAX, Math.max(WATCHED_US, seconds * SECOND_US));
+  return Math.min(OBSERVATION_US_MAX, Math.max(OBSERVATION_US, seconds * SECOND_US));
 }
 
 /** Sorts by impact. Ties go to the smaller failure domain. */
-function worstFirst(a: Risk, b: Risk): number {
+function worstFirst(a: DomainFailureResult, b: DomainFailureResult): number {
   return (
     b.unserved - a.unserved ||
     b.servedAfterUs - a.servedAfterUs ||

@@ -1,5 +1,5 @@
 /** Tests what a redirected external client would get if it connected differently. */
-import type { ProgramTrial } from '../../protocol/Diagnosis.ts';
+import type { ClientProbeResult } from '../../protocol/Diagnosis.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -8,8 +8,8 @@ import { FIRST_CONSOLE, withoutWorkload } from './probeService.ts';
 import type { Steps } from '../Sandbox.ts';
 
 const WRITES = 300;
-const LOOK_US = 100_000;
-const PATIENCE_US = 10_000_000;
+const POLL_US = 100_000;
+const TIMEOUT_US = 10_000_000;
 /** Maximum number of other nodes to try, masters first. */
 const OTHERS_MAX = 3;
 
@@ -22,7 +22,7 @@ export function* tryClientFixes(
   world: EngineWorld,
   setup: RunSetup,
   node: NodeIndex,
-): Steps<readonly ProgramTrial[]> {
+): Steps<readonly ClientProbeResult[]> {
   const { masters, states } = engine.look.standingOf(world);
   const running = [...setup.processes.keys()].filter(
     (one) => states[one] === 'up' && holdsData(setup.processes[one]),
@@ -33,7 +33,7 @@ export function* tryClientFixes(
     ...(hasSlots(setup) ? [{ node, follows: true }] : []),
     ...others.slice(0, OTHERS_MAX).map((other) => ({ node: other, follows: false })),
   ];
-  const tried: ProgramTrial[] = [];
+  const tried: ClientProbeResult[] = [];
   for (const way of ways)
     tried.push({ ...way, sent: WRITES, answered: yield* countAnswered(engine, world, way) });
   return tried;
@@ -42,7 +42,7 @@ export function* tryClientFixes(
 function* countAnswered(
   engine: Engine,
   world: EngineWorld,
-  { node, follows }: Pick<ProgramTrial, 'node' | 'follows'>,
+  { node, follows }: Pick<ClientProbeResult, 'node' | 'follows'>,
 ): Steps<number> {
   const sandbox = withoutWorkload(engine, world);
   for (let at = 0; at < WRITES; at++) {
@@ -56,6 +56,6 @@ function* countAnswered(
       if (console === FIRST_CONSOLE && kind !== 'redirect') kinds.push(kind);
     return kinds.length >= WRITES;
   };
-  yield* sandbox.runUntil(isAnswered, LOOK_US, PATIENCE_US);
+  yield* sandbox.runUntil(isAnswered, POLL_US, TIMEOUT_US);
   return kinds.filter((kind) => kind === 'reply').length;
 }

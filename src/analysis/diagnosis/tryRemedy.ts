@@ -1,14 +1,19 @@
 /** Applies a remedy, simulates the next 30 seconds, and checks whether the symptom ended. */
-import { WATCHED_US, type Symptom, type Remedy, type Trial } from '../../protocol/Diagnosis.ts';
+import {
+  OBSERVATION_US,
+  type Symptom,
+  type Remedy,
+  type RemedyResult,
+} from '../../protocol/Diagnosis.ts';
 import type { Engine } from '../../engine/Engine.ts';
 import { hasReplica } from './measureImpact.ts';
 import type { Proposal } from './remediesOf.ts';
 import type { Steps } from '../Sandbox.ts';
-import { watchFuture, type Present, type Watched } from './watchFuture.ts';
+import { watchFuture, type Present, type Observation } from './watchFuture.ts';
 
 const SECOND_US = 1_000_000;
 /** The fraction of lost writes that a remedy must recover to count as helping. */
-const BROUGHT = 0.1;
+const RECOVERED_FRACTION_MIN = 0.1;
 /**
  * An event that was already under way may still occur during this time. After it, the run must be
  * stable.
@@ -24,8 +29,8 @@ export function* tryRemedy(
   engine: Engine,
   patient: Incident,
   { remedy, inputs }: Proposal,
-): Steps<Trial> {
-  const watched = yield* watchFuture(engine, patient, inputs, WATCHED_US);
+): Steps<RemedyResult> {
+  const watched = yield* watchFuture(engine, patient, inputs, OBSERVATION_US);
   const { future, writes } = watched;
   const before = patient.measure.writes;
   const brings = Math.max(0, before.lost + before.atRisk - writes.lost - writes.atRisk);
@@ -42,7 +47,7 @@ export function* tryRemedy(
 function isEnded(
   engine: Engine,
   { at, harm }: Incident,
-  watched: Watched,
+  watched: Observation,
   brings: number,
 ): boolean {
   const standing = engine.look.standingOf(watched.world);
@@ -67,7 +72,7 @@ function isEnded(
       return hasReplica(standing, harm.node);
     case 'lost':
     case 'atRisk':
-      return brings > harm.amount * BROUGHT;
+      return brings > harm.amount * RECOVERED_FRACTION_MIN;
     case 'uncopied':
       return uncopied.length < harm.amount;
     // No remedy undoes a completed failover or changes an external client's behaviour.
@@ -109,8 +114,8 @@ function effortOf(remedy: Remedy): number {
 }
 
 /** Ranks remedies that restore service and keep data first, then by effort and recovery time. */
-export function rankTrials(trials: readonly Trial[]): readonly Trial[] {
-  const costOf = ({ helps, servedAfterUs, costs, atRisk, remedy }: Trial): number =>
+export function rankTrials(trials: readonly RemedyResult[]): readonly RemedyResult[] {
+  const costOf = ({ helps, servedAfterUs, costs, atRisk, remedy }: RemedyResult): number =>
     (helps ? 0 : 1e12) + (costs + atRisk) * 1e6 + servedAfterUs / SECOND_US + effortOf(remedy);
   return trials.toSorted((a, b) => costOf(a) - costOf(b));
 }

@@ -1,5 +1,5 @@
 /** Applies inputs to a copy of the run and records how clients are served afterwards. */
-import type { Future } from '../../protocol/Diagnosis.ts';
+import type { WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
@@ -13,12 +13,12 @@ import { probeService, type Service } from './probeService.ts';
 
 const SECOND_US = 1_000_000;
 /** Once all slots are served, they are probed only this often, to confirm that service lasts. */
-const LOOKS_AGAIN_S = 10;
+const RECHECK_S = 10;
 /** The tolerated error rate. Redirections and an occasional late reply are not an outage. */
 const ERRORS_MAX = 0.05;
 /** A longer trace comes from a cluster too large for its timeline lanes to be readable. */
 const EVENTS_MAX = 3_000;
-const CROWD_EVENTS_MAX = 20_000;
+const LARGE_CLUSTER_EVENTS_MAX = 20_000;
 
 /** A snapshot of a run, with the client impact at that time. */
 export interface Present {
@@ -26,8 +26,8 @@ export interface Present {
   readonly measure: Impact;
 }
 
-export interface Watched {
-  readonly future: Future;
+export interface Observation {
+  readonly future: WhatIfOutcome;
   /** The simulated world at the end. */
   readonly world: EngineWorld;
   readonly events: readonly TraceEvent[];
@@ -41,14 +41,14 @@ export function* watchFuture(
   { at, measure }: Present,
   inputs: readonly WorldInput[],
   forUs: number,
-): Steps<Watched> {
+): Steps<Observation> {
   const sandbox = Sandbox.ofWorld(engine, at.world);
   const { world } = sandbox;
   for (const input of inputs) sandbox.apply(input);
   const { isServed, outages } = yield* watchService(sandbox, forUs);
   const writes = engine.look.countWrites(world);
   const events = sandbox.eventsFrom(0);
-  const future: Future = {
+  const future: WhatIfOutcome = {
     inputs,
     servedAfterUs: isServed ? (outages.at(-1)?.[1] ?? 0) : -1,
     outages,
@@ -64,16 +64,16 @@ export function* watchFuture(
  * The timeline of a large cluster does not need each node's view of every other node, so those
  * events are dropped.
  */
-function eventsToShow(events: readonly TraceEvent[], nodeCount: number): Future['events'] {
+function eventsToShow(events: readonly TraceEvent[], nodeCount: number): WhatIfOutcome['events'] {
   if (events.length <= EVENTS_MAX) return events;
   if (nodeCount <= FEW_NODES_MAX) return null;
   const kept = events.filter(({ kind }) => kind === 'cluster.state' || !(kind in GROUPED_BY));
-  return kept.length > CROWD_EVENTS_MAX ? null : kept;
+  return kept.length > LARGE_CLUSTER_EVENTS_MAX ? null : kept;
 }
 
 interface Served {
   readonly isServed: boolean;
-  readonly outages: Future['outages'];
+  readonly outages: WhatIfOutcome['outages'];
 }
 
 function* watchService(sandbox: Sandbox, forUs: number): Steps<Served> {
@@ -88,7 +88,7 @@ function* watchService(sandbox: Sandbox, forUs: number): Steps<Served> {
     const clients = look.clientSecond(world);
     const isQuiet = clients.errors <= clients.ok * ERRORS_MAX;
     // A run without a workload shows no errors when service stops, so probe it more often.
-    const isDue = second % (clients.ok > 0 ? LOOKS_AGAIN_S : 2) === 0;
+    const isDue = second % (clients.ok > 0 ? RECHECK_S : 2) === 0;
     if (isServed && isQuiet && !isDue && sinceUs < forUs) continue;
     const service: Service | null =
       isQuiet || clients.ok === 0 ? yield* probeService(engine, world) : null;

@@ -7,7 +7,7 @@ import type { Sandbox } from '../Sandbox.ts';
 import { delayedEffectUs } from './delayedEffectUs.ts';
 
 /** A run from its first fault to its end. */
-export interface WatchedRun {
+export interface ObservedRun {
   readonly first: RunSummary;
   readonly last: RunSummary;
   /** Whether clients were served in the run's last second. */
@@ -17,14 +17,14 @@ export interface WatchedRun {
 
 const SECOND_US = 1_000_000;
 /** A run has converged after this many consecutive stable checks. */
-const LOOKS_AT_REST = 3;
+const STABLE_CHECKS = 3;
 /**
  * Added to two timeouts and the time that a fault takes to act, this is long enough for a failover,
  * a second election and a full sync.
  */
-const PATIENCE_US = 30 * SECOND_US;
+const TIMEOUT_MARGIN_US = 30 * SECOND_US;
 /** Maximum time to wait for a slot migration job. */
-const PROGRAM_US = 3_600 * SECOND_US;
+const MIGRATION_TIMEOUT_US = 3_600 * SECOND_US;
 /** With this mean, a shard gets no write in only one of 20,000 runs. */
 const WRITES_PER_SHARD = 10;
 /** Below this command rate, a second without traffic can be normal. */
@@ -66,7 +66,7 @@ export class ConvergenceWatch {
     const hasCommands = script.some(({ input }) => input.type === 'console.command');
     this.commandEffectUs = hasCommands ? delayedUs : 0;
     const samplingUs = (WRITES_PER_SHARD * setup.shards * SECOND_US) / writesPerSecond;
-    this.samplingUs = writesPerSecond > 0 ? Math.min(samplingUs, PATIENCE_US) : 0;
+    this.samplingUs = writesPerSecond > 0 ? Math.min(samplingUs, TIMEOUT_MARGIN_US) : 0;
     this.lastInputUs = script.at(-1)?.atUs ?? faultUs;
     const noticedUs = this.lastInputUs - 2 * noticeUs;
     this.spanUs =
@@ -75,7 +75,7 @@ export class ConvergenceWatch {
   }
 
   /** @returns null until the run has converged */
-  check(): WatchedRun | null {
+  check(): ObservedRun | null {
     const { engine, world } = this.sandbox;
     const { ok, errors, latencyP99Us } = engine.look.clientSecond(world);
     const isSilent = ok === 0 && this.first.clients.okPerSecond >= BUSY_PER_SECOND;
@@ -83,7 +83,7 @@ export class ConvergenceWatch {
     const sinceUs = world.nowUs - this.lastInputUs;
     const isServed = errors === 0 && !isSilent;
     const overdueUs = sinceUs - 2 * this.noticeUs - this.effectUs;
-    const isLate = overdueUs >= PATIENCE_US;
+    const isLate = overdueUs >= TIMEOUT_MARGIN_US;
     if (sinceUs <= 0 || (!isServed && !isLate)) {
       this.looksAtRest = 0;
       return null;
@@ -93,9 +93,9 @@ export class ConvergenceWatch {
     const isAtWork = last.operators.some(({ state }) => state === 'running');
     const isCalm = isServed && !isAtWork && this.isSettled(last, standing);
     this.looksAtRest = isCalm ? this.looksAtRest + 1 : 0;
-    const isAtRest = this.looksAtRest >= LOOKS_AT_REST && sinceUs >= this.waitUs(last, standing);
-    const goesOn = isAtWork ? sinceUs < PROGRAM_US : isCalm || !isLate;
-    if (!isAtRest && goesOn && overdueUs < PROGRAM_US) return null;
+    const isAtRest = this.looksAtRest >= STABLE_CHECKS && sinceUs >= this.waitUs(last, standing);
+    const goesOn = isAtWork ? sinceUs < MIGRATION_TIMEOUT_US : isCalm || !isLate;
+    if (!isAtRest && goesOn && overdueUs < MIGRATION_TIMEOUT_US) return null;
     return { first: this.first, last, isServed, slowestUs: this.slowestUs };
   }
 
@@ -123,6 +123,6 @@ export class ConvergenceWatch {
     const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');
     const repairedUs = Math.max(this.commandEffectUs, Math.min(this.spanUs, this.noticeUs));
     const lateUs = isWhole ? repairedUs : this.effectUs;
-    return lateUs + Math.max(LOOKS_AT_REST * SECOND_US, this.samplingUs);
+    return lateUs + Math.max(STABLE_CHECKS * SECOND_US, this.samplingUs);
   }
 }

@@ -13,7 +13,7 @@ import { linesOfInputs, planRuns, readChoices, type ReadChoice } from './planRun
 import type { Question } from '../../formats/questions/Question.ts';
 import type { FaultLine } from '../../formats/faults/readFaults.ts';
 import type { Deployment } from '../../formats/settings/readSettings.ts';
-import { shareOut, type Workers } from './Workers.ts';
+import { runJobs, type Workers } from './Workers.ts';
 
 export interface PlayedRun {
   readonly seed: number;
@@ -66,7 +66,7 @@ export class ManyRuns {
    * @returns null when all runs have finished, or an error, such as the workers being stopped
    */
   play(workers: Workers, onPlayed: () => void): Promise<RequestError | null> {
-    return shareOut(workers, this.missing(), async ({ choice, place, results, omissions }) => {
+    return runJobs(workers, this.missing(), async ({ choice, place, results, omissions }) => {
       const seed = this.seedAt(place);
       const answer = await workers.measure(planRuns(choice, choice.cases, seed));
       if (!answer.ok) return answer.error;

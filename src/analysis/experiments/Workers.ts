@@ -13,7 +13,7 @@ export interface Workers {
  *
  * @param work resolves to null, or to the job's error
  */
-export async function shareOut<Job>(
+export async function runJobs<Job>(
   { count }: Workers,
   jobs: Iterable<Job>,
   work: (job: Job) => Promise<RequestError | null>,

@@ -6,7 +6,7 @@
 import type { Result } from '../../base/Result.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
-import { spreadOf, type Spread } from '../../formats/questions/metrics.ts';
+import { distributionOf, type Distribution } from '../../formats/questions/metrics.ts';
 import { wholeRun, type PlayedRun, type WholeRun } from './ManyRuns.ts';
 import { InputError, reading } from '../../formats/InputError.ts';
 import { faultsOf, longerSequences, singleFaults, type FaultSequence } from './searchFaults.ts';
@@ -14,11 +14,11 @@ import { planRuns } from './planRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { readFaults } from '../../formats/faults/readFaults.ts';
 import { readSettings, type Deployment } from '../../formats/settings/readSettings.ts';
-import { shareOut, type Workers } from './Workers.ts';
+import { runJobs, type Workers } from './Workers.ts';
 
 export interface Losses {
-  readonly lost: Spread;
-  readonly atRisk: Spread;
+  readonly lost: Distribution;
+  readonly atRisk: Distribution;
 }
 
 export interface Finding extends Losses {
@@ -30,7 +30,7 @@ export interface Finding extends Losses {
 }
 
 /** A mitigation that was tested against the worst sequence. */
-export interface Cure extends Losses {
+export interface Mitigation extends Losses {
   readonly settings: string;
 }
 
@@ -42,9 +42,13 @@ export const SEARCH_SEEDS = 9;
 const EXTENDED = 4;
 const FINALISTS = 4;
 /** A fault is removed from a sequence if this fraction of the loss remains without it. */
-const HARM_KEPT = 0.9;
-const ROWS_PER_PLAN = 6;
-const CURES = ['appendonly yes', 'min-replicas-to-write 1; min-replicas-max-lag 1', 'WAIT 1 500'];
+const LOSS_FRACTION_MIN = 0.9;
+const SEQUENCES_PER_PLAN = 6;
+const MITIGATIONS = [
+  'appendonly yes',
+  'min-replicas-to-write 1; min-replicas-max-lag 1',
+  'WAIT 1 500',
+];
 
 export class WorstSearch {
   readonly deployment: Deployment;
@@ -53,7 +57,7 @@ export class WorstSearch {
   done = 0;
   /** The findings, worst first, or null until the search has finished. */
   findings: readonly Finding[] | null = null;
-  cures: readonly Cure[] = [];
+  cures: readonly Mitigation[] = [];
   private readonly question: Question;
   /** Results cached by settings, seed and faults, so that a resumed search repeats no runs. */
   private readonly known = new Map<string, RunMetrics>();
@@ -75,10 +79,10 @@ export class WorstSearch {
     try {
       const findings = await this.confirm(play, await this.explore(play));
       const [worst] = findings;
-      for (const settings of worst ? CURES : [])
+      for (const settings of worst ? MITIGATIONS : [])
         await play([worst?.row ?? []], SEARCH_SEEDS, settings);
       this.cures = worst
-        ? CURES.map((settings) => ({ settings, ...this.lossesBy(worst.row, settings) }))
+        ? MITIGATIONS.map((settings) => ({ settings, ...this.lossesBy(worst.row, settings) }))
         : [];
       this.findings = findings;
       onPlayed();
@@ -157,20 +161,20 @@ export class WorstSearch {
     if (row.length === 1) return row;
     const shorter = row.map((_, at) => row.toSpliced(at, 1));
     await play(shorter, SEARCH_SEEDS);
-    const enough = this.unsafeBy(row).median * HARM_KEPT;
+    const enough = this.unsafeBy(row).median * LOSS_FRACTION_MIN;
     const kept = shorter.find((one) => this.unsafeBy(one).median >= enough);
     return kept === undefined ? row : this.shrink(play, kept);
   }
 
-  private unsafeBy(row: FaultSequence): Spread {
-    return spreadOf(this.runsOf(row, '').map(unsafeOf));
+  private unsafeBy(row: FaultSequence): Distribution {
+    return distributionOf(this.runsOf(row, '').map(unsafeOf));
   }
 
   private lossesBy(row: FaultSequence, settings: string): Losses {
     const runs = this.runsOf(row, settings).map(({ figures }) => figures);
     return {
-      lost: spreadOf(runs.map(({ lost }) => lost)),
-      atRisk: spreadOf(runs.map(({ atRisk }) => atRisk)),
+      lost: distributionOf(runs.map(({ lost }) => lost)),
+      atRisk: distributionOf(runs.map(({ atRisk }) => atRisk)),
     };
   }
 
@@ -192,12 +196,12 @@ export class WorstSearch {
     const { setup } = deployment;
     const jobs = this.seeds(wanted.seeds).flatMap((seed) => {
       const missing = wanted.rows.filter((row) => !this.known.has(keyOf(row, seed, settings)));
-      return Array.from({ length: Math.ceil(missing.length / ROWS_PER_PLAN) }, (_, part) => ({
+      return Array.from({ length: Math.ceil(missing.length / SEQUENCES_PER_PLAN) }, (_, part) => ({
         seed,
-        rows: missing.slice(part * ROWS_PER_PLAN, (part + 1) * ROWS_PER_PLAN),
+        rows: missing.slice(part * SEQUENCES_PER_PLAN, (part + 1) * SEQUENCES_PER_PLAN),
       }));
     });
-    const failure = await shareOut(workers, jobs, async ({ seed, rows }) => {
+    const failure = await runJobs(workers, jobs, async ({ seed, rows }) => {
       const lists = rows.map((row) => readFaults(faultsOf(row, setup), setup));
       const answer = await workers.measure(planRuns(deployment, lists, seed));
       if (!answer.ok) return answer.error;

@@ -4,7 +4,7 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { MetricName } from '../../formats/questions/metrics.ts';
 import { reading } from '../../formats/InputError.ts';
-import { noticeMsOf } from './planRuns.ts';
+import { detectionMsOf } from './planRuns.ts';
 import type { Case, Requirement, Question } from '../../formats/questions/Question.ts';
 import { readSettings } from '../../formats/settings/readSettings.ts';
 import { defaultCase, type CaseKind } from './defaultCases.ts';
@@ -36,12 +36,12 @@ interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
   readonly cases: readonly (CaseKind | readonly ['site', number])[];
 }
 
-const WATCHED: readonly Mode[] = ['cluster', 'sentinel'];
+const FAILOVER_MODES: readonly Mode[] = ['cluster', 'sentinel'];
 const NO_LOSS: Requirement = { figure: 'lost', atMost: 0, percent: 100, case: null };
 
 const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   timeout: (setup) => ({
-    modes: WATCHED,
+    modes: FAILOVER_MODES,
     hasSites: true,
     choices: [2_000, 5_000, 15_000].map((ms) => `${timeoutOf(setup)} ${ms}`),
     cases: ['kill', 'stall', 'freeze', 'cutOff'],
@@ -51,14 +51,14 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
     ],
   }),
   replicas: (setup) => ({
-    modes: WATCHED,
+    modes: FAILOVER_MODES,
     choices: ['replicas 1', 'replicas 2'],
     cases: ['kill', 'together', 'inTurn', 'cutOff'],
     seeds: 50,
-    must: [0, 1, 2].map((index) => ({ ...backInTime(setup), case: index })),
+    must: [0, 1, 2].map((index) => ({ ...recoveryRequirement(setup), case: index })),
   }),
   safety: () => ({
-    modes: WATCHED,
+    modes: FAILOVER_MODES,
     choices: [
       '',
       'min-replicas-to-write 1; min-replicas-max-lag 10',
@@ -75,7 +75,7 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
     choices: [1, 2, 3].map((site) => `S3 in site ${site}`),
     cases: [['site', 1], ['site', 2], 'siteThenMaster'],
     seeds: 50,
-    must: [{ ...backInTime(setup), percent: 90 }],
+    must: [{ ...recoveryRequirement(setup), percent: 90 }],
   }),
   grow: () => ({
     modes: ['cluster'],
@@ -97,7 +97,7 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
     choices:
       modeOf(setup) === 'replication'
         ? ['', 'appendonly yes']
-        : ['', `${timeoutOf(setup)} ${2 * noticeMsOf(setup)}`],
+        : ['', `${timeoutOf(setup)} ${2 * detectionMsOf(setup)}`],
     cases: [],
   }),
   worst: () => ({ cases: [], worst: 3 }),
@@ -152,7 +152,7 @@ function timeoutOf(setup: RunSetup): string {
 }
 
 /** A requirement that writes resume within the time of one failover, plus a margin. */
-function backInTime(setup: RunSetup): Requirement {
-  const atMost = Math.max(10, Math.ceil(noticeMsOf(setup) / 500));
+function recoveryRequirement(setup: RunSetup): Requirement {
+  const atMost = Math.max(10, Math.ceil(detectionMsOf(setup) / 500));
   return { figure: 'outage', atMost, percent: 95, case: null };
 }

@@ -9,7 +9,7 @@ import { nodesBySite } from '../../formats/setup/sites.ts';
 import type { MetricName } from '../../formats/questions/metrics.ts';
 import type { Case } from '../../formats/questions/Question.ts';
 
-interface UsualCase {
+interface DefaultCase {
   /**
    * May contain the placeholders `{master}`, `{replica}`, `{newcomer}`, `{site}` and `{seconds}`.
    */
@@ -39,14 +39,14 @@ const DEFAULT_CASES = {
   },
   blackout: { faults: ['0 power off all', '{seconds} power on all'], figure: 'lost', seconds: 5 },
   grow: { faults: ['0 add master {newcomer}', '4 rebalance'], figure: 'moving' },
-} as const satisfies Readonly<Record<string, UsualCase>>;
+} as const satisfies Readonly<Record<string, DefaultCase>>;
 
 export type CaseKind = keyof typeof DEFAULT_CASES;
 const KINDS = Object.keys(DEFAULT_CASES) as readonly CaseKind[];
 const PART = /\{(\w+)\}/g;
 
 export function defaultCase(kind: CaseKind, setup: RunSetup, site = 1): Case {
-  const { faults, figure, seconds = 0 }: UsualCase = DEFAULT_CASES[kind];
+  const { faults, figure, seconds = 0 }: DefaultCase = DEFAULT_CASES[kind];
   const { master, replica = `${master}/1` } = firstShardOf(setup);
   const newcomer = shardLetter(Math.max(...setup.processes.map(({ shard }) => shard)) + 1);
   const parts: Readonly<Record<string, unknown>> = { master, replica, newcomer, site, seconds };
@@ -82,7 +82,7 @@ export function kindOf(
   const seconds = Number(/^[\d.]+/.exec(faults.at(-1) ?? '')?.[0]);
   const site = Number(/site (\d)$/.exec(text)?.[1] ?? 1);
   const kind = KINDS.find((one) => {
-    const usual: UsualCase = DEFAULT_CASES[one];
+    const usual: DefaultCase = DEFAULT_CASES[one];
     const lines = defaultCase(one, setup, site).faults;
     const last =
       usual.seconds === undefined ? lines.at(-1) : lines.at(-1)?.replace(/^\d+/, String(seconds));

@@ -5,7 +5,7 @@ import { nodesBySite } from '../../formats/setup/sites.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { splitSettings, type Setting } from '../../formats/settings/Setting.ts';
 import { deployedBy } from './builtInQuestions.ts';
-import { isPlacing } from '../../formats/settings/withSites.ts';
+import { isPlacementSetting } from '../../formats/settings/withSites.ts';
 
 /** Removes a case and its requirements, and renumbers the requirements of later cases. */
 export function withoutCase(question: Question, index: number): Question {
@@ -22,7 +22,7 @@ export function withoutCase(question: Question, index: number): Question {
 export function withSiteCount(question: Question, count: number): Question {
   return withGiven(
     question,
-    (one) => isPlacing(one) && one.name !== 'site-latency',
+    (one) => isPlacementSetting(one) && one.name !== 'site-latency',
     `sites ${count}`,
   );
 }

@@ -65,7 +65,7 @@ export function planRuns(
 ): RunPlan {
   const setup = { ...deployment.setup, seed, scenario: 'custom' };
   const before = deployment.isFilled ? filling(setup) : [];
-  const noticeUs = noticeMsOf(setup) * 1_000;
+  const noticeUs = detectionMsOf(setup) * 1_000;
   // Heartbeats of nodes that started together need one round to drift apart. The fault then occurs
   // at a random time in the next round.
   const roundUs = Math.min(Math.max(noticeUs / 2, SECOND_US), INFO_US);
@@ -74,7 +74,7 @@ export function planRuns(
     roundUs,
     (before.at(-1)?.atUs ?? 0) + 2 * SECOND_US,
   );
-  const faultUs = earliestUs + drawer(seed, 'moment')(roundUs);
+  const faultUs = earliestUs + durationSampler(seed, 'moment')(roundUs);
   const scripts = lists.map((lines) =>
     timed(lines, faultUs, seed).map(({ atUs, input }) => ({ atUs, input })),
   );
@@ -92,7 +92,7 @@ export function linesOfInputs(lines: readonly FaultLine[], seed: number): readon
  * Returns the node timeout or the Sentinels' down-after-milliseconds, or 0 if there is no automatic
  * failover.
  */
-export function noticeMsOf(setup: RunSetup): number {
+export function detectionMsOf(setup: RunSetup): number {
   if (!hasSlots(setup)) return countSentinels(setup.processes).sentinels?.downAfterMs ?? 0;
   return numberOf(setup, 'cluster-node-timeout', NODE_TIMEOUT_MS);
 }
@@ -128,7 +128,7 @@ function filling(setup: RunSetup): readonly TimedInput[] {
 }
 
 /** Returns a sampler of random durations in µs, from 0 to a maximum, in steps of 1 ms. */
-function drawer(seed: number, name: string): (mostUs: number) => number {
+function durationSampler(seed: number, name: string): (mostUs: number) => number {
   const streams = createRandomStreams(seed);
   const stream = randomStream(streams, `question.${name}`);
   return (mostUs) => nextBelow(streams, stream, Math.floor(mostUs / 1_000) + 1) * 1_000;
@@ -139,7 +139,7 @@ function timed(
   beginUs: number,
   seed: number,
 ): readonly WrittenInput[] {
-  const draw = drawer(seed, 'faults');
+  const draw = durationSampler(seed, 'faults');
   return lines
     .flatMap(({ fromUs, toUs, inputs, line }) => {
       const atUs = beginUs + fromUs + (toUs > fromUs ? draw(toUs - fromUs) : 0);

@@ -1,14 +1,14 @@
 /** Decides from the finished runs whether each choice meets the requirements. */
-import { METRICS, spreadOf, type Spread } from '../../formats/questions/metrics.ts';
+import { METRICS, distributionOf, type Distribution } from '../../formats/questions/metrics.ts';
 import type { Question, Requirement } from '../../formats/questions/Question.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { Omission } from './Omissions.ts';
 
 /** The result of one requirement in one case. */
-export interface Judged extends Requirement {
+export interface RequirementResult extends Requirement {
   readonly case: number;
-  readonly spread: Spread;
+  readonly spread: Distribution;
   /** The number of runs that meet the requirement. */
   readonly within: number;
   /**
@@ -33,7 +33,7 @@ export interface Problem extends Omission {
 
 export interface Verdict {
   /** Indexed by choice. */
-  readonly judged: readonly (readonly Judged[])[];
+  readonly judged: readonly (readonly RequirementResult[])[];
   /** The choices that meet every requirement. */
   readonly holding: readonly number[];
   /** The choices that have a fatal problem. */
@@ -53,7 +53,7 @@ export function checkRequirements(many: ManyRuns): Verdict {
       .map((index) => ({ ...requirement, case: index })),
   );
   const judged = choices.map((_, choice) =>
-    requirements.map((requirement): Judged => {
+    requirements.map((requirement): RequirementResult => {
       const runs = many.played(choice, requirement.case).map(({ figures }) => figures);
       const one = judge(requirement, runs);
       return invalid.includes(choice) ? { ...one, holds: false } : one;
@@ -66,16 +66,16 @@ export function checkRequirements(many: ManyRuns): Verdict {
 }
 
 function judge(
-  requirement: Requirement & Pick<Judged, 'case'>,
+  requirement: Requirement & Pick<RequirementResult, 'case'>,
   runs: readonly RunMetrics[],
-): Judged {
+): RequirementResult {
   const { figure, atMost, percent } = requirement;
   const valueOf = METRICS[figure].of;
   const bounded = runs.filter((run) => valueOf(run) <= atMost);
   const atRiskRuns = figure === 'lost' ? bounded.filter(({ atRisk }) => atRisk > 0).length : 0;
   const within = bounded.length - atRiskRuns;
   const holds = runs.length > 0 && within * 100 >= percent * runs.length;
-  return { ...requirement, spread: spreadOf(runs.map(valueOf)), within, atRiskRuns, holds };
+  return { ...requirement, spread: distributionOf(runs.map(valueOf)), within, atRiskRuns, holds };
 }
 
 function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {

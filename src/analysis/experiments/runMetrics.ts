@@ -2,11 +2,11 @@
 import type { RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { lengthUs, outcomeOf } from '../outcome.ts';
-import type { WatchedRun } from './ConvergenceWatch.ts';
+import type { ObservedRun } from './ConvergenceWatch.ts';
 
 const SECOND_US = 1_000_000;
 
-export function runMetrics(plan: RunPlan, run: WatchedRun): Omit<RunMetrics, 'refusals'> {
+export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'refusals'> {
   const { first, last } = run;
   const outcome = outcomeOf(last, plan.faultUs);
   const moved = last.operators.findLast(({ transfers }) => transfers.length > 0);
@@ -35,7 +35,7 @@ export function runMetrics(plan: RunPlan, run: WatchedRun): Omit<RunMetrics, 're
  * which commands would have been writes, so the estimate is clamped between the number of failed
  * writes and the number of missing commands.
  */
-function unwrittenOf({ setup }: RunPlan, { first, last }: WatchedRun): number {
+function unwrittenOf({ setup }: RunPlan, { first, last }: ObservedRun): number {
   const { ratePerSecond, readPercent, clients, pipeline } = setup.workload;
   const failed = last.clients.failedWrites - first.clients.failedWrites;
   const rate = clients === 0 ? 0 : ratePerSecond || first.clients.okPerSecond;

@@ -68,6 +68,6 @@ export function worstRows({ findings, cures }: WorstSearch): readonly Row[] {
 }
 
 /** Exports an experiment's runs, or its findings if the question has only a worst-case search. */
-export function inquiryRows({ many, search }: Experiment): readonly Row[] {
+export function experimentRows({ many, search }: Experiment): readonly Row[] {
   return search !== null && many.question.cases.length === 0 ? worstRows(search) : runRows(many);
 }

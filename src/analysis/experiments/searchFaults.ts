@@ -5,10 +5,10 @@
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
-import { noticeMsOf } from './planRuns.ts';
+import { detectionMsOf } from './planRuns.ts';
 
 /** The syntax of each fault and of the action that undoes it. */
-const ACTS = {
+const FAULT_SYNTAX = {
   kill: ['kill #', 'restart #'],
   powerOff: ['power off #', 'power on #'],
   pause: ['pause #', 'resume #'],
@@ -17,7 +17,7 @@ const ACTS = {
   restart: ['restart #', null],
 } as const;
 
-export type FaultKind = keyof typeof ACTS;
+export type FaultKind = keyof typeof FAULT_SYNTAX;
 
 export interface SearchFault {
   readonly act: FaultKind;
@@ -70,7 +70,7 @@ export function longerSequences(
     ...setup.processes.filter(isSentinel).slice(0, 1),
   ];
   const lastS = row.at(-1)?.second ?? 0;
-  const gapsS = [1, Math.ceil(noticeMsOf(setup) * 0.0014) + 3];
+  const gapsS = [1, Math.ceil(detectionMsOf(setup) * 0.0014) + 3];
   return whom
     .filter(({ name }) => row.every(({ who, act }) => who !== name || act === 'isolate'))
     .flatMap(({ name: who, shard: own }) =>
@@ -87,18 +87,18 @@ export function longerSequences(
  * which writes are lost.
  */
 export function undoneAfterS(setup: RunSetup): number {
-  return Math.max(UNDONE_AFTER_S, Math.ceil(noticeMsOf(setup) / 500));
+  return Math.max(UNDONE_AFTER_S, Math.ceil(detectionMsOf(setup) / 500));
 }
 
 export function faultsOf(row: FaultSequence, setup: RunSetup): readonly string[] {
   const endS = (row.at(-1)?.second ?? 0) + undoneAfterS(setup);
   const said = (form: string, who: string): string => form.replace('#', () => who);
   const undoing = row.flatMap(({ act, who }) => {
-    const form = ACTS[act][1];
+    const form = FAULT_SYNTAX[act][1];
     return form === null ? [] : [`${endS} ${said(form, who)}`];
   });
   return [
-    ...row.map(({ act, who, second }) => `${second} ${said(ACTS[act][0], who)}`),
+    ...row.map(({ act, who, second }) => `${second} ${said(FAULT_SYNTAX[act][0], who)}`),
     ...new Set(undoing),
   ];
 }

@@ -3,7 +3,7 @@
  * an unnecessary failover.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { spreadOf, type Spread } from '../../formats/questions/metrics.ts';
+import { distributionOf, type Distribution } from '../../formats/questions/metrics.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 
@@ -32,14 +32,14 @@ export function timeoutQuestion(setup: RunSetup, timeoutsMs: readonly number[]):
 
 export interface TimeoutCosts {
   /** In seconds. */
-  readonly outage: Spread;
-  readonly replaced: Spread;
+  readonly outage: Distribution;
+  readonly replaced: Distribution;
 }
 
 /** Returns the costs of the question's first choice, from the runs finished so far. */
 export function costsOf(many: ManyRuns): TimeoutCosts {
   return {
-    outage: spreadOf(many.values(0, 0, 'outage')),
-    replaced: spreadOf(many.values(0, 1, 'replaced')),
+    outage: distributionOf(many.values(0, 0, 'outage')),
+    replaced: distributionOf(many.values(0, 1, 'replaced')),
   };
 }

@@ -2,7 +2,7 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { couldBe, isLike, isTrue, needsSummary } from '../claims/evaluateClaim.ts';
+import { couldMatch, matchesEvent, isTrue, needsSummary } from '../claims/evaluateClaim.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 
 /** Polling interval for claims that are not triggered by an event. */
@@ -72,7 +72,7 @@ export class ClaimSearch {
     // Filter first, because a summary costs more than a thousand events, and most claims need only
     // the node names from it.
     if ('event' in claim) {
-      const found = fresh.filter((event) => couldBe(event, claim)).length;
+      const found = fresh.filter((event) => couldMatch(event, claim)).length;
       this.candidates += found;
       if (found === 0 || this.candidates < (claim.times ?? 1)) return false;
     }
@@ -80,7 +80,7 @@ export class ClaimSearch {
     const replies = this.replies.slice(this.fromReply);
     if ('reply' in claim && !replies.some(({ text }) => text.includes(claim.like))) return false;
     const facts = { setup, summary: sandbox.summarize(), sinceUs: this.startUs, events, replies };
-    if (isSingle) return events.some((event) => isLike(event, claim, facts));
+    if (isSingle) return events.some((event) => matchesEvent(event, claim, facts));
     return isTrue(claim, facts);
   }
 

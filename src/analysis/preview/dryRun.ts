@@ -3,25 +3,25 @@
  * happened.
  */
 import { ok } from '../../base/Result.ts';
-import type { Answer, Foresight } from '../../protocol/messages.ts';
+import type { Answer, DryRunResult } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 
 /** Time limit of a dry run. A job that takes longer is reported with its progress so far. */
-const WATCHED_US = 60_000_000;
+const TIME_LIMIT_US = 60_000_000;
 const EVENTS_PER_STEP = 256;
 
 export function* dryRun(
   sandbox: Sandbox,
   command: Extract<WorldInput, { type: 'console.command' }>,
-): Steps<Answer<Foresight>> {
+): Steps<Answer<DryRunResult>> {
   const { engine, world, nowUs: startUs } = sandbox;
   const openSlots = sandbox.summarize().openSlots.map(({ slot }) => slot);
   const applied = sandbox.apply(command);
   if (!applied.ok) return applied;
   let text = '';
   let isOver = false;
-  for (let isLate = false; ; isLate = sandbox.advance(startUs + WATCHED_US, EVENTS_PER_STEP)) {
+  for (let isLate = false; ; isLate = sandbox.advance(startUs + TIME_LIMIT_US, EVENTS_PER_STEP)) {
     for (const reply of sandbox.takeReplies()) {
       text += reply.text;
       isOver ||= reply.console === command.console && reply.kind === 'ended';

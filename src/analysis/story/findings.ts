@@ -1,7 +1,7 @@
 /** Decides how much of the headline comes from the diagnosis. */
-import type { Diagnosis, SymptomKind, Trial } from '../../protocol/Diagnosis.ts';
-import type { Risk, Survey } from '../../protocol/Survey.ts';
-import type { Offer } from './offers.ts';
+import type { Diagnosis, SymptomKind, RemedyResult } from '../../protocol/Diagnosis.ts';
+import type { DomainFailureResult, ResilienceReport } from '../../protocol/ResilienceReport.ts';
+import type { Suggestion } from './suggestions.ts';
 import type { StoryCode } from './StoryCode.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { StoryCode } from './StoryCode.ts';
 const ACUTE: ReadonlySet<SymptomKind> = new Set(['unserved', 'restless', 'flapping', 'abandoned']);
 
 /** Headlines for running or blocked failovers, which already explain the outage. */
-const TOLD: ReadonlySet<StoryCode | null> = new Set<StoryCode>([
+const SELF_EXPLANATORY: ReadonlySet<StoryCode | null> = new Set<StoryCode>([
   'noMajority',
   'apart',
   'noReplica',
@@ -41,12 +41,18 @@ export function needsRemedy(diagnosis: Diagnosis | null): boolean {
 }
 
 /** Whether the headline's sentence also comes from the diagnosis. */
-export function isToldByTrials(diagnosis: Diagnosis | null, code: StoryCode | null): boolean {
-  return needsRemedy(diagnosis) && diagnosis?.cause !== null && !TOLD.has(code);
+export function isHeadlineFromDiagnosis(
+  diagnosis: Diagnosis | null,
+  code: StoryCode | null,
+): boolean {
+  return needsRemedy(diagnosis) && diagnosis?.cause !== null && !SELF_EXPLANATORY.has(code);
 }
 
 /** Returns the what-if result for exactly this suggested action. */
-export function trialOf({ deed, node }: Offer, { trials, repairs }: Diagnosis): Trial | undefined {
+export function trialOf(
+  { deed, node }: Suggestion,
+  { trials, repairs }: Diagnosis,
+): RemedyResult | undefined {
   return [...repairs, ...trials].find(({ remedy }) => {
     if (remedy.kind === 'healLinks') return deed === 'heal';
     if (remedy.kind === 'restart')
@@ -57,7 +63,7 @@ export function trialOf({ deed, node }: Offer, { trials, repairs }: Diagnosis): 
 }
 
 /** Returns the worst single failure that leaves slots unserved, or null if none is known. */
-export function warningOf(survey: Survey | 'asked' | null): Risk | null {
+export function warningOf(survey: ResilienceReport | 'asked' | null): DomainFailureResult | null {
   if (survey === null || survey === 'asked' || !survey.isComplete) return null;
   return survey.risks.find(({ unserved }) => unserved > 0) ?? null;
 }

@@ -1,7 +1,7 @@
 /** The commands that join separate nodes into a cluster step by step, as `redis-cli --cluster create` does. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { TopologySetup } from '../../protocol/CountedSetup.ts';
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 export const FORM_STEPS = ['meet', 'slots', 'replicas'] as const;
@@ -15,7 +15,7 @@ export interface FormCommand {
 /** The nodes are ordered as masters, then first replicas, then second replicas. */
 export function formCommands(
   step: FormStep,
-  cards: readonly Pick<NodeCard, 'id' | 'ip' | 'port'>[],
+  cards: readonly Pick<NodeSummary, 'id' | 'ip' | 'port'>[],
   { masters, replicasPerMaster }: Pick<TopologySetup, 'masters' | 'replicasPerMaster'>,
 ): readonly FormCommand[] {
   const nodes = [...cards.keys()];

@@ -14,7 +14,7 @@ export interface MoveTopic {
 }
 
 /** Returns null if no slot is open and no migration is running. */
-export function tellMove(
+export function migrationTopic(
   operators: readonly OperatorView[],
   openSlots: readonly OpenSlot[],
 ): MoveTopic | null {

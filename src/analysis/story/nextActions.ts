@@ -1,8 +1,8 @@
 /** Chooses the actions that the headline suggests. */
 import { ProcessState } from '../../protocol/Frame.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
-import { tellMove } from './moveStory.ts';
-import { bringBack, type Offer } from './offers.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { migrationTopic } from './moveStory.ts';
+import { bringBack, type Suggestion } from './suggestions.ts';
 import type { StoryFacts } from './StoryFacts.ts';
 import { isMasterUp, isOut, isUp, type StoryNode } from './storyNodes.ts';
 
@@ -11,11 +11,15 @@ import { isMasterUp, isOut, isUp, type StoryNode } from './storyNodes.ts';
  * have been tested (`analysis/diagnosis`). Nothing is suggested during a failover, so that the user
  * can watch it.
  */
-export function offersOf(facts: StoryFacts, failover: FailoverAnatomy | null): readonly Offer[] {
-  const why: readonly Offer[] = facts.summary.ledger.lost > 0 ? [{ deed: 'why', node: -1 }] : [];
+export function suggestionsOf(
+  facts: StoryFacts,
+  failover: FailoverPhases | null,
+): readonly Suggestion[] {
+  const why: readonly Suggestion[] =
+    facts.summary.ledger.lost > 0 ? [{ deed: 'why', node: -1 }] : [];
   const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
   if (facts.isScripted || isGoingOn) return why;
-  const move = tellMove(facts.summary.operators, facts.summary.openSlots);
+  const move = migrationTopic(facts.summary.operators, facts.summary.openSlots);
   // Let the user watch a migration too. A slot that is stuck in migration is repaired from its
   // panel.
   if (move?.code === 'moving') return why;
@@ -44,19 +48,22 @@ function isInTrouble({ summary }: StoryFacts): boolean {
   );
 }
 
-function isStuck({ waitingFor }: FailoverAnatomy): boolean {
+function isStuck({ waitingFor }: FailoverPhases): boolean {
   return waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
 }
 
 /** Suggests restoring a Sentinel or replica whose absence blocks the Sentinel failover. */
-function missingOf({ nodes }: StoryFacts, last: FailoverAnatomy | null): Offer | null {
+function missingOf({ nodes }: StoryFacts, last: FailoverPhases | null): Suggestion | null {
   return last?.by === 'sentinels' ? bringBack(nodes, last.waitingFor?.missing ?? -1) : null;
 }
 
 /**
  * Suggests restoring nodes first, starting with the failed master, and then healing the network.
  */
-function repair({ nodes, summary }: StoryFacts, failover: FailoverAnatomy | null): Offer | null {
+function repair(
+  { nodes, summary }: StoryFacts,
+  failover: FailoverPhases | null,
+): Suggestion | null {
   const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
   const node = isMasterOut
     ? (failover?.master ?? -1)
@@ -69,7 +76,13 @@ function repair({ nodes, summary }: StoryFacts, failover: FailoverAnatomy | null
 /**
  * Suggests killing a master first, and then partitioning a master, which shows how writes are lost.
  */
-function nextFault({ nodes, selected, wasBroken, wasCut, isCluster }: StoryFacts): Offer | null {
+function nextFault({
+  nodes,
+  selected,
+  wasBroken,
+  wasCut,
+  isCluster,
+}: StoryFacts): Suggestion | null {
   if (nodes.some(({ state }) => state === ProcessState.starting)) return null;
   if (!wasBroken) {
     // Skip masters without slots, whose failure has no effect and triggers no failover.

@@ -7,10 +7,10 @@ export interface OutcomeChange {
   readonly found: string;
 }
 
-export type SharedNews = 'none' | 'differs' | 'mayDiffer';
+export type ReplayDifference = 'none' | 'differs' | 'mayDiffer';
 
 /** A format 1 link has only a state hash to compare, and any engine change alters that hash. */
-export function newsOf(note: SharedNote, engineVersion: number): SharedNews {
+export function replayDifferenceOf(note: SharedNote, engineVersion: number): ReplayDifference {
   if (note.isSameState) return 'none';
   if (note.told === null) return note.engineVersion === engineVersion ? 'none' : 'mayDiffer';
   return JSON.stringify(note.told) === JSON.stringify(note.found) ? 'none' : 'differs';
@@ -25,8 +25,8 @@ export function outcomeChanges(
   const changes: readonly OutcomeChange[] = [
     {
       what: 'masters',
-      told: sayMasters(told, found, nameOf),
-      found: sayMasters(found, told, nameOf),
+      told: formatMasters(told, found, nameOf),
+      found: formatMasters(found, told, nameOf),
     },
     { what: 'acked', told: String(told.acked), found: String(found.acked) },
     { what: 'lost', told: String(told.lost), found: String(found.lost) },
@@ -35,7 +35,11 @@ export function outcomeChanges(
 }
 
 /** Lists the masters that the other outcome lacks, or has with a different slot count. */
-function sayMasters(one: RunOutcome, other: RunOutcome, nameOf: (node: number) => string): string {
+function formatMasters(
+  one: RunOutcome,
+  other: RunOutcome,
+  nameOf: (node: number) => string,
+): string {
   const names = one.masters.flatMap(([node, slots]) => {
     const same = other.masters.find(([its]) => its === node);
     if (same === undefined) return [nameOf(node)];

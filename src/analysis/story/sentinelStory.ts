@@ -1,7 +1,7 @@
 /** Chooses the headline for a Sentinel failover. */
 import { ENDED } from '../../protocol/Frame.ts';
 import type { SentinelFailover } from '../../protocol/Summary.ts';
-import { DEADLY, isOut, isUp, type StoryNode } from './storyNodes.ts';
+import { FATAL_FAULTS, isOut, isUp, type StoryNode } from './storyNodes.ts';
 
 export type SentinelCode =
   | 'sdownDead'
@@ -36,7 +36,7 @@ export function sentinelCode(
     case undefined:
       return codeOfEnd(failover, master, isRefusing);
     case 'sdown':
-      if (DEADLY.has(faultKind) || ENDED.includes(master?.state)) return 'sdownDead';
+      if (FATAL_FAULTS.has(faultKind) || ENDED.includes(master?.state)) return 'sdownDead';
       return faultKind === 'fault.cut' ? 'sdownCut' : 'sdownSilent';
     case 'odown':
       return 'sdown';

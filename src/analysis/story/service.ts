@@ -5,9 +5,9 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import { ENDED } from '../../protocol/Frame.ts';
-import type { FailoverAnatomy, RunSummary, StandingCause } from '../../protocol/Summary.ts';
+import type { FailoverPhases, RunSummary, ActiveCause } from '../../protocol/Summary.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
-import { DEADLY, isMasterUp, isOut, type StoryNode } from './storyNodes.ts';
+import { FATAL_FAULTS, isMasterUp, isOut, type StoryNode } from './storyNodes.ts';
 
 interface Service {
   readonly summary: Pick<RunSummary, 'faults' | 'clients' | 'causes' | 'failovers'>;
@@ -57,7 +57,7 @@ function blockedNodes({ causes }: Service['summary']): Set<NodeIndex> {
 }
 
 /** A cause without an error, such as CLIENT PAUSE, only delays writes. */
-function failsWrites({ id }: StandingCause): boolean {
+function failsWrites({ id }: ActiveCause): boolean {
   const row = CAUSE_ROWS[id];
   return row.stops === 'redirect' || (row.stops === 'write' && row.error !== undefined);
 }
@@ -66,7 +66,7 @@ function failsWrites({ id }: StandingCause): boolean {
  * Whether any client is being rejected. That can happen with all nodes running, while a restarted
  * master waits or clients have not found the new master.
  */
-export function isAnybodyRefused({ nodes, summary, isCluster }: Service): boolean {
+export function isAnyClientRejected({ nodes, summary, isCluster }: Service): boolean {
   const isWaiting = nodes.some((one) => isMasterUp(one) && one.slots > 0 && !one.isClusterOk);
   return (isCluster && isWaiting) || areClientsFailing(summary.clients);
 }
@@ -81,12 +81,12 @@ export function areClientsFailing({ shardOk, errorsLately }: RunSummary['clients
  * latest: a partitioned node can also be killed.
  */
 export function silenceOf(
-  { faultKind, master }: Pick<FailoverAnatomy, 'faultKind' | 'master'>,
+  { faultKind, master }: Pick<FailoverPhases, 'faultKind' | 'master'>,
   nodes: readonly StoryNode[],
   faults: readonly LinkFault[],
 ): 'dead' | 'cut' | 'silent' {
   const state = nodes[master]?.state;
-  if (DEADLY.has(faultKind) || ENDED.includes(state)) return 'dead';
+  if (FATAL_FAULTS.has(faultKind) || ENDED.includes(state)) return 'dead';
   const isHeard = !isOut(state ?? 0) && !isCutFromClients(faults, master);
   return faultKind === 'fault.cut' && isHeard ? 'cut' : 'silent';
 }

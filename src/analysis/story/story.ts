@@ -7,23 +7,23 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type {
   ClusterFailover,
-  FailoverAnatomy,
+  FailoverPhases,
   Merger,
-  StandingCause,
+  ActiveCause,
 } from '../../protocol/Summary.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
-import { failoverToTell } from './currentFailover.ts';
+import { failoverToReport } from './currentFailover.ts';
 import type { FormStep } from './formCommands.ts';
-import { tellMove, type SlotMove } from './moveStory.ts';
-import type { Offer } from './offers.ts';
-import { offersOf } from './nextActions.ts';
+import { migrationTopic, type SlotMove } from './moveStory.ts';
+import type { Suggestion } from './suggestions.ts';
+import { suggestionsOf } from './nextActions.ts';
 import { sentinelCode } from './sentinelStory.ts';
-import { hasUnservedKeys, isAnybodyRefused, isServing, silenceOf } from './service.ts';
+import { hasUnservedKeys, isAnyClientRejected, isServing, silenceOf } from './service.ts';
 import type { StoryCode } from './StoryCode.ts';
 import type { StoryFacts } from './StoryFacts.ts';
 import {
   hasMajorityOfSentinels,
-  heirOf,
+  syncedReplicaOf,
   isMasterUp,
   isOut,
   isUp,
@@ -35,7 +35,7 @@ import { outageDuringUs } from '../outcome.ts';
 export interface Story {
   readonly code: StoryCode | null;
   /** The failover that the headline describes. */
-  readonly failover: FailoverAnatomy | null;
+  readonly failover: FailoverPhases | null;
   /** The client outage during that failover, or null if it is ongoing. */
   readonly outageUs: number | null;
   /**
@@ -46,7 +46,7 @@ export interface Story {
   /** The link fault that the headline is about if no node is down. */
   readonly fault: LinkFault | null;
   /** Why replicas are out of sync or masters reject writes, although no node is down. */
-  readonly cause: StandingCause | null;
+  readonly cause: ActiveCause | null;
   /** The slot migration in progress. */
   readonly move: SlotMove | null;
   readonly merger: Merger | null;
@@ -54,7 +54,7 @@ export interface Story {
   readonly isNobodyServing: boolean;
   /** The sentence reports a recovery or a harmless event, but some keys cannot be written. */
   readonly isPartlyUnserved: boolean;
-  readonly offers: readonly Offer[];
+  readonly offers: readonly Suggestion[];
 }
 
 export const NO_STORY: Story = {
@@ -86,17 +86,20 @@ const REASSURING: ReadonlySet<StoryCode | null | undefined> = new Set<StoryCode>
   'moving',
 ]);
 
-export function tellStory(facts: StoryFacts): Story {
+export function chooseStory(facts: StoryFacts): Story {
   const { failovers } = facts.summary;
   const step = failovers.length === 0 ? nextFormStep(facts) : null;
   if (step !== null) return formingStory(step, facts);
-  const last = failoverToTell(failovers, facts.nodes);
+  const last = failoverToReport(failovers, facts.nodes);
   const isWaiting = last !== null && last.waitingFor !== null;
   const topic =
-    aboutAll(facts) ??
+    clusterWideTopic(facts) ??
     (isWaiting
       ? null
-      : (merging(facts, last) ?? aside(facts, last) ?? standing(facts, last) ?? moving(facts))) ??
+      : (merging(facts, last) ??
+        minorEventTopic(facts, last) ??
+        activeCauseTopic(facts, last) ??
+        moving(facts))) ??
     aboutFailover(facts, last);
   // A long explanation leaves no space for an extra sentence.
   const isLong = topic.code === 'neverCopied';
@@ -108,7 +111,7 @@ export function tellStory(facts: StoryFacts): Story {
     ...topic,
     isNobodyServing,
     isPartlyUnserved,
-    offers: offersOf(facts, last),
+    offers: suggestionsOf(facts, last),
   };
 }
 
@@ -121,7 +124,7 @@ function isClusterDown(nodes: readonly StoryNode[]): boolean {
 /**
  * Finds a cluster-wide problem, which takes priority because it explains the resulting failovers.
  */
-function aboutAll({ summary, nodes }: StoryFacts): Topic | null {
+function clusterWideTopic({ summary, nodes }: StoryFacts): Topic | null {
   const cause = summary.causes.find(({ stops }) => stops === 'trust');
   // If replies arrive within the timeout, a Sentinel misses one only when it reconnects at the
   // wrong moment.
@@ -135,9 +138,9 @@ type Topic = Partial<
   Pick<Story, 'code' | 'failover' | 'outageUs' | 'node' | 'fault' | 'cause' | 'move' | 'merger'>
 >;
 
-function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Topic {
+function aboutFailover(facts: StoryFacts, failover: FailoverPhases | null): Topic {
   if (failover !== null) {
-    const cause = refusalOf(facts, failover.master);
+    const cause = writeRejectionOf(facts, failover.master);
     const code = codeOf(failover, facts, cause !== null);
     // The successor may have been replaced too.
     const node = code === 'rejoined' ? (facts.nodes[failover.master]?.master ?? -1) : -1;
@@ -148,12 +151,12 @@ function aboutFailover(facts: StoryFacts, failover: FailoverAnatomy | null): Top
   if (node >= 0) return { node, code: isServed(facts.nodes) ? 'slotless' : 'forgetful' };
   const isWhole = facts.nodes.every(({ state }) => isUp(state));
   if (!facts.wasBroken || !isWhole) return {};
-  if (isAnybodyRefused(facts)) return { code: 'unsettled' };
+  if (isAnyClientRejected(facts)) return { code: 'unsettled' };
   return { code: hasUnservedKeys(facts) ? 'unserved' : 'whole' };
 }
 
 /** Returns why a running node rejects writes, or null if it accepts them. */
-function refusalOf({ summary }: StoryFacts, node: NodeIndex): StandingCause | null {
+function writeRejectionOf({ summary }: StoryFacts, node: NodeIndex): ActiveCause | null {
   const { causes } = summary;
   return causes.find(({ stops, nodes }) => stops === 'write' && nodes.includes(node)) ?? null;
 }
@@ -177,7 +180,7 @@ function isServed(nodes: readonly StoryNode[]): boolean {
  * Finds events since the last failover that do not trigger a failover. Returns null if there is
  * nothing to report.
  */
-function aside(facts: StoryFacts, last: FailoverAnatomy | null): Topic | null {
+function minorEventTopic(facts: StoryFacts, last: FailoverPhases | null): Topic | null {
   const { nodes, summary, isCluster } = facts;
   const fault = summary.faults.findLast(({ sinceUs }) => sinceUs > (last?.faultAtUs ?? -1));
   if (fault !== undefined) return { fault, code: LINK_CODES[fault.kind] };
@@ -191,41 +194,41 @@ function aside(facts: StoryFacts, last: FailoverAnatomy | null): Topic | null {
   if (nodes[node]?.isSentinel === true) return withoutSentinel(facts, last, node);
   if (nodes[node]?.isMaster !== true) {
     const master = nodes[node]?.master ?? -1;
-    if (refusalOf(facts, master) !== null) return null;
+    if (writeRejectionOf(facts, master) !== null) return null;
     if (isServing(facts, master)) return { node, code: 'replicaDown' };
-    return standing(facts, last) ?? { node, code: 'copyGone' };
+    return activeCauseTopic(facts, last) ?? { node, code: 'copyGone' };
   }
   if (isCluster) return { node, code: 'slotlessDown' };
   if (replicaOf(nodes, node) < 0) return { node, code: 'serverDown' };
-  return { node, code: heirOf(nodes, node) < 0 ? 'emptyHeir' : 'copiedDown' };
+  return { node, code: syncedReplicaOf(nodes, node) < 0 ? 'emptyHeir' : 'copiedDown' };
 }
 
-function withoutSentinel(facts: StoryFacts, last: FailoverAnatomy | null, node: NodeIndex): Topic {
+function withoutSentinel(facts: StoryFacts, last: FailoverPhases | null, node: NodeIndex): Topic {
   if (!hasMajorityOfSentinels(facts.nodes)) return { node, code: 'sentinelsFew' };
   return (
-    standing(facts, last) ?? {
+    activeCauseTopic(facts, last) ?? {
       node,
-      code: isAnybodyRefused(facts) ? 'sentinelGone' : 'sentinelDown',
+      code: isAnyClientRejected(facts) ? 'sentinelGone' : 'sentinelDown',
     }
   );
 }
 
 /** Reports a cluster merge until the next fault. */
-function merging({ summary }: StoryFacts, last: FailoverAnatomy | null): Topic | null {
+function merging({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
   const merger = summary.mergers.at(-1);
   const sinceUs = Math.max(last?.faultAtUs ?? -1, ...summary.faults.map((fault) => fault.sinceUs));
   return merger === undefined || sinceUs > merger.atUs ? null : { merger, code: 'merged' };
 }
 
 function moving({ summary }: StoryFacts): Topic | null {
-  return tellMove(summary.operators, summary.openSlots);
+  return migrationTopic(summary.operators, summary.openSlots);
 }
 
 /**
  * Reports an active cause. A replaced master is skipped, because its failover better explains why
  * it rejects writes.
  */
-function standing({ summary }: StoryFacts, last: FailoverAnatomy | null): Topic | null {
+function activeCauseTopic({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
   // Until the new configuration has reached every node, some still consider the slots uncovered.
   const isNewsUnderWay = last?.by === 'cluster' && last.outcome === 'won' && last.spreadAtUs < 0;
   const replaced = last?.outcome === 'won' ? last.master : -1;
@@ -267,7 +270,7 @@ function nextFormStep({ strangers, nodes }: StoryFacts): FormStep | null {
 }
 
 function codeOf(
-  failover: FailoverAnatomy,
+  failover: FailoverPhases,
   { nodes, summary }: StoryFacts,
   isRefusing: boolean,
 ): StoryCode {

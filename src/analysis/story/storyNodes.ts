@@ -40,7 +40,7 @@ export function replicaOf(nodes: readonly StoryNode[], master: NodeIndex): NodeI
 }
 
 /** Returns a running replica that has the master's data, or -1. */
-export function heirOf(nodes: readonly StoryNode[], master: NodeIndex): NodeIndex {
+export function syncedReplicaOf(nodes: readonly StoryNode[], master: NodeIndex): NodeIndex {
   return nodes.findIndex(
     (one) => one.master === master && isUp(one.state) && one.hasCopy !== false,
   );
@@ -52,7 +52,7 @@ export function hasMajorityOfSentinels(nodes: readonly StoryNode[]): boolean {
 }
 
 /** Faults that terminate a process. */
-export const DEADLY: ReadonlySet<string> = new Set([
+export const FATAL_FAULTS: ReadonlySet<string> = new Set([
   'fault.kill',
   'fault.powerCut',
   'node.crashed',

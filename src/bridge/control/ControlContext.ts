@@ -1,6 +1,6 @@
 /** The operations that control-port commands use to act on the world. */
 import type { Result } from '../../base/Result.ts';
-import type { Awaitable } from '../../base/whenThere.ts';
+import type { Awaitable } from '../../base/whenResolved.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import type { WorkloadRecorder } from '../../host/live/WorkloadRecorder.ts';
 import type { RequestError } from '../../protocol/messages.ts';

@@ -6,9 +6,9 @@
  */
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { respBytes, RespReader } from '../../engine/RespReader.ts';
-import { whyNot } from '../Doors.ts';
+import { describeListenError } from '../Listeners.ts';
 import { isLoopback, sameToken } from '../access.ts';
-import { answerOrder, type ControlSession } from './answerOrder.ts';
+import { runControlCommand, type ControlSession } from './runControlCommand.ts';
 import type { ControlContext } from './ControlContext.ts';
 
 /** Maximum length of one argument of a control command. */
@@ -34,7 +34,9 @@ export class ControlServer {
     const server = createServer({ noDelay: true }, (socket) => this.serve(socket));
     this.server = server;
     return new Promise((resolve, reject) => {
-      server.once('error', (problem) => reject(new Error(whyNot(problem, host, port))));
+      server.once('error', (problem) =>
+        reject(new Error(describeListenError(problem, host, port))),
+      );
       server.listen({ host, port }, () => resolve((server.unref().address() as AddressInfo).port));
     });
   }
@@ -83,7 +85,7 @@ export class ControlServer {
         session.isEnding = true;
       } else if (isBrowser(next)) return void socket.destroy();
       else if (next.length > 0) {
-        const answer = answerOrder(this.context, session, next);
+        const answer = runControlCommand(this.context, session, next);
         out += respBytes(answer instanceof Promise ? await answer : answer, session.resp);
       }
     }

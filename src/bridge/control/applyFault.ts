@@ -1,6 +1,6 @@
 /** Applies a parsed fault to the live world. */
 import type { Result } from '../../base/Result.ts';
-import { whenThere, type Awaitable } from '../../base/whenThere.ts';
+import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';
 import type { RespReply } from '../../engine/RespReader.ts';
 import type { FaultStep } from '../../formats/faults/parseFault.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
@@ -8,7 +8,7 @@ import type { FaultInput } from '../../protocol/faults/faults.table.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { LinkFault, WorldInput } from '../../protocol/WorldInput.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';
-import { OK } from './Order.ts';
+import { OK } from './ControlCommand.ts';
 import { stateError } from './stateError.ts';
 
 type Outcome = Result<null, RequestError>;
@@ -20,7 +20,8 @@ export function applyFault(context: ControlContext, step: FaultStep): Awaitable<
   if (first === undefined) return OK;
   if (!('node' in first))
     return replyTo(context.act((world) => inputs.flatMap((one) => changeNetwork(world, one))));
-  if (inputs.length === 1) return whenThere(context.give(first), (outcome) => replyTo([outcome]));
+  if (inputs.length === 1)
+    return whenResolved(context.give(first), (outcome) => replyTo([outcome]));
   // Each node must reopen its port. If one fails, the others still start.
   if (first.type === 'node.restart' || first.type === 'host.powerOn')
     return Promise.all(inputs.map(async (input) => context.give(input))).then(replyTo);

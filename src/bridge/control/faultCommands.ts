@@ -4,7 +4,7 @@
  */
 import { FAULT_ROWS, FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
 import type { RespReply } from '../../engine/RespReader.ts';
-import type { Awaitable } from '../../base/whenThere.ts';
+import type { Awaitable } from '../../base/whenResolved.ts';
 import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
 import { parseFault } from '../../formats/faults/parseFault.ts';
 import { reading } from '../../formats/InputError.ts';
@@ -12,7 +12,7 @@ import { applyFault } from './applyFault.ts';
 import { textOf } from './bytes.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';
 import { faultError } from './faultError.ts';
-import type { Order } from './Order.ts';
+import type { ControlCommand } from './ControlCommand.ts';
 
 /** Enough to list every node of the largest cluster twice. */
 const LINE_CHARS_MAX = 65_536;
@@ -39,11 +39,11 @@ const USAGES: readonly Usage[] = [
   ],
 ];
 
-export const FAULT_COMMANDS: Readonly<Record<string, Order>> = Object.fromEntries(
+export const FAULT_COMMANDS: Readonly<Record<string, ControlCommand>> = Object.fromEntries(
   USAGES.map(([form]) => form.split(' ')[0] ?? '').map((name) => [name, commandNamed(name)]),
 );
 
-function commandNamed(name: string): Order {
+function commandNamed(name: string): ControlCommand {
   const usages = USAGES.filter(([form]) => form.startsWith(`${name} `));
   // All forms of a command begin with the same argument: `port FULL|FREE`.
   const syntax = usages

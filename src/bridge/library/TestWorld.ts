@@ -4,23 +4,23 @@
  */
 import { bytesOf } from '../control/bytes.ts';
 import { checkOptions } from './checkOptions.ts';
-import type { Door } from './Door.ts';
+import type { Transport } from './Transport.ts';
 import { trackOpenWorld } from './openWorlds.ts';
 import type * as Api from './slotscope.d.ts';
 import { until } from './until.ts';
-import { diskWords, errorWords, portOf, restartWords, sideOf } from './words.ts';
+import { diskWords, errorWords, portOf, restartWords, sideOf } from './commandArguments.ts';
 
 export class TestWorld implements Api.World {
   readonly controlPort: number | null;
   readonly pageUrl: string | null;
-  readonly #door: Door;
+  readonly #door: Transport;
   /** Indexes of the Sentinels among all nodes. */
   readonly #watchers: ReadonlySet<number>;
   readonly #untrack: () => void;
   #all: readonly Api.NodeInfo[];
   #closed: Promise<() => string> | null = null;
 
-  constructor(door: Door, { nodes }: Api.Status) {
+  constructor(door: Transport, { nodes }: Api.Status) {
     this.controlPort = door.controlPort;
     this.pageUrl = door.pageUrl;
     this.#door = door;
@@ -185,7 +185,7 @@ export class TestWorld implements Api.World {
   }
 }
 
-export class WatchedWorld extends TestWorld implements Api.SentinelWorld {
+export class SentinelTestWorld extends TestWorld implements Api.SentinelWorld {
   readonly name = 'mymaster';
 
   get sentinels(): Api.Address[] {

@@ -1,5 +1,5 @@
 /** Checks the option objects of the library. JavaScript callers have no compiler to catch a mistake in them. */
-import { refuseWord } from '../../base/nearestWord.ts';
+import { unknownWordError } from '../../base/nearestWord.ts';
 import type { WorldOptions } from './slotscope.d.ts';
 
 /**
@@ -14,7 +14,7 @@ export function checkOptions(options: unknown, known: readonly string[]): void {
     throw new TypeError(`slotscope: options must be an object; valid keys: ${known.join(', ')}`);
   for (const [name, value] of Object.entries(options)) {
     if (!known.includes(name))
-      throw new TypeError(`slotscope: ${refuseWord('option', name, known)}`);
+      throw new TypeError(`slotscope: ${unknownWordError('option', name, known)}`);
     if (BOOLEAN_OPTIONS.includes(name) && isSet(value) && typeof value !== 'boolean')
       throw new TypeError(`slotscope: ${name} must be true or false, not a ${typeof value}`);
   }

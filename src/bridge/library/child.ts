@@ -2,10 +2,10 @@
  * Entry point of a world that runs in a child process. It handles requests from the parent, and
  * exits when the parent does.
  */
-import type { Door } from './Door.ts';
-import { guestDoor } from './guestDoor.ts';
+import type { Transport } from './Transport.ts';
+import { inProcessTransport } from './inProcessTransport.ts';
 
-export type Wish =
+export type ChildRequest =
   | { readonly open: readonly string[] }
   | { readonly order: readonly string[] }
   | { readonly close: true };
@@ -15,12 +15,12 @@ export type Outcome = { readonly id: number } & (
   | { readonly error: string }
 );
 
-let door: Door | undefined;
+let door: Transport | undefined;
 
-async function fulfil(wish: Wish): Promise<unknown> {
+async function fulfil(wish: ChildRequest): Promise<unknown> {
   if ('order' in wish) return door?.order(wish.order);
   if ('close' in wish) return (await door?.close())?.();
-  door = await guestDoor(wish.open);
+  door = await inProcessTransport(wish.open);
   return { controlPort: door.controlPort, pageUrl: door.pageUrl };
 }
 
@@ -28,7 +28,7 @@ function answer(outcome: Outcome): void {
   if (process.connected) process.send?.(outcome);
 }
 
-process.on('message', ({ id, wish }: { id: number; wish: Wish }) => {
+process.on('message', ({ id, wish }: { id: number; wish: ChildRequest }) => {
   fulfil(wish).then(
     (value) => answer({ id, value }),
     ({ message }: Error) => answer({ id, error: message }),

@@ -65,7 +65,7 @@ function flagOf(name: string, value: string | number | boolean | undefined): rea
 }
 
 /** Replaces flag names with the library's option names in a message from the bridge. */
-export function inOwnWords(text: string): string {
+export function withOptionNames(text: string): string {
   const names = new Map(Object.entries(FLAGS).map(([name, flag]) => [flag, name]));
   names.set('--mode', 'startCluster, startSentinel or startServer');
   return text.replaceAll(/--[a-z-]+/g, (flag) => names.get(flag) ?? flag);

@@ -2,17 +2,17 @@
  * The entry point of `import { startCluster } from 'slotscope'`. The package ships `slotscope.d.ts`
  * unchanged as its types.
  */
-import { childDoor } from './childDoor.ts';
-import { flagsOf, inOwnWords, type Mode } from './flagsOf.ts';
-import { guestDoor } from './guestDoor.ts';
+import { childTransport } from './childTransport.ts';
+import { flagsOf, withOptionNames, type Mode } from './flagsOf.ts';
+import { inProcessTransport } from './inProcessTransport.ts';
 import type * as Api from './slotscope.d.ts';
-import { TestWorld, WatchedWorld, SingleWorld } from './TestWorld.ts';
+import { TestWorld, SentinelTestWorld, SingleWorld } from './TestWorld.ts';
 
 export const startCluster: typeof Api.startCluster = (options) =>
   start(TestWorld, 'cluster', options);
 
 export const startSentinel: typeof Api.startSentinel = (options) =>
-  start(WatchedWorld, 'sentinel', options);
+  start(SentinelTestWorld, 'sentinel', options);
 
 export const startServer: typeof Api.startServer = (options) =>
   start(SingleWorld, 'standalone', options);
@@ -29,8 +29,10 @@ async function start<W extends TestWorld>(
   options: Api.WorldOptions = {},
 ): Promise<W> {
   const flags = flagsOf(mode, options);
-  const door = await (options.ownProcess === true ? childDoor : guestDoor)(flags).catch(
-    (thrown: Error) => Promise.reject(new Error(`slotscope: ${inOwnWords(thrown.message)}`)),
+  const door = await (options.ownProcess === true ? childTransport : inProcessTransport)(
+    flags,
+  ).catch((thrown: Error) =>
+    Promise.reject(new Error(`slotscope: ${withOptionNames(thrown.message)}`)),
   );
   let world: W | undefined;
   try {

@@ -10,8 +10,8 @@ import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import { isLoopback, sameToken } from '../access.ts';
-import type { Life } from '../beginWorld.ts';
-import { whyNot } from '../Doors.ts';
+import type { WorldSession } from '../beginWorld.ts';
+import { describeListenError } from '../Listeners.ts';
 import type { Starts } from '../Starts.ts';
 import { ATTACH_PATH, attachableHtml } from './attachableHtml.ts';
 import { findFile, sendFile } from './staticFiles.mjs';
@@ -24,7 +24,7 @@ export interface PageAccess {
 }
 
 /** Returns the current world, which changes on RESET. */
-type Shown = () => Pick<Life, 'world' | 'recorder'>;
+type Shown = () => Pick<WorldSession, 'world' | 'recorder'>;
 
 /**
  * These errors are in both languages, because they appear before the page can select a language.
@@ -71,7 +71,9 @@ export class PageServer {
     if (findFile(this.folder, '/') === undefined)
       return Promise.reject(new Error('the page is not built; run npm run build first'));
     return new Promise((resolve, reject) => {
-      this.server.once('error', (problem) => reject(new Error(whyNot(problem, host, port))));
+      this.server.once('error', (problem) =>
+        reject(new Error(describeListenError(problem, host, port))),
+      );
       this.server.listen({ host, port }, () =>
         resolve((this.server.unref().address() as AddressInfo).port),
       );

@@ -17,7 +17,7 @@
  * clusterHandleSlaveFailover.
  */
 import type { ClusterFailover } from '../../protocol/Summary.ts';
-import { firstWrite, isReachable, phase, TICK_US, type AnatomyPhase } from './phase.ts';
+import { firstWrite, isReachable, phase, TICK_US, type FailoverPhase } from './phase.ts';
 
 const DELAY_MIN_US = 500_000;
 const DELAY_MAX_US = 999_000;
@@ -31,7 +31,7 @@ export function clusterPhases(
   failover: ClusterFailover,
   nowUs: number,
   hasClients: boolean,
-): readonly AnatomyPhase[] {
+): readonly FailoverPhase[] {
   const { faultAtUs, firstPfailAtUs, failAtUs, startedAtUs, wonAtUs, spreadAtUs } = failover;
   const nodeTimeoutUs = failover.nodeTimeoutMs * 1_000;
   const rankUs = Math.max(0, failover.rank) * RANK_US;
@@ -64,7 +64,7 @@ export function clusterPhases(
 }
 
 /** Returns the expected total: FAIL within one to two node timeouts, plus the election delay. */
-export function clusterPromiseUs(
+export function clusterExpectedUs(
   failover: ClusterFailover,
 ): readonly [minUs: number, maxUs: number] {
   const rankUs = Math.max(0, failover.rank) * RANK_US;

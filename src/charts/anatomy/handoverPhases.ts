@@ -14,7 +14,7 @@
  * Source: redis 7.0.15, cluster.c, clusterHandleManualFailover; replication.c,
  * updateFailoverStatus.
  */
-import type { Handover } from '../../protocol/Summary.ts';
+import type { ManualFailover } from '../../protocol/Summary.ts';
 
 export interface HandoverPhase {
   readonly name: 'pause' | 'offsets' | 'vote' | 'switch';
@@ -25,7 +25,7 @@ export interface HandoverPhase {
 /** Times are -1 until they are reached. */
 export type HandoverSpan = readonly [name: HandoverPhase['name'], fromUs: number, toUs: number];
 
-export function handoverSpans(handover: Handover): readonly HandoverSpan[] {
+export function handoverSpans(handover: ManualFailover): readonly HandoverSpan[] {
   const { how, orderedAtUs, pausedAtUs, startedAtUs, wonAtUs, releasedAtUs } = handover;
   if (how === 'plain')
     return [
@@ -40,7 +40,7 @@ export function handoverSpans(handover: Handover): readonly HandoverSpan[] {
   ];
 }
 
-export function handoverPhases(handover: Handover): readonly HandoverPhase[] {
+export function handoverPhases(handover: ManualFailover): readonly HandoverPhase[] {
   return handoverSpans(handover).map(([name, fromUs, toUs]) => ({
     name,
     tookUs: fromUs < 0 || toUs < 0 ? -1 : toUs - fromUs,
@@ -48,6 +48,6 @@ export function handoverPhases(handover: Handover): readonly HandoverPhase[] {
 }
 
 /** Returns how long the master's clients were paused, or -1 if they still are or never were. */
-export function waitedUs({ pausedAtUs, releasedAtUs }: Handover): number {
+export function waitedUs({ pausedAtUs, releasedAtUs }: ManualFailover): number {
   return pausedAtUs < 0 || releasedAtUs < 0 ? -1 : releasedAtUs - pausedAtUs;
 }

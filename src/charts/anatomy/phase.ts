@@ -2,7 +2,7 @@
  * One phase of a failover: its start and end, and how its duration compares with the expected
  * range.
  */
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 
 export type PhaseName =
   | 'detect'
@@ -27,7 +27,7 @@ export type PhaseState =
   /** The failover ended before this phase started. */
   | 'never';
 
-export interface AnatomyPhase {
+export interface FailoverPhase {
   readonly name: PhaseName;
   readonly state: PhaseState;
   readonly startUs: number;
@@ -51,12 +51,12 @@ const TOLERANCE_US = TICK_US + 5_000;
  */
 const UNREACHABLE = /(^|\.)(cut|pause|slow|lossy|busy|pfail)$/;
 
-export function isReachable({ faultKind }: Pick<FailoverAnatomy, 'faultKind'>): boolean {
+export function isReachable({ faultKind }: Pick<FailoverPhases, 'faultKind'>): boolean {
   return !UNREACHABLE.test(faultKind);
 }
 
 /** The current time, and whether the failover ended before the phase was reached. */
-export interface Moments {
+export interface PhaseContext {
   readonly nowUs: number;
   readonly isOver: boolean;
 }
@@ -65,7 +65,7 @@ export interface Moments {
  * Returns the client recovery phase. In a partition, the old master's clients may never have
  * failed, so the new master's first write can be immediate.
  */
-export function firstWrite(failover: FailoverAnatomy, nowUs: number): AnatomyPhase {
+export function firstWrite(failover: FailoverPhases, nowUs: number): FailoverPhase {
   const { wonAtUs, writeOkAtUs, outcome, waitingFor } = failover;
   const endUs = writeOkAtUs < 0 ? -1 : Math.max(wonAtUs, writeOkAtUs);
   const isOver = outcome !== 'won' && outcome !== 'running' && waitingFor === null;
@@ -77,8 +77,8 @@ export function phase(
   name: PhaseName,
   [fromUs, toUs]: readonly [number, number],
   [promisedMinUs, promisedMaxUs]: readonly [number, number],
-  { nowUs, isOver }: Moments,
-): AnatomyPhase {
+  { nowUs, isOver }: PhaseContext,
+): FailoverPhase {
   const isDone = fromUs >= 0 && toUs >= 0;
   const state = isDone ? 'done' : isOver ? 'never' : fromUs >= 0 ? 'running' : 'waiting';
   const startUs = fromUs;

@@ -16,7 +16,7 @@
  * Source: redis 7.0.15, sentinel.c, sentinelFailoverStateMachine and what it calls.
  */
 import type { SentinelFailover } from '../../protocol/Summary.ts';
-import { firstWrite, isReachable, phase, TICK_US, type AnatomyPhase } from './phase.ts';
+import { firstWrite, isReachable, phase, TICK_US, type FailoverPhase } from './phase.ts';
 
 /**
  * Sentinels poll each other, and replicas for INFO, once a second. They send PING at least as
@@ -32,12 +32,12 @@ export function sentinelPhases(
   failover: SentinelFailover,
   nowUs: number,
   hasClients: boolean,
-): readonly AnatomyPhase[] {
+): readonly FailoverPhase[] {
   const { outcome, waitingFor, wonAtUs, electedAtUs, chosenAtUs } = failover;
   const isWaiting = waitingFor !== null;
   const moments = { isOver: outcome !== 'running' && !isWaiting, nowUs };
   return [
-    ...consent(failover, moments),
+    ...agreementPhases(failover, moments),
     phase('elect', [agreedAtUs(failover), electedAtUs], [0, 2 * TICK_US], moments),
     phase('choose', [electedAtUs, chosenAtUs], [0, TICK_US], moments),
     phase('promote', [chosenAtUs, wonAtUs], [0, PERIOD_US + 3 * TICK_US], moments),
@@ -50,7 +50,7 @@ export function sentinelPhases(
  * Returns the phases after the promotion. Nothing waits for them, so they appear only once they
  * start, to save space.
  */
-function aftermath(failover: SentinelFailover, nowUs: number): readonly AnatomyPhase[] {
+function aftermath(failover: SentinelFailover, nowUs: number): readonly FailoverPhase[] {
   const { wonAtUs, reconfiguredAtUs, switchedAtUs, failoverTimeoutMs } = failover;
   const timeoutUs = failoverTimeoutMs * 1_000;
   const switchMaxUs = isReachable(failover) ? timeoutUs : Infinity;
@@ -62,10 +62,10 @@ function aftermath(failover: SentinelFailover, nowUs: number): readonly AnatomyP
 }
 
 /** Returns the detection and agreement phases, which a forced failover skips. */
-function consent(
+function agreementPhases(
   failover: SentinelFailover,
   moments: Parameters<typeof phase>[3],
-): readonly AnatomyPhase[] {
+): readonly FailoverPhase[] {
   const { faultAtUs, sdownAtUs, quorum, isForced, waitingFor } = failover;
   if (isForced && sdownAtUs < 0) return [];
   const watchedAtUs = waitingFor?.block === 'noSentinel' ? -1 : faultAtUs;
@@ -89,7 +89,7 @@ function detectionUs({ downAfterMs }: SentinelFailover): readonly [minUs: number
 }
 
 /** Returns the expected total duration. A forced failover needs no detection or agreement. */
-export function sentinelPromiseUs(
+export function sentinelExpectedUs(
   failover: SentinelFailover,
 ): readonly [minUs: number, maxUs: number] {
   const { isForced, sdownAtUs, quorum } = failover;

@@ -55,7 +55,7 @@ export function campsOf(
 ): readonly Camp[] {
   const nodeCount = placeOf.length;
   const believers = observers.filter((node) => differencesOf(beliefs, nodeCount, node) !== null);
-  const groups = groupBy(believers, (node) => opinionOf(beliefs, nodeCount, node), CAMPS_MAX);
+  const groups = groupBy(believers, (node) => viewChecksum(beliefs, nodeCount, node), CAMPS_MAX);
   const together = groups ?? groupBy(believers, (node) => placeOf[node] ?? 0, Infinity) ?? [];
   const sorted = together.toSorted((a, b) => b.length - a.length);
   const rest = sorted.slice(CAMPS_MAX - 1).flat();
@@ -81,7 +81,7 @@ export function campOf(beliefs: Beliefs, nodeCount: number, nodes: readonly numb
 /**
  * Returns a checksum of a node's view. If two views collide, their camp's counts are still correct.
  */
-function opinionOf(beliefs: Beliefs, nodeCount: number, node: number): number {
+function viewChecksum(beliefs: Beliefs, nodeCount: number, node: number): number {
   const list = differencesOf(beliefs, nodeCount, node);
   let sum = 1;
   for (let at = 0; list !== null && at < list.length; at++) {

@@ -26,7 +26,7 @@ export interface Areas {
   readonly areas: readonly Area[];
 }
 
-export interface SpokenCamp extends Camp {
+export interface DescribedCamp extends Camp {
   readonly statements: readonly Statement[];
 }
 
@@ -39,7 +39,7 @@ const ROW_PX_MIN = 5;
  */
 export function orderBands(
   bands: readonly (readonly number[])[],
-  camps: readonly SpokenCamp[],
+  camps: readonly DescribedCamp[],
 ): readonly (readonly number[])[] {
   const weights = new Map<number, number>();
   for (const { statements, counts } of camps)
@@ -57,7 +57,7 @@ export function orderBands(
 
 export function layoutAreas(
   bands: readonly (readonly number[])[],
-  camps: readonly SpokenCamp[],
+  camps: readonly DescribedCamp[],
   { width, height }: Pick<Box, 'width' | 'height'>,
 ): Areas {
   const columns = divide(
@@ -102,7 +102,7 @@ function divide(sizes: readonly number[], room: number, least: number): [number,
 }
 
 /** Stacks the flags vertically and merges adjacent identical areas. */
-function areasIn(camp: SpokenCamp, band: readonly number[], box: Box): Area[] {
+function areasIn(camp: DescribedCamp, band: readonly number[], box: Box): Area[] {
   const named = new Set(
     camp.statements.flatMap((one) => (one.scope === 'named' ? one.subjects : [])),
   );

@@ -1,5 +1,5 @@
 /** Summarizes a camp's view in a few statements: large groups by site, and exceptions by name. */
-import type { Crowd } from '../crowd/groupCrowd.ts';
+import type { LargeCluster } from '../crowd/groupCrowd.ts';
 import { VERDICTS, type Camp, type Verdict } from './campsOf.ts';
 
 export interface Statement {
@@ -17,7 +17,7 @@ export interface Statement {
 const NAMED_MAX = 3;
 
 /** Returns the statements with FAIL first, and large groups before exceptions. */
-export function statementsOf(camp: Camp, crowd: Crowd): readonly Statement[] {
+export function statementsOf(camp: Camp, crowd: LargeCluster): readonly Statement[] {
   const own = new Set(camp.nodes);
   return VERDICTS.flatMap((verdict) => {
     const counts = camp.counts[verdict];

@@ -2,7 +2,7 @@
  * The zoom camera for a large cluster. As it zooms in, dots become full node symbols, then gain
  * names, then status text.
  */
-import { labelPx, type NodePlace, type StageLayout } from '../stage/stageLayout.ts';
+import { labelPx, type NodePosition, type StageLayout } from '../stage/stageLayout.ts';
 import type { Point } from '../stage/stagePick.ts';
 import type { Column, CrowdLayout } from './crowdLayout.ts';
 
@@ -20,7 +20,7 @@ export const WHOLE: Camera = { zoom: 1, x: 0, y: 0 };
 export interface CrowdView extends StageLayout {
   readonly pitch: number;
   readonly columns: readonly Column[];
-  readonly inView: readonly NodePlace[];
+  readonly inView: readonly NodePosition[];
   /** Whether nodes are drawn as full symbols rather than dots. */
   readonly isNear: boolean;
   readonly hasClients: boolean;

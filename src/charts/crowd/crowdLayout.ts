@@ -4,10 +4,10 @@
  * cluster, if there is space, otherwise in rows.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
-import type { NodePlace } from '../stage/stageLayout.ts';
+import type { NodePosition } from '../stage/stageLayout.ts';
 import type { Point } from '../stage/stagePick.ts';
-import { layoutWatched } from '../stage/watchedLayout.ts';
-import { hasShardColours, type Crowd } from './groupCrowd.ts';
+import { layoutWithSentinels } from '../stage/sentinelLayout.ts';
+import { hasShardColours, type LargeCluster } from './groupCrowd.ts';
 
 export interface Column {
   readonly left: number;
@@ -20,7 +20,7 @@ export interface CrowdLayout {
   /** Distance between adjacent nodes, in px. */
   readonly pitch: number;
   /** Indexed by node. The radius is that of a full node symbol. */
-  readonly places: readonly NodePlace[];
+  readonly places: readonly NodePosition[];
   /** The column of each site. Together they fill the width. */
   readonly columns: readonly Column[];
   /** The clients' position, or null if there is no space for them. */
@@ -42,7 +42,7 @@ const STRETCHES = [1.3, 1.15, 1] as const;
 
 type Spots = Map<number, Point>;
 
-export function layoutCrowd(crowd: Crowd, width: number, height: number): CrowdLayout {
+export function layoutCrowd(crowd: LargeCluster, width: number, height: number): CrowdLayout {
   const whole = { width, height, columns: [{ left: 0, right: width }], clients: null };
   const trees = hasShardColours(crowd) ? layoutTrees(crowd, width, height) : null;
   if (trees !== null) return { ...whole, ...trees };
@@ -55,7 +55,7 @@ export function layoutCrowd(crowd: Crowd, width: number, height: number): CrowdL
   return { ...whole, ...rest, places };
 }
 
-function sentinelsOf({ cards }: Crowd): readonly number[] {
+function sentinelsOf({ cards }: LargeCluster): readonly number[] {
   return cards.filter(isSentinel).map(({ index }) => index);
 }
 
@@ -63,10 +63,10 @@ function sentinelsOf({ cards }: Crowd): readonly number[] {
  * The shard detail row takes height from the topology, so rows are moved closer together if that
  * lets the discs keep their size.
  */
-function layoutTrees(crowd: Crowd, width: number, height: number) {
+function layoutTrees(crowd: LargeCluster, width: number, height: number) {
   const shards = crowd.shards.map(({ index, nodes }) => ({ shard: index, nodes }));
   for (const stretch of STRETCHES) {
-    const tall = layoutWatched(shards, sentinelsOf(crowd), width, height * stretch);
+    const tall = layoutWithSentinels(shards, sentinelsOf(crowd), width, height * stretch);
     const places = tall.places.map((place) => ({ ...place, y: place.y / stretch }));
     const radius = Math.max(...places.map((place) => place.radius));
     if (places.length !== crowd.cards.length || radius < TREE_RADIUS_MIN) return null;
@@ -94,7 +94,7 @@ function largestPitch(fits: (pitch: number) => boolean): number {
 /**
  * Lays out shards like wrapped text. A shard that is longer than a row continues on the next row.
  */
-function layoutRows(crowd: Crowd, width: number, height: number) {
+function layoutRows(crowd: LargeCluster, width: number, height: number) {
   const words = [...crowd.shards.map(({ nodes }) => nodes), sentinelsOf(crowd)];
   const gap = words.some(({ length }) => length > 1) ? GAP : 0;
   const flow = (pitch: number) => {
@@ -126,7 +126,7 @@ type Blocks = readonly (readonly number[])[];
  * Splits a site into blocks: initial masters, replicas grouped by their shard's site, and
  * Sentinels.
  */
-function blocksOf({ cards, shards, homeOf }: Crowd, nodes: readonly number[]): Blocks {
+function blocksOf({ cards, shards, homeOf }: LargeCluster, nodes: readonly number[]): Blocks {
   const shardOf = (node: number): number => cards[node]?.shard ?? -1;
   const blockOf = (node: number): number =>
     shardOf(node) < 0 ? 2 : shards[shardOf(node)]?.nodes[0] === node ? 0 : 1;
@@ -142,7 +142,7 @@ function rowsOf(blocks: Blocks, across: number): number {
   return blocks.reduce((rows, { length }) => rows + Math.ceil(length / across) + GAP, -GAP);
 }
 
-function layoutSites(crowd: Crowd, width: number, height: number) {
+function layoutSites(crowd: LargeCluster, width: number, height: number) {
   const sites = crowd.sites.map(({ nodes }) => blocksOf(crowd, nodes));
   // A small site still needs space for its name.
   const weights = crowd.sites.map(({ nodes }) =>

@@ -4,19 +4,19 @@
  */
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { CrowdNodes } from './CrowdNodes.ts';
-import type { Crowd, CrowdSite } from './groupCrowd.ts';
-import { NodeMark, type Standing } from './Standing.ts';
+import type { LargeCluster, SiteGroup } from './groupCrowd.ts';
+import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
 
-export interface CrowdDeed {
+export interface RecoveryAction {
   readonly action: 'heal' | 'restart' | 'powerOn' | 'resume';
   /** The target nodes. Empty for `heal`. */
   readonly nodes: readonly number[];
 }
 
-export interface CrowdTrouble {
+export interface MassFailure {
   readonly kind: 'down' | 'cut' | 'both';
   /** The sites that failed entirely. If empty, the failure affects `nodes` nodes in any site. */
-  readonly sites: readonly CrowdSite[];
+  readonly sites: readonly SiteGroup[];
   readonly nodes: number;
   /** The number of affected masters, and how many of them have been replaced. */
   readonly masters: number;
@@ -32,11 +32,11 @@ export interface CrowdTrouble {
   readonly minority: { readonly have: number; readonly need: number } | null;
   /** Every running master rejects commands. */
   readonly isNobodyServing: boolean;
-  readonly deed: CrowdDeed | null;
+  readonly deed: RecoveryAction | null;
 }
 
 /** All nodes are back, but many roles have changed. */
-export interface CrowdAftermath {
+export interface MassFailureAftermath {
   readonly kind: 'back';
   /** Number of shards whose master is not the original one. */
   readonly moved: number;
@@ -47,7 +47,7 @@ export interface CrowdAftermath {
 /** A single failed node gets the same headline as in a small cluster. */
 const MANY = 2;
 
-const UNDOING: Readonly<Record<number, CrowdDeed['action']>> = {
+const UNDOING: Readonly<Record<number, RecoveryAction['action']>> = {
   [ProcessState.killed]: 'restart',
   [ProcessState.powerCut]: 'powerOn',
   [ProcessState.paused]: 'resume',
@@ -57,11 +57,11 @@ const UNDOING: Readonly<Record<number, CrowdDeed['action']>> = {
  * @param fields `FrameView.nodes`
  * @returns null if there is no mass failure
  */
-export function tellCrowd(
-  crowd: Crowd,
-  standing: Standing,
+export function describeMassFailure(
+  crowd: LargeCluster,
+  standing: ClusterStatus,
   fields: Float64Array,
-): CrowdTrouble | CrowdAftermath | null {
+): MassFailure | MassFailureAftermath | null {
   const { marks, cutOff, shards } = standing;
   const nodes = new CrowdNodes(fields, marks.length);
   const hit = nodes.all.filter((node) => nodes.isOut(node) || cutOff[node] === 1);
@@ -89,7 +89,8 @@ export function tellCrowd(
       : null,
     isNobodyServing: crowd.isCluster && !nodes.all.some(isOk),
     // Suggest nothing while elections alone will fix the problem, so that the user can watch them.
-    deed: stuck.length > 0 || lost.length === 0 ? deedFor(stuck, hit, nodes, cutOff) : null,
+    deed:
+      stuck.length > 0 || lost.length === 0 ? recoveryActionFor(stuck, hit, nodes, cutOff) : null,
   };
 }
 
@@ -97,7 +98,7 @@ function kindOf(
   scope: readonly number[],
   nodes: CrowdNodes,
   cutOff: Uint8Array,
-): CrowdTrouble['kind'] {
+): MassFailure['kind'] {
   if (scope.every((node) => nodes.isOut(node))) return 'down';
   return scope.every((node) => cutOff[node] === 1) ? 'cut' : 'both';
 }
@@ -106,12 +107,12 @@ function kindOf(
  * Suggests restoring irreplaceable masters first. If they are partitioned, that would not help, so
  * it suggests healing.
  */
-function deedFor(
+function recoveryActionFor(
   stuck: readonly number[],
   hit: readonly number[],
   nodes: CrowdNodes,
   cutOff: Uint8Array,
-): CrowdDeed {
+): RecoveryAction {
   const wanted = (stuck.length > 0 ? stuck : hit).filter(
     (node) => nodes.isOut(node) && cutOff[node] !== 1,
   );
@@ -121,7 +122,10 @@ function deedFor(
   return { action, nodes: wanted.filter((node) => actionOf(node) === action) };
 }
 
-function aftermath({ cards, shards }: Crowd, standing: Standing): CrowdAftermath | null {
+function aftermath(
+  { cards, shards }: LargeCluster,
+  standing: ClusterStatus,
+): MassFailureAftermath | null {
   if (standing.shards.some((one) => one.standing === 'stuck')) return null;
   const moved = standing.shards.filter(
     ({ master }) => shards[cards[master]?.shard ?? -1]?.nodes[0] !== master,

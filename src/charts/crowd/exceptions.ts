@@ -2,9 +2,9 @@
  * The abnormal nodes of a large cluster, which keyboard navigation, touch and screen readers give
  * priority to.
  */
-import type { NodePlace } from '../stage/stageLayout.ts';
+import type { NodePosition } from '../stage/stageLayout.ts';
 import type { Point } from '../stage/stagePick.ts';
-import { NodeMark, type Standing } from './Standing.ts';
+import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
 
 const WORST_FIRST = [
   NodeMark.stuck,
@@ -17,14 +17,17 @@ const WORST_FIRST = [
 /** Touch tolerance around an abnormal node, in px. */
 const FINGER_PX = 28;
 
-export function nodesMarked({ marks }: Pick<Standing, 'marks'>, mark: number): readonly number[] {
+export function nodesMarked(
+  { marks }: Pick<ClusterStatus, 'marks'>,
+  mark: number,
+): readonly number[] {
   const nodes: number[] = [];
   for (let at = marks.indexOf(mark); at >= 0; at = marks.indexOf(mark, at + 1)) nodes.push(at);
   return nodes;
 }
 
 /** Returns the abnormal nodes, worst first. */
-export function exceptionsOf(standing: Pick<Standing, 'marks'>): readonly number[] {
+export function exceptionsOf(standing: Pick<ClusterStatus, 'marks'>): readonly number[] {
   return WORST_FIRST.flatMap((mark) => nodesMarked(standing, mark));
 }
 
@@ -43,7 +46,7 @@ export function nextException(
 }
 
 export function nearestNode(
-  places: readonly NodePlace[],
+  places: readonly NodePosition[],
   at: Point,
   withinPx: number,
 ): number | null {
@@ -61,8 +64,8 @@ export function nearestNode(
  * @param places indexed by node
  */
 export function tappedNode(
-  places: readonly NodePlace[],
-  standing: Pick<Standing, 'marks'>,
+  places: readonly NodePosition[],
+  standing: Pick<ClusterStatus, 'marks'>,
   at: Point,
 ): number | null {
   for (const mark of WORST_FIRST) {

@@ -1,6 +1,6 @@
 /** Finds nodes by name, address, ID prefix or slot. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { NodeSummary } from '../../protocol/Summary.ts';
 
 /** A shorter ID prefix could match a name or number by chance. */
 const ID_CHARS_MIN = 6;
@@ -18,7 +18,7 @@ export function slotIn(text: string): number {
  * @param owners the owner of each slot, from a frame; if empty, slots are not searched
  */
 export function findNodes(
-  cards: readonly NodeCard[],
+  cards: readonly NodeSummary[],
   text: string,
   owners: ArrayLike<number> = [],
 ): readonly number[] {
@@ -28,7 +28,7 @@ export function findNodes(
   // A complete IP address matches only that machine, so that 10.0.0.1 does not also select
   // 10.0.0.10.
   const isMachine = cards.some(({ ip }) => ip === wanted);
-  const rankOf = ({ index, name, ip, port, id }: NodeCard): number => {
+  const rankOf = ({ index, name, ip, port, id }: NodeSummary): number => {
     const [lower, address] = [name.toLowerCase(), `${ip}:${port}`.toLowerCase()];
     if (index === owner) return 0;
     if ([lower, ip, address].includes(wanted)) return 1;
@@ -48,8 +48,8 @@ export function findNodes(
  * Resolves a list of names, IP addresses or `ip:port` pairs to nodes, and reports the first unknown
  * item.
  */
-export function nodesCalled(
-  cards: readonly NodeCard[],
+export function resolveNodeList(
+  cards: readonly NodeSummary[],
   list: string,
 ): { readonly nodes: readonly number[]; readonly unknown: string | null } {
   const called = new Map<string, number[]>();

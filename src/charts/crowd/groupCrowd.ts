@@ -5,11 +5,11 @@
  */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import type { NodeCard, RunSummary, ShardCard } from '../../protocol/Summary.ts';
+import type { NodeSummary, RunSummary, ShardSummary } from '../../protocol/Summary.ts';
 import { shardMark, type ShardMark } from '../shardMark.ts';
 
-export interface CrowdSite {
-  /** The site's index in `Crowd.sites`. */
+export interface SiteGroup {
+  /** The site's index in `LargeCluster.sites`. */
   readonly index: number;
   /** The 1-based number shown to users. */
   readonly number: number;
@@ -19,18 +19,18 @@ export interface CrowdSite {
   readonly mark: ShardMark;
 }
 
-export interface Crowd {
+export interface LargeCluster {
   readonly by: 'site' | 'address' | 'none';
   /** The non-empty groups. */
-  readonly sites: readonly CrowdSite[];
+  readonly sites: readonly SiteGroup[];
   /**
    * For each node, its own site and the site in which its shard started. For a Sentinel these are
    * the same.
    */
   readonly siteOf: Uint8Array;
   readonly homeOf: Uint8Array;
-  readonly cards: readonly NodeCard[];
-  readonly shards: readonly ShardCard[];
+  readonly cards: readonly NodeSummary[];
+  readonly shards: readonly ShardSummary[];
   readonly isCluster: boolean;
   /** Shards below this number had slots at the start. */
   readonly shardsWithSlots: number;
@@ -43,7 +43,7 @@ type CrowdSetup = Pick<RunSetup, 'network' | 'processes' | 'config' | 'shards'>;
 export function groupCrowd(
   setup: CrowdSetup,
   { nodes: cards, shards }: Pick<RunSummary, 'nodes' | 'shards'>,
-): Crowd {
+): LargeCluster {
   const ofHost = setup.network.sites?.ofHost;
   const subnets = ofHost === undefined ? subnetsOf(cards, shards) : null;
   // Nodes that were added later are in the first site.
@@ -71,7 +71,7 @@ export function groupCrowd(
   };
 }
 
-function firstOf({ shard, index }: NodeCard, shards: readonly ShardCard[]): number {
+function firstOf({ shard, index }: NodeSummary, shards: readonly ShardSummary[]): number {
   return shards[shard]?.nodes[0] ?? index;
 }
 
@@ -79,7 +79,10 @@ function firstOf({ shard, index }: NodeCard, shards: readonly ShardCard[]): numb
  * Returns each node's subnet if there are a few subnets that look like zones, each with masters and
  * replicas. Sequential addresses put all masters in the first subnets, so they do not qualify.
  */
-function subnetsOf(cards: readonly NodeCard[], shards: readonly ShardCard[]): string[] | null {
+function subnetsOf(
+  cards: readonly NodeSummary[],
+  shards: readonly ShardSummary[],
+): string[] | null {
   if (!cards.every(({ ip }) => /^\d+\.\d+\.\d+\.\d+$/.test(ip))) return null;
   for (const kept of [3, 2]) {
     const subnets = cards.map(({ ip }) =>
@@ -107,11 +110,11 @@ function subnetsOf(cards: readonly NodeCard[], shards: readonly ShardCard[]): st
  */
 const COLOURED_MAX = 240;
 
-export function hasShardColours({ by, cards }: Crowd): boolean {
+export function hasShardColours({ by, cards }: LargeCluster): boolean {
   return by === 'none' && cards.length <= COLOURED_MAX;
 }
 
 /** Returns the argument for `shardMark` that gives a node's hue and pattern. */
-export function tintOf(crowd: Crowd, node: number): number {
+export function tintOf(crowd: LargeCluster, node: number): number {
   return (hasShardColours(crowd) ? crowd.cards[node]?.shard : crowd.homeOf[node]) ?? -1;
 }

@@ -1,7 +1,7 @@
 /** The lens, a detail row that shows the selected node's current shard with full node symbols. */
-import type { NodePlace, StageLayout } from '../stage/stageLayout.ts';
-import type { Crowd } from './groupCrowd.ts';
-import type { ShardStanding, Standing } from './Standing.ts';
+import type { NodePosition, StageLayout } from '../stage/stageLayout.ts';
+import type { LargeCluster } from './groupCrowd.ts';
+import type { ShardStatus, ClusterStatus } from './ClusterStatus.ts';
 
 export interface LensLayout extends StageLayout {
   /** The position of a partition that splits the shard, or null if there is none. */
@@ -19,10 +19,10 @@ const STRIDE_MAX_PX = 170;
  * null.
  */
 export function shardOfNode(
-  crowd: Crowd,
-  { shards }: Standing,
+  crowd: LargeCluster,
+  { shards }: ClusterStatus,
   node: number,
-): ShardStanding | null {
+): ShardStatus | null {
   const began = crowd.cards[node]?.shard ?? -1;
   return (
     shards.find(({ master, replicas }) => master === node || replicas.includes(node)) ??
@@ -35,7 +35,11 @@ export function shardOfNode(
  * Returns the master, its replicas, and any other node that started in the shard and has not joined
  * another.
  */
-export function membersOf(crowd: Crowd, standing: Standing, node: number): readonly number[] {
+export function membersOf(
+  crowd: LargeCluster,
+  standing: ClusterStatus,
+  node: number,
+): readonly number[] {
   const shard = shardOfNode(crowd, standing, node);
   if (shard === null) return [node];
   const began = crowd.shards[crowd.cards[shard.master]?.shard ?? -1]?.nodes ?? [];
@@ -65,7 +69,7 @@ export function layoutLens(cast: LensCast, width: number, height: number): LensL
   const xAt = (at: number): number => width / 2 + (at - (shown.length - 1) / 2) * stride;
   const y = (height - WORDS_PX) / 2 + 6;
   const places = shown.map((index, at) => ({ index, shard: 0, x: xAt(at), y, radius }));
-  const byNode: NodePlace[] = [];
+  const byNode: NodePosition[] = [];
   for (const place of places) byNode[place.index] = place;
   const beyond = shown.findIndex((node) => sideOf(node) === 1);
   return {

@@ -4,14 +4,14 @@
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NodeField } from '../../protocol/Frame.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { CrowdNodes } from './CrowdNodes.ts';
-import type { Crowd } from './groupCrowd.ts';
+import type { LargeCluster } from './groupCrowd.ts';
 
 export function ownersOf(
-  { cards }: Crowd,
+  { cards }: LargeCluster,
   nodes: CrowdNodes,
-  failovers: readonly FailoverAnatomy[],
+  failovers: readonly FailoverPhases[],
 ): readonly number[] {
   const claiming = nodes.all.filter((node) => nodes.isMaster(node) && nodes.slots(node) > 0);
   if (claiming.reduce((sum, node) => sum + nodes.slots(node), 0) <= SLOT_COUNT) return claiming;

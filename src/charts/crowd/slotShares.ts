@@ -3,11 +3,11 @@
  * slots than the rest.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { ShardStanding } from './Standing.ts';
+import type { ShardStatus } from './ClusterStatus.ts';
 
-type SlotShares = Readonly<Record<ShardStanding['standing'] | 'unowned', number>>;
+type SlotShares = Readonly<Record<ShardStatus['standing'] | 'unowned', number>>;
 
-export function slotShares(shards: readonly ShardStanding[]): SlotShares {
+export function slotShares(shards: readonly ShardStatus[]): SlotShares {
   const shares = { served: 0, refused: 0, waits: 0, stuck: 0 };
   for (const { standing, slots } of shards) shares[standing] += slots;
   const owned = shares.served + shares.refused + shares.waits + shares.stuck;
@@ -15,8 +15,8 @@ export function slotShares(shards: readonly ShardStanding[]): SlotShares {
 }
 
 export function mastersThat(
-  standing: ShardStanding['standing'],
-  shards: readonly ShardStanding[],
+  standing: ShardStatus['standing'],
+  shards: readonly ShardStatus[],
 ): readonly number[] {
   return shards.filter((shard) => shard.standing === standing).map(({ master }) => master);
 }
@@ -28,12 +28,12 @@ export function mastersThat(
 const UNEVEN_SHARE = 0.25;
 
 /** @returns the median slot count, and the outliers, furthest first */
-export function unevenShards(shards: readonly ShardStanding[]): {
+export function unevenShards(shards: readonly ShardStatus[]): {
   readonly usual: number;
-  readonly uneven: readonly ShardStanding[];
+  readonly uneven: readonly ShardStatus[];
 } {
   const usual = shards.map(({ slots }) => slots).toSorted((a, b) => a - b)[shards.length >> 1] ?? 0;
-  const offBy = ({ slots }: ShardStanding): number => Math.abs(slots - usual);
+  const offBy = ({ slots }: ShardStatus): number => Math.abs(slots - usual);
   const uneven = shards.filter((shard) => offBy(shard) > Math.max(1, usual * UNEVEN_SHARE));
   return { usual, uneven: uneven.toSorted((a, b) => offBy(b) - offBy(a)) };
 }

@@ -1,5 +1,5 @@
 /** One change of master as the failover timeline shows it: automatic, manual or still pending. */
-import type { FailoverAnatomy, Handover } from '../../protocol/Summary.ts';
+import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
 import type { HandoverPhase } from '../anatomy/handoverPhases.ts';
 import type { PhaseName } from '../anatomy/phase.ts';
 
@@ -18,8 +18,8 @@ export interface EpisodePhase {
 }
 
 export type EpisodeSource =
-  | { readonly kind: 'automatic'; readonly failover: FailoverAnatomy }
-  | { readonly kind: 'manual'; readonly handover: Handover }
+  | { readonly kind: 'automatic'; readonly failover: FailoverPhases }
+  | { readonly kind: 'manual'; readonly handover: ManualFailover }
   | { readonly kind: 'unmonitored'; readonly faultKind: string };
 
 export interface Episode {

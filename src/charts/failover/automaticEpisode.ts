@@ -1,6 +1,6 @@
 /** Converts a Cluster or Sentinel failover to an episode. */
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
-import { anatomyPhases, promisedTotalUs, summedPhases } from '../anatomy/anatomyPhases.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { failoverPhases, expectedTotalUs, summedPhases } from '../anatomy/failoverPhases.ts';
 import type { PhaseName } from '../anatomy/phase.ts';
 import { phaseBetween, type Episode, type EpisodePhase } from './Episode.ts';
 
@@ -14,11 +14,11 @@ export interface FailoverContext {
   readonly returnedUs: number;
 }
 
-export function automaticEpisode(failover: FailoverAnatomy, context: FailoverContext): Episode {
+export function automaticEpisode(failover: FailoverPhases, context: FailoverContext): Episode {
   const { master, winner, waitingFor, faultAtUs, outcome } = failover;
   const decidedUs = decisionOf(failover, context);
   const endUs = endOf(failover, decidedUs, context);
-  const all = anatomyPhases(failover, faultAtUs, context.awaitsWrite);
+  const all = failoverPhases(failover, faultAtUs, context.awaitsWrite);
   const shown = [...summedPhases(all), ...all.filter(({ name }) => name === 'reconfigure')];
   const phases = shown.map(({ name, state, startUs, endUs: doneUs }, at) => {
     if (name === 'write') return phaseBetween(name, [decidedUs, endUs], -1);
@@ -35,20 +35,20 @@ export function automaticEpisode(failover: FailoverAnatomy, context: FailoverCon
     isReplaced: outcome === 'won',
     startUs: faultAtUs,
     endUs,
-    expectedUs: promisedTotalUs(failover)[1],
+    expectedUs: expectedTotalUs(failover)[1],
     phases: markBlocked(phases, earliestBlocked(failover)),
   };
 }
 
 /** Returns when the master was replaced or came back, or -1 if neither has happened. */
-function decisionOf(failover: FailoverAnatomy, { returnedUs }: FailoverContext): number {
+function decisionOf(failover: FailoverPhases, { returnedUs }: FailoverContext): number {
   const { outcome, waitingFor, wonAtUs, faultAtUs } = failover;
   if (outcome === 'won') return wonAtUs;
   return outcome === 'running' || waitingFor !== null ? -1 : Math.max(faultAtUs, returnedUs);
 }
 
 function endOf(
-  { writeOkAtUs }: FailoverAnatomy,
+  { writeOkAtUs }: FailoverPhases,
   decidedUs: number,
   { awaitsWrite }: FailoverContext,
 ): number {
@@ -59,7 +59,7 @@ function endOf(
 /**
  * Returns the first phase that the failover's obstacle can block, or null if there is no obstacle.
  */
-function earliestBlocked(failover: FailoverAnatomy): PhaseName | null {
+function earliestBlocked(failover: FailoverPhases): PhaseName | null {
   const { waitingFor } = failover;
   switch (waitingFor?.kind) {
     case 'alone':

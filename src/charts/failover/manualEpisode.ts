@@ -1,5 +1,5 @@
 /** Converts a manual failover (CLUSTER FAILOVER or FAILOVER) to an episode. */
-import type { Handover } from '../../protocol/Summary.ts';
+import type { ManualFailover } from '../../protocol/Summary.ts';
 import { handoverSpans, type HandoverSpan } from '../anatomy/handoverPhases.ts';
 import { phaseBetween, type Episode } from './Episode.ts';
 
@@ -8,7 +8,7 @@ const TIMEOUT_US = 5_000_000;
 /** Between healthy nodes, a manual failover takes a few round trips and at most one cron tick. */
 const EXPECTED_US = 200_000;
 
-export function manualEpisode(handover: Handover, nowUs: number): Episode {
+export function manualEpisode(handover: ManualFailover, nowUs: number): Episode {
   const { master, replica, how, orderedAtUs, wonAtUs } = handover;
   const endUs = endOf(handover, nowUs);
   const spans: readonly HandoverSpan[] = asksMaster(handover)
@@ -26,11 +26,11 @@ export function manualEpisode(handover: Handover, nowUs: number): Episode {
   };
 }
 
-function asksMaster({ how }: Handover): boolean {
+function asksMaster({ how }: ManualFailover): boolean {
   return how === 'default' || how === 'plain';
 }
 
-function endOf(handover: Handover, nowUs: number): number {
+function endOf(handover: ManualFailover, nowUs: number): number {
   const { how, orderedAtUs, wonAtUs, releasedAtUs } = handover;
   const hasTimedOut = how !== 'plain' && wonAtUs < 0 && nowUs > orderedAtUs + TIMEOUT_US;
   if (hasTimedOut) return orderedAtUs + TIMEOUT_US;

@@ -6,9 +6,9 @@
 import { NodeField } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { CrowdNodes } from '../crowd/CrowdNodes.ts';
-import type { Crowd } from '../crowd/groupCrowd.ts';
-import type { ShardStanding, Standing } from '../crowd/Standing.ts';
-import { standingOf } from '../crowd/standingOf.ts';
+import type { LargeCluster } from '../crowd/groupCrowd.ts';
+import type { ShardStatus, ClusterStatus } from '../crowd/ClusterStatus.ts';
+import { clusterStatusOf } from '../crowd/clusterStatusOf.ts';
 import { numberFact, setCount } from '../timeline/beliefs.ts';
 import { SpanTrack } from '../timeline/SpanTrack.ts';
 import { Losses } from './Losses.ts';
@@ -41,7 +41,7 @@ export interface Stuck {
 }
 
 export class CrowdHistory {
-  readonly crowd: Crowd;
+  readonly crowd: LargeCluster;
   readonly sites: readonly SiteTracks[];
   /** Shards that are waiting for an election, by the site in which they started. */
   readonly waiting: readonly SpanTrack[];
@@ -60,7 +60,7 @@ export class CrowdHistory {
   private resumedUs = -1;
   private isStale = true;
 
-  constructor(setup: TracedSetup, crowd: Crowd) {
+  constructor(setup: TracedSetup, crowd: LargeCluster) {
     this.crowd = crowd;
     this.traced = new TracedNodes(setup, crowd);
     this.waiting = crowd.sites.map(() => new SpanTrack());
@@ -102,7 +102,7 @@ export class CrowdHistory {
     this.isStale = false;
     this.version++;
     const { fields, cuts } = this.traced;
-    const standing = standingOf(this.crowd, fields, { faults: cuts, failovers: [], nowUs: 0 });
+    const standing = clusterStatusOf(this.crowd, fields, { faults: cuts, failovers: [], nowUs: 0 });
     const waiting = standing.shards.filter((shard) => shard.standing === 'waits');
     const stuck = standing.shards.filter((shard) => shard.standing === 'stuck');
     this.countSites(standing);
@@ -112,7 +112,7 @@ export class CrowdHistory {
     this.losses.judge(standing.shards, this.sinceUs);
   }
 
-  private countSites({ shards, sites, cutOff }: Standing): void {
+  private countSites({ shards, sites, cutOff }: ClusterStatus): void {
     const { siteOf, cards } = this.crowd;
     const nodes = new CrowdNodes(this.traced.fields, cards.length);
     for (const [site, tracks] of this.sites.entries()) {
@@ -135,7 +135,7 @@ export class CrowdHistory {
     }
   }
 
-  private noteStuck(stuck: readonly ShardStanding[]): void {
+  private noteStuck(stuck: readonly ShardStatus[]): void {
     this.count(this.stuckCount, stuck.length);
     if (stuck.length === 0) return this.stuck.close(this.sinceUs);
     const masters = stuck.map(({ master }) => master);
@@ -144,7 +144,7 @@ export class CrowdHistory {
     this.stuck.open(this.sinceUs, this.stuckOnes.length - 1, -1);
   }
 
-  private countByHome(tracks: readonly SpanTrack[], shards: readonly ShardStanding[]): void {
+  private countByHome(tracks: readonly SpanTrack[], shards: readonly ShardStatus[]): void {
     const { homeOf } = this.crowd;
     for (const [home, track] of tracks.entries())
       this.count(track, shards.filter(({ master }) => homeOf[master] === home).length);

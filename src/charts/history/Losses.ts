@@ -3,7 +3,7 @@
  * wave while other shards in it are still waiting.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import type { ShardStanding } from '../crowd/Standing.ts';
+import type { ShardStatus } from '../crowd/ClusterStatus.ts';
 
 /** The loss of one master. Times are in µs, or Infinity if not reached. */
 export interface Loss {
@@ -27,7 +27,7 @@ export class Losses {
   private readonly open = new Map<number, Loss>();
   private isWaiting = false;
 
-  judge(shards: readonly ShardStanding[], atUs: number): void {
+  judge(shards: readonly ShardStatus[], atUs: number): void {
     const standings = new Map(shards.map(({ master, standing }) => [master, standing]));
     const isLost = (master: number): boolean =>
       standings.get(master) === 'waits' || standings.get(master) === 'stuck';

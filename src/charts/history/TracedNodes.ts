@@ -7,10 +7,10 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import { FAULT_BY_TRACE } from '../../protocol/faults/faults.table.ts';
 import { NodeField, NodeRole, ProcessState } from '../../protocol/Frame.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { CutPlane, LinkFault } from '../../protocol/WorldInput.ts';
-import type { Crowd } from '../crowd/groupCrowd.ts';
+import type { LargeCluster } from '../crowd/groupCrowd.ts';
 import { numberFact } from '../timeline/beliefs.ts';
 
 /** Reasons for not starting an election that do not go away with time. */
@@ -32,7 +32,7 @@ export interface Present {
   readonly replaced: readonly number[];
 }
 
-const NOBODY = -1;
+const NO_NODE = -1;
 
 export class TracedNodes {
   /** Laid out as `FrameView.nodes`. */
@@ -40,7 +40,7 @@ export class TracedNodes {
   cuts: readonly LinkFault[] = [];
   private readonly isCluster: boolean;
 
-  constructor(setup: TracedSetup, crowd: Crowd) {
+  constructor(setup: TracedSetup, crowd: LargeCluster) {
     this.fields = new Float64Array(crowd.cards.length * NodeField.size);
     this.isCluster = crowd.isCluster;
     for (const card of crowd.cards) this.begin(card, setup, crowd);
@@ -85,7 +85,7 @@ export class TracedNodes {
     }
   }
 
-  private begin(card: NodeCard, setup: TracedSetup, { shards, isCluster }: Crowd): void {
+  private begin(card: NodeSummary, setup: TracedSetup, { shards, isCluster }: LargeCluster): void {
     const node = card.index;
     const conf = setup.processes[node]?.files?.nodesConf;
     const member = typeof conf === 'object' ? conf : null;
@@ -134,7 +134,7 @@ export class TracedNodes {
   /** @param master null if the node is itself a master */
   private follow(node: number, master: number | null): boolean {
     this.write(node, NodeField.role, master === null ? NodeRole.master : NodeRole.replica);
-    this.write(node, NodeField.master, master ?? NOBODY);
+    this.write(node, NodeField.master, master ?? NO_NODE);
     return true;
   }
 

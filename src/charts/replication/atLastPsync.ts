@@ -1,6 +1,6 @@
 /** The state of a replication stream at the time of the last PSYNC request. */
 import type {
-  FollowerView,
+  StreamReplicaView,
   StreamView,
   SyncVerdict,
 } from '../../protocol/replication/StreamView.ts';
@@ -28,7 +28,7 @@ export function atLastPsync(stream: StreamView): PastStream | null {
   const { atUs, firstByte, newestByte } = last;
   const replicas = asked
     .filter(({ verdict }) => atUs - verdict.atUs <= TOGETHER_US)
-    .map(({ follower, verdict }): FollowerView => ({
+    .map(({ follower, verdict }): StreamReplicaView => ({
       ...follower,
       sentByte: verdict.askedByte - 1,
     }));

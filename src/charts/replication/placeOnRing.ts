@@ -3,7 +3,7 @@
  * the top, and older bytes run counter-clockwise. Overwritten bytes lie on an outer tail that
  * continues in the same direction.
  */
-export interface RingPlace {
+export interface RingPosition {
   readonly x: number;
   readonly y: number;
   /** Distance from the newest byte in turns, from 0 to `TURNS_MAX`. */
@@ -30,7 +30,7 @@ export interface RingBytes {
 }
 
 /** @param nextByte the offset of the first byte that the replica is missing */
-export function placeOnRing(ring: Ring, bytes: RingBytes, nextByte: number): RingPlace {
+export function placeOnRing(ring: Ring, bytes: RingBytes, nextByte: number): RingPosition {
   const missed = Math.max(0, bytes.newestByte + 1 - nextByte);
   const isGone = nextByte < bytes.firstByte;
   const turns = Math.min(TURNS_MAX, missed / bytes.backlogBytes);
@@ -52,17 +52,17 @@ export function ringPath(ring: Ring, radius: number, fromTurns: number, toTurns:
 }
 
 /** Labels closer than this would overlap. */
-const ROOM = 27;
+const LABEL_GAP_PX = 27;
 
 /** Places each label at its replica's position or, if that is taken, nearby with a leader line. */
 export function spreadNames(
   ring: Ring,
-  places: readonly RingPlace[],
+  places: readonly RingPosition[],
 ): readonly { readonly x: number; readonly y: number }[] {
   const taken: { x: number; y: number }[] = [];
   for (const place of places) {
     const isFree = (one: { x: number; y: number }): boolean =>
-      taken.every(({ x, y }) => Math.hypot(x - one.x, y - one.y) >= ROOM);
+      taken.every(({ x, y }) => Math.hypot(x - one.x, y - one.y) >= LABEL_GAP_PX);
     let spot: { x: number; y: number } = place;
     for (let step = 1; !isFree(spot) && step < 20; step++)
       spot = pointAt(ring, ring.outerRadius, place.turns + step * 0.045);

@@ -15,7 +15,7 @@ export interface Box {
   readonly halfY: number;
 }
 
-export interface Words {
+export interface MessageLabel {
   readonly route: Route;
   /** The fraction of its path that the message has travelled. */
   readonly progress: number;
@@ -42,7 +42,7 @@ const NEARER = 0.8;
  */
 export function freeSpot(
   layout: StageLayout,
-  words: Words,
+  words: MessageLabel,
   fixed: readonly Box[],
   moving: readonly Box[],
 ): Point | null {
@@ -73,7 +73,7 @@ export function freeSpot(
 }
 
 /** Returns the gap between a message and a label on this side of it. */
-function gapTo({ halfX, halfY }: Words, { x, y }: Point): number {
+function gapTo({ halfX, halfY }: MessageLabel, { x, y }: Point): number {
   return Math.hypot(Math.max(0, Math.abs(x) - halfX), Math.max(0, Math.abs(y) - halfY));
 }
 
@@ -81,7 +81,7 @@ function distanceTo(free: readonly number[], share: number): number {
   return Math.min(...free.map((one) => Math.abs(one - share)));
 }
 
-function boxAt({ route, halfX, halfY }: Words, side: Point, share: number): Box {
+function boxAt({ route, halfX, halfY }: MessageLabel, side: Point, share: number): Box {
   const at = { x: 0, y: 0 };
   pointOnRoute(route, share, at);
   return { x: at.x + side.x, y: at.y + side.y, halfX, halfY };

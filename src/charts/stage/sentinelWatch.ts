@@ -39,7 +39,7 @@ function opinion({ node, isDown }: PeerView, hasSaidYes: boolean, isGone: IsGone
  * For each master that a Sentinel considers down, returns the view of the Sentinel that has seen
  * the most agreement.
  */
-export function accusations(views: readonly SentinelView[]): readonly SentinelView[] {
+export function sdownViews(views: readonly SentinelView[]): readonly SentinelView[] {
   const best = new Map<number, SentinelView>();
   for (const view of views) {
     const former = best.get(view.master);
@@ -58,16 +58,16 @@ function weightOf({ isOdown, agreed }: SentinelView): number {
  * the master whose failover it started most recently, then the master in the worst state, then the
  * first.
  */
-export function worriesOf(
+export function mostUrgentView(
   views: readonly SentinelView[],
   sentinel: number,
 ): SentinelView | undefined {
   return views
     .filter(({ node }) => node === sentinel)
-    .toSorted((a, b) => worryOf(b) - worryOf(a) || b.stepSinceUs - a.stepSinceUs)[0];
+    .toSorted((a, b) => urgencyOf(b) - urgencyOf(a) || b.stepSinceUs - a.stepSinceUs)[0];
 }
 
-function worryOf({ step, isOdown, isSdown, silentSinceUs }: SentinelView): number {
+function urgencyOf({ step, isOdown, isSdown, silentSinceUs }: SentinelView): number {
   if (step !== 'none') return 4;
   if (isOdown) return 3;
   if (isSdown) return 2;

@@ -10,7 +10,7 @@ export interface StageShard {
   readonly nodes: readonly number[];
 }
 
-export interface NodePlace {
+export interface NodePosition {
   readonly index: number;
   readonly shard: number;
   readonly x: number;
@@ -23,9 +23,9 @@ export interface StageLayout {
   readonly width: number;
   readonly height: number;
   /** The positions of the drawn nodes. Indexed by node unless `byNode` is present. */
-  readonly places: readonly NodePlace[];
+  readonly places: readonly NodePosition[];
   /** If only part of a large cluster is drawn, the positions of all nodes, indexed by node. */
-  readonly byNode?: readonly NodePlace[];
+  readonly byNode?: readonly NodePosition[];
   /** The position of the clients. */
   readonly clients: { readonly x: number; readonly y: number };
   /**
@@ -57,17 +57,20 @@ const LABEL_BOXES = { 1: { width: 62, height: 21 }, 2: { width: 116, height: 35 
 const TWO_LINES_RADIUS = 22;
 const MARGIN = 14;
 /** Space above the top row for the close button of a partition outline. */
-const WALL_ROOM = 10;
+const PARTITION_MARGIN = 10;
 /** Maximum aspect ratio of the ellipse, so that it still looks like a ring. */
 const ASPECT_MAX = 3.2;
-const CLIENTS_ROOM = 46;
+const CLIENTS_MARGIN = 46;
 /**
  * An ellipse is easier to read than a grid, so it wins even with a radius smaller by this factor,
  * as long as the labels remain.
  */
 const ELLIPSE_BONUS = 1.3;
 
-export function placeOf({ places, byNode }: StageLayout, node: number): NodePlace | undefined {
+export function positionOf(
+  { places, byNode }: StageLayout,
+  node: number,
+): NodePosition | undefined {
   return (byNode ?? places)[node];
 }
 
@@ -126,7 +129,7 @@ export function layoutStage(
     width,
     height,
     places: chosen.places.toSorted((a, b) => a.index - b.index),
-    clients: centre ?? { x: width / 2, y: height - CLIENTS_ROOM / 2 },
+    clients: centre ?? { x: width / 2, y: height - CLIENTS_MARGIN / 2 },
     detail: detailOf(chosen.radius),
     arrangement: isEllipse ? 'ellipse' : 'grid',
     labelPx: labelPx(chosen.radius),
@@ -142,16 +145,16 @@ function readsBetter(ellipse: Candidate, grid: Candidate): boolean {
 
 interface Candidate {
   readonly radius: number;
-  readonly places: readonly NodePlace[];
+  readonly places: readonly NodePosition[];
 }
 
 function bestRadius(
   groups: readonly StageShard[],
-  place: (radius: number) => readonly NodePlace[],
+  place: (radius: number) => readonly NodePosition[],
   width: number,
   height: number,
 ): Candidate | null {
-  const usable = groups.length > 1 ? height : height - CLIENTS_ROOM;
+  const usable = groups.length > 1 ? height : height - CLIENTS_MARGIN;
   return largestThatFits(RADIUS_MIN, radiusMax(width, height), (radius) => {
     const places = place(radius);
     return fits(places, radius, width, usable, centreOf(places, groups.length)) ? places : null;
@@ -165,7 +168,7 @@ function bestRadius(
 function largestThatFits(
   floor: number,
   ceiling: number,
-  tryRadius: (radius: number) => readonly NodePlace[] | null,
+  tryRadius: (radius: number) => readonly NodePosition[] | null,
 ): Candidate | null {
   let low = floor;
   let high = ceiling;
@@ -186,7 +189,7 @@ function largestThatFits(
 }
 
 /** Places the clients in the middle of the groups, so that their routes have similar lengths. */
-function centreOf(places: readonly NodePlace[], groups: number) {
+function centreOf(places: readonly NodePosition[], groups: number) {
   const sum = places.reduce((at, place) => ({ x: at.x + place.x, y: at.y + place.y }), {
     x: 0,
     y: 0,
@@ -210,7 +213,7 @@ export function halfBox(radius: number) {
 }
 
 function fits(
-  places: readonly NodePlace[],
+  places: readonly NodePosition[],
   radius: number,
   width: number,
   height: number,
@@ -220,7 +223,7 @@ function fits(
   const tall = half.up + half.down;
   for (const [at, one] of places.entries()) {
     if (one.x - half.x < MARGIN / 2 || one.x + half.x > width - MARGIN / 2) return false;
-    if (one.y - half.up < MARGIN + WALL_ROOM || one.y + half.down > height - MARGIN / 2)
+    if (one.y - half.up < MARGIN + PARTITION_MARGIN || one.y + half.down > height - MARGIN / 2)
       return false;
     if (keepOut && Math.hypot(one.x - keepOut.x, one.y - keepOut.y) < radius * 1.6 + 34)
       return false;
@@ -242,21 +245,21 @@ function onEllipse(
   width: number,
   height: number,
   radius: number,
-): readonly NodePlace[] {
+): readonly NodePosition[] {
   const count = groups.length;
   const isWide = width >= height;
   const half = halfBox(radius);
   const largest = Math.max(...groups.map((group) => group.nodes.length));
   const span = groupSpan(largest, radius, isWide);
-  const usable = count > 1 ? height : height - CLIENTS_ROOM;
+  const usable = count > 1 ? height : height - CLIENTS_MARGIN;
   const a = width / 2 - span.x / 2 - MARGIN;
-  const b = (usable - WALL_ROOM) / 2 - span.y / 2 - MARGIN;
+  const b = (usable - PARTITION_MARGIN) / 2 - span.y / 2 - MARGIN;
   const corners = unitCorners(count);
   const shift = (half.up - half.down) / 2;
   return groups.flatMap((group, k) => {
     const corner = corners[k] ?? { x: 0, y: 0 };
     const x = width / 2 + Math.min(a, b * ASPECT_MAX) * corner.x;
-    const y = (usable + WALL_ROOM) / 2 + Math.min(b, a * ASPECT_MAX) * corner.y + shift;
+    const y = (usable + PARTITION_MARGIN) / 2 + Math.min(b, a * ASPECT_MAX) * corner.y + shift;
     return placeGroup(group, x, y, radius, isWide, corner.x < -0.2 ? -1 : 1);
   });
 }
@@ -309,13 +312,13 @@ function placeGroup(
   radius: number,
   isWide: boolean,
   outward: number,
-): readonly NodePlace[] {
+): readonly NodePosition[] {
   const [first, ...rest] = group.nodes;
   if (first === undefined) return [];
   const gap = rest.length > 0 ? memberGap(radius, isWide) : 0;
   const half = halfBox(radius);
   const stride = isWide ? half.up + half.down + 1 : half.x * 2 + 1;
-  const at = (index: number, along: number, across: number): NodePlace => ({
+  const at = (index: number, along: number, across: number): NodePosition => ({
     index,
     shard: group.shard,
     x: x + (isWide ? along * outward : across),
@@ -329,7 +332,7 @@ function placeGroup(
 }
 
 function bestGrid(groups: readonly StageShard[], width: number, height: number): Candidate | null {
-  const usable = height - CLIENTS_ROOM;
+  const usable = height - CLIENTS_MARGIN;
   let best: Candidate | null = null;
   for (let columns = 1; columns <= groups.length; columns++)
     for (const isWide of [true, false]) {
@@ -350,13 +353,13 @@ function onGrid(
   radius: number,
   columns: number,
   isWide: boolean,
-): readonly NodePlace[] {
+): readonly NodePosition[] {
   const rows = Math.ceil(groups.length / columns);
   const cellWidth = (width - MARGIN) / columns;
-  const cellHeight = (height - MARGIN - WALL_ROOM) / rows;
+  const cellHeight = (height - MARGIN - PARTITION_MARGIN) / rows;
   return groups.flatMap((group, k) => {
     const x = MARGIN / 2 + cellWidth * ((k % columns) + 0.5);
-    const y = MARGIN + WALL_ROOM + cellHeight * (Math.floor(k / columns) + 0.5);
+    const y = MARGIN + PARTITION_MARGIN + cellHeight * (Math.floor(k / columns) + 0.5);
     return placeGroup(group, x, y, radius, isWide, 1);
   });
 }

@@ -2,7 +2,7 @@
  * Hit testing for the topology: the node under a point, the next node in a direction, and the nodes
  * inside a stroke.
  */
-import { ringWidth, type NodePlace } from './stageLayout.ts';
+import { ringWidth, type NodePosition } from './stageLayout.ts';
 
 export interface Point {
   readonly x: number;
@@ -12,7 +12,7 @@ export interface Point {
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
 /** Returns the node nearest to the point within a touch tolerance, or null. */
-export function pickNode(places: readonly NodePlace[], at: Point, slackPx = 4): number | null {
+export function pickNode(places: readonly NodePosition[], at: Point, slackPx = 4): number | null {
   let best: number | null = null;
   let bestPx = Infinity;
   for (const place of places) {
@@ -29,7 +29,7 @@ export function pickNode(places: readonly NodePlace[], at: Point, slackPx = 4): 
  * in a straight line.
  */
 export function neighbour(
-  places: readonly NodePlace[],
+  places: readonly NodePosition[],
   from: number,
   direction: Direction,
 ): number | null {
@@ -66,7 +66,7 @@ function project(place: Point, origin: Point, direction: Direction) {
 
 /** Nodes inside a closed stroke (even-odd rule). */
 export function insideLasso(
-  places: readonly NodePlace[],
+  places: readonly NodePosition[],
   stroke: readonly Point[],
 ): readonly number[] {
   if (stroke.length < 3) return [];
@@ -78,7 +78,7 @@ const LOOP_RATIO = 1.4;
 
 /** The two groups that a drawn stroke separates: those inside and outside a loop, or on either side of a line. */
 export function sidesOfStroke(
-  places: readonly NodePlace[],
+  places: readonly NodePosition[],
   stroke: readonly Point[],
 ): ReturnType<typeof sidesOfLine> {
   const [first = { x: 0, y: 0 }] = stroke;
@@ -110,7 +110,7 @@ function isInside(at: Point, stroke: readonly Point[]): boolean {
  * Splits the nodes by the infinite line through two points. `left` is the counter-clockwise side.
  */
 export function sidesOfLine(
-  places: readonly NodePlace[],
+  places: readonly NodePosition[],
   a: Point,
   b: Point,
 ): { readonly left: readonly number[]; readonly right: readonly number[] } {

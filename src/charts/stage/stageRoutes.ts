@@ -4,7 +4,7 @@
  */
 import { CLIENT_END } from '../../protocol/Frame.ts';
 import { clientDetour } from './clientDetour.ts';
-import { placeOf, ringWidth, type StageLayout } from './stageLayout.ts';
+import { positionOf, ringWidth, type StageLayout } from './stageLayout.ts';
 
 export interface Route {
   readonly x0: number;
@@ -77,7 +77,7 @@ function towards({ x, y, reach }: End, toX: number, toY: number) {
 
 function end(layout: StageLayout, index: number): End | undefined {
   if (index === CLIENT_END) return { ...layout.clients, reach: CLIENTS_RADIUS };
-  const place = placeOf(layout, index);
+  const place = positionOf(layout, index);
   return place && { x: place.x, y: place.y, reach: place.radius + ringWidth(place.radius) };
 }
 

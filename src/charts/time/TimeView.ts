@@ -92,7 +92,7 @@ export function followView(
 }
 
 /** Pans as little as possible to bring `atUs` into view, with a margin of a tenth of the span. */
-export function revealMoment(view: TimeView, atUs: number, bounds: TimeBounds): TimeView {
+export function revealTime(view: TimeView, atUs: number, bounds: TimeBounds): TimeView {
   const margin = spanUs(view) * 0.1;
   if (atUs < view.fromUs + margin) return panView(view, atUs - margin - view.fromUs, bounds);
   if (atUs > view.toUs - margin) return panView(view, atUs + margin - view.toUs, bounds);

@@ -9,18 +9,18 @@ import { eventSeverity } from './eventSeverity.ts';
  * More buckets than the minimap has pixels. The number is even, because pairs are merged when the
  * run outgrows them.
  */
-const STRETCHES = 8_192;
-const FIRST_STRETCH_US = 1_000;
+const BUCKETS = 8_192;
+const FIRST_BUCKET_US = 1_000;
 
-type Judged = Pick<TraceEvent, 'kind' | 'facts' | 'atUs'>;
+type RankedEvent = Pick<TraceEvent, 'kind' | 'facts' | 'atUs'>;
 
 export class SeverityTrack {
   /** The highest severity in each bucket plus 1, or 0 if it has no events. */
-  private readonly gravest = new Uint8Array(STRETCHES);
-  private stretchUs = FIRST_STRETCH_US;
+  private readonly gravest = new Uint8Array(BUCKETS);
+  private stretchUs = FIRST_BUCKET_US;
 
-  add(event: Judged): void {
-    while (event.atUs >= this.stretchUs * STRETCHES) this.halve();
+  add(event: RankedEvent): void {
+    while (event.atUs >= this.stretchUs * BUCKETS) this.halve();
     const at = Math.max(0, Math.floor(event.atUs / this.stretchUs));
     const severity = eventSeverity(event) + 1;
     if (severity > (this.gravest[at] ?? 0)) this.gravest[at] = severity;
@@ -33,7 +33,7 @@ export class SeverityTrack {
   bins(headUs: number, count: number): Uint8Array {
     const out = new Uint8Array(count);
     const run = Math.max(1, headUs);
-    const last = Math.min(STRETCHES - 1, Math.floor(run / this.stretchUs));
+    const last = Math.min(BUCKETS - 1, Math.floor(run / this.stretchUs));
     for (let at = 0; at <= last; at++) {
       const severity = this.gravest[at] ?? 0;
       if (severity === 0) continue;
@@ -45,9 +45,9 @@ export class SeverityTrack {
 
   /** Merges pairs of buckets, which doubles the bucket length. */
   private halve(): void {
-    for (let at = 0; at < STRETCHES / 2; at++)
+    for (let at = 0; at < BUCKETS / 2; at++)
       this.gravest[at] = Math.max(this.gravest[at * 2] ?? 0, this.gravest[at * 2 + 1] ?? 0);
-    this.gravest.fill(0, STRETCHES / 2);
+    this.gravest.fill(0, BUCKETS / 2);
     this.stretchUs *= 2;
   }
 }

@@ -5,7 +5,7 @@
  * Every lane holds a few sorted tracks, so drawing only needs to query the visible range.
  */
 import { ProcessState } from '../../protocol/Frame.ts';
-import type { NodeCard, RunSummary } from '../../protocol/Summary.ts';
+import type { NodeSummary, RunSummary } from '../../protocol/Summary.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import { MarkTrack } from './MarkTrack.ts';
 import { SpanTrack } from './SpanTrack.ts';
@@ -189,7 +189,7 @@ export function processAt(lane: NodeLane, atUs: number): number {
   return index < 0 ? ProcessState.up : (lane.process.values[index] ?? ProcessState.up);
 }
 
-function createLane({ index, name, shard }: NodeCard, isMaster: boolean): NodeLane {
+function createLane({ index, name, shard }: NodeSummary, isMaster: boolean): NodeLane {
   const role = new SpanTrack();
   role.open(0, roleValue(shard, isMaster), -1);
   return {

@@ -21,7 +21,7 @@ export function appendSentinelEvent(
     case '+odown':
       return believe(model, event, Belief.odown);
     case '-odown':
-      return onAlone(model, event);
+      return onOdownCleared(model, event);
     case '-sdown':
     case '+reset-master':
     // When the master changes, a Sentinel resets its instances and rediscovers each one as healthy.
@@ -35,7 +35,7 @@ export function appendSentinelEvent(
 }
 
 /** Handles the end of ODOWN. The Sentinel may still consider the master SDOWN. */
-function onAlone(model: TimelineModel, event: TraceEvent): void {
+function onOdownCleared(model: TimelineModel, event: TraceEvent): void {
   const isOdown = beliefOf(model, event.node, numberFact(event, 'subject')) === Belief.odown;
   if (isOdown) believe(model, event, Belief.sdown);
 }

@@ -13,7 +13,7 @@ export const Severity = {
 } as const;
 
 /** Severities of Sentinel events. Unlisted events have the severity `note`. */
-const TOLD: Readonly<Partial<Record<SentinelEvent, number>>> = {
+const SENTINEL_SEVERITIES: Readonly<Partial<Record<SentinelEvent, number>>> = {
   '+odown': Severity.failed,
   '+sdown': Severity.suspect,
   '+tilt': Severity.suspect,
@@ -44,7 +44,8 @@ type Judged = Pick<TraceEvent, 'kind' | 'facts'>;
 
 export function eventSeverity({ kind, facts }: Judged): number {
   if (kind.startsWith('fault.')) return Severity.fault;
-  if (kind === 'sentinel.event') return TOLD[facts['event'] as SentinelEvent] ?? Severity.note;
+  if (kind === 'sentinel.event')
+    return SENTINEL_SEVERITIES[facts['event'] as SentinelEvent] ?? Severity.note;
   switch (kind) {
     case 'write.lost':
     case 'slots.lostKeys':

@@ -9,11 +9,11 @@ import { createTimelineModel, readRole, servedFromUs } from './TimelineModel.ts'
 import type { NodeLane, ShardLane } from './TimelineModel.ts';
 import { MINIATURE_WIDTH } from '../../protocol/Miniature.ts';
 import type {
-  LaneLook,
+  LaneStyle,
   Miniature,
   MiniatureLane,
   MiniatureOutcome,
-  Stretch,
+  MiniatureInterval,
 } from '../../protocol/Miniature.ts';
 
 const LANES_MAX = 3;
@@ -60,8 +60,8 @@ export function layoutMiniature(
   return {
     lanes: chooseLanes(model.lanes, late).map((lane) => layoutLane(lane, late, window)),
     servedFrom: Number.isFinite(servedUs) ? placeOf(servedUs, window) : null,
-    failing: worst ? stretchesOf(spansOf(worst.failing), window) : [],
-    disturbed: stretchesOf(
+    failing: worst ? intervalsOf(spansOf(worst.failing), window) : [],
+    disturbed: intervalsOf(
       model.faultSpans.map(({ startUs, endUs }) => ({ fromUs: startUs, toUs: endUs })),
       window,
     ),
@@ -117,13 +117,15 @@ function chooseLanes(
 }
 
 function layoutLane(lane: NodeLane, events: readonly TraceEvent[], window: Window): MiniatureLane {
-  const drawn = (span: Window, look: LaneLook, shard: number): MiniatureLane['spans'] =>
-    stretchesOf([span], window).map(([from, to]) => [from, to, look, shard]);
+  const drawn = (span: Window, look: LaneStyle, shard: number): MiniatureLane['spans'] =>
+    intervalsOf([span], window).map(([from, to]) => [from, to, look, shard]);
   const roles = spansOf(lane.role).flatMap((span) => {
     const { shard, isMaster } = readRole(span.value);
     return drawn(span, shard < 0 ? 'watcher' : isMaster ? 'master' : 'replica', shard);
   });
-  const copies = copiesOf(lane.node, events).flatMap((span) => drawn(span, 'copying', lane.shard));
+  const copies = fullSyncsOf(lane.node, events).flatMap((span) =>
+    drawn(span, 'copying', lane.shard),
+  );
   const stops = spansOf(lane.process).flatMap((span) =>
     drawn(span, span.value === ProcessState.paused ? 'paused' : 'dead', lane.shard),
   );
@@ -132,7 +134,7 @@ function layoutLane(lane: NodeLane, events: readonly TraceEvent[], window: Windo
 }
 
 /** Returns a node's full sync periods, each until the data is loaded or the sync is aborted. */
-function copiesOf(node: number, events: readonly TraceEvent[]): readonly Window[] {
+function fullSyncsOf(node: number, events: readonly TraceEvent[]): readonly Window[] {
   const own = events.filter(
     (event) => event.node === node && /^repl\.(fullresync|loaded|lost|failed)/.test(event.kind),
   );
@@ -168,7 +170,7 @@ function spansOf({ starts, ends, values, count }: SpanTrack): readonly Span[] {
 }
 
 /** Converts spans to thumbnail intervals, merging those that touch at this scale. */
-function stretchesOf(spans: readonly Window[], window: Window): readonly Stretch[] {
+function intervalsOf(spans: readonly Window[], window: Window): readonly MiniatureInterval[] {
   const stretches: [number, number][] = [];
   for (const { fromUs, toUs } of spans) {
     if (toUs <= window.fromUs || fromUs > window.toUs) continue;

@@ -1,55 +1,61 @@
 /** Formats the results of an experiment as text or JSON, using the same sentences as the page. */
 import { isolate } from '../../base/isolate.ts';
-import { addWords, wordsIn, type T } from '../../i18n/translate.ts';
+import { addStrings, translatorFor, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
-import { METRIC_NAMES, spreadOf } from '../../formats/questions/metrics.ts';
+import { METRIC_NAMES, distributionOf } from '../../formats/questions/metrics.ts';
 import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import { runsPlayed, type Experiment } from '../../analysis/experiments/Experiment.ts';
 import { checkRequirements } from '../../analysis/experiments/requirements.ts';
 import type { Losses, WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
 import { english } from '../../views/runs/english.ts';
-import { figureRows } from '../../views/runs/figureRows.ts';
-import { sayAnswer, sayInvalid, sayWarnings } from '../../views/runs/sayAnswer.ts';
-import { sayBasis } from '../../views/runs/sayBasis.ts';
+import { metricRows } from '../../views/runs/metricRows.ts';
+import {
+  describeAnswer,
+  describeInvalid,
+  describeWarnings,
+} from '../../views/runs/describeAnswer.ts';
+import { describeBasis } from '../../views/runs/describeBasis.ts';
 import {
   captionOf,
   sayChoice,
   sayRow,
-  saySpreadInline,
+  formatDistributionInline,
   withRange,
-} from '../../views/runs/sayQuestion.ts';
+} from '../../views/runs/describeQuestion.ts';
 import { textTable } from './textTable.ts';
 
 function englishWords(): T {
-  addWords('en', { runs: english });
-  return wordsIn('en');
+  addStrings('en', { runs: english });
+  return translatorFor('en');
 }
 
 export function answerText(inquiry: Experiment): string {
   const t = englishWords();
   const { many, search } = inquiry;
-  const { figures, cases } = figureRows(t, many);
+  const { figures, cases } = metricRows(t, many);
   const tables = cases.map(({ name, choices }) =>
     textTable([
       [name, ...figures.map((figure) => t(`runs.figure_${figure}`))],
       ...choices.map((choice) => [`  ${choice.name}`, ...choice.cells.map(withRange)]),
     ]),
   );
-  const sentences = [...sayAnswer(t, inquiry), ...sayWarnings(t, many)].map(isolate).join('\n');
+  const sentences = [...describeAnswer(t, inquiry), ...describeWarnings(t, many)]
+    .map(isolate)
+    .join('\n');
   const worst = search?.findings?.length ? [worstText(t, search)] : [];
-  const basis = sayBasis(t, many.question).map(isolate).join('\n');
+  const basis = describeBasis(t, many.question).map(isolate).join('\n');
   return [sentences, basis, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
 }
 
 /** Explains why the experiment is invalid, or returns an empty string if it is valid. */
 export function invalidText(inquiry: Experiment): string {
-  return sayInvalid(englishWords(), inquiry).join(' ');
+  return describeInvalid(englishWords(), inquiry).join(' ');
 }
 
 function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
   const cells = ({ lost, atRisk }: Losses): readonly string[] => [
-    saySpreadInline(t, 'lost', lost),
-    saySpreadInline(t, 'atRisk', atRisk),
+    formatDistributionInline(t, 'lost', lost),
+    formatDistributionInline(t, 'atRisk', atRisk),
   ];
   return textTable([
     [t('runs.worstTitle', { tried }), t('runs.figure_lost'), t('runs.figure_atRisk')],
@@ -79,7 +85,7 @@ export function answerJson(inquiry: Experiment, holds: boolean): string {
       name,
       faults,
       ...Object.fromEntries(
-        METRIC_NAMES.map((figure) => [figure, spreadOf(many.values(choice, inCase, figure))]),
+        METRIC_NAMES.map((figure) => [figure, distributionOf(many.values(choice, inCase, figure))]),
       ),
     })),
   }));
@@ -95,9 +101,9 @@ export function answerJson(inquiry: Experiment, holds: boolean): string {
     cures: search.cures,
   };
   const told = {
-    answer: sayAnswer(t, inquiry),
-    warnings: sayWarnings(t, many),
-    errors: sayInvalid(t, inquiry),
+    answer: describeAnswer(t, inquiry),
+    warnings: describeWarnings(t, many),
+    errors: describeInvalid(t, inquiry),
   };
   const counts = { runs: runsPlayed(inquiry), seeds, firstSeed, engineVersion: ENGINE_VERSION };
   return JSON.stringify({ holds, ...told, ...counts, choices, worst }, null, 2);

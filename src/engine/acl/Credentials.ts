@@ -6,7 +6,7 @@ import { findCommand } from '../server/dispatch.ts';
 import { kitOf } from '../server/kit.ts';
 import { DEFAULT_NAME, mayDoAll, type AclUser } from './AclUser.ts';
 import { userLines, usersAtStart, type Directives } from './configuredUsers.ts';
-import { checkAllUserCommandPerm } from './judge.ts';
+import { checkAllUserCommandPerm } from './permissions.ts';
 
 export interface Credentials {
   readonly user: string;

@@ -7,11 +7,11 @@ import { cString } from '../../base/cString.ts';
 import { nextHex, randomStream } from '../../base/random.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { configText } from '../server/config.ts';
-import { shownWord } from '../server/errors.ts';
+import { printableArgument } from '../server/errors.ts';
 import { error, OK, type Reply } from '../server/Reply.ts';
 import { log } from '../server/ServerState.ts';
 import { optionOf, readInteger } from '../server/table/arguments.ts';
-import { badWords } from '../server/table/badWords.ts';
+import { subcommandSyntaxError } from '../server/table/subcommandSyntaxError.ts';
 import { commandRow, containerRow, helpRow } from '../server/table/commandRow.ts';
 import { loadAclFile, saveAclFile, userLine } from './aclFile.ts';
 import { setUser, setUsers, usersInOrder } from './AclState.ts';
@@ -20,7 +20,7 @@ import { aclTable, CATEGORIES } from './commandTable.ts';
 import { dryRun } from './dryRun.ts';
 import { killClientsOfUser, killPubsubClientsIfNeeded } from './killClients.ts';
 import { ruleBookOf } from './ruleBookOf.ts';
-import { allowsByWord, hasSpaces } from './selectorRules.ts';
+import { allowsByFirstArgument, hasSpaces } from './selectorRules.ts';
 import { showLog, showUser } from './show.ts';
 import { changeUserByAll, mergeSelectorArguments, newUser } from './userRules.ts';
 
@@ -37,7 +37,7 @@ function setuser(call: Call): Reply {
   const book = ruleBookOf(server);
   const former = server.acl.shared.get(name);
   const changed = changeUserByAll(book, former ?? newUser(book, name), rules.value);
-  for (const rule of rules.value.filter((each) => allowsByWord(book, each)))
+  for (const rule of rules.value.filter((each) => allowsByFirstArgument(book, each)))
     log(world, server, 'warning', `${MISUSE} (offender: ${cString(rule)})`);
   if (!changed.ok) {
     const [rule, problem] = changed.error;
@@ -65,11 +65,11 @@ function deluser({ server, client, argv }: Call): Reply {
 
 function cat(call: Call): Reply {
   const { server, argv } = call;
-  if (argv.length > 3) return badWords(argv);
+  if (argv.length > 3) return subcommandSyntaxError(argv);
   if (argv.length === 2) return CATEGORIES;
   const category = optionOf(argv[2] as string);
   if (!CATEGORIES.includes(category))
-    return error(`ERR Unknown category '${shownWord(argv[2] as string, 128)}'`);
+    return error(`ERR Unknown category '${printableArgument(argv[2] as string, 128)}'`);
   return aclTable(server.kind)
     .commands.filter(({ categories }) => categories.includes(category))
     .map(({ name }) => name);
@@ -79,7 +79,7 @@ const BITS = 256;
 const BITS_MAX = 4096;
 
 function genpass({ world, server, argv }: Call): Reply {
-  if (argv.length > 3) return badWords(argv);
+  if (argv.length > 3) return subcommandSyntaxError(argv);
   const bits = argv.length === 3 ? readInteger(argv[2] as string) : BITS;
   if (typeof bits !== 'number') return bits;
   if (bits <= 0 || bits > BITS_MAX)

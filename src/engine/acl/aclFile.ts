@@ -21,7 +21,7 @@ import { ruleBookOf } from './ruleBookOf.ts';
 import { hasSpaces, type RuleBook } from './selectorRules.ts';
 import { changeUser, mergeSelectorArguments, newUser } from './userRules.ts';
 
-function placeOf(world: World, server: ServerState): readonly [host: number, path: string] {
+function aclFileLocation(world: World, server: ServerState): readonly [host: number, path: string] {
   const { host } = world.processes[server.process] as Process;
   return [host, pathOf(server.process, configText(server, 'aclfile'))];
 }
@@ -33,7 +33,7 @@ export function userLine({ kind }: ServerState, user: AclUser): string {
 
 /** @returns false when the disk is full */
 export function saveAclFile(world: World, server: ServerState): boolean {
-  const [host, path] = placeOf(world, server);
+  const [host, path] = aclFileLocation(world, server);
   const text = usersInOrder(server)
     .map((user) => `${userLine(server, user)}\n`)
     .join('');
@@ -48,7 +48,7 @@ export function saveAclFile(world: World, server: ServerState): boolean {
  * Differs from Redis: if the ACL file is missing at a node's first start, an empty one is created.
  */
 export function provideAclFile(world: World, server: ServerState): void {
-  const [host, path] = placeOf(world, server);
+  const [host, path] = aclFileLocation(world, server);
   if (readFile(world, host, path) === null) writeFile(world, host, path, { bytes: 0, shared: '' });
 }
 
@@ -65,7 +65,7 @@ export function loadAclFile(
   current: Client | null,
 ): string | null {
   const name = configText(server, 'aclfile');
-  const text = readFile(world, ...placeOf(world, server))?.shared;
+  const text = readFile(world, ...aclFileLocation(world, server))?.shared;
   if (typeof text !== 'string')
     return `Error loading ACLs, opening file '${name}': No such file or directory`;
   const read = readUsers(ruleBookOf(server), name, text);

@@ -6,12 +6,12 @@
 import { must } from '../../base/assert.ts';
 import { AOF_CLIENT_ID, type Client } from '../server/Client.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { GateOrder, type PlacedGate } from '../server/Extension.ts';
+import { GateOrder, type OrderedGate } from '../server/Extension.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { addAclLogEntry } from './aclLog.ts';
 import { mayDoAll, type AclUser } from './AclUser.ts';
-import { checkAllUserCommandPerm, type Denial } from './judge.ts';
+import { checkAllUserCommandPerm, type Denial } from './permissions.ts';
 
 /**
  * The master's connection is unrestricted. Commands loaded from an AOF bypass the gates, and only
@@ -25,16 +25,16 @@ function isFree({ kind, id }: Client): boolean {
  * The user whose permissions apply to a client's commands. Null if no check is needed, because the
  * client is our master or every user is unrestricted.
  */
-export function judgedUser({ server, client }: Pick<Call, 'server' | 'client'>): AclUser | null {
+export function userToCheck({ server, client }: Pick<Call, 'server' | 'client'>): AclUser | null {
   if (server.acl.isFree || isFree(client)) return null;
   const user = must(server.acl.shared.get(client.user), 'a client of a deleted user is closed');
   return mayDoAll(user) ? null : user;
 }
 
 /** Checks the permissions and records any denial in the ACL log. */
-function refusedFor(call: Call, spec: CommandSpec): Denial['reason'] | null {
+function checkAndLogDenial(call: Call, spec: CommandSpec): Denial['reason'] | null {
   const { server, client, argv } = call;
-  const user = judgedUser(call);
+  const user = userToCheck(call);
   const denial = user === null ? null : checkAllUserCommandPerm(server.kind, user, spec, argv);
   if (denial === null) return null;
   const { reason, at } = denial;
@@ -51,7 +51,7 @@ const REFUSED = 'NOPERM this user has no permissions to';
 
 function aclGate(call: Call, spec: CommandSpec): ErrorReply | null {
   if (call.server.acl.isFree) return null;
-  const reason = refusedFor(call, spec);
+  const reason = checkAndLogDenial(call, spec);
   if (reason === null) return null;
   if (reason === 'command') return error(`${REFUSED} run the '${spec.name}' command`);
   return error(`${REFUSED} access one of the ${reason}s used as arguments`);
@@ -68,7 +68,7 @@ const WHY: Readonly<Record<Denial['reason'], string>> = {
 
 /** Rechecks a queued command, because its permissions may have been revoked before EXEC. */
 export function refusalInExec(call: Call, spec: CommandSpec): ErrorReply | null {
-  const reason = refusedFor(call, spec);
+  const reason = checkAndLogDenial(call, spec);
   return reason === null ? null : error(CHANGED + WHY[reason]);
 }
 
@@ -79,8 +79,8 @@ export function refusalInExec(call: Call, spec: CommandSpec): ErrorReply | null 
 function isIdle(server: ServerState): boolean {
   if (server.acl.isFree) return true;
   for (const client of server.clients.values())
-    if (judgedUser({ server, client }) !== null) return false;
+    if (userToCheck({ server, client }) !== null) return false;
   return true;
 }
 
-export const aclGates: readonly PlacedGate[] = [{ at: GateOrder.acl, gate: aclGate, isIdle }];
+export const aclGates: readonly OrderedGate[] = [{ at: GateOrder.acl, gate: aclGate, isIdle }];

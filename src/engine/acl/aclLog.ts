@@ -10,9 +10,9 @@ import { configNumber } from '../server/config.ts';
 import type { LogEntry } from './AclState.ts';
 
 /** ACL_LOG_GROUPING_MAX_TIME_DELTA. */
-const TOGETHER_MS = 60_000;
+const GROUPING_WINDOW_MS = 60_000;
 /** Number of recent entries that are searched for a match. */
-const LOOKED_AT = 10;
+const ENTRIES_SEARCHED = 10;
 
 export type Refused = Pick<LogEntry, 'reason' | 'context' | 'object' | 'username'>;
 
@@ -22,8 +22,8 @@ export function addAclLogEntry({ world, server, client, argv }: Call, refused: R
   const atMs = serverMs(world, server);
   const line = catClientInfoString(world, server, client, argv);
   const former = acl.log
-    .slice(0, LOOKED_AT)
-    .find((entry) => isLike(entry, refused) && Math.abs(entry.atMs - atMs) <= TOGETHER_MS);
+    .slice(0, ENTRIES_SEARCHED)
+    .find((entry) => isLike(entry, refused) && Math.abs(entry.atMs - atMs) <= GROUPING_WINDOW_MS);
   const entry: LogEntry = { ...refused, count: (former?.count ?? 0) + 1, atMs, client: line };
   const others = acl.log.filter((each) => each !== former);
   const entriesMax = former === undefined ? configNumber(server, 'acllog-max-len') : Infinity;

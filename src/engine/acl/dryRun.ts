@@ -6,25 +6,26 @@
  */
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { arityFits, commandOf } from '../server/dispatch.ts';
-import { shownWord, wrongArity } from '../server/errors.ts';
+import { printableArgument, wrongArity } from '../server/errors.ts';
 import { error, OK, type Reply } from '../server/Reply.ts';
 import { commandRow } from '../server/table/commandRow.ts';
 import { aclTable, findAclCommand } from './commandTable.ts';
-import { checkAllUserCommandPerm } from './judge.ts';
+import { checkAllUserCommandPerm } from './permissions.ts';
 
 export function dryRun({ server, argv }: Call): Reply {
   const [, , name = '', ...words] = argv;
   const user = server.acl.shared.get(name);
-  if (user === undefined) return error(`ERR User '${shownWord(name)}' not found`);
+  if (user === undefined) return error(`ERR User '${printableArgument(name)}' not found`);
   const found = commandOf(server, words);
   const spec = 'error' in found ? absentCommand({ server }, words) : found;
-  if (spec === undefined) return error(`ERR Command '${shownWord(words[0] as string)}' not found`);
+  if (spec === undefined)
+    return error(`ERR Command '${printableArgument(words[0] as string)}' not found`);
   if (!arityFits(spec, words.length)) return wrongArity(spec.name);
   const denial = checkAllUserCommandPerm(server.kind, user, spec, words);
   if (denial === null) return OK;
   const refused = 'This user has no permissions to';
   if (denial.reason === 'command') return `${refused} run the '${spec.name}' command`;
-  return `${refused} access the '${shownWord(words[denial.at] as string)}' ${denial.reason}`;
+  return `${refused} access the '${printableArgument(words[denial.at] as string)}' ${denial.reason}`;
 }
 
 function absentCommand(

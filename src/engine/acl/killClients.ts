@@ -9,7 +9,7 @@ import { closeClient } from '../server/clients.ts';
 import { closeSoon } from '../server/output.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { DEFAULT_NAME, type AclUser } from './AclUser.ts';
-import { mayHear } from './judge.ts';
+import { mayAccessChannel } from './permissions.ts';
 
 /**
  * Closes the clients of a deleted user. Source: acl.c, ACLFreeUserAndKillClients.
@@ -51,7 +51,7 @@ function hasLostChannel({ subscriptions }: Client, heard: readonly string[]): bo
   if (subscriptions === null) return false;
   const { channels, patterns, shardChannels } = subscriptions;
   return (
-    [...patterns].some((pattern) => !mayHear(heard, pattern, true)) ||
-    [...channels, ...shardChannels].some((channel) => !mayHear(heard, channel, false))
+    [...patterns].some((pattern) => !mayAccessChannel(heard, pattern, true)) ||
+    [...channels, ...shardChannels].some((channel) => !mayAccessChannel(heard, channel, false))
   );
 }

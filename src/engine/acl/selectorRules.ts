@@ -30,7 +30,7 @@ export function newSelector({ areChannelsOpen }: RuleBook): Selector {
 type Changed = Result<Selector>;
 
 export function changeSelector(book: RuleBook, selector: Selector, rule: string): Changed {
-  const whole = WHOLE.get(optionOf(rule));
+  const whole = PARAMETERLESS_RULES.get(optionOf(rule));
   if (whole !== undefined) return ok({ ...selector, ...whole });
   switch (rule[0]) {
     case '~':
@@ -54,7 +54,10 @@ const EVERYTHING = { commands: ALL_COMMANDS, firstWords: {} };
 const NOTHING = { commands: NO_COMMANDS, firstWords: {} };
 
 /** Rules that take no parameter. */
-const WHOLE: ReadonlyMap<string, Partial<Selector>> = new Map<string, Partial<Selector>>([
+const PARAMETERLESS_RULES: ReadonlyMap<string, Partial<Selector>> = new Map<
+  string,
+  Partial<Selector>
+>([
   ['allkeys', ALL_KEYS],
   ['~*', ALL_KEYS],
   ['resetkeys', { keys: [] }],
@@ -122,7 +125,7 @@ function changeCommand(book: RuleBook, selector: Selector, rule: string): Change
   const bar = name.lastIndexOf('|');
   const command = findAclCommand(book.table, name);
   if (rule[0] === '+' && bar >= 0)
-    return addWithWord(book, selector, name.slice(0, bar), name.slice(bar + 1));
+    return addWithFirstArgument(book, selector, name.slice(0, bar), name.slice(bar + 1));
   return command === undefined
     ? fail(PROBLEMS.unknown)
     : ok(withCommand(book, selector, command, rule[0] === '+'));
@@ -141,7 +144,12 @@ function withCommand(
 }
 
 /** Allows a subcommand, or a command only with this first argument. */
-function addWithWord(book: RuleBook, selector: Selector, parent: string, word: string): Changed {
+function addWithFirstArgument(
+  book: RuleBook,
+  selector: Selector,
+  parent: string,
+  word: string,
+): Changed {
   const command = findAclCommand(book.table, parent);
   if (command === undefined) return fail(PROBLEMS.unknown);
   if (command.name.includes('|')) return fail(PROBLEMS.wordOfSubcommand);
@@ -161,7 +169,7 @@ function addWithWord(book: RuleBook, selector: Selector, parent: string, word: s
  * Whether a rule allows a command only with a given first argument. Redis logs a warning for each
  * such rule.
  */
-export function allowsByWord({ table }: RuleBook, rule: string): boolean {
+export function allowsByFirstArgument({ table }: RuleBook, rule: string): boolean {
   const [, parent = '', word = ''] = /^\+([^|@][^|]*)\|([^|]+)$/.exec(cString(rule)) ?? [];
   const command = findAclCommand(table, parent);
   return word !== '' && command !== undefined && command.subcommands.length === 0;

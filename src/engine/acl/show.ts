@@ -9,7 +9,7 @@ import { serverMs } from '../server/clock.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { OK, type Reply } from '../server/Reply.ts';
 import { isOption, readInteger } from '../server/table/arguments.ts';
-import { badWords } from '../server/table/badWords.ts';
+import { subcommandSyntaxError } from '../server/table/subcommandSyntaxError.ts';
 import type { LogEntry } from './AclState.ts';
 import type { Selector } from './AclUser.ts';
 import { describeChannels, describeCommands, describeKeys, flagsOf } from './describe.ts';
@@ -45,7 +45,7 @@ const ENTRIES = 10;
 
 export function showLog(call: Call): Reply {
   const { world, server, argv } = call;
-  if (argv.length > 3) return badWords(argv);
+  if (argv.length > 3) return subcommandSyntaxError(argv);
   if (isOption(argv[2], 'reset')) {
     server.acl.log = [];
     return OK;

@@ -5,12 +5,12 @@
  */
 import type { Call } from '../server/CommandSpec.ts';
 import { commandOf } from '../server/dispatch.ts';
-import { judgedUser } from './aclGate.ts';
-import { mayReadAllKeys } from './judge.ts';
+import { userToCheck } from './aclGate.ts';
+import { mayReadAllKeys } from './permissions.ts';
 
 /** Whether the running command may read keys that are not among its arguments. */
 export function mayFollowPatterns(call: Call): boolean {
-  const user = judgedUser(call);
+  const user = userToCheck(call);
   if (user === null) return true;
   const spec = commandOf(call.server, call.argv);
   return !('error' in spec) && mayReadAllKeys(call.server.kind, user, spec, call.argv);

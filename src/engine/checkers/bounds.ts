@@ -5,7 +5,7 @@
 import { holdsData } from '../../protocol/deployment.ts';
 import { nameOf } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { ConnState, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { ConnState, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { broken, type Finding } from './Finding.ts';
 
 export function checkBounds(world: World): Finding[] {
@@ -20,7 +20,7 @@ export function checkBounds(world: World): Finding[] {
     ['stalled directions', world.net.stalls.size, 0],
     ['connections', openConnections(world), 16 + 4 * pairs + (clients + 8) * nodes],
     ['client connections', conns.length - world.clients.freeConns.length, (clients + 8) * nodes],
-    ['endpoints', world.clients.endpoints.length, Math.max(nodes, toldPlaces(world))],
+    ['endpoints', world.clients.endpoints.length, Math.max(nodes, announcedAddressCount(world))],
   ];
   const findings = limits
     .filter(([, value, limit]) => value > limit)
@@ -33,7 +33,7 @@ export function checkBounds(world: World): Finding[] {
  * Number of addresses that nodes have or once announced. Clients may have been redirected to any of
  * them.
  */
-function toldPlaces({ bus }: World): number {
+function announcedAddressCount({ bus }: World): number {
   return new Set(bus.addresses.rows.map(({ ip, port }) => `${ip}:${port}`)).size;
 }
 
@@ -70,6 +70,6 @@ function openConnections(world: World): number {
   const { net } = world;
   let open = 0;
   for (let conn = 0; conn < net.used; conn++)
-    if (net.words[conn * 2 * SOCKET_WORDS + Word.state] !== ConnState.free) open++;
+    if (net.words[conn * 2 * SOCKET_FIELDS + SocketField.state] !== ConnState.free) open++;
   return open;
 }

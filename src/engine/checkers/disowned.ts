@@ -6,7 +6,7 @@ import { members } from './members.ts';
  * there is none. Masters announce only the slots they own, never those they gave up, so other nodes
  * do not notice. redis-cli does notice, because it asks each master for its own slots.
  */
-export function whoMissesSlots(world: World): number {
+export function findMemberWithDisownedSlot(world: World): number {
   const all = members(world).filter(({ isStranger }) => !isStranger);
   const byColumn = new Map(all.map((member) => [member.column, member]));
   const missing = all.find(({ cluster: { owner: owners } }) =>

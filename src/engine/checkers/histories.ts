@@ -4,7 +4,7 @@
  * two backlogs overlap, they must hold the same commands.
  */
 import { nameOf } from '../kernel/Process.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { peerSocket } from '../network/sockets.ts';
 import type { World } from '../kernel/World.ts';
 import { isLinkUp, masterIndex, replicationOffset } from '../replication/role.ts';
@@ -32,7 +32,7 @@ export function checkHistories(world: World): Finding[] {
  * After convergence, also checks that both have the same replication ID, that the replica lacks
  * only the bytes in flight (a PING), and that both backlogs hold the same commands.
  */
-export function checkHistoriesAtRest(world: World): Finding[] {
+export function checkConvergedHistories(world: World): Finding[] {
   const findings = checkHistories(world);
   forEachLink(world, (replica, master, names) => {
     const mine = replica.replication;
@@ -41,7 +41,7 @@ export function checkHistoriesAtRest(world: World): Finding[] {
     const isSecond = mine.masterId === theirs.replId2 && offset <= theirs.secondReplOffset;
     if (mine.masterId !== theirs.replId && !isSecond)
       findings.push(broken('histories', `${names}: another replication id`));
-    else if (offset + onTheWay(world, replica) < end)
+    else if (offset + bytesInFlight(world, replica) < end)
       findings.push(broken('histories', `${names}: ${offset} falls short of ${end}`));
     else if (!haveSameTail(replica, master))
       findings.push(broken('histories', `${names}: the backlogs hold other commands`));
@@ -55,11 +55,11 @@ function isFed({ replication: { socket } }: ServerState, master: ServerState): b
 }
 
 /** Bytes that the master has written and the replica has not read. */
-function onTheWay(world: World, replica: ServerState): number {
+function bytesInFlight(world: World, replica: ServerState): number {
   const { socket } = replica.replication;
   return socket < 0
     ? 0
-    : (world.net.words[(socket ^ 1) * SOCKET_WORDS + Word.queuedBytes] as number);
+    : (world.net.words[(socket ^ 1) * SOCKET_FIELDS + SocketField.queuedBytes] as number);
 }
 
 function forEachLink(

@@ -18,7 +18,7 @@ export function checkLosses(world: World): Finding[] {
  * The ledger classifies writes by log position. This compares its result with the masters' actual
  * values.
  */
-export function checkLossesAtRest(world: World): Finding[] {
+export function checkConvergedLosses(world: World): Finding[] {
   const { log, keys } = world.ledger;
   const { classifier } = countWrites(world);
   let wrong = 0;

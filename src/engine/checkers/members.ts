@@ -1,5 +1,5 @@
 /** Collects each cluster member's own view for the checkers. It only reads the world. */
-import { cellOf, NOBODY, processOf } from '../cluster/BusTable.ts';
+import { cellOf, NO_COLUMN, processOf } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -10,7 +10,7 @@ export interface Member {
   readonly process: number;
   /** Column of the member's own node ID. */
   readonly column: number;
-  /** Column of the member's master in its own view, or `NOBODY` if it is a master. */
+  /** Column of the member's master in its own view, or `NO_COLUMN` if it is a master. */
   readonly master: number;
   readonly configEpoch: number;
   /** True if the member knows no other node. */
@@ -22,7 +22,7 @@ export function members(world: World): Member[] {
   const all: Member[] = [];
   for (const server of world.servers) {
     const cluster = server?.cluster;
-    if (!server || !cluster || cluster.myself === NOBODY) continue;
+    if (!server || !cluster || cluster.myself === NO_COLUMN) continue;
     const cell = cellOf(world.bus, server.process, cluster.myself);
     all.push({
       server,

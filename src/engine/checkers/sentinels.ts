@@ -11,13 +11,13 @@ import { nodeAt } from '../sentinel/addresses.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
 import { broken, excepted, type Finding } from './Finding.ts';
 
-interface Opinion {
+interface SentinelView {
   readonly sentinel: string;
   readonly master: Master;
 }
 
 export function checkSentinels(world: World): Finding[] {
-  const byName = new Map<string, Opinion[]>();
+  const byName = new Map<string, SentinelView[]>();
   for (const server of world.servers) {
     const sentinel = nameOf(world, server?.process ?? -1);
     for (const master of server?.sentinel?.masters ?? [])
@@ -26,7 +26,7 @@ export function checkSentinels(world: World): Finding[] {
   return [...byName.values()].flatMap((opinions) => checkMaster(world, opinions));
 }
 
-function checkMaster(world: World, opinions: readonly Opinion[]): Finding[] {
+function checkMaster(world: World, opinions: readonly SentinelView[]): Finding[] {
   const [first] = opinions;
   if (first === undefined) return [];
   const { name } = first.master;
@@ -44,7 +44,7 @@ function checkMaster(world: World, opinions: readonly Opinion[]): Finding[] {
   return [...findings, ...checkRoles(world, nodeAt(world, first.master), opinions)];
 }
 
-function checkRoles(world: World, master: number, opinions: readonly Opinion[]): Finding[] {
+function checkRoles(world: World, master: number, opinions: readonly SentinelView[]): Finding[] {
   const seen = new Set(
     opinions.flatMap((one) => one.master.replicas.map((replica) => nodeAt(world, replica))),
   );

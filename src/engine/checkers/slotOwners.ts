@@ -27,7 +27,7 @@ export function checkSlotOwners(world: World): Finding[] {
           nameOf(world, (each as Member).column),
         );
         const detail = `slot ${slot}, epoch ${epoch}: ${names.join(' and ')}`;
-        const isHeard = haveHeard(world, masters[i] as Member, masters[j] as Member);
+        const isHeard = knowEachOthersEpoch(world, masters[i] as Member, masters[j] as Member);
         findings.push(
           isHeard ? broken('slotOwners', detail) : excepted('slotOwners', 'unheardEpoch', detail),
         );
@@ -41,7 +41,7 @@ export function checkSlotOwners(world: World): Finding[] {
  * Whether either master knows the other's epoch. `elections.ts` checks that no two are elected in
  * the same epoch.
  */
-function haveHeard({ bus }: World, one: Member, other: Member): boolean {
+function knowEachOthersEpoch({ bus }: World, one: Member, other: Member): boolean {
   const knows = (who: Member, whom: Member): boolean =>
     bus.configEpoch[cellOf(bus, who.process, whom.column)] === whom.configEpoch;
   return knows(one, other) || knows(other, one);

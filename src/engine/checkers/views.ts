@@ -21,7 +21,7 @@ export function checkViews(world: World): Finding[] {
     ...strangers.map(({ column }) => excepted('views', 'stranger', nameOf(world, column))),
     ...checkOwners(world, known),
     ...checkRoles(world, known),
-    ...checkBeliefs(world, known),
+    ...checkNodeFlags(world, known),
     ...checkStates(world, known),
   ];
 }
@@ -159,7 +159,7 @@ function checkRoles(world: World, known: readonly Member[]): Finding[] {
  * Checks that no running node is flagged as failing, and that recorded roles match each node's own
  * view.
  */
-function checkBeliefs(world: World, known: readonly Member[]): Finding[] {
+function checkNodeFlags(world: World, known: readonly Member[]): Finding[] {
   const findings: Finding[] = [];
   const { bus } = world;
   const bad = NodeFlag.pfail | NodeFlag.fail | NodeFlag.handshake | NodeFlag.noaddr;
@@ -188,7 +188,7 @@ function checkStates(world: World, known: readonly Member[]): Finding[] {
   for (const member of known) {
     const { server, cluster, column } = member;
     const owners = [...ownersIn(member)];
-    // Redis uses its flags: FAIL for coverage, and FAIL or PFAIL for the quorum. `checkBeliefs`
+    // Redis uses its flags: FAIL for coverage, and FAIL or PFAIL for the quorum. `checkNodeFlags`
     // checks the flags of running nodes.
     const lacks = (owner: number, flags: number): boolean =>
       !isAlive(world, owner) && hasFlag(world, member, owner, flags);

@@ -47,7 +47,12 @@ import { connectClient } from './logins.ts';
 const TRIES_MAX = 16;
 const BACKOFF_US = 100_000;
 /** Errors after which a command is retried. */
-const PASSING: ReadonlySet<string> = new Set(['CLUSTERDOWN', 'TRYAGAIN', 'LOADING', 'READONLY']);
+const TRANSIENT_ERRORS: ReadonlySet<string> = new Set([
+  'CLUSTERDOWN',
+  'TRYAGAIN',
+  'LOADING',
+  'READONLY',
+]);
 const TIMEOUT_US = 1_000_000;
 
 /** One recorded connection. */
@@ -221,7 +226,7 @@ function onError(world: World, conn: Connection, client: ReplayClient, text: str
   noteError(world, failedCommand(client), false, code);
   // The assumed master is a replica.
   if (code === 'READONLY') requestRefresh(world, conn.endpoint, 0);
-  const isPassing = PASSING.has(code);
+  const isPassing = TRANSIENT_ERRORS.has(code);
   if (isPassing && client.tries < TRIES_MAX) return backOff(world, conn.owner);
   // A recorded command may be invalid, so an error counts as its final reply.
   writeObserver.current.replayed(world, conn.owner, 'refused');

@@ -16,7 +16,7 @@ import {
 } from '../connections/connections.ts';
 import { startReplay } from './Replay.ts';
 import { askReplicas } from './sentinel/search.ts';
-import { stopAsking } from './sentinel/watched.ts';
+import { stopDiscovery } from './sentinel/routing.ts';
 import { forgetSlots, onSlotsLearnt, requestRefresh } from './slotCache.ts';
 import { timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitingOp } from './waitTags.ts';
@@ -156,7 +156,7 @@ function stopClients(world: World): void {
     }
   }
   for (const ops of load.waiting) for (const op of ops) abandonOp(world, op);
-  if (asksSentinels) for (const op of stopAsking(world)) abandonOp(world, op);
+  if (asksSentinels) for (const op of stopDiscovery(world)) abandonOp(world, op);
 }
 
 function abandonOp(world: World, op: number): void {

@@ -4,7 +4,7 @@
  */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { isOpen, takeEvents } from '../network/sockets.ts';
 import { flushConnections, onConnectionSocket, onTick } from '../connections/connections.ts';
 import { onTimer, runTimer, TimerKind } from '../connections/timers.ts';
@@ -23,7 +23,10 @@ export function runClients(world: World, process: Process): void {
 
 function handleSocket(world: World, process: Process, socket: number): void {
   const { net } = world;
-  if (net.words[socket * SOCKET_WORDS + Word.process] !== process.index || !isOpen(net, socket))
+  if (
+    net.words[socket * SOCKET_FIELDS + SocketField.process] !== process.index ||
+    !isOpen(net, socket)
+  )
     return;
   onConnectionSocket(world, world.clients, socket, takeEvents(net, socket));
 }

@@ -5,7 +5,7 @@
  * general path.
  */
 import type { World } from '../kernel/World.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { acknowledgeRead, generationOf, isOpen } from '../network/sockets.ts';
 import { freeSegment } from '../network/table.ts';
 import { isClear, noteReceived, onNetArrive } from '../network/transmit.ts';
@@ -19,7 +19,7 @@ import { flushConnections, takeReplies } from '../connections/connections.ts';
 export function onReplyArrive(world: World, from: number, generation: number, seg: number): void {
   const { net, clients } = world;
   const to = from ^ 1;
-  const conn = clients.conns[net.words[to * SOCKET_WORDS + Word.ref] as number];
+  const conn = clients.conns[net.words[to * SOCKET_FIELDS + SocketField.ref] as number];
   const isExpected =
     conn !== undefined &&
     conn.socket === to &&

@@ -10,7 +10,7 @@ import { recallTextsWith } from '../keyspace/packRecords.ts';
 import { bulkBytes, digits, recallCommandsWith, type Command } from '../server/Command.ts';
 
 /** Number of cached keys. Keys with higher numbers are built each time. */
-const REMEMBERED = 131_072;
+const CACHED_KEYS = 131_072;
 
 const texts: string[] = [];
 const slots: number[] = [];
@@ -19,14 +19,14 @@ const values: string[] = [];
 const makers: number[] = [];
 
 export function keyText(key: number): string {
-  if (key >= REMEMBERED) return `key:${key}`;
+  if (key >= CACHED_KEYS) return `key:${key}`;
   remember(key);
   return texts[key] as string;
 }
 
 /** Hash slot of `key:<n>`, which has no hash tag. */
 export function keySlotOf(key: number): number {
-  if (key >= REMEMBERED) return crc16(`key:${key}`) % SLOT_COUNT;
+  if (key >= CACHED_KEYS) return crc16(`key:${key}`) % SLOT_COUNT;
   remember(key);
   return slots[key] as number;
 }
@@ -43,7 +43,7 @@ function remember(key: number): void {
 
 /** The number under which servers may cache `key:<n>`; undefined for keys beyond the cache. */
 function numberOfKey(key: number): number | undefined {
-  return key < REMEMBERED ? key : undefined;
+  return key < CACHED_KEYS ? key : undefined;
 }
 
 /** The write number of a read command. */
@@ -135,7 +135,7 @@ function keyLength(key: number): number {
 
 /** The value for a write to a key. Reuses the key's most recently built value if it matches. */
 function valueAt(key: number, write: number, valueBytes: number): string {
-  if (key >= REMEMBERED || valueBytes < IDENTITY) return valueOf(write, valueBytes);
+  if (key >= CACHED_KEYS || valueBytes < IDENTITY) return valueOf(write, valueBytes);
   const known = values[key] as string;
   const identity = write % IDENTITIES;
   if (makers[key] === identity && known.length === valueBytes) return known;

@@ -2,7 +2,7 @@
  * The life cycle of one operation of a cluster-aware client: routing by the slot cache,
  * redirections, errors and back-off, until it gets a reply or gives up.
  *
- * The reaction to each failure is defined by data (`Conduct.ts`). In all clients, MOVED updates the
+ * The reaction to each failure is defined by data (`ClientPolicy.ts`). In all clients, MOVED updates the
  * slot and ASK is followed once with ASKING.
  */
 import { nextBelow } from '../../base/random.ts';
@@ -12,8 +12,8 @@ import type { Command } from '../server/Command.ts';
 import type { Reply } from '../server/Reply.ts';
 import { anyEndpoint } from './ClientsState.ts';
 import { clientOf } from './clientOf.ts';
-import { clientTimeoutUs, conductOf } from './conductOf.ts';
-import { pauseUs, type PassingError, type Pause } from './Conduct.ts';
+import { clientTimeoutUs, policyOf } from './policyOf.ts';
+import { pauseUs, type TransientError, type Pause } from './ClientPolicy.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { redirectedTo } from '../connections/endpoints.ts';
 import { NO_TAG, queueOn, serveConnections, type DownReason } from '../connections/connections.ts';
@@ -29,7 +29,7 @@ import {
   type SlotGroup,
 } from './slotCache.ts';
 import { parkedOperations } from './sentinel/parked.ts';
-import { leaveOut, leaveReplica, routeWatched } from './sentinel/watched.ts';
+import { excludeReplica, leaveReplica, routeViaSentinel } from './sentinel/routing.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitCommand, waitingOp, waitTag } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
@@ -39,14 +39,14 @@ import { onLoadingCheckReply, startLoadingCheck } from './loadingCheck.ts';
 /** Delay before a retry after an unusable redirection address or a redirection loop. */
 const REDIRECTED: Pause = { fixed: 100 };
 /** Polling interval of a retry that waits for the slot map, in µs. */
-const LOOK_US = 5_000;
+const POLL_US = 5_000;
 /** The highest number that `tries` can hold. */
 const TRIES_COUNTED = 255;
 
 /** Sends an operation to the node that serves its slot according to the slot cache. */
 function routeOperation(world: World, op: number): void {
   const { load, stream, asksSentinels } = world.clients;
-  if (asksSentinels) return routeWatched(world, op);
+  if (asksSentinels) return routeViaSentinel(world, op);
   if (load.setup.library !== undefined) refreshIfOld(world);
   const group = groupFor(world, op);
   if (group === undefined) {
@@ -92,7 +92,7 @@ function clientConnection(world: World, op: number, endpoint: number): Connectio
   const conn = connectClient(world, ConnUse.workload, client, endpoint);
   while (mine.length < endpoint) mine.push(-1);
   mine[endpoint] = conn.index;
-  if (conductOf(world).waitsForLoading === true) startLoadingCheck(world, conn);
+  if (policyOf(world).waitsForLoading === true) startLoadingCheck(world, conn);
   return conn;
 }
 
@@ -142,7 +142,7 @@ function onError(world: World, conn: Connection, op: number, text: string): void
   if (code === 'MOVED' || code === 'ASK') return onRedirect(world, conn, op, code, text);
   noteError(world, failedCommand(world, op), false, code);
   if (code === 'READONLY' && world.clients.asksSentinels) leaveReplica(world, conn.owner);
-  const retry = conductOf(world).replies[code as PassingError];
+  const retry = policyOf(world).replies[code as TransientError];
   if (retry === undefined || tries >= retry.tries) return giveUp(world, op);
   if (retry.refreshes === true) requestRefresh(world, conn.endpoint, conn.owner);
   backOff(world, op, retry.pause, tries);
@@ -167,7 +167,7 @@ function onRedirect(
   const [, slotText = '', address = ''] = text.split(' ');
   noteRedirect(world, code === 'ASK' ? 'ask' : 'moved', Number(slotText), conn.endpoint);
   const tries = load.tries[op] as number;
-  const { redirections, redirectionsPause = Infinity } = conductOf(world);
+  const { redirections, redirectionsPause = Infinity } = policyOf(world);
   if (tries >= redirections) {
     noteError(world, failedCommand(world, op), false, code);
     return giveUp(world, op);
@@ -189,9 +189,9 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
   const { load } = world.clients;
   const mine = load.conns[owner];
   if (mine !== undefined && mine[endpoint] === index) mine[endpoint] = -1;
-  if (world.clients.asksSentinels) leaveOut(world, owner, endpoint);
+  if (world.clients.asksSentinels) excludeReplica(world, owner, endpoint);
   if (tags.length === 0) return;
-  const { lost } = conductOf(world);
+  const { lost } = policyOf(world);
   const waiting = tags.map((tag) => (tag < 0 ? waitingOp(load.waited, conn, tag) : -1));
   if (lost.refreshes === true && lost.dials === undefined) requestRefresh(world, endpoint, owner);
   if (reason === 'refused' || reason === 'connectTimeout') noteLostNode(world, endpoint);
@@ -209,7 +209,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
 /** Handles the loss of an operation's connection before a reply arrived. */
 function onLost(world: World, op: number, endpoint: number, reason: DownReason): void {
   const { load } = world.clients;
-  const { lost, resends } = conductOf(world);
+  const { lost, resends } = policyOf(world);
   const { dials = 1, giveUpMs = Infinity } = lost;
   const hasLeft = reason === 'closed' || reason === 'timeout';
   const before = load.tries[op] as number;
@@ -254,7 +254,7 @@ function retryIn(world: World, client: number, waitUs: number): void {
  */
 function retry(world: World, op: number): void {
   const { cache, load, stream } = world.clients;
-  if (conductOf(world).retriesAt === 'owner' || cache.groups.length === 0)
+  if (policyOf(world).retriesAt === 'owner' || cache.groups.length === 0)
     return routeOperation(world, op);
   const group = cache.groups[nextBelow(world.random, stream, cache.groups.length)] as SlotGroup;
   sendOperation(world, op, group.master, load.isWrite[op] === 0 && load.setup.readFromReplicas);
@@ -286,8 +286,8 @@ function finish(world: World, op: number): void {
 onTimer(TimerKind.retry, (world, client, generation) => {
   const { load } = world.clients;
   if (generation !== load.generation) return;
-  if (conductOf(world).awaitsMap && world.clients.cache.isRefreshing)
-    return retryIn(world, client, LOOK_US);
+  if (policyOf(world).awaitsMap && world.clients.cache.isRefreshing)
+    return retryIn(world, client, POLL_US);
   const ops = load.waiting[client] as number[];
   load.waiting[client] = [];
   for (const op of ops) retry(world, op);

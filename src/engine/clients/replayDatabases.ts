@@ -53,7 +53,7 @@ export function endSelecting({ databases }: Client): boolean {
 }
 
 export function isSelected({ databases }: Client, endpoint: number): void {
-  if (databases !== undefined) place(databases, endpoint, databases.wanted);
+  if (databases !== undefined) setDatabase(databases, endpoint, databases.wanted);
 }
 
 /** Tracks the database after a recorded command succeeded, because SELECT and RESET change it. */
@@ -61,15 +61,15 @@ export function followSelect(client: Client, endpoint: number, argv: readonly st
   const name = argv[0]?.toLowerCase();
   if (name !== 'select' && name !== 'reset') return;
   const databases = want(client, Number(argv[1] ?? 0));
-  if (databases !== undefined) place(databases, endpoint, databases.wanted);
+  if (databases !== undefined) setDatabase(databases, endpoint, databases.wanted);
 }
 
 /** A new connection begins in database 0. */
 export function leaveDatabase({ databases }: Client, endpoint: number): void {
-  if (databases !== undefined) place(databases, endpoint, 0);
+  if (databases !== undefined) setDatabase(databases, endpoint, 0);
 }
 
-function place({ at }: ReplayDatabases, endpoint: number, db: number): void {
+function setDatabase({ at }: ReplayDatabases, endpoint: number, db: number): void {
   while (at.length < endpoint) at.push(0);
   at[endpoint] = db;
 }

@@ -11,7 +11,7 @@ import type { World } from '../kernel/World.ts';
 import type { Command } from '../server/Command.ts';
 import type { Reply } from '../server/Reply.ts';
 import { anyEndpoint } from './ClientsState.ts';
-import { conductOf } from './conductOf.ts';
+import { policyOf } from './policyOf.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { endpointAt } from '../connections/endpoints.ts';
 import { queueOn, releaseConnection, serveConnections } from '../connections/connections.ts';
@@ -104,7 +104,7 @@ export function requestRefresh(world: World, avoid: number, client?: number): vo
   if (asksSentinels) return searchMasters(world, client);
   if (cache.isRefreshing || (load.setup.fixedAddress === true && cache.isLoaded)) return;
   cache.isRefreshing = true;
-  const at = Math.max(world.nowUs, cache.startedUs + conductOf(world).map.gapMs * 1000);
+  const at = Math.max(world.nowUs, cache.startedUs + policyOf(world).map.gapMs * 1000);
   if (at <= world.nowUs) return startRefresh(world, avoid);
   const slot = timerSlot(TimerKind.refresh, 0);
   world.wheel.push(at, EventKind.clientTimer, process, slot, avoid);
@@ -114,13 +114,13 @@ function startRefresh(world: World, avoid: number): void {
   const { cache, load } = world.clients;
   cache.startedUs = world.nowUs;
   const isFixed = load.setup.fixedAddress === true;
-  const asked = isFixed ? writtenAfter(world, avoid) : anyEndpoint(world, avoid);
+  const asked = isFixed ? nextConfiguredEndpoint(world, avoid) : anyEndpoint(world, avoid);
   const conn = connectClient(world, ConnUse.refresh, 0, asked);
   queueOn(conn, CLUSTER_SLOTS, 0);
 }
 
 /** The next configured address after `avoid`. */
-function writtenAfter({ clients: { searches } }: World, avoid: number): number {
+function nextConfiguredEndpoint({ clients: { searches } }: World, avoid: number): number {
   const next = searches.findIndex(({ written }) => written === avoid) + 1;
   return (searches[next % searches.length] as MasterSearch).written;
 }
@@ -257,13 +257,13 @@ export function applyMoved(world: World, slot: number, endpoint: number, askedAt
   let group = cache.groups.findIndex((each) => each.master === endpoint);
   if (group < 0) group = cache.groups.push({ master: endpoint, replicas: [] }) - 1;
   cache.slots[slot] = group;
-  if (++cache.moved % conductOf(world).map.moved !== 0) return;
+  if (++cache.moved % policyOf(world).map.moved !== 0) return;
   requestRefresh(world, askedAt === endpoint ? -1 : askedAt);
 }
 
 /** Refreshes the slot map before a command if it is older than the client policy allows. */
 export function refreshIfOld(world: World): void {
-  const { ageMs = Infinity } = conductOf(world).map;
+  const { ageMs = Infinity } = policyOf(world).map;
   if (world.nowUs - world.clients.cache.startedUs > ageMs * 1000) requestRefresh(world, -1);
 }
 
@@ -276,7 +276,7 @@ const ATTEMPTS_US = 3_000_000;
  */
 export function noteLostNode(world: World, endpoint: number): void {
   const { cache } = world.clients;
-  const { lostMs = Infinity } = conductOf(world).map;
+  const { lostMs = Infinity } = policyOf(world).map;
   if (cache.lostUs < 0 || world.nowUs - cache.lostUs > ATTEMPTS_US) cache.lostSinceUs = world.nowUs;
   cache.lostUs = world.nowUs;
   if (world.nowUs - cache.lostSinceUs < lostMs * 1000) return;

@@ -14,7 +14,13 @@
 import type { World } from '../kernel/World.ts';
 import { QUIET } from '../server/loop.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { createAddressBook, homeOf, internAddress, NOWHERE, type Address } from './addresses.ts';
+import {
+  createAddressBook,
+  listenAddressOf,
+  internAddress,
+  NO_ADDRESS,
+  type Address,
+} from './addresses.ts';
 import type { AddressBook } from './addresses.ts';
 import { Link } from './resting/Link.ts';
 import type { SlotSets } from './slotSets.ts';
@@ -46,15 +52,15 @@ export const NodeFlag = {
 export const WIRE_FLAGS = 0x3ff;
 
 /** Flags of nodes that gossip sampling skips without reducing the number of candidates. */
-export const PASSED_OVER = NodeFlag.myself | NodeFlag.pfail;
+export const GOSSIP_SKIPPED = NodeFlag.myself | NodeFlag.pfail;
 /** Flags that exclude a node from gossip sections. */
-const UNFIT = NodeFlag.handshake | NodeFlag.noaddr | NodeFlag.untold;
+const GOSSIP_EXCLUDED = NodeFlag.handshake | NodeFlag.noaddr | NodeFlag.untold;
 
 /**
  * The flags that exclude a node from gossip right now. Between cron ticks they include `refused`.
  */
-export function unfitNow({ cronRanUs, loopStartUs }: ServerState): number {
-  return cronRanUs < loopStartUs ? UNFIT | NodeFlag.refused : UNFIT;
+export function gossipExcludedFlags({ cronRanUs, loopStartUs }: ServerState): number {
+  return cronRanUs < loopStartUs ? GOSSIP_EXCLUDED | NodeFlag.refused : GOSSIP_EXCLUDED;
 }
 
 /**
@@ -64,7 +70,7 @@ export const PENDING = 0x40000000;
 /** The lowest `gossipSec` of a cell with a pending ping. All other cells are below it. */
 export const PENDING_MIN = 0x20000000;
 /** `gossipSec` of an unknown node. Every gossiped time compares as newer. */
-export const NEVER_HEARD = -0x40000000;
+export const UNKNOWN_NODE_SEC = -0x40000000;
 
 /** `gossipSec` of a known node for which no pong has been recorded yet. */
 export const NO_PONG = 1 - PENDING_MIN;
@@ -72,7 +78,7 @@ export const NO_PONG = 1 - PENDING_MIN;
 /** Number of peers that share one lower bound for their next deadline. */
 export const CHUNK = 32;
 
-export const NOBODY = -1;
+export const NO_COLUMN = -1;
 
 /** Offsets of a cell's fields in `near`. */
 export const Near = {
@@ -139,10 +145,10 @@ export interface BusTable {
   configEpoch: Float64Array;
   replOffset: Float64Array;
   numSlots: Uint16Array;
-  /** Column of the node's master, or `NOBODY` if it is a master or its master is unknown. */
+  /** Column of the node's master, or `NO_COLUMN` if it is a master or its master is unknown. */
   slaveOf: Int32Array;
   /**
-   * Socket of our outbound link to the node, or `NOBODY`. Lower values encode a link without
+   * Socket of our outbound link to the node, or `NO_COLUMN`. Lower values encode a link without
    * sockets; see `resting/Link.ts`.
    */
   outLink: Int32Array;
@@ -151,12 +157,12 @@ export interface BusTable {
   /** Creation time of our outbound link while it has no sockets, in virtual µs. */
   linkedUs: Float64Array;
   /**
-   * The node's interned address in this observer's view; `NOWHERE` if it has none or the node is
+   * The node's interned address in this observer's view; `NO_ADDRESS` if it has none or the node is
    * unknown.
    */
   address: Int32Array;
   /**
-   * Interned set of the node's slots in this observer's view; `NOBODY` if it must be recomputed.
+   * Interned set of the node's slots in this observer's view; `NO_COLUMN` if it must be recomputed.
    */
   slotSet: Int32Array;
   /** Lower bound (ms) of the next deadline in each chunk of each row. */
@@ -183,17 +189,17 @@ export function createBusTable(world: World, rows: number, columns: number): Bus
     headings: 0,
     traffic: new Float64Array(rows * TRAFFIC),
     flags: new Uint16Array(cells),
-    gossipSec: new Int32Array(cells + stride).fill(NEVER_HEARD),
+    gossipSec: new Int32Array(cells + stride).fill(UNKNOWN_NODE_SEC),
     near: new Float64Array(cells * NEAR),
     configEpoch: new Float64Array(cells),
     replOffset: new Float64Array(cells),
     numSlots: new Uint16Array(cells),
-    slaveOf: new Int32Array(cells).fill(NOBODY),
-    outLink: new Int32Array(cells).fill(NOBODY),
-    inLink: new Int32Array(cells).fill(NOBODY),
+    slaveOf: new Int32Array(cells).fill(NO_COLUMN),
+    outLink: new Int32Array(cells).fill(NO_COLUMN),
+    inLink: new Int32Array(cells).fill(NO_COLUMN),
     linkedUs: new Float64Array(cells),
     address: new Int32Array(cells),
-    slotSet: new Int32Array(cells).fill(NOBODY),
+    slotSet: new Int32Array(cells).fill(NO_COLUMN),
     dueMs: new Float64Array((rows * stride) / CHUNK),
   };
 }
@@ -205,7 +211,7 @@ export function columnFor(world: World, id: string, process: number): number {
   if (known !== undefined) return known;
   const column = bus.identities.length;
   if (column === bus.stride) widen(bus);
-  const home = internAddress(bus.addresses, homeOf(world, process));
+  const home = internAddress(bus.addresses, listenAddressOf(world, process));
   bus.identities.push({ id, process, home });
   bus.columnOfId.set(id, column);
   // A new node has appeared that the others do not know yet.
@@ -227,7 +233,7 @@ export function addressOf(bus: BusTable, process: number, column: number): Addre
  * address.
  */
 export function processOf(world: World, column: number): number {
-  return world.bus.identities[column]?.process ?? NOBODY;
+  return world.bus.identities[column]?.process ?? NO_COLUMN;
 }
 
 /** Index in the planes of a process's record of a node ID. */
@@ -260,22 +266,22 @@ export function messagesOf({ traffic }: BusTable, row: number, type: number, way
 
 export function clearCell(bus: BusTable, cell: number): void {
   bus.flags[cell] = 0;
-  bus.gossipSec[cell] = NEVER_HEARD;
+  bus.gossipSec[cell] = UNKNOWN_NODE_SEC;
   for (let fact = cell * NEAR; fact < cell * NEAR + NEAR; fact++) bus.near[fact] = 0;
   bus.configEpoch[cell] = 0;
   bus.replOffset[cell] = 0;
   bus.numSlots[cell] = 0;
-  bus.slaveOf[cell] = NOBODY;
-  bus.outLink[cell] = NOBODY;
-  bus.inLink[cell] = NOBODY;
-  bus.address[cell] = NOWHERE;
-  bus.slotSet[cell] = NOBODY;
+  bus.slaveOf[cell] = NO_COLUMN;
+  bus.outLink[cell] = NO_COLUMN;
+  bus.inLink[cell] = NO_COLUMN;
+  bus.address[cell] = NO_ADDRESS;
+  bus.slotSet[cell] = NO_COLUMN;
 }
 
 /** Recomputes whether gossip may include a node. Call it after the node's link or slots change. */
-export function refreshUntold(bus: BusTable, cell: number): void {
+export function refreshGossipEligibility(bus: BusTable, cell: number): void {
   const link = bus.outLink[cell] as number;
-  const want = link === NOBODY ? NodeFlag.untold : link === Link.refused ? NodeFlag.refused : 0;
+  const want = link === NO_COLUMN ? NodeFlag.untold : link === Link.refused ? NodeFlag.refused : 0;
   const others = (bus.flags[cell] as number) & ~(NodeFlag.untold | NodeFlag.refused);
   bus.flags[cell] = bus.numSlots[cell] === 0 ? others | want : others;
 }
@@ -298,7 +304,7 @@ export function markPending(bus: BusTable, cell: number): void {
 }
 
 /** Records the arrival time and replication offset of a packet from the node. */
-export function noteHeard(bus: BusTable, cell: number, ms: number, offset: number): void {
+export function notePacketReceived(bus: BusTable, cell: number, ms: number, offset: number): void {
   bus.near[cell * NEAR + Near.dataMs] = ms;
   bus.replOffset[cell] = offset;
 }
@@ -336,7 +342,7 @@ export function addRow(bus: BusTable): void {
   }
   bus.rows++;
   clearRow(bus, rows);
-  bus.gossipSec.fill(NEVER_HEARD, bus.rows * bus.stride);
+  bus.gossipSec.fill(UNKNOWN_NODE_SEC, bus.rows * bus.stride);
 }
 
 function widen(bus: BusTable): void {
@@ -351,7 +357,7 @@ function widen(bus: BusTable): void {
   for (let row = 0; row < bus.rows; row++) {
     for (let column = stride / 2; column < stride; column++) clearCell(bus, row * stride + column);
   }
-  bus.gossipSec.fill(NEVER_HEARD, bus.rows * stride);
+  bus.gossipSec.fill(UNKNOWN_NODE_SEC, bus.rows * stride);
 }
 
 function restride(plane: Int32Array, from: number, to: number): Int32Array {

@@ -4,12 +4,12 @@
  * Source: redis 7.0.15, cluster.h, clusterState.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { laidOut } from '../../base/stateCopy.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { NOWHERE } from './addresses.ts';
-import { NOTHING_SAID, type BusMessage, type Heading, type Suspects } from './message.ts';
+import { NO_ADDRESS } from './addresses.ts';
+import { EMPTY_HEADING, type BusMessage, type Heading, type Suspects } from './message.ts';
 import type { ReportLog } from './ReportLog.ts';
-import type { Voice } from './resting/Beats.ts';
+import type { HeartbeatTemplate } from './resting/HeartbeatRows.ts';
 
 /** A node that is known only by its address, because its ID has not been received yet. */
 export interface Handshake {
@@ -73,7 +73,7 @@ export const NO_MANUAL_FAILOVER: ManualFailover = {
 };
 
 /** The messages queued on one link, which are sent in a single write. */
-export interface Waiting {
+export interface QueuedMessages {
   readonly socket: number;
   readonly messages: BusMessage[];
 }
@@ -187,12 +187,12 @@ export interface ClusterState {
    */
   beliefs: number;
   /** The shared content of our latest heartbeat that was sent on a link without sockets. */
-  voice: { shared: Voice | null };
+  voice: { shared: HeartbeatTemplate | null };
   /**
    * Messages queued in this iteration, by link. A number is the row of a heartbeat on a link
    * without sockets.
    */
-  outbox: (Waiting | number)[];
+  outbox: (QueuedMessages | number)[];
   /** Messages that did not fit into the socket buffers, by link. */
   sendBuffers: SendBuffer[];
   linksBufferLimitExceeded: number;
@@ -247,14 +247,14 @@ export function clusterOf(server: ServerState): ClusterState {
  * Above this many known nodes, data that grows quadratically or cubically is stored in a compact
  * form.
  */
-const PLAIN_NODES_MAX = 128;
+const SMALL_CLUSTER_NODES_MAX = 128;
 
 export function isLarge({ known }: ClusterState): boolean {
-  return known.length > PLAIN_NODES_MAX;
+  return known.length > SMALL_CLUSTER_NODES_MAX;
 }
 
 /** Whether this node has no PFAIL or FAIL flags and no failure reports. */
-export function suspectsNobody(cluster: ClusterState): boolean {
+export function hasNoFailureState(cluster: ClusterState): boolean {
   return cluster.pfailFlags === 0 && cluster.failTimeMs.size === 0 && !holdsReports(cluster);
 }
 
@@ -289,7 +289,7 @@ export function createClusterState(dictSeed: number): ClusterState {
     // Fields that every heartbeat needs are adjacent, because a large cluster does not fit in the
     // CPU caches.
     myself: -1,
-    heading: laidOut(NOTHING_SAID),
+    heading: withCopyLayout(EMPTY_HEADING),
     beliefs: 0,
     known: [],
     ticks: 0,
@@ -307,7 +307,7 @@ export function createClusterState(dictSeed: number): ClusterState {
     pfailNodes: 0,
     elsewhere: 0,
     handshakes: [],
-    stated: NOWHERE,
+    stated: NO_ADDRESS,
     extensionBytes: 0,
     currentEpoch: 0,
     lastVoteEpoch: 0,

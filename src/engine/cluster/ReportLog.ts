@@ -11,7 +11,7 @@ import { lowestColumn } from './message.ts';
 
 const NONE = -1;
 /** Capacity beyond this many records is released after a burst of reports. */
-const ROOM_KEPT = 16;
+const RETAINED_CAPACITY = 16;
 
 /** The reports that `takeOut` last removed. A scratch buffer, not part of the state. */
 const taken = new Int32Array(0x1_0000 / 32);
@@ -77,7 +77,7 @@ export class ReportLog {
     while (this.first < this.next && (this.timesMs[this.ringOf(this.first)] as number) < oldestMs)
       this.count(this.records, this.placeOf(this.first++), -1);
     const room = this.timesMs.length;
-    if (room > ROOM_KEPT && this.next - this.first < room / 4)
+    if (room > RETAINED_CAPACITY && this.next - this.first < room / 4)
       this.layOut(this.counts.length, 1 / 2);
   }
 

@@ -26,7 +26,7 @@ export interface AddressBook {
 }
 
 /** The interned number that stands for no address. */
-export const NOWHERE = 0;
+export const NO_ADDRESS = 0;
 
 /** The bus listens at the client port plus this, unless `cluster-port` says otherwise. */
 export const BUS_PORT_OFFSET = 10_000;
@@ -53,7 +53,7 @@ export function withoutHostname(book: AddressBook, number: number): number {
 }
 
 /** Whether two addresses have the same IP and ports, ignoring the hostname. */
-export function isSamePlace(one: Address, other: Address): boolean {
+export function isSameEndpoint(one: Address, other: Address): boolean {
   return one.port === other.port && one.busPort === other.busPort && one.ip === other.ip;
 }
 
@@ -73,7 +73,7 @@ function clusterPortOf({ shared }: World, process: number): number {
 }
 
 /** The address on which a process actually listens. */
-export function homeOf(world: World, process: number): Address {
+export function listenAddressOf(world: World, process: number): Address {
   const { host, port } = world.processes[process] as Process;
   const busPort = clusterPortOf(world, process) || busPortOf(port);
   return { ip: world.hosts[host]?.ip ?? '', port, busPort, hostname: '' };

@@ -6,13 +6,13 @@
  */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { firstCellOf, NOBODY, NodeFlag, type BusTable } from './BusTable.ts';
+import { firstCellOf, NO_COLUMN, NodeFlag, type BusTable } from './BusTable.ts';
 import { clusterOf, type Census, type ClusterState } from './ClusterState.ts';
 
 /**
  * Invalidates the counts and the cached heartbeat content after roles, slots or membership change.
  */
-export function voidCensus(server: ServerState): void {
+export function invalidateCensus(server: ServerState): void {
   const cluster = clusterOf(server);
   cluster.census.isVoid = true;
   cluster.voice.shared = null;
@@ -36,7 +36,7 @@ export function takeCensus({ bus }: World, server: ServerState): Census {
     const its = flags[cell] as number;
     const owned = numSlots[cell] as number;
     if ((its & NodeFlag.noaddr) !== 0) addressless++;
-    if (master !== NOBODY && slaveOf[cell] === master) siblings++;
+    if (master !== NO_COLUMN && slaveOf[cell] === master) siblings++;
     if (owned === 0) continue;
     slots += owned;
     size += its & NodeFlag.master;

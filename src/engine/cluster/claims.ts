@@ -10,7 +10,7 @@ import { countKeysInSlot, delKeysInSlot } from '../database/slotKeys.ts';
 import { configBool } from '../server/config.ts';
 import { markActive } from '../server/activity.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { cellOf, firstCellOf, NOBODY, nodeId, processOf, type BusTable } from './BusTable.ts';
+import { cellOf, firstCellOf, NO_COLUMN, nodeId, processOf, type BusTable } from './BusTable.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
 import type { Header } from './message.ts';
 import { clusterSetMaster } from './roles.ts';
@@ -53,7 +53,7 @@ export function updateSlotsConfigWith(
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const myMaster = bus.slaveOf[base + cluster.myself] as number;
-  const current = myMaster === NOBODY ? cluster.myself : myMaster;
+  const current = myMaster === NO_COLUMN ? cluster.myself : myMaster;
   const outcome = rebindClaimed(world, server, claimant, epoch, set, current);
   if (outcome.taken > 0) {
     traceTaken(world, server, claimant, outcome);
@@ -100,16 +100,16 @@ function rebindClaimed(
   for (const slot of added) {
     const owner = cluster.owner[slot] as number;
     if (cluster.importingFrom.has(slot)) continue;
-    const isFree = owner === NOBODY || isNotClaiming(cluster, slot);
+    const isFree = owner === NO_COLUMN || isNotClaiming(cluster, slot);
     if (!isFree && (bus.configEpoch[base + owner] as number) >= epoch) continue;
     if (owner === cluster.myself) outcome.lostSlots.push(slot);
     if (owner === cluster.myself && countKeysInSlot(server, slot) > 0)
       outcome.dirtySlots.push(slot);
     if (owner === current) outcome.fromCurrent++;
-    if (owner !== NOBODY) outcome.losers.set(owner, (outcome.losers.get(owner) ?? 0) + 1);
+    if (owner !== NO_COLUMN) outcome.losers.set(owner, (outcome.losers.get(owner) ?? 0) + 1);
     delSlot(world, server, slot);
     addSlot(world, server, claimant, slot);
-    endDoubt(cluster, slot);
+    clearNotClaiming(cluster, slot);
     outcome.taken++;
   }
   // The claimant now owns exactly the slots that it claims.
@@ -122,7 +122,7 @@ function rebindClaimed(
  * Clears a slot's "not claimed" mark. Only other nodes' claims clear it, so it survives manual slot
  * assignment and removal (rule SL4).
  */
-function endDoubt({ notClaiming }: ClusterState, slot: number): void {
+function clearNotClaiming({ notClaiming }: ClusterState, slot: number): void {
   notClaiming[slot >> 3] = (notClaiming[slot >> 3] as number) & ~(1 << (slot & 7));
 }
 
@@ -142,7 +142,7 @@ function newlyClaimed(
   const { owner, notClaiming } = clusterOf(server);
   const claims = bus.sets.bitmaps[set] as Uint8Array;
   const known = bus.slotSet[cellOf(bus, server.process, claimant)] as number;
-  const binds = known === NOBODY ? bitmapOfOwner(owner, claimant) : bus.sets.bitmaps[known];
+  const binds = known === NO_COLUMN ? bitmapOfOwner(owner, claimant) : bus.sets.bitmaps[known];
   const slots: number[] = [];
   const isEmpty = known === EMPTY_SET;
   const [first, end] = isEmpty ? spanOf(bus.sets, set) : [0, claims.length];
@@ -166,7 +166,7 @@ function traceTaken(
 ): void {
   const to = processOf(world, claimant);
   if (outcome.losers.size === 0) {
-    emit(world, server.process, 'slots.taken', { from: NOBODY, to, slots: outcome.taken });
+    emit(world, server.process, 'slots.taken', { from: NO_COLUMN, to, slots: outcome.taken });
   }
   for (const [loser, slots] of outcome.losers) {
     world.cause = emit(world, server.process, 'slots.taken', {
@@ -209,9 +209,9 @@ function followGrandmaster(world: World, server: ServerState): boolean {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const master = bus.slaveOf[base + cluster.myself] as number;
-  if (master === NOBODY) return false;
+  if (master === NO_COLUMN) return false;
   const grandmaster = bus.slaveOf[base + master] as number;
-  if (grandmaster === NOBODY || grandmaster === cluster.myself) return false;
+  if (grandmaster === NO_COLUMN || grandmaster === cluster.myself) return false;
   log(
     world,
     server,
@@ -227,7 +227,7 @@ function followGrandmaster(world: World, server: ServerState): boolean {
 export function correctStaleClaim(world: World, server: ServerState, message: Header): void {
   const { sender } = message;
   const owner = newerOwner(world.bus, server, message);
-  if (owner === NOBODY) return;
+  if (owner === NO_COLUMN) return;
   const [stale, newer] = [nodeId(world, sender), nodeId(world, owner)];
   const what = 'has old slots configuration, sending an UPDATE message about';
   log(world, server, 'verbose', `Node ${stale} ${what} ${newer}`);
@@ -248,9 +248,9 @@ function newerOwner(bus: BusTable, server: ServerState, { sender, heading }: Hea
     const claimed = (bitmap[byte] as number) & ~(notClaiming[byte] as number);
     for (let bit = 0; claimed >> bit !== 0; bit++) {
       const column = owner[byte * 8 + bit] as number;
-      if (column === sender || column === NOBODY || (claimed & (1 << bit)) === 0) continue;
+      if (column === sender || column === NO_COLUMN || (claimed & (1 << bit)) === 0) continue;
       if ((configEpoch[base + column] as number) > heading.configEpoch) return column;
     }
   }
-  return NOBODY;
+  return NO_COLUMN;
 }

@@ -2,7 +2,7 @@
  * The server extension for Cluster: commands, directives, bus sockets, cron, redirection and
  * end-of-loop steps.
  */
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { nextUint32 } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -21,8 +21,8 @@ import {
 import { UINT64_MAX } from '../server/memoryValue.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { bootAsReplica } from '../replication/role.ts';
-import { homeOf } from './addresses.ts';
-import { cellOf, NOBODY, NodeFlag, clearRow } from './BusTable.ts';
+import { listenAddressOf } from './addresses.ts';
+import { cellOf, NO_COLUMN, NodeFlag, clearRow } from './BusTable.ts';
 import { clusterOf, createClusterState, type ClusterState } from './ClusterState.ts';
 import { verifyConfigWithData } from './verifyConfigWithData.ts';
 import { updateOwnAddress } from './nodeAddress.ts';
@@ -38,8 +38,8 @@ import { handleManualFailover } from './manualFailover.ts';
 import { redirectGate } from './redirect.ts';
 import { redirectBlockedClients } from './redirectBlocked.ts';
 import { noteOrphans } from './replicaMigration.ts';
-import { letGoAllLinks } from './resting/close.ts';
-import { onBeatReady } from './resting/hearBeat.ts';
+import { releaseAllLinks } from './resting/close.ts';
+import { onHeartbeatRowReady } from './resting/receiveHeartbeatRow.ts';
 import { isLink } from './resting/Link.ts';
 import { noteNetChange } from './resting/unanswered.ts';
 import { isMaster } from './roles.ts';
@@ -163,18 +163,19 @@ function boot(world: World, server: ServerState): void {
   if (server.cluster === null) return;
   noteNetChange(world);
   const process = world.processes[server.process] as Process;
-  listen(world, process, homeOf(world, process.index).busPort);
+  listen(world, process, listenAddressOf(world, process.index).busPort);
 }
 
 function onAccept(world: World, server: ServerState, socket: number, port: number): boolean {
   const process = world.processes[server.process] as Process;
-  if (server.cluster === null || port !== homeOf(world, process.index).busPort) return false;
+  if (server.cluster === null || port !== listenAddressOf(world, process.index).busPort)
+    return false;
   if (server.isLoading && isMaster(world, server, server.cluster.myself)) {
     closeSocket(world, socket, serverNowUs(server));
     return true;
   }
-  world.net.words[socket * SOCKET_WORDS + Word.role] = SocketRole.busIn;
-  world.net.words[socket * SOCKET_WORDS + Word.ref] = NOBODY;
+  world.net.words[socket * SOCKET_FIELDS + SocketField.role] = SocketRole.busIn;
+  world.net.words[socket * SOCKET_FIELDS + SocketField.ref] = NO_COLUMN;
   if (hasUnread(world.net, socket)) raise(world, socket, 0);
   return true;
 }
@@ -183,7 +184,7 @@ function onAccept(world: World, server: ServerState, socket: number, port: numbe
 function onExit(world: World, server: ServerState, isSilent: boolean): void {
   if (server.cluster === null) return;
   world.nodesConf[server.process] = { shared: captureConfig(world, server) };
-  if (world.resting.isOn) letGoAllLinks(world, server, isSilent);
+  if (world.resting.isOn) releaseAllLinks(world, server, isSilent);
 }
 
 /**
@@ -194,13 +195,13 @@ function clusterBeforeSleep(world: World, server: ServerState): void {
   const { cluster } = server;
   if (cluster === null) return;
   const { todo } = cluster;
-  if (todo.manual || todo.failover) goOnWithElection(world, server, cluster);
+  if (todo.manual || todo.failover) continueElection(world, server, cluster);
   if (todo.updateState || todo.saveConfig) noteOrphans(world, server);
   if (todo.updateState) updateClusterState(world, server);
   if (todo.saveConfig) saveConfigOrDie(world, server);
 }
 
-function goOnWithElection(world: World, server: ServerState, cluster: ClusterState): void {
+function continueElection(world: World, server: ServerState, cluster: ClusterState): void {
   const { manual } = cluster.todo;
   // A step may request another step, which runs in the next iteration.
   cluster.todo.manual = cluster.todo.failover = false;
@@ -268,7 +269,7 @@ function busLinks(world: World, { cluster, process }: ServerState): OwnLinks {
   for (const column of cluster.known) {
     const cell = cellOf(bus, process, column);
     if (isLink(bus.outLink[cell] as number)) links++;
-    if (bus.inLink[cell] !== NOBODY) links++;
+    if (bus.inLink[cell] !== NO_COLUMN) links++;
   }
   const others = cluster.known.length + cluster.handshakes.length - 1;
   let bytes = links * LINK_BYTES;
@@ -306,7 +307,7 @@ export const clusterExtension: ServerExtension = {
   ],
   roles: [SocketRole.busOut, SocketRole.busIn],
   onSocket: onBusSocket,
-  onParcel: onBeatReady,
+  onParcel: onHeartbeatRowReady,
   onAccept,
   onExit,
   onCommandDone: clearAsking,

@@ -4,18 +4,18 @@ import type { Call } from '../server/CommandSpec.ts';
 import { Errors } from '../server/errors.ts';
 import type { NoReply, Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cellOf, NOBODY, NodeFlag } from './BusTable.ts';
+import { cellOf, NO_COLUMN, NodeFlag } from './BusTable.ts';
 
 /** Wraps a handler so that it returns an error on a server without cluster support. */
 export function guarded(run: (call: Call) => Reply | NoReply): (call: Call) => Reply | NoReply {
   return (call) => (call.server.cluster === null ? Errors.clusterDisabled : run(call));
 }
 
-/** Column of a known node by its exact 40-character ID; `NOBODY` otherwise. */
+/** Column of a known node by its exact 40-character ID; `NO_COLUMN` otherwise. */
 export function knownColumn(world: World, server: ServerState, id: string): number {
-  if (!/^[0-9a-z]{40}$/.test(id)) return NOBODY;
-  const column = world.bus.columnOfId.get(id) ?? NOBODY;
-  if (column === NOBODY) return NOBODY;
+  if (!/^[0-9a-z]{40}$/.test(id)) return NO_COLUMN;
+  const column = world.bus.columnOfId.get(id) ?? NO_COLUMN;
+  if (column === NO_COLUMN) return NO_COLUMN;
   const flags = world.bus.flags[cellOf(world.bus, server.process, column)] as number;
-  return (flags & NodeFlag.known) !== 0 ? column : NOBODY;
+  return (flags & NodeFlag.known) !== 0 ? column : NO_COLUMN;
 }

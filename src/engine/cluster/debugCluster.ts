@@ -7,9 +7,9 @@ import { isOption } from '../server/table/arguments.ts';
 import type { DebugCommand } from '../server/DebugCommand.ts';
 import { unknownDebug } from '../server/unknownDebug.ts';
 import type { Call } from '../server/CommandSpec.ts';
-import { shownWord } from '../server/errors.ts';
+import { printableArgument } from '../server/errors.ts';
 import { error, OK, type Reply } from '../server/Reply.ts';
-import { NOBODY } from './BusTable.ts';
+import { NO_COLUMN } from './BusTable.ts';
 import { knownColumn } from './commandArgs.ts';
 import { freeInLink, freeOutLink } from './links.ts';
 
@@ -21,11 +21,11 @@ function killLinks(call: Call): Reply {
   if (server.cluster === null)
     return error('ERR Debug option only available for cluster mode enabled setup!');
   const column = knownColumn(world, server, id);
-  if (column === NOBODY) return error(`ERR Unknown node ${shownWord(id)}`);
+  if (column === NO_COLUMN) return error(`ERR Unknown node ${printableArgument(id)}`);
   const isAll = isOption(direction, 'all');
   const isTo = isAll || isOption(direction, 'to');
   const isFrom = isAll || isOption(direction, 'from');
-  if (!isTo && !isFrom) return error(`ERR Unknown direction ${shownWord(direction)}`);
+  if (!isTo && !isFrom) return error(`ERR Unknown direction ${printableArgument(direction)}`);
   if (isTo) freeOutLink(world, server, column);
   if (isFrom) freeInLink(world, server, column);
   return OK;

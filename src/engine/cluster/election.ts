@@ -17,15 +17,15 @@ import { configNumber } from '../server/config.ts';
 import { serverMs } from '../server/clock.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { replicationOffset } from '../replication/role.ts';
-import { cellOf, firstCellOf, NOBODY, NodeFlag, nodeId, processOf } from './BusTable.ts';
+import { cellOf, firstCellOf, NO_COLUMN, NodeFlag, nodeId, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { updateClusterState } from './clusterStatus.ts';
-import { electionBlock, logCantFailover, voteRefusal } from './electionFacts.ts';
+import { electionBlock, logCantFailover, voteRefusal } from './electionPreconditions.ts';
 import { quorum } from './failure.ts';
 import { resetManualFailover } from './manualState.ts';
 import { HEADER_BYTES, MessageFlag, MessageType, type BusMessage } from './message.ts';
 import { traceOwnedSlots } from './ownSlots.ts';
-import { outSocket } from './resting/wake.ts';
+import { outSocket } from './resting/createSockets.ts';
 import { becomeMaster, isMaster, masterOf, replicasOf } from './roles.ts';
 import { broadcastMessage, broadcastPong, buildMessage, sendMessage } from './send.ts';
 import { addSlot, delSlot } from './slots.ts';
@@ -47,7 +47,7 @@ export function authTimeoutMs(nodeTimeoutMs: number): number {
   return Math.max(nodeTimeoutMs * 2, AUTH_TIMEOUT_MS_MIN);
 }
 
-/** The next step of an election, computed from `ElectionFacts` without side effects. */
+/** The next step of an election, computed from `ElectionInputs` without side effects. */
 export type ElectionDecision =
   | { readonly kind: 'schedule' }
   | { readonly kind: 'waitDelay' }
@@ -56,7 +56,7 @@ export type ElectionDecision =
   | { readonly kind: 'waitVotes' }
   | { readonly kind: 'won' };
 
-export interface ElectionFacts {
+export interface ElectionInputs {
   readonly nowMs: number;
   /** Age of the attempt before a late re-rank moved it: re-ranking does not revive an expired attempt. */
   readonly ageMs: number;
@@ -68,7 +68,7 @@ export interface ElectionFacts {
 }
 
 /** Rules FO4-FO8. A new attempt is scheduled once the last one is two auth timeouts old. */
-export function decideElection(facts: ElectionFacts): ElectionDecision {
+export function decideElection(facts: ElectionInputs): ElectionDecision {
   if (facts.ageMs > facts.authTimeoutMs * 2) return { kind: 'schedule' };
   if (facts.nowMs < facts.authTimeMs) return { kind: 'waitDelay' };
   if (facts.ageMs > facts.authTimeoutMs) return { kind: 'expired' };
@@ -155,7 +155,7 @@ export function getReplicaRank(world: World, server: ServerState): number {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const master = masterOf(world, server, cluster.myself);
-  if (master === NOBODY) return 0;
+  if (master === NO_COLUMN) return 0;
   const own = replicationOffset(server);
   let rank = 0;
   for (const column of replicasOf(world, server, master)) {
@@ -263,7 +263,7 @@ export function failoverReplaceYourMaster(
   oldMaster: number,
 ): void {
   const cluster = clusterOf(server);
-  if (isMaster(world, server, cluster.myself) || oldMaster === NOBODY) return;
+  if (isMaster(world, server, cluster.myself) || oldMaster === NO_COLUMN) return;
   becomeMaster(world, server);
   const slots: number[] = [];
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
@@ -318,7 +318,7 @@ export function sendFailoverAuthIfNeeded(
     candidate,
     epoch: cluster.currentEpoch,
   });
-  if (link === NOBODY) return;
+  if (link === NO_COLUMN) return;
   const vote = buildMessage(world, server, MessageType.authAck, HEADER_BYTES, {});
   sendMessage(world, server, link, vote);
 }

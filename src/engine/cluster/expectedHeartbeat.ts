@@ -11,18 +11,18 @@
 import type { Host } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { acknowledgeRead, SOCKET_BUFFER_BYTES } from '../network/sockets.ts';
 import { freeSegment } from '../network/table.ts';
 import { isClear, noteReceived, onNetArrive, send } from '../network/transmit.ts';
 import { SocketRole } from '../server/Extension.ts';
-import { drawWakeJitter, IDLE_BEFORE_SLEEP } from '../server/loop.ts';
+import { sampleWakeJitter, IDLE_BEFORE_SLEEP } from '../server/loop.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import {
   cellOf,
   countMessage,
-  noteHeard,
+  notePacketReceived,
   notePong,
   NEAR,
   Near,
@@ -30,8 +30,8 @@ import {
   Traffic,
 } from './BusTable.ts';
 import type { ClusterState } from './ClusterState.ts';
-import { believeTimes } from './processGossipSection.ts';
-import { giveBack, type Heartbeat } from './heartbeats.ts';
+import { applyPongTimes } from './processGossipSection.ts';
+import { releaseHeartbeat, type Heartbeat } from './heartbeats.ts';
 import { MessageType, type BusMessage } from './message.ts';
 import { headerNote } from './knownHeaders.ts';
 import { isQuiet } from './quietNode.ts';
@@ -55,16 +55,16 @@ export function onHeartbeatArrive(
 ): void {
   const { net } = world;
   const { words } = net;
-  const there = (from ^ 1) * SOCKET_WORDS;
-  const role = words[there + Word.role] as number;
+  const there = (from ^ 1) * SOCKET_FIELDS;
+  const role = words[there + SocketField.role] as number;
   if (
     (role === SocketRole.busIn || role === SocketRole.busOut) &&
-    words[(from & ~1) * SOCKET_WORDS + Word.generation] === generation &&
+    words[(from & ~1) * SOCKET_FIELDS + SocketField.generation] === generation &&
     // The reply can be written immediately.
-    (words[there + Word.queuedBytes] as number) < SOCKET_BUFFER_BYTES &&
+    (words[there + SocketField.queuedBytes] as number) < SOCKET_BUFFER_BYTES &&
     isClear(net, from ^ 1)
   ) {
-    const index = words[there + Word.process] as number;
+    const index = words[there + SocketField.process] as number;
     const process = world.processes[index];
     const server = world.servers[index];
     if (process !== undefined && server !== null && server !== undefined) {
@@ -75,7 +75,7 @@ export function onHeartbeatArrive(
         isAsleep(world.nowUs, process, server) &&
         isExpected(world, server, cluster, words, there, role, write)
       )
-        return hear(world, server, process, from, seg, write);
+        return receiveHeartbeat(world, server, process, from, seg, write);
     }
   }
   onNetArrive(world, from, generation, seg);
@@ -105,7 +105,8 @@ function isExpected(
   const { bus } = world;
   const message = write[0] as BusMessage;
   const { sender, type } = message;
-  if (write.length !== 1 || message.flagged || words[there + Word.ref] !== sender) return false;
+  if (write.length !== 1 || message.flagged || words[there + SocketField.ref] !== sender)
+    return false;
   if (type !== (role === SocketRole.busIn ? MessageType.ping : MessageType.pong)) return false;
   const cell = cellOf(bus, server.process, sender);
   const its = bus.flags[cell] as number;
@@ -122,7 +123,7 @@ function isExpected(
  * single clock read, because calling the functions of `packets.ts`, `send.ts` and `server/loop.ts`
  * made idle clusters of 6 and 30 nodes 7 % slower.
  */
-function hear(
+function receiveHeartbeat(
   world: World,
   server: ServerState,
   process: Process,
@@ -140,19 +141,19 @@ function hear(
   world.cause = message.cause;
   server.loopStartUs = nowUs;
   let cpuUs = profile.wakeUs;
-  if (profile.wakeJitterUs > 0) cpuUs += drawWakeJitter(world, server, profile.wakeJitterUs);
+  if (profile.wakeJitterUs > 0) cpuUs += sampleWakeJitter(world, server, profile.wakeJitterUs);
   cpuUs += profile.readUs + profile.busPacketUs;
   countMessage(bus, server.process, type, Traffic.received);
   const clockUs = world.startWallUs + (world.hosts[process.host] as Host).wallOffsetUs;
   let endUs = nowUs + Math.ceil(cpuUs);
   const heardMs = Math.floor((clockUs + endUs) / 1000);
   const cell = cellOf(bus, server.process, sender);
-  noteHeard(bus, cell, heardMs, message.offset);
+  notePacketReceived(bus, cell, heardMs, message.offset);
   if (type === MessageType.ping) {
     const answer = buildHeartbeat(world, server, MessageType.pong, sender);
     countMessage(bus, server.process, MessageType.pong, Traffic.sent);
     cpuUs += profile.busBuildUs;
-    believeTimes(
+    applyPongTimes(
       bus,
       server.process,
       message.entries,
@@ -164,9 +165,9 @@ function hear(
     send(world, from ^ 1, answer[0].bytes, answer, endUs);
   } else {
     notePong(bus, cell, heardMs);
-    believeTimes(bus, server.process, message.entries, message.entriesEnd, clockUs + endUs);
+    applyPongTimes(bus, server.process, message.entries, message.entriesEnd, clockUs + endUs);
   }
-  giveBack(write);
+  releaseHeartbeat(write);
   server.cpuUs = cpuUs;
   server.stats.cpuUs += cpuUs;
   server.sleptUs = endUs;

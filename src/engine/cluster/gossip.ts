@@ -12,24 +12,24 @@ import type { ServerState } from '../server/ServerState.ts';
 import {
   firstCellOf,
   NodeFlag,
-  PASSED_OVER,
+  GOSSIP_SKIPPED,
   PENDING,
   PENDING_MIN,
-  unfitNow,
+  gossipExcludedFlags,
   WIRE_FLAGS,
 } from './BusTable.ts';
 import { clusterOf, isLarge, type ClusterState } from './ClusterState.ts';
 import { takeNumbers, type Writable } from './heartbeats.ts';
 import { ENTRY_COLUMN, GOSSIP_ENTRY_BYTES, HEADER_BYTES, type BusMessage } from './message.ts';
 import { suspectsOf } from './suspects.ts';
-import { writeNews } from './wideGossip.ts';
+import { writeSampledGossip } from './wideGossip.ts';
 
 /**
  * Above this many nodes, sampling fills the gossip section in all but one of 100,000 heartbeats.
  */
 export const SMALL_NODES_MAX = 20;
 
-const BAD_NEWS = NodeFlag.pfail | NodeFlag.fail;
+const FAILURE_FLAGS = NodeFlag.pfail | NodeFlag.fail;
 
 /**
  * Marks the columns already in the packet being built: `stamps[column] === stamp`. A scratch
@@ -85,7 +85,7 @@ export function writeGossip(
     message.entries = takeNumbers(room);
     before = 0;
   }
-  if (takesSample(cluster)) writeNews(world, server, cluster, message, wanted, to);
+  if (takesSample(cluster)) writeSampledGossip(world, server, cluster, message, wanted, to);
   else writeDrawn(world, server, cluster, message, wanted);
   // Entries are part of the state, so clear what is left from this message's previous use.
   const entries = message.entries as Int32Array;
@@ -136,7 +136,7 @@ function writeDrawn(
   const shared = message.suspects?.count ?? 0;
   message.entriesEnd = end;
   message.bytes = HEADER_BYTES + (end / 2 + shared) * GOSSIP_ENTRY_BYTES;
-  message.flagged = shared > 0 || (chosenFlags & BAD_NEWS) !== 0;
+  message.flagged = shared > 0 || (chosenFlags & FAILURE_FLAGS) !== 0;
 }
 
 /** Writes up to `most` sampled nodes to `entries`, and returns how many numbers it wrote. */
@@ -152,7 +152,7 @@ function drawFresh(
   const { gossipSec, flags, stride } = bus;
   const base = Math.imul(server.process, stride);
   const mark = nextStamp();
-  const unfit = unfitNow(server);
+  const unfit = gossipExcludedFlags(server);
   const end = most * 2;
   // Nodes in handshake are in the dictionary too. Sampling one only uses up a try and a fresh node.
   const nameless = cluster.handshakes.length;
@@ -173,7 +173,7 @@ function drawFresh(
     const its = flags[cell] as number;
     // We skip ourselves and PFAIL nodes. A node that is excluded from gossip also reduces the fresh
     // count.
-    const isSpoken = +((its & PASSED_OVER) === 0);
+    const isSpoken = +((its & GOSSIP_SKIPPED) === 0);
     if ((its & unfit & -isSpoken) !== 0) {
       fresh--;
       continue;

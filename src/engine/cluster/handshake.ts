@@ -4,32 +4,32 @@
  * Source: redis 7.0.15, cluster.c, clusterStartHandshake, clusterProcessGossipSection,
  * clusterAddNode, clusterDelNode, clusterBlacklist*. Rules HS1-HS9.
  */
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { nextHex } from '../../base/random.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { configNumber } from '../server/config.ts';
 import { serverMs } from '../server/clock.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { internAddress, NOWHERE, type Address } from './addresses.ts';
+import { internAddress, NO_ADDRESS, type Address } from './addresses.ts';
 import {
   cellOf,
   firstCellOf,
-  NOBODY,
+  NO_COLUMN,
   NO_PONG,
   NodeFlag,
   clearCell,
   nodeId,
   processOf,
-  refreshUntold,
+  refreshGossipEligibility,
   touchDue,
 } from './BusTable.ts';
 import { clusterOf, type ClusterState, type Handshake } from './ClusterState.ts';
 import { growDict } from './dict.ts';
 import { freeClusterLink } from './links.ts';
 import type { BusMessage } from './message.ts';
-import { believeAddress, updateAddressIfNeeded } from './nodeAddress.ts';
-import { letGoInLink, letGoOutLink } from './resting/close.ts';
+import { recordAddress, updateAddressIfNeeded } from './nodeAddress.ts';
+import { releaseInLink, releaseOutLink } from './resting/close.ts';
 import { nodeRemoveReplica } from './roles.ts';
 import { delSlot } from './slots.ts';
 
@@ -66,7 +66,7 @@ export function addNode(
   const cell = cellOf(bus, server.process, column);
   clearCell(bus, cell);
   bus.flags[cell] = flags | NodeFlag.known;
-  believeAddress(world, server, column, address);
+  recordAddress(world, server, column, address);
   bus.slotSet[cell] = 0;
   bus.gossipSec[cell] = NO_PONG;
   cluster.known.push(column);
@@ -76,7 +76,7 @@ export function addNode(
   if ((flags & NodeFlag.pfail) !== 0) cluster.pfailFlags++;
   // The time of the failure is unknown, so `fail_time` is 0.
   if ((flags & NodeFlag.fail) !== 0) cluster.failTimeMs.set(column, 0);
-  refreshUntold(bus, cell);
+  refreshGossipEligibility(bus, cell);
   touchDue(bus, cell);
 }
 
@@ -95,26 +95,26 @@ export function delNode(world: World, server: ServerState, column: number): void
     if (other === column) cluster.migratingTo.delete(slot);
   for (const [slot, other] of cluster.importingFrom)
     if (other === column) cluster.importingFrom.delete(slot);
-  forgetOpinions(cluster, column);
+  forgetFailureState(cluster, column);
   for (const other of cluster.known)
-    if (bus.slaveOf[base + other] === column) bus.slaveOf[base + other] = NOBODY;
-  if (bus.slaveOf[cell] !== NOBODY) nodeRemoveReplica(world, server, column);
-  const isUnlinked = bus.outLink[cell] === NOBODY;
-  const out = letGoOutLink(world, server, column);
-  const incoming = letGoInLink(world, server, column);
+    if (bus.slaveOf[base + other] === column) bus.slaveOf[base + other] = NO_COLUMN;
+  if (bus.slaveOf[cell] !== NO_COLUMN) nodeRemoveReplica(world, server, column);
+  const isUnlinked = bus.outLink[cell] === NO_COLUMN;
+  const out = releaseOutLink(world, server, column);
+  const incoming = releaseInLink(world, server, column);
   const flags = bus.flags[cell] as number;
   if (isUnlinked && (flags & (NodeFlag.myself | NodeFlag.noaddr)) === 0) cluster.unlinked--;
   if ((flags & NodeFlag.pfail) !== 0) cluster.pfailFlags--;
-  believeAddress(world, server, column, NOWHERE);
+  recordAddress(world, server, column, NO_ADDRESS);
   clearCell(bus, cell);
-  if (out !== NOBODY) freeClusterLink(world, server, out);
-  if (incoming !== NOBODY) freeClusterLink(world, server, incoming);
+  if (out !== NO_COLUMN) freeClusterLink(world, server, out);
+  if (incoming !== NO_COLUMN) freeClusterLink(world, server, incoming);
   cluster.known = cluster.known.filter((other) => other !== column);
   cluster.dict.isStale = true;
 }
 
 /** Drops the reports from and about a node, and its fail time, vote time and orphaned time. */
-function forgetOpinions(cluster: ClusterState, column: number): void {
+function forgetFailureState(cluster: ClusterState, column: number): void {
   cluster.reportLog?.forget(column);
   cluster.failReports.delete(column);
   for (const [subject, reports] of cluster.failReports) {
@@ -165,7 +165,7 @@ export function createHandshakeNode(
     createdMs: serverMs(world, server),
     meet,
     pingSentMs: 0,
-    outLink: NOBODY,
+    outLink: NO_COLUMN,
   };
   cluster.handshakes.push(handshake);
   growDict(cluster);
@@ -179,7 +179,7 @@ export function expireHandshakes(world: World, server: ServerState): void {
   const now = serverMs(world, server);
   cluster.handshakes = cluster.handshakes.filter((handshake) => {
     if (now - handshake.createdMs <= limit) return true;
-    if (handshake.outLink !== NOBODY) freeClusterLink(world, server, handshake.outLink);
+    if (handshake.outLink !== NO_COLUMN) freeClusterLink(world, server, handshake.outLink);
     emit(world, server.process, 'node.handshakeExpired', {});
     return false;
   });
@@ -190,7 +190,7 @@ export function forgetHandshake(world: World, server: ServerState, tempId: strin
   const cluster = clusterOf(server);
   const handshake = cluster.handshakes.find((other) => other.tempId === tempId);
   if (handshake === undefined) return false;
-  if (handshake.outLink !== NOBODY) freeClusterLink(world, server, handshake.outLink);
+  if (handshake.outLink !== NO_COLUMN) freeClusterLink(world, server, handshake.outLink);
   cluster.handshakes = cluster.handshakes.filter((other) => other !== handshake);
   return true;
 }
@@ -199,7 +199,7 @@ export function forgetHandshake(world: World, server: ServerState, tempId: strin
 export function dropHandshakes(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   for (const { outLink } of cluster.handshakes)
-    if (outLink !== NOBODY) freeClusterLink(world, server, outLink);
+    if (outLink !== NO_COLUMN) freeClusterLink(world, server, outLink);
   cluster.handshakes = [];
 }
 
@@ -233,9 +233,9 @@ export function completeHandshake(
   const role = heading.flags & (NodeFlag.master | NodeFlag.slave);
   addNode(world, server, column, role, handshake.address);
   bus.outLink[cell] = handshake.outLink;
-  world.net.words[handshake.outLink * SOCKET_WORDS + Word.ref] = column;
+  world.net.words[handshake.outLink * SOCKET_FIELDS + SocketField.ref] = column;
   cluster.unlinked--;
-  refreshUntold(bus, cell);
+  refreshGossipEligibility(bus, cell);
   log(world, server, 'debug', `Handshake with node ${nodeId(world, column)} completed.`);
   emit(world, server.process, 'node.handshakeDone', { subject: processOf(world, column) });
   cluster.todo.saveConfig = true;

@@ -23,7 +23,7 @@ export function takeHeartbeat(): Heartbeat | undefined {
 }
 
 /** Returns a write to the pool. The caller must hold the last reference to it. */
-export function giveBack(write: readonly BusMessage[]): void {
+export function releaseHeartbeat(write: readonly BusMessage[]): void {
   if (write.length !== 1 || write[0]?.entries === null) return;
   if (spare.length < SPARE_MAX) spare.push(write as unknown as Heartbeat);
 }

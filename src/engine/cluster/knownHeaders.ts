@@ -8,10 +8,10 @@
  * version counter (`beliefs`). Any change that it saves to nodes.conf or that affects its cluster
  * state invalidates all cached numbers.
  */
-import { laidOut } from '../../base/stateCopy.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cellOf, firstCellOf, NEAR, NOBODY, Near, WIRE_FLAGS } from './BusTable.ts';
+import { cellOf, firstCellOf, NEAR, NO_COLUMN, Near, WIRE_FLAGS } from './BusTable.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
 import type { Header, Heading } from './message.ts';
 import { isMaster } from './roles.ts';
@@ -30,7 +30,7 @@ export function headingOf(world: World, server: ServerState): Heading {
   slotSetOf(world, server, subject);
   if (!isHeadingCurrent(world, server)) {
     const number = ++world.bus.headings;
-    cluster.heading = laidOut({ number, ...contentOf(world, server, subject) });
+    cluster.heading = withCopyLayout({ number, ...contentOf(world, server, subject) });
     cluster.voice.shared = null;
   }
   return cluster.heading;
@@ -58,7 +58,7 @@ export function isHeadingCurrent(world: World, server: ServerState): boolean {
 function subjectOf({ bus }: World, server: ServerState): number {
   const { myself } = clusterOf(server);
   const master = bus.slaveOf[cellOf(bus, server.process, myself)] as number;
-  return master === NOBODY ? myself : master;
+  return master === NO_COLUMN ? myself : master;
 }
 
 function contentOf({ bus }: World, server: ServerState, subject: number): Omit<Heading, 'number'> {
@@ -69,7 +69,7 @@ function contentOf({ bus }: World, server: ServerState, subject: number): Omit<H
     currentEpoch,
     configEpoch: bus.configEpoch[base + subject] as number,
     slotSet: bus.slotSet[base + subject] as number,
-    master: subject === myself ? NOBODY : subject,
+    master: subject === myself ? NO_COLUMN : subject,
     flags: (bus.flags[base + myself] as number) & WIRE_FLAGS,
     address: stated,
   };
@@ -114,7 +114,7 @@ function isSettled(
 ): boolean {
   const { bus } = world;
   const senderIsMaster = isMaster(world, server, sender);
-  if (senderIsMaster !== (master === NOBODY)) return false;
+  if (senderIsMaster !== (master === NO_COLUMN)) return false;
   if (!senderIsMaster && bus.slaveOf[cell] !== master) return false;
   const subject = senderIsMaster ? sender : master;
   if (slotSetOf(world, server, subject) !== slotSet) return false;

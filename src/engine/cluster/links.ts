@@ -8,7 +8,7 @@
 import type { World } from '../kernel/World.ts';
 import type { Process } from '../kernel/Process.ts';
 import { connect, abandon } from '../network/connect.ts';
-import { ConnState, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { ConnState, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { closeSocket } from '../network/sockets.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { serverMs } from '../server/clock.ts';
@@ -19,11 +19,11 @@ import type { Address } from './addresses.ts';
 import {
   addressOf,
   cellOf,
-  NOBODY,
+  NO_COLUMN,
   NodeFlag,
   markPending,
   nodeId,
-  refreshUntold,
+  refreshGossipEligibility,
   touchDue,
   NEAR,
   Near,
@@ -31,9 +31,9 @@ import {
 import { clusterOf, type Handshake } from './ClusterState.ts';
 import { MessageType } from './message.ts';
 import { endQuiet } from './quietNode.ts';
-import { letGoInLink, letGoOutLink } from './resting/close.ts';
-import { restLater } from './resting/rest.ts';
-import { dialInVain } from './resting/unanswered.ts';
+import { releaseInLink, releaseOutLink } from './resting/close.ts';
+import { scheduleIdleCheck } from './resting/releaseSockets.ts';
+import { connectWithoutSocket } from './resting/unanswered.ts';
 import { isFor, sendHeartbeat } from './send.ts';
 
 /** Starts a non-blocking connect to a known node's recorded address. */
@@ -41,11 +41,11 @@ export function connectToNode(world: World, server: ServerState, column: number)
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
   server.cpuUs += machineProfile(server.machine).connectUs;
-  const vain = world.resting.isOn ? dialInVain(world, server, column) : NOBODY;
+  const vain = world.resting.isOn ? connectWithoutSocket(world, server, column) : NO_COLUMN;
   const address = addressOf(bus, server.process, column);
-  bus.outLink[cell] = vain === NOBODY ? openLink(world, server, address, column) : vain;
+  bus.outLink[cell] = vain === NO_COLUMN ? openLink(world, server, address, column) : vain;
   clusterOf(server).unlinked--;
-  refreshUntold(bus, cell);
+  refreshGossipEligibility(bus, cell);
   touchDue(bus, cell);
 }
 
@@ -73,8 +73,8 @@ function openLink(
  */
 export function linkConnectHandler(world: World, server: ServerState, socket: number): void {
   const { bus, net } = world;
-  const ref = net.words[socket * SOCKET_WORDS + Word.ref] as number;
-  restLater(world, socket);
+  const ref = net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;
+  scheduleIdleCheck(world, socket);
   if (ref <= -2) {
     const handshake = findHandshake(server, ref);
     if (handshake === undefined) return;
@@ -102,21 +102,21 @@ export function findHandshake(server: ServerState, ref: number): Handshake | und
 export function freeOutLink(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
-  if (bus.outLink[cell] === NOBODY) return;
-  const socket = letGoOutLink(world, server, column);
-  bus.outLink[cell] = NOBODY;
+  if (bus.outLink[cell] === NO_COLUMN) return;
+  const socket = releaseOutLink(world, server, column);
+  bus.outLink[cell] = NO_COLUMN;
   endQuiet(server);
   if (((bus.flags[cell] as number) & NodeFlag.noaddr) === 0) clusterOf(server).unlinked++;
-  refreshUntold(bus, cell);
-  if (socket !== NOBODY) freeClusterLink(world, server, socket);
+  refreshGossipEligibility(bus, cell);
+  if (socket !== NO_COLUMN) freeClusterLink(world, server, socket);
 }
 
 /** Closes a node's inbound link to us. That node reconnects in its next tick. */
 export function freeInLink(world: World, server: ServerState, column: number): void {
-  const socket = letGoInLink(world, server, column);
-  world.bus.inLink[cellOf(world.bus, server.process, column)] = NOBODY;
-  if (socket === NOBODY) return;
-  world.net.words[socket * SOCKET_WORDS + Word.ref] = NOBODY;
+  const socket = releaseInLink(world, server, column);
+  world.bus.inLink[cellOf(world.bus, server.process, column)] = NO_COLUMN;
+  if (socket === NO_COLUMN) return;
+  world.net.words[socket * SOCKET_FIELDS + SocketField.ref] = NO_COLUMN;
   freeClusterLink(world, server, socket);
 }
 
@@ -131,7 +131,7 @@ export function freeClusterLink(world: World, server: ServerState, socket: numbe
     cluster.outbox = cluster.outbox.filter((waiting) => !isFor(waiting, socket));
   if (cluster.sendBuffers.length > 0)
     cluster.sendBuffers = cluster.sendBuffers.filter((buffer) => buffer.socket !== socket);
-  if (net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.state] === ConnState.established)
+  if (net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] === ConnState.established)
     closeSocket(world, socket, serverNowUs(server));
   else abandon(net, socket);
 }
@@ -141,15 +141,15 @@ export function freeClusterLink(world: World, server: ServerState, socket: numbe
  */
 export function handleLinkIOError(world: World, server: ServerState, socket: number): void {
   const { bus, net } = world;
-  const ref = net.words[socket * SOCKET_WORDS + Word.ref] as number;
-  const isOut = net.words[socket * SOCKET_WORDS + Word.role] === SocketRole.busOut;
+  const ref = net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;
+  const isOut = net.words[socket * SOCKET_FIELDS + SocketField.role] === SocketRole.busOut;
   if (ref >= 0) {
     const cell = cellOf(bus, server.process, ref);
     if (isOut && bus.outLink[cell] === socket) return freeOutLink(world, server, ref);
-    if (!isOut && bus.inLink[cell] === socket) bus.inLink[cell] = NOBODY;
+    if (!isOut && bus.inLink[cell] === socket) bus.inLink[cell] = NO_COLUMN;
   } else if (isOut) {
     const handshake = findHandshake(server, ref);
-    if (handshake !== undefined) handshake.outLink = NOBODY;
+    if (handshake !== undefined) handshake.outLink = NO_COLUMN;
   }
   freeClusterLink(world, server, socket);
 }
@@ -165,9 +165,9 @@ export function freeLinksOnBufferLimitReached(world: World, server: ServerState)
   if (limitBytes === 0) return;
   for (const { socket, allocatedBytes } of cluster.sendBuffers) {
     if (allocatedBytes <= limitBytes) continue;
-    const row = socket * SOCKET_WORDS;
-    const way = words[row + Word.role] === SocketRole.busIn ? 'from' : 'to';
-    const ref = words[row + Word.ref] as number;
+    const row = socket * SOCKET_FIELDS;
+    const way = words[row + SocketField.role] === SocketRole.busIn ? 'from' : 'to';
+    const ref = words[row + SocketField.ref] as number;
     const text =
       `Freeing cluster link(${way} node ${ref < 0 ? '' : nodeId(world, ref)}, used memory: ` +
       `${allocatedBytes}) due to exceeding send buffer memory limit.`;
@@ -190,6 +190,6 @@ export function setNodeToInboundLink(
   const { bus, net } = world;
   const cell = cellOf(bus, server.process, column);
   if (bus.inLink[cell] !== socket) freeInLink(world, server, column);
-  net.words[socket * SOCKET_WORDS + Word.ref] = column;
+  net.words[socket * SOCKET_FIELDS + SocketField.ref] = column;
   bus.inLink[cell] = socket;
 }

@@ -1,7 +1,7 @@
 /**
  * Processes gossip in a large cluster that has failing nodes. It is equivalent to
  * `processGossipSection.ts`, but withdraws and adds a heartbeat's failure reports in bulk
- * (`ReportLog.ts`). A caller sorts the heartbeat's nodes into `told`, calls `withdrawReports`,
+ * (`ReportLog.ts`). A caller sorts the heartbeat's nodes into `gossipSets`, calls `withdrawReports`,
  * applies the pong times of nodes without reports, and calls `addReports`.
  *
  * Differs from Redis: individual reports are not logged at level verbose. They are not traced
@@ -10,7 +10,7 @@
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cellOf, firstCellOf, NEVER_HEARD, NodeFlag } from './BusTable.ts';
+import { cellOf, firstCellOf, UNKNOWN_NODE_SEC, NodeFlag } from './BusTable.ts';
 import { isLarge, type ClusterState } from './ClusterState.ts';
 import { markNodeAsFailingIfNeeded, oldestReportMs, quorum } from './failure.ts';
 import { lowestColumn, type GossipEntries, type GossipSection } from './message.ts';
@@ -23,9 +23,9 @@ export const SET_WORDS = 0x1_0000 / 32;
  * Three node sets for the current heartbeat: reported healthy, reported failing, and omitted. A
  * scratch buffer, not part of the state.
  */
-const told = new Int32Array(3 * SET_WORDS);
-const well = told.subarray(0, SET_WORDS);
-const failing = told.subarray(SET_WORDS, 2 * SET_WORDS);
+const gossipSets = new Int32Array(3 * SET_WORDS);
+const healthy = gossipSets.subarray(0, SET_WORDS);
+const failing = gossipSets.subarray(SET_WORDS, 2 * SET_WORDS);
 const NO_REPORTS = new Uint16Array(0x1_0000);
 
 /**
@@ -38,8 +38,9 @@ export function keepsLog(cluster: ClusterState): boolean {
 
 /** Returns the three sets after clearing the first two. */
 export function emptySets({ bus: { stride } }: World): Int32Array {
-  for (let word = 0; word < stride >> 5; word++) told[word] = told[SET_WORDS + word] = 0;
-  return told;
+  for (let word = 0; word < stride >> 5; word++)
+    gossipSets[word] = gossipSets[SET_WORDS + word] = 0;
+  return gossipSets;
 }
 
 export function isReporter({ bus }: World, server: ServerState, sender: number): boolean {
@@ -62,7 +63,7 @@ export function withdrawReports(
   if (log === null) return NO_REPORTS;
   log.widen(world.bus.stride);
   log.expire(oldestReportMs(world, server));
-  if (reporter >= 0 && log.mayHoldOf(reporter)) log.withdraw(reporter, well);
+  if (reporter >= 0 && log.mayHoldOf(reporter)) log.withdraw(reporter, healthy);
   if (log.total === 0) cluster.reportLog = null;
   return log.counts;
 }
@@ -98,7 +99,7 @@ function dismiss(column: number): void {
 }
 
 /** 1 for the packed column and flags of an entry with PFAIL or FAIL, else 0. */
-function isBadNews(packed: number): number {
+function hasFailureFlag(packed: number): number {
   return (0 - (packed & (NodeFlag.pfail | NodeFlag.fail))) >>> 31;
 }
 
@@ -108,7 +109,7 @@ function isBadNews(packed: number): number {
  *
  * @param latest pong times after this second are too far in the future
  */
-export function believeAmongMany(
+export function applyGossipInBulk(
   world: World,
   server: ServerState,
   cluster: ClusterState,
@@ -123,8 +124,8 @@ export function believeAmongMany(
     if (suspects !== null) failing.set(suspects.bits);
     for (let k = 0; k < entriesEnd; k += 2) {
       const packed = entries[k] as number;
-      const word = isBadNews(packed) * SET_WORDS + (packed >>> 15);
-      told[word] = (told[word] as number) | (1 << (packed >>> 10));
+      const word = hasFailureFlag(packed) * SET_WORDS + (packed >>> 15);
+      gossipSets[word] = (gossipSets[word] as number) | (1 << (packed >>> 10));
     }
   }
   const counts = withdrawReports(world, server, cluster, isHeeded ? sender : -1);
@@ -133,10 +134,10 @@ export function believeAmongMany(
     const packed = entries[k] as number;
     const cell = (base + (packed >>> 10)) | 0;
     const mine = gossipSec[cell] as number;
-    if (mine === NEVER_HEARD) continue;
+    if (mine === UNKNOWN_NODE_SEC) continue;
     const sec = entries[k + 1] as number;
     const newer = (sec - mine) | 0;
-    const doubts = ((counts[packed >>> 10] as number) + isBadNews(packed)) | 0;
+    const doubts = ((counts[packed >>> 10] as number) + hasFailureFlag(packed)) | 0;
     gossipSec[cell] = (mine + (newer & ~((newer | (latest - sec) | (0 - doubts)) >> 31))) | 0;
   }
   if (isHeeded && flagged) addReports(world, server, cluster, sender);

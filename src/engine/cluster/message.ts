@@ -3,7 +3,7 @@
  *
  * Source: redis 7.0.15, cluster.h, clusterMsg and clusterMsgData. Rules GO5, PK1.
  */
-import { NOWHERE } from './addresses.ts';
+import { NO_ADDRESS } from './addresses.ts';
 
 export const MessageType = {
   ping: 0,
@@ -136,7 +136,7 @@ export interface BusMessage {
 }
 
 /** The placeholder that is used before the first header is built. */
-export const NOTHING_SAID: Heading = {
+export const EMPTY_HEADING: Heading = {
   number: 0,
   sender: -1,
   currentEpoch: 0,
@@ -144,14 +144,14 @@ export const NOTHING_SAID: Heading = {
   slotSet: 0,
   master: -1,
   flags: 0,
-  address: NOWHERE,
+  address: NO_ADDRESS,
 };
 
 export const BLANK: BusMessage = {
   type: 0,
   bytes: 0,
   sender: -1,
-  heading: NOTHING_SAID,
+  heading: EMPTY_HEADING,
   offset: 0,
   stateOk: true,
   messageFlags: 0,

@@ -10,9 +10,15 @@ import type { World } from '../kernel/World.ts';
 import { isOpen, peerHost, peerSocket } from '../network/sockets.ts';
 import { configNumber, configText } from '../server/config.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { homeOf, internAddress, isSamePlace, NOWHERE, type Address } from './addresses.ts';
+import {
+  listenAddressOf,
+  internAddress,
+  isSameEndpoint,
+  NO_ADDRESS,
+  type Address,
+} from './addresses.ts';
 import { addressOf, cellOf, NodeFlag, nodeId } from './BusTable.ts';
-import { voidCensus } from './census.ts';
+import { invalidateCensus } from './census.ts';
 import { clusterOf } from './ClusterState.ts';
 import { forgetKnownHeaders } from './knownHeaders.ts';
 import { freeOutLink } from './links.ts';
@@ -20,7 +26,7 @@ import type { BusMessage, Header } from './message.ts';
 import { attachMaster, masterOf } from './roles.ts';
 
 /** Records a node's address in this observer's view. A node without an address is NOADDR. */
-export function believeAddress(
+export function recordAddress(
   world: World,
   server: ServerState,
   column: number,
@@ -35,7 +41,7 @@ export function believeAddress(
   }
   bus.address[cell] = address;
   // The node may have been added or removed, or have lost or gained an address.
-  voidCensus(server);
+  invalidateCensus(server);
   cluster.suspects.shared = null;
   forgetKnownHeaders(cluster);
 }
@@ -45,9 +51,9 @@ export function believeAddress(
  */
 function isElsewhere({ bus }: World, column: number, address: number): boolean {
   const { rows } = bus.addresses;
-  const home = rows[bus.identities[column]?.home ?? NOWHERE] as Address;
+  const home = rows[bus.identities[column]?.home ?? NO_ADDRESS] as Address;
   const believed = rows[address] as Address;
-  return believed.ip !== '' && !isSamePlace(believed, home);
+  return believed.ip !== '' && !isSameEndpoint(believed, home);
 }
 
 /** Records a node's new address and drops our link to the old one. The next tick reconnects. */
@@ -66,7 +72,7 @@ export function moveNode(
     clusterOf(server).unlinked++;
   }
   const address = internAddress(bus.addresses, { ip, port, busPort, hostname });
-  believeAddress(world, server, column, address);
+  recordAddress(world, server, column, address);
 }
 
 /** Clears a node's address because a different node replied there. The caller drops the link. */
@@ -76,7 +82,7 @@ export function loseAddress(world: World, server: ServerState, column: number): 
   bus.flags[cell] = (bus.flags[cell] as number) | NodeFlag.noaddr;
   const { hostname } = addressOf(bus, server.process, column);
   const address = { ip: '', port: 0, busPort: 0, hostname };
-  believeAddress(world, server, column, internAddress(bus.addresses, address));
+  recordAddress(world, server, column, internAddress(bus.addresses, address));
 }
 
 /** The sender's address according to a packet: the announced IP, or else the source IP. */
@@ -90,7 +96,7 @@ function peerIp(world: World, socket: number): string {
 }
 
 /** Whether the sender's recorded address matches the one in this packet. */
-export function isWhereItSays(
+export function matchesRecordedAddress(
   world: World,
   server: ServerState,
   socket: number,
@@ -127,7 +133,7 @@ export function updateAddressIfNeeded(
   const { bus } = world;
   const { sender, heading } = message;
   if (bus.outLink[cellOf(bus, server.process, sender)] === socket) return false;
-  if (isWhereItSays(world, server, socket, message)) return false;
+  if (matchesRecordedAddress(world, server, socket, message)) return false;
   // If the sender has since disconnected, getpeername fails and its IP is unknown. Differs from
   // Redis: this also applies after an orderly close that has not been noticed yet.
   const isAnnounced = bus.addresses.rows[heading.address]?.ip !== '';
@@ -154,7 +160,7 @@ export function updateAnnouncedHostname(
   const { hostname } = bus.addresses.rows[heading.address] as Address;
   const believed = addressOf(bus, server.process, sender);
   if (believed.hostname === hostname) return;
-  believeAddress(world, server, sender, internAddress(bus.addresses, { ...believed, hostname }));
+  recordAddress(world, server, sender, internAddress(bus.addresses, { ...believed, hostname }));
 }
 
 /**
@@ -170,7 +176,7 @@ export function updateOwnAddress(
 ): void {
   const { addresses } = world.bus;
   const cluster = clusterOf(server);
-  const home = homeOf(world, server.process);
+  const home = listenAddressOf(world, server.process);
   const stated = {
     ip: configText(server, 'cluster-announce-ip'),
     port: configNumber(server, 'cluster-announce-port') || home.port,
@@ -178,7 +184,7 @@ export function updateOwnAddress(
     hostname: configText(server, 'cluster-announce-hostname'),
   };
   const own = internAddress(addresses, { ...stated, ip: stated.ip || ip });
-  believeAddress(world, server, cluster.myself, own);
+  recordAddress(world, server, cluster.myself, own);
   cluster.stated = internAddress(addresses, stated);
   cluster.extensionBytes = hostnameBytes(stated.hostname);
 }

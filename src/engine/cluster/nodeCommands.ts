@@ -11,11 +11,11 @@ import { commandRow } from '../server/table/commandRow.ts';
 import { database } from '../database/keyspaceSlice.ts';
 import { flushAll } from '../database/lookup.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { Errors, shownWord } from '../server/errors.ts';
+import { Errors, printableArgument } from '../server/errors.ts';
 import { OK, error, type ErrorReply, type Reply } from '../server/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { BUS_PORT_OFFSET } from './addresses.ts';
-import { cellOf, firstCellOf, NOBODY, NodeFlag, columnFor, processOf } from './BusTable.ts';
+import { cellOf, firstCellOf, NO_COLUMN, NodeFlag, columnFor, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { guarded, knownColumn } from './commandArgs.ts';
 import { failoverReplaceYourMaster } from './election.ts';
@@ -42,21 +42,24 @@ const PORT_MAX = 65_535;
 function meet(call: Call): Reply {
   const { world, server, argv } = call;
   const [, , ip = '', port = '', bus] = argv;
-  if (argv.length > 5) return wrongWords(call);
-  if (!isInteger64(port)) return error(`ERR Invalid TCP base port specified: ${shownWord(port)}`);
+  if (argv.length > 5) return subcommandSyntaxError(call);
+  if (!isInteger64(port))
+    return error(`ERR Invalid TCP base port specified: ${printableArgument(port)}`);
   if (bus !== undefined && !isInteger64(bus))
-    return error(`ERR Invalid TCP bus port specified: ${shownWord(bus)}`);
+    return error(`ERR Invalid TCP bus port specified: ${printableArgument(bus)}`);
   const busPort = bus === undefined ? Number(port) + BUS_PORT_OFFSET : Number(bus);
   const isValid = isIp(ip) && inPorts(Number(port)) && inPorts(busPort);
   if (!isValid)
-    return error(`ERR Invalid node address specified: ${shownWord(ip)}:${shownWord(port)}`);
+    return error(
+      `ERR Invalid node address specified: ${printableArgument(ip)}:${printableArgument(port)}`,
+    );
   startHandshake(world, server, { ip, port: Number(port), busPort, hostname: '' });
   return OK;
 }
 
 /** Source: redis 7.0.15, networking.c, addReplySubcommandSyntaxError. */
-function wrongWords({ argv }: Call): ErrorReply {
-  const shown = shownWord(argv[1] as string, 128);
+function subcommandSyntaxError({ argv }: Call): ErrorReply {
+  const shown = printableArgument(argv[1] as string, 128);
   return error(
     `ERR unknown subcommand or wrong number of arguments for '${shown}'. Try CLUSTER HELP.`,
   );
@@ -72,7 +75,7 @@ function forget(call: Call): Reply {
   const id = argv[2] as string;
   if (forgetHandshake(world, server, id)) return OK;
   const column = knownColumn(world, server, id);
-  if (column === NOBODY) return error(`ERR Unknown node ${shownWord(id)}`);
+  if (column === NO_COLUMN) return error(`ERR Unknown node ${printableArgument(id)}`);
   if (column === cluster.myself) return error("ERR I tried hard but I can't forget myself...");
   if (masterOf(world, server, cluster.myself) === column)
     return error("ERR Can't forget my master!");
@@ -87,7 +90,7 @@ function replicate(call: Call): Reply {
   const base = firstCellOf(bus, server.process);
   const id = argv[2] as string;
   const column = knownColumn(world, server, id);
-  if (column === NOBODY) return error(`ERR Unknown node ${shownWord(id)}`);
+  if (column === NO_COLUMN) return error(`ERR Unknown node ${printableArgument(id)}`);
   if (column === cluster.myself) return error("ERR Can't replicate myself");
   if (((bus.flags[base + column] as number) & NodeFlag.slave) !== 0) {
     return error('ERR I can only replicate a master, not a replica.');
@@ -104,7 +107,7 @@ function replicate(call: Call): Reply {
 function failover(call: Call): Reply {
   const [, , word] = call.argv;
   const option = word === undefined ? undefined : optionOf(word);
-  if (call.argv.length > 3) return wrongWords(call);
+  if (call.argv.length > 3) return subcommandSyntaxError(call);
   if (option !== undefined && option !== 'force' && option !== 'takeover') return Errors.syntax;
   const { world, server } = call;
   const { bus } = world;
@@ -112,7 +115,7 @@ function failover(call: Call): Reply {
   const master = masterOf(world, server, myself);
   if (isMaster(world, server, myself))
     return error('ERR You should send CLUSTER FAILOVER to a replica');
-  if (master === NOBODY) return error("ERR I'm a replica but my master is unknown to me");
+  if (master === NO_COLUMN) return error("ERR I'm a replica but my master is unknown to me");
   const cell = cellOf(bus, server.process, master);
   const isFailed = ((bus.flags[cell] as number) & NodeFlag.fail) !== 0;
   if (option === undefined && (isFailed || !isLink(bus.outLink[cell] as number)))
@@ -149,7 +152,7 @@ function orderFailover(
 function reset(call: Call): Reply {
   const { world, server, argv } = call;
   const option = optionOf(argv[2] ?? 'soft');
-  if (argv.length > 3) return wrongWords(call);
+  if (argv.length > 3) return subcommandSyntaxError(call);
   if (option !== 'hard' && option !== 'soft') return Errors.syntax;
   const amMaster = isMaster(world, server, clusterOf(server).myself);
   if (amMaster && database(server, 0).size !== 0) {

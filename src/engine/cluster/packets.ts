@@ -4,7 +4,7 @@
  * Source: redis 7.0.15, cluster.c, clusterProcessPacket. Rules PK2-PK6, HS2-HS8, RO1, SL8.
  */
 import type { World } from '../kernel/World.ts';
-import { SocketBit, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SocketBit, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { generationOf, hasUnread, isOpen, raise, takeSegmentUnread } from '../network/sockets.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { markActive } from '../server/activity.ts';
@@ -12,23 +12,23 @@ import { serverMs } from '../server/clock.ts';
 import { configText } from '../server/config.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { homeOf, internAddress } from './addresses.ts';
+import { listenAddressOf, internAddress } from './addresses.ts';
 import {
   addressOf,
   cellOf,
   countMessage,
   NEAR,
   Near,
-  NOBODY,
+  NO_COLUMN,
   NodeFlag,
   nodeId,
-  noteHeard,
+  notePacketReceived,
   notePong,
   processOf,
   Traffic,
   type BusTable,
 } from './BusTable.ts';
-import { voidCensus } from './census.ts';
+import { invalidateCensus } from './census.ts';
 import { clusterOf } from './ClusterState.ts';
 import { updateSlotsConfigWith, correctStaleClaim } from './claims.ts';
 import { onAuthAck, sendFailoverAuthIfNeeded } from './election.ts';
@@ -36,7 +36,7 @@ import { handleConfigEpochCollision } from './epochs.ts';
 import { clearNodeFailureIfNeeded, setFail } from './failure.ts';
 import { processGossipSection } from './processGossipSection.ts';
 import { completeHandshake, createHandshakeNode } from './handshake.ts';
-import { giveBack } from './heartbeats.ts';
+import { releaseHeartbeat } from './heartbeats.ts';
 import {
   findHandshake,
   freeOutLink,
@@ -49,9 +49,9 @@ import { MessageType, type BusMessage, type Header } from './message.ts';
 import { onPublication } from './publish.ts';
 import { isKnownHeader, noteKnownHeader } from './knownHeaders.ts';
 import {
-  believeAddress,
+  recordAddress,
   updateAddressIfNeeded,
-  isWhereItSays,
+  matchesRecordedAddress,
   updateAnnouncedHostname,
   loseAddress,
   statedAddress,
@@ -91,7 +91,7 @@ function readHandler(world: World, server: ServerState, socket: number, packetUs
       processPacket(world, server, socket, messages[i] as BusMessage);
       if (generationOf(net, socket) !== generation || !isOpen(net, socket)) return;
     }
-    giveBack(messages);
+    releaseHeartbeat(messages);
   }
 }
 
@@ -111,7 +111,7 @@ export function processPacket(
   const isKnown = ((bus.flags[cell] as number) & NodeFlag.known) !== 0 && sender !== cluster.myself;
   const isOld = isKnown && isKnownHeader(world, cluster, message, cell);
   if (isKnown) {
-    noteHeard(bus, cell, serverMs(world, server), message.offset);
+    notePacketReceived(bus, cell, serverMs(world, server), message.offset);
     if (cluster.manual.endMs !== 0) notePausedOffset(world, server, message);
     tieIfUntied(world, server, socket, sender);
   }
@@ -147,7 +147,7 @@ export function processPacket(
  * known address are accepted (rule HS6). Source: redis 7.0.15, cluster.c, getNodeFromLinkAndMsg.
  */
 function getNodeFromLinkAndMsg({ net }: World, socket: number, message: BusMessage): number {
-  const ref = net.words[socket * SOCKET_WORDS + Word.ref] as number;
+  const ref = net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;
   return ref >= 0 ? ref : message.sender;
 }
 
@@ -164,8 +164,11 @@ function ignoreStranger(world: World, server: ServerState, message: BusMessage):
 
 function tieIfUntied(world: World, server: ServerState, socket: number, sender: number): void {
   const { words } = world.net;
-  const row = socket * SOCKET_WORDS;
-  if (words[row + Word.ref] === NOBODY && words[row + Word.role] === SocketRole.busIn)
+  const row = socket * SOCKET_FIELDS;
+  if (
+    words[row + SocketField.ref] === NO_COLUMN &&
+    words[row + SocketField.role] === SocketRole.busIn
+  )
     setNodeToInboundLink(world, server, socket, sender);
 }
 
@@ -193,13 +196,13 @@ function onHeartbeat(
   isOld: boolean,
 ): void {
   const { net } = world;
-  const isOut = net.words[socket * SOCKET_WORDS + Word.role] === SocketRole.busOut;
+  const isOut = net.words[socket * SOCKET_FIELDS + SocketField.role] === SocketRole.busOut;
   if (world.bus.stride >= WIDE) readGossip(world, server.process);
   if (message.type !== MessageType.pong) {
     learnOwnIp(world, server, message.type);
     const isStranger = !isKnown && message.sender !== clusterOf(server).myself;
     if (isStranger && message.type === MessageType.meet) meetBack(world, server, socket, message);
-    sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NOBODY);
+    sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NO_COLUMN);
   }
   if (isOut && !onOwnLink(world, server, socket, message, isKnown)) return;
   // If this packet has just completed the sender's handshake, only its later packets are processed.
@@ -214,7 +217,8 @@ function learnHeader(world: World, server: ServerState, socket: number, message:
   if (message.type === MessageType.ping && updateAddressIfNeeded(world, server, socket, message))
     todo.saveConfig = todo.updateState = true;
   learnOfSender(world, server, message);
-  if (isWhereItSays(world, server, socket, message)) noteKnownHeader(world, server, message);
+  if (matchesRecordedAddress(world, server, socket, message))
+    noteKnownHeader(world, server, message);
 }
 
 /** Applies everything in a header except the epochs and the address. */
@@ -234,9 +238,9 @@ function learnOwnIp(world: World, server: ServerState, type: number): void {
   const own = addressOf(world.bus, server.process, cluster.myself);
   if (own.ip !== '' && type !== MessageType.meet) return;
   if (configText(server, 'cluster-announce-ip') !== '') return;
-  const { ip } = homeOf(world, server.process);
+  const { ip } = listenAddressOf(world, server.process);
   if (own.ip === ip) return;
-  believeAddress(world, server, cluster.myself, internAddress(addresses, { ...own, ip }));
+  recordAddress(world, server, cluster.myself, internAddress(addresses, { ...own, ip }));
   cluster.todo.saveConfig = true;
   log(world, server, 'warning', `IP address for this node updated to ${ip}`);
 }
@@ -260,7 +264,7 @@ function onOwnLink(
   isKnown: boolean,
 ): boolean {
   const { bus, net } = world;
-  const ref = net.words[socket * SOCKET_WORDS + Word.ref] as number;
+  const ref = net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;
   if (ref <= -2) {
     const handshake = findHandshake(server, ref);
     if (handshake === undefined) return false;
@@ -305,10 +309,10 @@ function learnRole(world: World, server: ServerState, message: Header): void {
   const { bus } = world;
   const cluster = clusterOf(server);
   const cell = cellOf(bus, server.process, sender);
-  if (master === NOBODY) return setNodeAsMaster(world, server, sender);
+  if (master === NO_COLUMN) return setNodeAsMaster(world, server, sender);
   if (isMaster(world, server, sender)) {
     delNodeSlots(world, server, sender);
-    voidCensus(server);
+    invalidateCensus(server);
     bus.flags[cell] =
       ((bus.flags[cell] as number) & ~(NodeFlag.master | NodeFlag.migrateTo)) | NodeFlag.slave;
     cluster.todo.saveConfig = cluster.todo.updateState = true;
@@ -316,7 +320,7 @@ function learnRole(world: World, server: ServerState, message: Header): void {
   const isMasterKnown =
     ((bus.flags[cellOf(bus, server.process, master)] as number) & NodeFlag.known) !== 0;
   if (!isMasterKnown || bus.slaveOf[cell] === master) return;
-  if (bus.slaveOf[cell] !== NOBODY) nodeRemoveReplica(world, server, sender);
+  if (bus.slaveOf[cell] !== NO_COLUMN) nodeRemoveReplica(world, server, sender);
   nodeAddReplica(world, server, sender, master);
   cluster.todo.saveConfig = true;
 }
@@ -326,7 +330,7 @@ function learnSlots(world: World, server: ServerState, message: Header): void {
   const { slotSet } = heading;
   const senderIsMaster = isMaster(world, server, sender);
   const subject = senderIsMaster ? sender : masterOf(world, server, sender);
-  const isDirty = subject !== NOBODY && slotSetOf(world, server, subject) !== slotSet;
+  const isDirty = subject !== NO_COLUMN && slotSetOf(world, server, subject) !== slotSet;
   if (senderIsMaster && isDirty)
     updateSlotsConfigWith(world, server, sender, message.heading.configEpoch, slotSet);
   if (isDirty) correctStaleClaim(world, server, message);

@@ -8,14 +8,14 @@
 import { serverWallUs } from '../server/clock.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { isSamePlace, NOWHERE, withoutHostname, type Address } from './addresses.ts';
+import { isSameEndpoint, NO_ADDRESS, withoutHostname, type Address } from './addresses.ts';
 import {
   addressOf,
   cellOf,
   firstCellOf,
   NEAR,
   Near,
-  NEVER_HEARD,
+  UNKNOWN_NODE_SEC,
   NO_PONG,
   NodeFlag,
   pongMsOf,
@@ -26,11 +26,11 @@ import {
 import { clusterOf, holdsReports } from './ClusterState.ts';
 import { failureReportsCount, delFailureReport, addFailureReport } from './failure.ts';
 import { discoverNode } from './handshake.ts';
-import { believeAmongMany, keepsLog } from './manyReports.ts';
+import { applyGossipInBulk, keepsLog } from './manyReports.ts';
 import { lowestColumn, type GossipEntries, type GossipSection } from './message.ts';
 import { moveNode } from './nodeAddress.ts';
 
-const BAD_NEWS = NodeFlag.pfail | NodeFlag.fail;
+const FAILURE_FLAGS = NodeFlag.pfail | NodeFlag.fail;
 
 /** How far in the future a gossiped pong time may be, to allow for clock skew. */
 const CLOCK_TOLERANCE_US = 500_000;
@@ -51,11 +51,11 @@ export function processGossipSection(
   // Addresses can differ only if the sender or the receiver has recorded a node as moved.
   const isPlain = message.addresses === null && cluster.elsewhere === 0;
   if (holdsReports(cluster) || message.flagged || !isPlain) {
-    if (keepsLog(cluster)) return believeMany(world, server, message, isPlain);
-    return believeEach(world, server, spelledOut(world, message), true);
+    if (keepsLog(cluster)) return applyManyEntries(world, server, message, isPlain);
+    return applyEachEntry(world, server, withSuspectEntries(world, message), true);
   }
-  if (!believeTimes(bus, server.process, entries, entriesEnd, serverWallUs(world, server)))
-    believeEach(world, server, message, false);
+  if (!applyPongTimes(bus, server.process, entries, entriesEnd, serverWallUs(world, server)))
+    applyEachEntry(world, server, message, false);
 }
 
 /**
@@ -65,7 +65,7 @@ export function processGossipSection(
  * @param clockUs our host's wall clock
  * @returns false if some entries are for unknown nodes, which have not been processed
  */
-export function believeTimes(
+export function applyPongTimes(
   bus: BusTable,
   row: number,
   entries: GossipEntries,
@@ -79,7 +79,7 @@ export function believeTimes(
   for (let k = 0; k < end; k += 2) {
     const cell = base + ((entries[k] as number) >>> 10);
     const mine = gossipSec[cell] as number;
-    if (mine === NEVER_HEARD) {
+    if (mine === UNKNOWN_NODE_SEC) {
       isKnown = false;
       continue;
     }
@@ -93,7 +93,7 @@ export function believeTimes(
 }
 
 /** Applies gossip in bulk. New and moved nodes are rare, so a second pass handles them. */
-function believeMany(
+function applyManyEntries(
   world: World,
   server: ServerState,
   message: GossipSection,
@@ -101,17 +101,24 @@ function believeMany(
 ): void {
   const { bus } = world;
   const cluster = clusterOf(server);
-  believeAmongMany(world, server, cluster, message, latestSecond(bus, serverWallUs(world, server)));
+  applyGossipInBulk(
+    world,
+    server,
+    cluster,
+    message,
+    latestSecond(bus, serverWallUs(world, server)),
+  );
   if (cluster.known.length < bus.identities.length)
-    believeEach(world, server, spelledOut(world, message), false);
-  for (let k = 0; !isPlain && k < message.entriesEnd; k += 2) findIfLost(world, server, message, k);
+    applyEachEntry(world, server, withSuspectEntries(world, message), false);
+  for (let k = 0; !isPlain && k < message.entriesEnd; k += 2)
+    checkAddressIfUnreachable(world, server, message, k);
 }
 
 /**
  * Expands the section's set of PFAIL nodes into entries, using the roles that the sender has on
  * record now.
  */
-function spelledOut(world: World, message: GossipSection): GossipSection {
+function withSuspectEntries(world: World, message: GossipSection): GossipSection {
   if (message.suspects === null) return message;
   const { bus } = world;
   const base = firstCellOf(bus, processOf(world, message.sender));
@@ -131,7 +138,7 @@ function spelledOut(world: World, message: GossipSection): GossipSection {
  *
  * @param isAll if false, only the entries for unknown nodes are applied
  */
-function believeEach(
+function applyEachEntry(
   world: World,
   server: ServerState,
   message: GossipSection,
@@ -144,33 +151,38 @@ function believeEach(
     const packed = entries[k] as number;
     const column = packed >>> 10;
     const cell = server.process * stride + column;
-    if (!isAll && gossipSec[cell] !== NEVER_HEARD) continue;
+    if (!isAll && gossipSec[cell] !== UNKNOWN_NODE_SEC) continue;
     const told = packed & WIRE_FLAGS;
     if (((flags[cell] as number) & NodeFlag.known) === 0) {
       if ((teller & NodeFlag.known) !== 0)
-        discoverNode(world, server, column, told, toldAddress(world, message, k));
+        discoverNode(world, server, column, told, gossipedAddress(world, message, k));
       continue;
     }
-    believe(world, server, message, column, told, entries[k + 1] as number);
-    findIfLost(world, server, message, k);
+    applyEntry(world, server, message, column, told, entries[k + 1] as number);
+    checkAddressIfUnreachable(world, server, message, k);
   }
 }
 
 /** Checks the address in the entry at `k` if we cannot reach that node but the sender can. */
-function findIfLost(world: World, server: ServerState, message: GossipSection, k: number): void {
+function checkAddressIfUnreachable(
+  world: World,
+  server: ServerState,
+  message: GossipSection,
+  k: number,
+): void {
   const packed = (message.entries as GossipEntries)[k] as number;
   const its = world.bus.flags[cellOf(world.bus, server.process, packed >>> 10)] as number;
-  const isLost = (its & BAD_NEWS) !== 0 && (its & NodeFlag.noaddr) === 0;
-  if (isLost && (packed & BAD_NEWS) === 0)
-    findAgain(world, server, packed >>> 10, toldAddress(world, message, k));
+  const isLost = (its & FAILURE_FLAGS) !== 0 && (its & NodeFlag.noaddr) === 0;
+  if (isLost && (packed & FAILURE_FLAGS) === 0)
+    adoptGossipedAddress(world, server, packed >>> 10, gossipedAddress(world, message, k));
 }
 
 /** The interned address in the entry at `k`. */
-function toldAddress({ bus }: World, { addresses, entries }: GossipSection, k: number): number {
+function gossipedAddress({ bus }: World, { addresses, entries }: GossipSection, k: number): number {
   const column = ((entries as GossipEntries)[k] as number) >>> 10;
   const told = addresses === null ? bus.identities[column]?.home : addresses[k >> 1];
   // Gossip does not carry hostnames.
-  return withoutHostname(bus.addresses, told ?? NOWHERE);
+  return withoutHostname(bus.addresses, told ?? NO_ADDRESS);
 }
 
 /**
@@ -181,10 +193,15 @@ function toldAddress({ bus }: World, { addresses, entries }: GossipSection, k: n
  * would dial its old address once more for each sender that has not yet noticed that a different
  * node listens there.
  */
-function findAgain(world: World, server: ServerState, column: number, told: number): void {
+function adoptGossipedAddress(
+  world: World,
+  server: ServerState,
+  column: number,
+  told: number,
+): void {
   const { bus } = world;
   const address = bus.addresses.rows[told] as Address;
-  if (address.port !== 0 && !isSamePlace(address, addressOf(bus, server.process, column)))
+  if (address.port !== 0 && !isSameEndpoint(address, addressOf(bus, server.process, column)))
     moveNode(world, server, column, address);
 }
 
@@ -197,7 +214,7 @@ export function latestSecond(bus: BusTable, clockUs: number): number {
   return Math.floor((clockUs + CLOCK_TOLERANCE_US) / 1_000_000) - bus.baseSec;
 }
 
-function believe(
+function applyEntry(
   world: World,
   server: ServerState,
   message: GossipSection,
@@ -208,7 +225,7 @@ function believe(
   const { bus } = world;
   const cluster = clusterOf(server);
   const cell = cellOf(bus, server.process, column);
-  const isBad = (flags & BAD_NEWS) !== 0;
+  const isBad = (flags & FAILURE_FLAGS) !== 0;
   const senderIsMaster =
     ((bus.flags[cellOf(bus, server.process, message.sender)] as number) & NodeFlag.master) !== 0;
   if (senderIsMaster && column !== cluster.myself) {

@@ -9,10 +9,10 @@
 import type { World } from '../kernel/World.ts';
 import { deliver, deliverToShard } from '../pubsub/deliver.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { NOBODY } from './BusTable.ts';
+import { NO_COLUMN } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { HEADER_BYTES, MessageType, PUBLISH_BODY_BYTES, type BusMessage } from './message.ts';
-import { outSocket } from './resting/wake.ts';
+import { outSocket } from './resting/createSockets.ts';
 import { masterOf, replicasOf } from './roles.ts';
 import { broadcastMessage, buildMessage, sendMessage } from './send.ts';
 
@@ -36,10 +36,10 @@ export function propagatePublish(
 function sendToShard(world: World, server: ServerState, message: BusMessage): void {
   const { myself } = clusterOf(server);
   const mine = masterOf(world, server, myself);
-  const master = mine === NOBODY ? myself : mine;
+  const master = mine === NO_COLUMN ? myself : mine;
   for (const column of [master, ...replicasOf(world, server, master)]) {
     const link = outSocket(world, server, column);
-    if (column !== myself && link !== NOBODY) sendMessage(world, server, link, message);
+    if (column !== myself && link !== NO_COLUMN) sendMessage(world, server, link, message);
   }
 }
 

@@ -10,8 +10,8 @@
 import type { World } from '../kernel/World.ts';
 import { QUIET } from '../server/loop.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { addressOf, firstCellOf, NOBODY, NodeFlag } from './BusTable.ts';
-import { suspectsNobody, type ClusterState } from './ClusterState.ts';
+import { addressOf, firstCellOf, NO_COLUMN, NodeFlag } from './BusTable.ts';
+import { hasNoFailureState, type ClusterState } from './ClusterState.ts';
 import { isHeadingCurrent } from './knownHeaders.ts';
 
 export function isQuiet(world: World, server: ServerState, cluster: ClusterState): boolean {
@@ -20,7 +20,7 @@ export function isQuiet(world: World, server: ServerState, cluster: ClusterState
   const isNowQuiet =
     cluster.known.length === world.bus.identities.length &&
     cluster.unlinked + cluster.refused === 0 &&
-    suspectsNobody(cluster) &&
+    hasNoFailureState(cluster) &&
     cluster.pfailNodes === 0 &&
     cluster.handshakes.length === 0 &&
     addressOf(world.bus, server.process, cluster.myself).ip !== '' &&
@@ -28,7 +28,7 @@ export function isQuiet(world: World, server: ServerState, cluster: ClusterState
     cluster.manual.endMs === 0 &&
     !cluster.mayMigrate &&
     !(todo.failover || todo.updateState || todo.saveConfig) &&
-    isContentWithRole(world, server, cluster) &&
+    hasStableRole(world, server, cluster) &&
     isHeadingCurrent(world, server);
   if (isNowQuiet) server.idle |= QUIET;
   return isNowQuiet;
@@ -38,12 +38,12 @@ export function isQuiet(world: World, server: ServerState, cluster: ClusterState
  * Whether the node is a master, or a replica that follows its master and has recorded it as
  * healthy.
  */
-function isContentWithRole({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
+function hasStableRole({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
   const base = firstCellOf(bus, server.process);
   if (((bus.flags[base + cluster.myself] as number) & NodeFlag.master) !== 0) return true;
   const master = bus.slaveOf[base + cluster.myself] as number;
   return (
-    master !== NOBODY &&
+    master !== NO_COLUMN &&
     ((bus.flags[base + master] as number) & NodeFlag.fail) === 0 &&
     server.replication.link !== 'none' &&
     cluster.election.blockedReason === 'masterNotFail'

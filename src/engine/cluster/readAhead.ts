@@ -7,7 +7,7 @@
  * are not prefetched.
  */
 import type { World } from '../kernel/World.ts';
-import { SOCKET_TIMES, SOCKET_WORDS } from '../network/Network.ts';
+import { SOCKET_TIMES, SOCKET_FIELDS } from '../network/Network.ts';
 import { onServerTimer } from '../server/loop.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { CHUNK, NEAR, processOf } from './BusTable.ts';
@@ -32,10 +32,10 @@ export function readLink(world: World, server: ServerState, link: number, column
   const peer = processOf(world, column);
   const here = server.process * stride + column;
   const there = peer * stride + clusterOf(server).myself;
-  const at = link * SOCKET_WORDS;
+  const at = link * SOCKET_FIELDS;
   sink =
     (words[at] as number) ^
-    (words[at ^ SOCKET_WORDS] as number) ^
+    (words[at ^ SOCKET_FIELDS] as number) ^
     (times[link * SOCKET_TIMES] as number) ^
     (near[here * NEAR] as number) ^
     (flags[here] as number) ^

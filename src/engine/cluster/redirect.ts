@@ -13,7 +13,7 @@ import { channelPositions, keyPositions } from '../server/commandKeys.ts';
 import { hasFlag, type Call, type CommandSpec } from '../server/CommandSpec.ts';
 import { commandOf } from '../server/dispatch.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
-import { NOBODY } from './BusTable.ts';
+import { NO_COLUMN } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { endpoint } from './describe.ts';
 import { masterOf } from './roles.ts';
@@ -41,7 +41,7 @@ interface Request {
 export function redirectGate(call: Call, spec: CommandSpec): ErrorReply | null {
   const { server, client } = call;
   if (server.cluster === null || client.kind === 'master' || client.socket < 0) return null;
-  if (isPlainlyHere(call, spec)) return null;
+  if (isSimpleLocalCommand(call, spec)) return null;
   const request = collectRequest(call, spec);
   if ('error' in request) return discardIfExec(call, spec, request);
   if (request.keys.length === 0) return null;
@@ -53,7 +53,7 @@ export function redirectGate(call: Call, spec: CommandSpec): ErrorReply | null {
  * Fast path for nearly every command: a single key, in a slot that we own and are not migrating,
  * while the cluster is ok.
  */
-function isPlainlyHere({ server, command, argv }: Call, spec: CommandSpec): boolean {
+function isSimpleLocalCommand({ server, command, argv }: Call, spec: CommandSpec): boolean {
   const { state, owner, myself, migratingTo, importingFrom } = clusterOf(server);
   if (state !== 'ok' || migratingTo.size > 0 || importingFrom.size > 0) return false;
   if (spec.name === 'exec' || spec.shardChannels !== undefined) return false;
@@ -98,7 +98,7 @@ function addKeys(
     const slot = keySlot(key);
     if (request.slot === -1) {
       request.slot = slot;
-      if (clusterOf(call.server).owner[slot] === NOBODY) return UNBOUND;
+      if (clusterOf(call.server).owner[slot] === NO_COLUMN) return UNBOUND;
     } else if (request.keys[0] !== key) {
       if (slot !== request.slot) return CROSS_SLOT;
       request.isMulti = true;
@@ -165,6 +165,6 @@ function countPresent(
 function mayReadHere(world: World, call: Call, request: Request, owner: number): boolean {
   const { server, client } = call;
   const isMine = masterOf(world, server, clusterOf(server).myself) === owner;
-  if (!isMine || owner === NOBODY) return false;
+  if (!isMine || owner === NO_COLUMN) return false;
   return request.isChannel || (client.readOnly && !request.isWrite);
 }

@@ -15,20 +15,20 @@ import type { Client } from '../server/Client.ts';
 import { hzOf } from '../server/hz.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { NOBODY } from './BusTable.ts';
+import { NO_COLUMN } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { endpoint } from './describe.ts';
 import { DOWN, UNBOUND } from './redirect.ts';
 import { masterOf } from './roles.ts';
 
 /** CLIENTS_CRON_MIN_ITERATIONS. */
-const LOOKS_MIN = 5;
+const CLIENTS_CHECKED_MIN = 5;
 
 /** Cron step. */
 export function redirectBlockedClients(world: World, server: ServerState): void {
   if (server.cluster === null || server.waitingKeys.clients.size === 0) return;
   const { size } = server.clients;
-  const looks = Math.max(LOOKS_MIN, Math.floor(size / hzOf(server)));
+  const looks = Math.max(CLIENTS_CHECKED_MIN, Math.floor(size / hzOf(server)));
   const turns = Math.ceil(size / looks);
   let at = 0;
   for (const client of server.clients.values()) {
@@ -50,7 +50,7 @@ function whyNotServed(world: World, server: ServerState, client: Client): ErrorR
   const slot = keySlot(key);
   const owner = cluster.owner[slot] as number;
   if (owner === cluster.myself || cluster.importingFrom.has(slot)) return null;
-  if (owner === NOBODY) return UNBOUND;
+  if (owner === NO_COLUMN) return UNBOUND;
   // A replica serves XREAD of its master's slots.
   const isReading = client.readOnly && client.blocked?.call?.name === 'xread';
   if (isReading && owner === masterOf(world, server, cluster.myself)) return null;

@@ -20,18 +20,18 @@ import { serverMs } from '../server/clock.ts';
 import { exitFatally } from '../server/fatalExit.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { NOWHERE } from './addresses.ts';
+import { NO_ADDRESS } from './addresses.ts';
 import {
   cellOf,
   firstCellOf,
-  NOBODY,
+  NO_COLUMN,
   NodeFlag,
   PENDING,
   columnFor,
   nodeId,
   pongMsOf,
   pongSecondOf,
-  refreshUntold,
+  refreshGossipEligibility,
   NEAR,
   Near,
 } from './BusTable.ts';
@@ -175,7 +175,7 @@ function createSelf(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   const id = nextHex(world.random, server.random, 40);
   cluster.myself = columnFor(world, id, server.process);
-  addNode(world, server, cluster.myself, NodeFlag.myself | NodeFlag.master, NOWHERE);
+  addNode(world, server, cluster.myself, NodeFlag.myself | NodeFlag.master, NO_ADDRESS);
   world.nodesConf[server.process] = { shared: captureConfig(world, server) };
   log(world, server, 'notice', `No cluster configuration found, I'm ${id}`);
 }
@@ -187,7 +187,7 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
   for (const node of saved.nodes) loadNode(world, server, node);
   cluster.owner.set(ownersOf(world, saved.nodes));
   for (const node of saved.nodes)
-    if (node.master !== NOBODY) nodeAddReplica(world, server, node.column, node.master);
+    if (node.master !== NO_COLUMN) nodeAddReplica(world, server, node.column, node.master);
   let epoch = saved.currentEpoch;
   for (const node of saved.nodes) if (node.epoch > epoch) epoch = node.epoch;
   cluster.currentEpoch = epoch;
@@ -210,7 +210,7 @@ const ownersByNodes = new WeakMap<readonly SavedNode[], Int16Array>();
 function ownersOf(world: World, nodes: readonly SavedNode[]): Int16Array {
   const made = ownersByNodes.get(nodes);
   if (made !== undefined) return made;
-  const owners = new Int16Array(SLOT_COUNT).fill(NOBODY);
+  const owners = new Int16Array(SLOT_COUNT).fill(NO_COLUMN);
   for (const { column, slotSet } of nodes) {
     if (slotSet === EMPTY_SET) continue;
     const [first, end] = spanOf(world.bus.sets, slotSet);
@@ -240,5 +240,5 @@ function loadNode(world: World, server: ServerState, node: SavedNode): void {
   bus.gossipSec[cell] = (node.wasPinged ? PENDING : 0) + pongSecondOf(bus, cell);
   if ((node.flags & NodeFlag.fail) !== 0)
     cluster.failTimeMs.set(node.column, serverMs(world, server));
-  refreshUntold(bus, cell);
+  refreshGossipEligibility(bus, cell);
 }

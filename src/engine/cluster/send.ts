@@ -7,7 +7,7 @@
  * clusterBroadcastMessage, clusterSendFail, clusterSendUpdate.
  */
 import type { World } from '../kernel/World.ts';
-import { SOCKET_WORDS, SocketBit, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketBit, SocketField } from '../network/Network.ts';
 import { isOpen } from '../network/sockets.ts';
 import { canSend, send } from '../network/transmit.ts';
 import { serverMs } from '../server/clock.ts';
@@ -21,11 +21,11 @@ import {
   markPending,
   NEAR,
   Near,
-  NOBODY,
+  NO_COLUMN,
   NodeFlag,
   Traffic,
 } from './BusTable.ts';
-import { clusterOf, type ClusterState, type Waiting } from './ClusterState.ts';
+import { clusterOf, type ClusterState, type QueuedMessages } from './ClusterState.ts';
 import { writeGossip } from './gossip.ts';
 import { takeHeartbeat, type Heartbeat, type Writable } from './heartbeats.ts';
 import {
@@ -40,9 +40,9 @@ import {
 import { headingOf } from './knownHeaders.ts';
 import { isQuiet } from './quietNode.ts';
 import { WIDE, readLink } from './readAhead.ts';
-import { isAtRest } from './resting/Link.ts';
-import { launchBeat, pingAtRest } from './resting/sendBeat.ts';
-import { outSocket } from './resting/wake.ts';
+import { isIdleSocketless } from './resting/Link.ts';
+import { transmitHeartbeatRow, pingSocketless } from './resting/sendHeartbeatRow.ts';
+import { outSocket } from './resting/createSockets.ts';
 import { keepUnsent, sendUnsent } from './sendBuffers.ts';
 import { claimedSetOf } from './slots.ts';
 
@@ -86,7 +86,7 @@ function buildMessageHdr(world: World, server: ServerState, message: Writable<Bu
   message.offset = replicationOffset(server);
   message.stateOk = cluster.state === 'ok';
   // Flag a master that is paused for a manual failover.
-  if (!isPlain && cluster.manual.replica !== NOBODY) message.messageFlags |= MessageFlag.paused;
+  if (!isPlain && cluster.manual.replica !== NO_COLUMN) message.messageFlags |= MessageFlag.paused;
 }
 
 /**
@@ -114,21 +114,22 @@ function queueWrite(
   // Charge the CPU time for building the message and count it as sent.
   server.cpuUs += machineProfile(server.machine).busBuildUs;
   countMessage(bus, server.process, message.type, Traffic.sent);
-  const bits = socket * SOCKET_WORDS + Word.bits;
+  const bits = socket * SOCKET_FIELDS + SocketField.bits;
   const before = net.words[bits] as number;
   if ((before & SocketBit.owed) !== 0) {
     // The entry's index has shifted if an earlier link was freed.
-    const noted = outbox[net.words[socket * SOCKET_WORDS + Word.owedAt] as number] ?? NOBODY;
+    const noted =
+      outbox[net.words[socket * SOCKET_FIELDS + SocketField.owedAt] as number] ?? NO_COLUMN;
     const owed = isFor(noted, socket) ? noted : outbox.find((waiting) => isFor(waiting, socket));
     if (owed !== undefined) return void owed.messages.push(message);
   }
   net.words[bits] = before | SocketBit.owed;
-  net.words[socket * SOCKET_WORDS + Word.owedAt] = outbox.length;
+  net.words[socket * SOCKET_FIELDS + SocketField.owedAt] = outbox.length;
   outbox.push({ socket, messages: alone ?? [message] });
 }
 
 /** Whether an outbox entry belongs to the given socket. */
-export function isFor(waiting: Waiting | number, socket: number): waiting is Waiting {
+export function isFor(waiting: QueuedMessages | number, socket: number): waiting is QueuedMessages {
   return typeof waiting !== 'number' && waiting.socket === socket;
 }
 
@@ -144,16 +145,16 @@ export function flushOutbox(world: World, server: ServerState, cluster: ClusterS
   const { words } = world.net;
   const { writeUs } = machineProfile(server.machine);
   for (let i = 0; i < outbox.length; i++) {
-    const waiting = outbox[i] as Waiting | number;
+    const waiting = outbox[i] as QueuedMessages | number;
     if (typeof waiting === 'number') {
       server.cpuUs += writeUs;
-      launchBeat(world, server.process, waiting, serverNowUs(server));
+      transmitHeartbeatRow(world, server.process, waiting, serverNowUs(server));
       continue;
     }
     const { socket, messages } = waiting;
-    const bits = socket * SOCKET_WORDS + Word.bits;
+    const bits = socket * SOCKET_FIELDS + SocketField.bits;
     words[bits] = (words[bits] as number) & ~SocketBit.owed;
-    words[socket * SOCKET_WORDS + Word.owedAt] = 0;
+    words[socket * SOCKET_FIELDS + SocketField.owedAt] = 0;
     if (!isOpen(world.net, socket)) continue;
     if (!canSend(world.net, socket)) {
       keepUnsent(cluster, waiting);
@@ -179,7 +180,7 @@ export function sendHeartbeat(
   server: ServerState,
   socket: number,
   type: number,
-  to = NOBODY,
+  to = NO_COLUMN,
   messageFlags = 0,
 ): void {
   const write = buildHeartbeat(world, server, type, to, messageFlags);
@@ -191,7 +192,7 @@ export function buildHeartbeat(
   world: World,
   server: ServerState,
   type: number,
-  to = NOBODY,
+  to = NO_COLUMN,
   messageFlags = 0,
 ): Heartbeat {
   const write: Heartbeat = takeHeartbeat() ?? [{ ...BLANK, entries: NO_ENTRIES }];
@@ -210,10 +211,10 @@ export function buildHeartbeat(
 export function sendPing(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
-  const isResting = isAtRest(bus.outLink[cell] as number);
-  if (!isResting || !pingAtRest(world, server, clusterOf(server), column)) {
+  const isResting = isIdleSocketless(bus.outLink[cell] as number);
+  if (!isResting || !pingSocketless(world, server, clusterOf(server), column)) {
     const link = outSocket(world, server, column);
-    if (link === NOBODY) return;
+    if (link === NO_COLUMN) return;
     if (bus.stride >= WIDE) readLink(world, server, link, column);
     sendHeartbeat(world, server, link, MessageType.ping, column);
   }
@@ -232,14 +233,14 @@ export function broadcastPong(world: World, server: ServerState, targets: PongTa
   const master = bus.slaveOf[base + cluster.myself] as number;
   for (const column of cluster.known) {
     const cell = base + column;
-    if (column === cluster.myself || bus.outLink[cell] === NOBODY) continue;
+    if (column === cluster.myself || bus.outLink[cell] === NO_COLUMN) continue;
     if (targets === 'siblings') {
       const isSibling =
         ((bus.flags[cell] as number) & NodeFlag.slave) !== 0 && bus.slaveOf[cell] === master;
       if (!isSibling) continue;
     }
     const link = outSocket(world, server, column);
-    if (link !== NOBODY) sendHeartbeat(world, server, link, MessageType.pong, column);
+    if (link !== NO_COLUMN) sendHeartbeat(world, server, link, MessageType.pong, column);
   }
 }
 
@@ -251,7 +252,7 @@ export function broadcastMessage(world: World, server: ServerState, message: Bus
   let sent = 0;
   for (const column of cluster.known) {
     const link = outSocket(world, server, column);
-    if (column === cluster.myself || link === NOBODY) continue;
+    if (column === cluster.myself || link === NO_COLUMN) continue;
     sendMessage(world, server, link, message);
     sent++;
   }
@@ -261,7 +262,7 @@ export function broadcastMessage(world: World, server: ServerState, message: Bus
 /** Sends MFSTART, which asks our master to pause writes. Source: cluster.c, clusterSendMFStart. */
 export function sendMFStart(world: World, server: ServerState, master: number): void {
   const link = outSocket(world, server, master);
-  if (link === NOBODY) return;
+  if (link === NO_COLUMN) return;
   const message = buildMessage(world, server, MessageType.mfStart, HEADER_BYTES, {});
   sendMessage(world, server, link, message);
 }
@@ -284,7 +285,7 @@ export function sendUpdate(world: World, server: ServerState, to: number, subjec
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const link = outSocket(world, server, to);
-  if (link === NOBODY) return;
+  if (link === NO_COLUMN) return;
   const body = {
     subject,
     subjectEpoch: bus.configEpoch[base + subject] as number,

@@ -11,7 +11,7 @@ import type { World } from '../kernel/World.ts';
 import { isOpen } from '../network/sockets.ts';
 import { canSend, send } from '../network/transmit.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
-import type { ClusterState, SendBuffer, Waiting } from './ClusterState.ts';
+import type { ClusterState, SendBuffer, QueuedMessages } from './ClusterState.ts';
 
 /**
  * SDS_MAX_PREALLOC: a growing string doubles its allocation, but by no more than this many spare
@@ -23,7 +23,7 @@ export function sendBufferOf(cluster: ClusterState, socket: number): SendBuffer 
   return cluster.sendBuffers.find((buffer) => buffer.socket === socket);
 }
 
-export function keepUnsent(cluster: ClusterState, { socket, messages }: Waiting): void {
+export function keepUnsent(cluster: ClusterState, { socket, messages }: QueuedMessages): void {
   let buffer = sendBufferOf(cluster, socket);
   if (buffer === undefined) {
     buffer = { socket, messages: [], bytes: 0, allocatedBytes: 0 };

@@ -5,23 +5,23 @@
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { homeOf, internAddress, isSamePlace, type Address } from './addresses.ts';
-import { cellOf, NEAR, Near, NOBODY, NodeFlag, notePong } from './BusTable.ts';
+import { listenAddressOf, internAddress, isSameEndpoint, type Address } from './addresses.ts';
+import { cellOf, NEAR, Near, NO_COLUMN, NodeFlag, notePong } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { updateClusterState } from './clusterStatus.ts';
 import { headingOf, noteKnownHeader } from './knownHeaders.ts';
 import type { Header } from './message.ts';
-import { rehearseNews } from './rehearseNews.ts';
+import { simulatePongAges } from './simulatePongAges.ts';
 import { Link } from './resting/Link.ts';
-import { outSocket } from './resting/wake.ts';
+import { outSocket } from './resting/createSockets.ts';
 
 /** The header that a member has announced to all others. */
-interface Told extends Header {
+interface AnnouncedHeader extends Header {
   /** Index among the members. */
   readonly place: number;
   readonly process: number;
   /**
-   * The member's address with its hostname, or `NOBODY` if it announces a different one than the
+   * The member's address with its hostname, or `NO_COLUMN` if it announces a different one than the
    * others have in their files.
    */
   readonly address: number;
@@ -44,38 +44,45 @@ export function settleBus(
   const told = members.map((member, place) => toldBy(world, member, place));
   const phaseMs = serverMs(world, first) % 1000;
   const patienceMs = Math.floor(clusterOf(first).nodeTimeoutMs / 2);
-  const ages = rehearseNews(world, { nodes, patienceMs, phaseMs, stream });
+  const ages = simulatePongAges(world, { nodes, patienceMs, phaseMs, stream });
   world.bus.linkedUs.fill(sinceUs);
   for (const [at, member] of members.entries()) {
     const cluster = clusterOf(member);
     const others = told.filter(({ process }) => process !== member.process);
     cluster.firstUpdateMs = serverMs(world, member) + sinceUs / 1000;
     cluster.unlinked -= others.length;
-    hearAll(world, member, others, ages.subarray(at * nodes));
+    recordAllPeers(world, member, others, ages.subarray(at * nodes));
     cluster.todo.saveConfig = cluster.todo.fsync = false;
     updateClusterState(world, member);
-    for (const other of others) if (other.address !== NOBODY) noteKnownHeader(world, member, other);
+    for (const other of others)
+      if (other.address !== NO_COLUMN) noteKnownHeader(world, member, other);
   }
   if (world.resting.isOn) return;
   for (const member of members) for (const { sender } of told) outSocket(world, member, sender);
 }
 
-function toldBy(world: World, server: ServerState, place: number): Told {
+function toldBy(world: World, server: ServerState, place: number): AnnouncedHeader {
   const { addresses } = world.bus;
   const heading = headingOf(world, server);
-  const home = homeOf(world, server.process);
+  const home = listenAddressOf(world, server.process);
   const stated = addresses.rows[heading.address] as Address;
-  const isAtHome = isSamePlace({ ...stated, ip: stated.ip || home.ip }, home);
+  const isAtHome = isSameEndpoint({ ...stated, ip: stated.ip || home.ip }, home);
   const address = internAddress(addresses, { ...home, hostname: stated.hostname });
   const { process } = server;
-  return { place, sender: heading.sender, heading, process, address: isAtHome ? address : NOBODY };
+  return {
+    place,
+    sender: heading.sender,
+    heading,
+    process,
+    address: isAtHome ? address : NO_COLUMN,
+  };
 }
 
 /** @param ages the age of each other node's last pong, in ms */
-function hearAll(
+function recordAllPeers(
   world: World,
   server: ServerState,
-  others: readonly Told[],
+  others: readonly AnnouncedHeader[],
   ages: Int32Array,
 ): void {
   const { bus } = world;
@@ -88,7 +95,7 @@ function hearAll(
       ((bus.flags[cell] as number) & ~NodeFlag.untold) | (heading.flags & NodeFlag.noFailover);
     bus.configEpoch[cell] = heading.configEpoch;
     bus.replOffset[cell] = world.servers[process]?.replication.masterReplOffset ?? 0;
-    if (address !== NOBODY) bus.address[cell] = address;
+    if (address !== NO_COLUMN) bus.address[cell] = address;
     bus.near[cell * NEAR + Near.dataMs] = heardMs;
     notePong(bus, cell, heardMs);
   }

@@ -19,13 +19,13 @@ import { nextUint32 } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import {
-  NOBODY,
+  NO_COLUMN,
   NodeFlag,
-  PASSED_OVER,
+  GOSSIP_SKIPPED,
   PENDING,
   PENDING_MIN,
   processOf,
-  unfitNow,
+  gossipExcludedFlags,
   WIRE_FLAGS,
 } from './BusTable.ts';
 import { holdsReports, type ClusterState } from './ClusterState.ts';
@@ -41,7 +41,7 @@ import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, type BusMessage } from './message.ts'
  * @param wanted the number of nodes to sample
  * @param to column of the receiver, or -1 if there are several, in which case no entry is omitted
  */
-export function writeNews(
+export function writeSampledGossip(
   world: World,
   server: ServerState,
   cluster: ClusterState,
@@ -58,14 +58,14 @@ export function writeNews(
   // meanwhile, so that an old healthy entry withdraws a newer report.
   const { faults, stalls, options } = world.net;
   const mayBeLate = faults.length > 0 || stalls.size > 0 || options.sites !== undefined;
-  // After a settled start most heartbeats are rows (`resting/writeBeat.ts`), which omit no entries.
+  // After a settled start most heartbeats are rows (`resting/writeHeartbeatRow.ts`), which omit no entries.
   const isSettled = world.shared.setup.settled === true;
   const tellsAll = cluster.elsewhere > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
-  const theirs = Math.imul(rowOf(world, tellsAll ? NOBODY : to), stride);
+  const theirs = Math.imul(rowOf(world, tellsAll ? NO_COLUMN : to), stride);
   const layout = freshDict(world, cluster);
   const sample = layout.sample ?? (layout.sample = layOutSample(layout, wanted));
   const draw = nextUint32(world.random, server.random);
-  const news = keepNews(
+  const news = keepNewerEntries(
     gossipSec,
     sample,
     firstOfSample(sample, wanted, draw),
@@ -73,7 +73,7 @@ export function writeNews(
     mine,
     theirs,
   );
-  const untold = PASSED_OVER | unfitNow(server);
+  const untold = GOSSIP_SKIPPED | gossipExcludedFlags(server);
   let told = 0;
   let end = 0;
   for (let k = 0; k < news; k++) {
@@ -103,7 +103,7 @@ const kept = new Int32Array(0x1_0000 / 10);
  * Keeps those of `count` sampled nodes for which the sender has a newer pong time than the
  * receiver, and returns how many.
  */
-function keepNews(
+function keepNewerEntries(
   gossipSec: Int32Array,
   sample: Uint16Array,
   at: number,

@@ -6,13 +6,13 @@
  * with its reply. All commands queued while one event is handled are sent as one segment.
  */
 import { must } from '../../base/assert.ts';
-import { laidOut } from '../../base/stateCopy.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import { afterFailure } from '../kernel/failure.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { connect } from '../network/connect.ts';
-import { SocketBit, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SocketBit, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { resolveName } from '../network/names.ts';
 import { closeSocket, hasUnread, readSegments } from '../network/sockets.ts';
 import { canSend, send } from '../network/transmit.ts';
@@ -119,7 +119,7 @@ export function openConnection(
 function takeRow({ process, conns, freeConns }: ConnectionTable): Connection {
   const free = freeConns.pop();
   if (free !== undefined) return conns[free] as Connection;
-  const conn: Connection = laidOut({
+  const conn: Connection = withCopyLayout({
     index: conns.length,
     process,
     use: 0,
@@ -233,7 +233,7 @@ export function onConnectionSocket(
   atUs = world.nowUs,
 ): void {
   const { net } = world;
-  const conn = from.conns[net.words[socket * SOCKET_WORDS + Word.ref] as number];
+  const conn = from.conns[net.words[socket * SOCKET_FIELDS + SocketField.ref] as number];
   if (conn === undefined || conn.socket !== socket) return;
   if ((bits & SocketBit.connectFailed) !== 0) return endConnection(world, from, conn, 'refused');
   if ((bits & SocketBit.connected) !== 0) becomeUp(world, conn);

@@ -13,7 +13,7 @@ import { typeName, type Entry } from '../keyspace/Entry.ts';
 import { INT64_MAX } from '../keyspace/integers.ts';
 import { ceilOfProduct, parseLongDouble } from '../keyspace/longDouble.ts';
 import {
-  afterWait,
+  registerUnblockHook,
   blockClient,
   noteServed,
   noteServedChange,
@@ -34,7 +34,7 @@ import { lookupQuietly } from './lookup.ts';
 import { keyOf, startWaiting, stopWaiting } from './waitingKeys.ts';
 
 /** The plain data that a blocked command stores. */
-type Facts = Readonly<Record<string, unknown>>;
+type BlockedData = Readonly<Record<string, unknown>>;
 
 /**
  * Serves a blocked client from `entry`, the current value of `key`, and propagates the result
@@ -44,13 +44,13 @@ type Facts = Readonly<Record<string, unknown>>;
  * @param facts the data that was passed to `blockForKeys`
  * @returns the reply, or `NO_REPLY` if the client must keep waiting
  */
-export type Serve = (call: Call, key: string, entry: Entry, facts: Facts) => Reply | NoReply;
+export type Serve = (call: Call, key: string, entry: Entry, facts: BlockedData) => Reply | NoReply;
 
 /**
  * Returns the reply for a client whose key was deleted or changed type, or `NO_REPLY` if it keeps
  * waiting.
  */
-export type Dismiss = (facts: Facts) => Reply | NoReply;
+export type Dismiss = (facts: BlockedData) => Reply | NoReply;
 
 const servers = new Map<string, Serve>();
 const dismissals = new Map<string, Dismiss>();
@@ -61,7 +61,7 @@ const dismissals = new Map<string, Dismiss>();
 export function serveWaiting(type: string, serve: Serve, dismiss?: Dismiss): void {
   servers.set(type, serve);
   if (dismiss !== undefined) dismissals.set(type, dismiss);
-  afterWait(type, (server, client) => stopWaiting(server, client, type, namesOf(client)));
+  registerUnblockHook(type, (server, client) => stopWaiting(server, client, type, namesOf(client)));
 }
 
 const NOT_A_FLOAT = error('ERR timeout is not a float or out of range');
@@ -103,7 +103,7 @@ export function blockForKeys(
   type: string,
   keys: readonly string[],
   deadlineUs: number,
-  facts: Facts,
+  facts: BlockedData,
 ): NoReply {
   const { server, client } = call;
   const names = startWaiting(server, client, type, keys);

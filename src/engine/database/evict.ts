@@ -74,7 +74,7 @@ export function excessBytes(server: ServerState): number {
 export function performEvictions(world: World, server: ServerState): EvictionOutcome {
   if (!isSafeToPerformEvictions(server)) return 'enough';
   const startUs = server.cpuUs;
-  const outcome = makeRoom(world, server);
+  const outcome = evictUntilWithinLimit(world, server);
   latencyAddSampleIfNeeded(world, server, 'eviction-cycle', server.cpuUs - startUs);
   const { eviction } = server;
   const isExceeded = outcome !== 'enough';
@@ -99,7 +99,7 @@ export function resetExceeded({ eviction }: ServerState): void {
   eviction.exceededSinceUs = -1;
 }
 
-function makeRoom(world: World, server: ServerState): EvictionOutcome {
+function evictUntilWithinLimit(world: World, server: ServerState): EvictionOutcome {
   const excess = excessBytes(server);
   if (excess <= 0) return 'enough';
   const policy = configText(server, 'maxmemory-policy');
@@ -181,13 +181,13 @@ function addSamples(server: ServerState, db: Database, policy: string, below: Be
   const map = keysOf(db, policy.startsWith('allkeys'));
   if (map.size === 0) return;
   for (const key of sampleKeys(map, configNumber(server, 'maxmemory-samples'), below)) {
-    const worth = worthOf(server, db, key, policy);
+    const worth = evictionScore(server, db, key, policy);
     addCandidate(server.eviction.pool, { key, db: db.index, worth });
   }
 }
 
 /** A key's eviction score, based on its idle time, access frequency or expiry time. */
-function worthOf(server: ServerState, db: Database, key: string, policy: string): number {
+function evictionScore(server: ServerState, db: Database, key: string, policy: string): number {
   const entry = db.get(key);
   if (entry === undefined) return 0;
   if (policy === 'volatile-ttl') return -entry.expireMs;

@@ -21,7 +21,12 @@ import { callHasFlag } from '../server/transaction.ts';
 import { selected } from './keyspaceSlice.ts';
 import { usedMemory } from './snapshot.ts';
 import { performEvictions, excessBytes } from './evict.ts';
-import { evictClients, forgetUsage, weighAll, weighClients } from '../server/evictClients.ts';
+import {
+  evictClients,
+  forgetUsage,
+  measureAllClients,
+  updateClientEvictionConfig,
+} from '../server/evictClients.ts';
 
 export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 
@@ -56,7 +61,7 @@ function clientsGate({ world, server, client }: Call): Held | null {
 /**
  * Continues an eviction that hit its time limit. Source: redis 7.0.15, evict.c, evictionTimeProc.
  */
-function goOn(world: World, server: ServerState): void {
+function continueEviction(world: World, server: ServerState): void {
   const { eviction } = server;
   if (!eviction.isUnderWay || isInsideYieldingLongCommand(server)) return;
   eviction.isUnderWay = false;
@@ -100,7 +105,7 @@ export const evictionExtension: ServerExtension = {
       exceededUs: 0,
       clients: null,
     };
-    weighClients(server);
+    updateClientEvictionConfig(server);
   },
   gates: [
     {
@@ -118,7 +123,7 @@ export const evictionExtension: ServerExtension = {
   beforeSleep: [
     {
       at: SleepOrder.blockedDeadlines - 1,
-      step: goOn,
+      step: continueEviction,
       isIdle: ({ eviction }) => !eviction.isUnderWay,
     },
     {
@@ -130,13 +135,13 @@ export const evictionExtension: ServerExtension = {
   cron: [
     {
       at: CronOrder.clients,
-      step: (_world, server) => weighAll(server),
+      step: (_world, server) => measureAllClients(server),
       isIdle: hasNoLimitOfClients,
     },
   ],
   onClientClosed: (_world, server, client) => forgetUsage(server, client),
   onConfigSet: (world, server, name) => {
     if (name === 'maxmemory') onMaxmemory(world, server);
-    if (name === 'maxmemory-clients') weighClients(server);
+    if (name === 'maxmemory-clients') updateClientEvictionConfig(server);
   },
 };

@@ -43,7 +43,7 @@ export function sampleKeys(map: ChunkedMap<unknown>, count: number, below: Below
   const found: string[] = [];
   for (let index = below(map.chunkCount); found.length < wanted; index++) {
     const chunk = map.entriesOfChunk(index % map.chunkCount);
-    const places = drawPlaces(chunk.size, wanted - found.length, below);
+    const places = samplePositions(chunk.size, wanted - found.length, below);
     let place = 0;
     for (const key of chunk.keys()) if (places === null || places.has(place++)) found.push(key);
   }
@@ -51,7 +51,7 @@ export function sampleKeys(map: ChunkedMap<unknown>, count: number, below: Below
 }
 
 /** Samples `count` distinct positions below `size`. Null means all positions. */
-function drawPlaces(size: number, count: number, below: Below): ReadonlySet<number> | null {
+function samplePositions(size: number, count: number, below: Below): ReadonlySet<number> | null {
   if (size <= count) return null;
   const places = new Set<number>();
   while (places.size < count) places.add(below(size));

@@ -29,7 +29,7 @@ const ACCEPTABLE_STALE = 10;
 /**
  * A stale fraction below this counts as 0, because INFO prints the percentage with two decimals.
  */
-const FORGOTTEN_SHARE = 0.000_01;
+const NEGLIGIBLE_STALE_FRACTION = 0.000_01;
 /** CRON_DBS_PER_CALL. */
 const DATABASES_PER_CYCLE = 16;
 /** Maximum number of buckets to visit for each key to be sampled. */
@@ -87,7 +87,8 @@ export function isFastCycleDue(server: ServerState): boolean {
  * Whether no key has or recently had a TTL, so that further cycles would have no visible effect.
  */
 export function hasNothingToExpire({ keyspace }: ServerState): boolean {
-  if (keyspace.expiry.ranOut || keyspace.expiry.staleShare > FORGOTTEN_SHARE) return false;
+  if (keyspace.expiry.ranOut || keyspace.expiry.staleShare > NEGLIGIBLE_STALE_FRACTION)
+    return false;
   for (const db of keyspace.databases) if (!db.isUntouched && db.expires.size > 0) return false;
   return true;
 }

@@ -18,7 +18,7 @@ import {
   trackingInvalidateKey,
   trackingInvalidateKeysOnFlush,
 } from '../server/tracking/invalidate.ts';
-import { touchWatchedDatabase, touchWatchedKey, type KeyFate } from '../server/watch.ts';
+import { touchWatchedDatabase, touchWatchedKey, type WatchedKeyState } from '../server/watch.ts';
 import { freshAccess, keptAccess, nextAccess } from './access.ts';
 import { database, selected } from './keyspaceSlice.ts';
 import { noteLazyFree } from './lazyFree.ts';
@@ -208,7 +208,7 @@ export function signalModifiedKey(server: ServerState, db: Database, key: string
 }
 
 /** Returns a function that gives the state of a database's keys, for WATCH. */
-export function fatesIn(server: ServerState, db: Database): (key: string) => KeyFate {
+export function keyStatesIn(server: ServerState, db: Database): (key: string) => WatchedKeyState {
   return (key) => {
     const entry = db.get(key);
     if (entry === undefined) return 'missing';
@@ -217,7 +217,7 @@ export function fatesIn(server: ServerState, db: Database): (key: string) => Key
 }
 
 /** The state of every key in an emptied database. */
-export const GONE = (): KeyFate => 'missing';
+export const GONE = (): WatchedKeyState => 'missing';
 
 /**
  * Empties one database.
@@ -232,7 +232,7 @@ export function flushDatabase(server: ServerState, index: number): number {
 function emptyDatabase(server: ServerState, index: number): number {
   const db = database(server, index);
   const removed = db.size;
-  if (server.watched.size > 0) touchWatchedDatabase(server, index, fatesIn(server, db), GONE);
+  if (server.watched.size > 0) touchWatchedDatabase(server, index, keyStatesIn(server, db), GONE);
   signalStreamsGone(server, db);
   db.clear();
   return removed;

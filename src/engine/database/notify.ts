@@ -5,7 +5,7 @@
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { World } from '../kernel/World.ts';
-import { shownWord } from '../server/errors.ts';
+import { printableArgument } from '../server/errors.ts';
 import { kitOf } from '../server/kit.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
@@ -65,7 +65,7 @@ export function notifyFlags(text: string): number | null {
 
 /** Validates the value and returns its shortest form, from which the flags are parsed. */
 export function checkNotify(text: string): Result<string> {
-  const flags = notifyFlags(shownWord(text));
+  const flags = notifyFlags(printableArgument(text));
   if (flags === null) return fail("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
   let printed = '';
   if ((flags & ALL) === ALL) printed = 'A';

@@ -10,7 +10,7 @@ import { bufferBytes } from '../server/buffers.ts';
 import { configText } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { touchWatchedDatabase } from '../server/watch.ts';
-import { fatesIn, GONE } from './lookup.ts';
+import { keyStatesIn, GONE } from './lookup.ts';
 import { rdbLimits } from './rdbLimits.ts';
 import { reencodeAll } from './reencodeAll.ts';
 
@@ -62,8 +62,8 @@ export function loadSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): v
       touchWatchedDatabase(
         server,
         i,
-        fatesIn(server, old),
-        loaded ? fatesIn(server, loaded) : GONE,
+        keyStatesIn(server, old),
+        loaded ? keyStatesIn(server, loaded) : GONE,
       );
     if (loaded === undefined) old.clear();
     else databases[i] = loaded.copyFor(old);

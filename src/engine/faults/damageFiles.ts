@@ -46,12 +46,12 @@ function change(
 }
 
 /** Truncates the newest incremental AOF by `bytes`. */
-export function tearFile(world: World, process: Process, bytes: number): void {
+export function truncateFile(world: World, process: Process, bytes: number): void {
   change(world, process, 'aof', (text) => text.slice(0, -bytes));
 }
 
 /** Overwrites four bytes in the middle of the file. */
-export function spoilFile(world: World, process: Process, kind: 'aof' | 'rdb'): void {
+export function corruptFile(world: World, process: Process, kind: 'aof' | 'rdb'): void {
   change(world, process, kind, (text) => {
     const at = Math.floor(text.length / 2);
     return text.slice(0, at) + GARBAGE + text.slice(at + GARBAGE.length);

@@ -26,7 +26,7 @@ export interface Process {
   wakeAtUs: number;
   /**
    * Sockets (`connection * 2 + side`) with pending events, and messages from links without sockets
-   * (see `PARCEL`).
+   * (see `SOCKETLESS_MESSAGE`).
    */
   ready: number[];
   /** The socket that a blocking system call is waiting for (see `IN_CALL`), or `NOT_WAITING`. */
@@ -37,7 +37,7 @@ export interface Process {
  * Values in `ready` from this one upwards are not sockets. They identify a message on a link
  * without sockets.
  */
-export const PARCEL = 0x2000_0000;
+export const SOCKETLESS_MESSAGE = 0x2000_0000;
 
 export const NOT_WAITING = -1;
 /**
@@ -61,7 +61,7 @@ declare module './World.ts' {
  * join later.
  */
 export const CLIENTS = -2;
-export const OUTSIDE = -3;
+export const EXTERNAL_CLIENTS = -3;
 
 /** A node's display name. */
 export function nameOf({ processes }: World, node: number): string {

@@ -44,7 +44,7 @@ export interface World {
 /** 2026-01-01 00:00:00 UTC. The time of day is derived from the seed. */
 const BASE_WALL_US = 1_767_225_600_000_000;
 
-function drawStart(random: RandomStreams): number {
+function randomStartTime(random: RandomStreams): number {
   const clock = randomStream(random, 'clock');
   const seconds = nextBelow(random, clock, 86_400);
   return BASE_WALL_US + seconds * 1_000_000 + nextBelow(random, clock, 1_000_000);
@@ -53,7 +53,7 @@ function drawStart(random: RandomStreams): number {
 /** Creates the kernel's slice of a world. The caller adds the others before the first event. */
 export function createKernel(seed: number, trace: TraceSink, startWallUs?: number): World {
   const random = createRandomStreams(seed);
-  const drawnWallUs = drawStart(random);
+  const drawnWallUs = randomStartTime(random);
   const kernel = {
     seed,
     nowUs: 0,

@@ -5,7 +5,7 @@
  * exception can leave data in those, so each module registers a cleanup function here.
  */
 
-interface Noted {
+interface FailureContext {
   readonly thrown: unknown;
   /**
    * Number of events already handled in the same call of `runEvents`, or null if an input failed.
@@ -15,7 +15,7 @@ interface Noted {
   readonly owner: number | null;
 }
 
-let noted: Noted | null = null;
+let noted: FailureContext | null = null;
 
 export function noteFailedEvent(thrown: unknown, handled: number): void {
   noted = { thrown, handled, owner: null };
@@ -26,19 +26,19 @@ export function noteFailedInput(thrown: unknown, owner: number): void {
 }
 
 /** Takes the context recorded for this exception, or returns null if there is none. */
-export function takeNoted(thrown: unknown): Noted | null {
+export function takeFailureContext(thrown: unknown): FailureContext | null {
   const found = noted !== null && noted.thrown === thrown ? noted : null;
   noted = null;
   return found;
 }
 
-const emptyings: (() => void)[] = [];
+const cleanups: (() => void)[] = [];
 
 /** Registers `empty` to be called after an exception, to clear the current event's scratch data. */
 export function afterFailure(empty: () => void): void {
-  emptyings.push(empty);
+  cleanups.push(empty);
 }
 
 export function emptyScratch(): void {
-  for (const empty of emptyings) empty();
+  for (const empty of cleanups) empty();
 }

@@ -9,7 +9,7 @@
 import type { Collection } from './Collection.ts';
 import { insertBeside } from './listInsert.ts';
 import { bytesOf, effectiveFill, mayInsert, nodeRdbBytes } from './listNode.ts';
-import { ListNodes, type Place } from './ListNodes.ts';
+import { ListNodes, type ListPosition } from './ListNodes.ts';
 import { listpackEntryBytes } from './listpack.ts';
 import { rdbBlobBytes, rdbLengthBytes } from './rdbString.ts';
 
@@ -89,7 +89,7 @@ export class List implements Collection {
   /** Removes and returns the element at one end. The list must not be empty. */
   pop(end: ListEnd): string {
     const { nodes } = this;
-    const place = (end === 'head' ? nodes.first : nodes.last) as Place;
+    const place = (end === 'head' ? nodes.first : nodes.last) as ListPosition;
     const { elements } = nodes.nodeAt(place);
     const element = (end === 'head' ? elements[0] : elements[elements.length - 1]) as string;
     if (elements.length === 1) nodes.remove(place);
@@ -119,7 +119,7 @@ export class List implements Collection {
   slice(start: number, count: number): string[] {
     const found: string[] = [];
     if (count <= 0) return found;
-    let place: Place | null = this.nodes.find(start);
+    let place: ListPosition | null = this.nodes.find(start);
     for (let from = place.at; place !== null && found.length < count; from = 0) {
       const { elements } = this.nodes.nodeAt(place);
       const end = Math.min(elements.length, from + count - found.length);
@@ -175,7 +175,7 @@ export class List implements Collection {
    *
    * @returns the position of the next node
    */
-  private removeAll(place: Place, gone: ReadonlySet<number>): Place | null {
+  private removeAll(place: ListPosition, gone: ReadonlySet<number>): ListPosition | null {
     const { nodes } = this;
     const { elements } = nodes.nodeAt(place);
     if (gone.size === elements.length) return nodes.remove(place);

@@ -18,7 +18,7 @@ interface Block {
 }
 
 /** The position of a node and of an element within it. */
-export interface Place {
+export interface ListPosition {
   readonly block: number;
   readonly node: number;
   readonly at: number;
@@ -55,7 +55,7 @@ export class ListNodes {
   }
 
   /** The position of an element. Requires 0 <= index < size. */
-  find(index: number): Place {
+  find(index: number): ListPosition {
     const { blocks } = this;
     let block = 0;
     let at = index;
@@ -77,25 +77,25 @@ export class ListNodes {
     return (this.blocks[block] as Block).size;
   }
 
-  nodeAt({ block, node }: Place): ListNode {
+  nodeAt({ block, node }: ListPosition): ListNode {
     return (this.blocks[block] as Block).nodes[node] as ListNode;
   }
 
-  get first(): Place | null {
+  get first(): ListPosition | null {
     return this.count === 0 ? null : { block: 0, node: 0, at: 0 };
   }
 
-  get last(): Place | null {
+  get last(): ListPosition | null {
     if (this.count === 0) return null;
     const block = this.blocks.length - 1;
     return { block, node: (this.blocks[block] as Block).nodes.length - 1, at: 0 };
   }
 
-  next({ block, node }: Place): Place | null {
+  next({ block, node }: ListPosition): ListPosition | null {
     return this.placeFrom(block, node + 1);
   }
 
-  previous({ block, node }: Place): Place | null {
+  previous({ block, node }: ListPosition): ListPosition | null {
     if (node > 0) return { block, node: node - 1, at: 0 };
     const before = this.blocks[block - 1];
     return before === undefined ? null : { block: block - 1, node: before.nodes.length - 1, at: 0 };
@@ -105,7 +105,7 @@ export class ListNodes {
    * Returns a node's elements for modification. The caller must then add `count` elements and
    * `bytes` bytes.
    */
-  edit(place: Place, count: number, bytes: number): string[] {
+  edit(place: ListPosition, count: number, bytes: number): string[] {
     const block = this.writable(place.block);
     const node = this.writableNode(block, place.node);
     this.memoryBytes -= nodeMemoryBytes(node);
@@ -118,7 +118,7 @@ export class ListNodes {
   }
 
   /** Adds a node before the one at `place`, or at the end if that is null. */
-  insert(place: Place | null, elements: string[]): void {
+  insert(place: ListPosition | null, elements: string[]): void {
     const node = createNode(this.stamp, elements);
     this.size += elements.length;
     this.count++;
@@ -145,7 +145,7 @@ export class ListNodes {
   }
 
   /** @returns the position of the next node */
-  remove(place: Place): Place | null {
+  remove(place: ListPosition): ListPosition | null {
     const block = this.writable(place.block);
     const [node] = block.nodes.splice(place.node, 1);
     const { elements } = must(node, 'a place has a node');
@@ -161,21 +161,21 @@ export class ListNodes {
    * The position of that node, or of the next block's first node if the index is past the block's
    * end.
    */
-  private placeFrom(block: number, node: number): Place | null {
+  private placeFrom(block: number, node: number): ListPosition | null {
     const here = this.blocks[block];
     if (here !== undefined && node < here.nodes.length) return { block, node, at: 0 };
     return block + 1 < this.blocks.length ? { block: block + 1, node: 0, at: 0 } : null;
   }
 
   /** How many nodes come before this one. */
-  ordinal({ block, node }: Place): number {
+  ordinal({ block, node }: ListPosition): number {
     let before = node;
     for (let i = 0; i < block; i++) before += (this.blocks[i] as Block).nodes.length;
     return before;
   }
 
   /** The position of the node with this ordinal. */
-  placeOf(ordinal: number): Place | null {
+  placeOf(ordinal: number): ListPosition | null {
     let block = 0;
     let node = ordinal;
     for (let here; (here = this.blocks[block]) !== undefined; block++) {

@@ -30,7 +30,7 @@ interface Chunk {
 }
 
 /** A range of members with their scores, as parallel arrays. */
-export interface Stretch {
+export interface ScoredRange {
   readonly members: string[];
   readonly scores: number[];
 }
@@ -68,7 +68,7 @@ export class ScoreOrder {
     }
     const at = this.chunkFor(score, member);
     const chunk = this.writable(at);
-    const place = placeIn(chunk, score, member);
+    const place = indexIn(chunk, score, member);
     insertInto(chunk, place, score, member);
     if (place === 0) this.heads[at] = score;
     if (chunk.scores.length > CHUNK_MAX) this.split(at, chunk);
@@ -78,7 +78,7 @@ export class ScoreOrder {
   /** Removes a member, which must be present with this score. */
   remove(score: number, member: string): void {
     const at = this.chunkFor(score, member);
-    const place = placeIn(this.chunks[at] as Chunk, score, member);
+    const place = indexIn(this.chunks[at] as Chunk, score, member);
     assert(this.chunks[at]?.members[place] === member, 'the member has this score');
     this.cut(at, place, place + 1);
   }
@@ -87,7 +87,7 @@ export class ScoreOrder {
   rank(score: number, member: string): number {
     if (this.size === 0) return 0;
     const at = this.chunkFor(score, member);
-    return this.before(at) + placeIn(this.chunks[at] as Chunk, score, member);
+    return this.before(at) + indexIn(this.chunks[at] as Chunk, score, member);
   }
 
   /** Number of entries whose score is below `score`, or (`isInclusive`) not above it. */
@@ -111,7 +111,7 @@ export class ScoreOrder {
   }
 
   /** Returns `count` entries starting at rank `from`. The range must be valid. */
-  stretch(from: number, count: number): Stretch {
+  stretch(from: number, count: number): ScoredRange {
     if (count <= 0) return { members: [], scores: [] };
     let [at, place] = this.find(from);
     const first = this.chunks[at] as Chunk;
@@ -309,7 +309,7 @@ function removeFrom({ scores, members }: Chunk, place: number): void {
 }
 
 /** The index of this entry in a chunk, or its insertion index. */
-function placeIn({ scores, members }: Chunk, score: number, member: string): number {
+function indexIn({ scores, members }: Chunk, score: number, member: string): number {
   let low = 0;
   let high = scores.length;
   while (low < high) {

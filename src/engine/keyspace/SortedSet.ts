@@ -14,7 +14,7 @@ import type { Collection } from './Collection.ts';
 import { encodeListpack, LISTPACK_FRAME_BYTES, listpackEntryBytes } from './listpack.ts';
 import { allocated, sdsBytes, tableBytes } from './memory.ts';
 import { rdbBlobBytes, rdbLengthBytes, rdbStringBytes } from './rdbString.ts';
-import { ScoreOrder, type Stretch } from './ScoreOrder.ts';
+import { ScoreOrder, type ScoredRange } from './ScoreOrder.ts';
 
 /** zset-max-listpack-entries and zset-max-listpack-value. */
 export interface PackedLimits {
@@ -135,7 +135,7 @@ export class SortedSet implements Collection {
   }
 
   /** Returns `count` members in order, starting at rank `from`. The range must be valid. */
-  stretch(from: number, count: number): Stretch {
+  stretch(from: number, count: number): ScoredRange {
     return this.order.stretch(from, count);
   }
 

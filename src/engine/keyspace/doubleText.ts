@@ -21,11 +21,11 @@ export function printDouble(value: number): string {
   const exponent = Number(text.slice(mark + 1));
   const sign = text[0] === '-' ? '-' : '';
   const digits = text.slice(sign.length, mark).replace('.', '').replace(/0+$/, '');
-  return sign + placed(digits, exponent);
+  return sign + formatDigits(digits, exponent);
 }
 
 /** Formats d.dd… × 10^exponent in the notation that `%g` would choose. */
-function placed(digits: string, exponent: number): string {
+function formatDigits(digits: string, exponent: number): string {
   if (exponent < -4 || exponent >= DIGITS) {
     const fraction = digits.length > 1 ? `.${digits.slice(1)}` : '';
     const power = String(Math.abs(exponent)).padStart(2, '0');

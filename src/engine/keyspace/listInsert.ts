@@ -5,14 +5,14 @@
  * Source: redis 7.0.15, quicklist.c, _quicklistInsert, _quicklistSplitNode, _quicklistMergeNodes.
  */
 import { bytesOf, mayInsert, mayMerge } from './listNode.ts';
-import type { ListNodes, Place } from './ListNodes.ts';
+import type { ListNodes, ListPosition } from './ListNodes.ts';
 import { LISTPACK_FRAME_BYTES, listpackEntryBytes } from './listpack.ts';
 
 /** @param place the position of the element next to which the new one is inserted */
 export function insertBeside(
   nodes: ListNodes,
   fill: number,
-  place: Place,
+  place: ListPosition,
   element: string,
   isAfter: boolean,
 ): void {
@@ -36,7 +36,7 @@ export function insertBeside(
 function split(
   nodes: ListNodes,
   fill: number,
-  place: Place,
+  place: ListPosition,
   element: string,
   isAfter: boolean,
 ): void {

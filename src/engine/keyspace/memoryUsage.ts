@@ -19,7 +19,7 @@ import { Stream } from './stream/Stream.ts';
 import { streamComputeSize } from './stream/streamSize.ts';
 
 /** OBJ_COMPUTE_SIZE_DEF_SAMPLES. */
-export const USUAL_SAMPLES = 5;
+export const DEFAULT_SAMPLES = 5;
 
 /** sizeof(dictEntry), and the two pointers that chain the keys of a slot. */
 export const DICT_ENTRY_BYTES = 24;

@@ -27,8 +27,8 @@ export function recallTextsWith(texts: NumberedTexts): void {
  * Offsets of a packed record's fields. `slot` has `isRaw` as its lowest bit, and `seq` has 32 bits
  * (0 marks a gap).
  */
-const Place = { lru: 0, seq: 1, slot: 2, text: 3, length: 4 } as const;
-const PLACES = 5;
+const RecordField = { lru: 0, seq: 1, slot: 2, text: 3, length: 4 } as const;
+const RECORD_FIELDS = 5;
 
 type Records = readonly (KeyRecord | undefined)[];
 
@@ -43,7 +43,7 @@ class PackedRecords implements Packed<KeyRecord> {
     const { texts } = numbered;
     const isMortal = (record: KeyRecord | undefined): boolean =>
       record !== undefined && record.expireMs !== NO_EXPIRE;
-    this.numbers = new Int32Array(records.length * PLACES);
+    this.numbers = new Int32Array(records.length * RECORD_FIELDS);
     this.expireMs = records.some(isMortal) ? new Float64Array(records.length) : null;
     let values: (Value | undefined)[] | null = null;
     records.forEach((record, entry) => {
@@ -51,7 +51,7 @@ class PackedRecords implements Packed<KeyRecord> {
       const { value } = record;
       const number = typeof value === 'string' && texts !== null ? texts.numberOf(value) : -1;
       if (number < 0) (values ??= records.map(() => undefined))[entry] = value;
-      this.write(entry * PLACES, record, number);
+      this.write(entry * RECORD_FIELDS, record, number);
       if (this.expireMs !== null) this.expireMs[entry] = record.expireMs;
     });
     this.values = values;
@@ -59,32 +59,37 @@ class PackedRecords implements Packed<KeyRecord> {
 
   private write(at: number, { isRaw, lru, seq, slot, value }: KeyRecord, text: number): void {
     const { numbers } = this;
-    numbers[at + Place.lru] = lru;
-    numbers[at + Place.seq] = seq;
-    numbers[at + Place.slot] = slot * 2 + (isRaw ? 1 : 0);
-    numbers[at + Place.text] = text;
-    numbers[at + Place.length] = typeof value === 'string' ? value.length : 0;
+    numbers[at + RecordField.lru] = lru;
+    numbers[at + RecordField.seq] = seq;
+    numbers[at + RecordField.slot] = slot * 2 + (isRaw ? 1 : 0);
+    numbers[at + RecordField.text] = text;
+    numbers[at + RecordField.length] = typeof value === 'string' ? value.length : 0;
   }
 
   unpack(): (KeyRecord | undefined)[] {
-    return Array.from({ length: this.numbers.length / PLACES }, (_, entry) => this.record(entry));
+    return Array.from({ length: this.numbers.length / RECORD_FIELDS }, (_, entry) =>
+      this.record(entry),
+    );
   }
 
   private record(entry: number): KeyRecord | undefined {
     const { expireMs, numbers, values } = this;
-    const place = (name: number): number => numbers[entry * PLACES + name] as number;
-    if (place(Place.seq) === 0) return undefined;
+    const place = (name: number): number => numbers[entry * RECORD_FIELDS + name] as number;
+    if (place(RecordField.seq) === 0) return undefined;
     const value =
       values?.[entry] ??
-      (numbered.texts as NumberedTexts).textOf(place(Place.text) >>> 0, place(Place.length));
+      (numbered.texts as NumberedTexts).textOf(
+        place(RecordField.text) >>> 0,
+        place(RecordField.length),
+      );
     return new KeyRecord(
-      NOBODY,
+      NO_OWNER,
       value,
       expireMs === null ? NO_EXPIRE : (expireMs[entry] as number),
-      place(Place.lru),
-      place(Place.seq) >>> 0,
-      place(Place.slot) >> 1,
-      (place(Place.slot) & 1) !== 0,
+      place(RecordField.lru),
+      place(RecordField.seq) >>> 0,
+      place(RecordField.slot) >> 1,
+      (place(RecordField.slot) & 1) !== 0,
     );
   }
 }
@@ -93,7 +98,7 @@ class PackedRecords implements Packed<KeyRecord> {
  * The owner of unpacked records. No database matches it, so each copies a record before modifying
  * it.
  */
-const NOBODY = {};
+const NO_OWNER = {};
 
 export function packRecords(records: Records): Packed<KeyRecord> {
   return new PackedRecords(records);

@@ -12,7 +12,7 @@ import type { Entries } from '../../base/SmallTable.ts';
 export type Below = (bound: number) => number;
 
 /** Positions in a chunk. Chunks split early enough that only hash collisions can exceed this. */
-const PLACES = 256;
+const CHUNK_POSITIONS = 256;
 
 /** @param map must not be empty */
 export function randomKey<V>(map: ChunkedMap<V>, below: Below): string {
@@ -21,7 +21,7 @@ export function randomKey<V>(map: ChunkedMap<V>, below: Below): string {
   if (chunkCount === 1) return keyAt(map.entriesOfChunk(0), below(map.size));
   for (;;) {
     const chunk = map.entriesOfChunk(below(chunkCount));
-    const place = below(Math.max(PLACES, chunk.size));
+    const place = below(Math.max(CHUNK_POSITIONS, chunk.size));
     if (place < chunk.size) return keyAt(chunk, place);
   }
 }

@@ -105,12 +105,12 @@ function putMembers(out: RdbWriter, { table }: SetValue, isCompressed: boolean):
 }
 
 /** Number of members fetched at a time. */
-const STRETCH = 256;
+const BATCH_SIZE = 256;
 
 /** Writes members in descending score order, which is the fastest to load. */
 function putScored(out: RdbWriter, set: SortedSet, isCompressed: boolean): void {
-  for (let end = set.size; end > 0; end -= STRETCH) {
-    const from = Math.max(0, end - STRETCH);
+  for (let end = set.size; end > 0; end -= BATCH_SIZE) {
+    const from = Math.max(0, end - BATCH_SIZE);
     const { members, scores } = set.stretch(from, end - from);
     for (let i = end - from - 1; i >= 0; i--) {
       out.put(rdbString(members[i] as string, isCompressed));

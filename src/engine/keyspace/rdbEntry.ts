@@ -54,7 +54,7 @@ function valueBytes({ value }: Entry, isCompressed: boolean): number {
 
 export function putRdbEntry(out: RdbWriter, key: string, entry: Entry, options: RdbOptions): void {
   const { expireMs, value } = entry;
-  if (expireMs !== NO_EXPIRE) out.put(String.fromCharCode(EXPIRY_MS) + rdbMoment(expireMs));
+  if (expireMs !== NO_EXPIRE) out.put(String.fromCharCode(EXPIRY_MS) + rdbTime(expireMs));
   if (options.access !== 'none') out.put(accessBytes(entry, options));
   out.put(String.fromCharCode(rdbType(value)) + rdbString(key, options.isCompressed));
   putRdbValue(out, value, options.isCompressed);
@@ -75,7 +75,7 @@ const moment = new DataView(new ArrayBuffer(8));
 const momentByte = new Uint8Array(moment.buffer);
 
 /** Encodes a time as 64 bits, little-endian. */
-function rdbMoment(ms: number): string {
+function rdbTime(ms: number): string {
   // As doubles, the largest times round up beyond 64 bits.
   moment.setBigInt64(0, ms >= 2 ** 63 ? INT64_MAX : BigInt(ms), true);
   return String.fromCharCode.apply(null, momentByte as unknown as number[]);

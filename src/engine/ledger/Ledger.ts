@@ -13,7 +13,7 @@ import type { World } from '../kernel/World.ts';
 import { createUnanswered, type Unanswered } from './Unanswered.ts';
 import { LedgerKeys } from './LedgerKeys.ts';
 import { emptyCounts, type LossCounts } from './LossCounts.ts';
-import { createRefusals, type Refusals } from './refusals.ts';
+import { createRepeatedErrors, type RepeatedErrors } from './repeatedErrors.ts';
 import { admitToRoleTerms, createRoleTerms, type RoleTerms } from './roleTerms.ts';
 import { WriteLog } from './WriteLog.ts';
 
@@ -21,7 +21,7 @@ export interface Ledger {
   readonly log: WriteLog;
   readonly unanswered: Unanswered;
   readonly terms: RoleTerms;
-  readonly refusals: Refusals;
+  readonly refusals: RepeatedErrors;
   keys: LedgerKeys;
   /** For each recent workload write that was executed out of order, the higher write number that it overwrote. */
   readonly lateWrites: Map<number, number>;
@@ -59,7 +59,7 @@ export function createLedger(world: World): void {
     log: new WriteLog(),
     unanswered: createUnanswered(),
     terms: createRoleTerms(world.processes.length),
-    refusals: createRefusals(),
+    refusals: createRepeatedErrors(),
     keys: new LedgerKeys(),
     lateWrites: new Map(),
     acked: 0,

@@ -5,7 +5,7 @@
 import type { ReplayEnd, WriteObserver } from '../clients/writeObserver.ts';
 import { ConnUse } from '../connections/Connection.ts';
 import type { World } from '../kernel/World.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { KeyField } from './LedgerKeys.ts';
 import { watchForLateAck } from './reportLosses.ts';
@@ -17,10 +17,10 @@ import { checkRead } from './staleReads.ts';
  */
 export function senderOf({ world: { net, clients }, client }: Call): number | null {
   if (client.socket < 0 || client.replies !== 'on') return null;
-  const row = (client.socket ^ 1) * SOCKET_WORDS;
-  const ref = net.words[row + Word.ref] as number;
+  const row = (client.socket ^ 1) * SOCKET_FIELDS;
+  const ref = net.words[row + SocketField.ref] as number;
   if (client.outside !== null) return ref;
-  if (net.words[row + Word.process] !== clients.process) return null;
+  if (net.words[row + SocketField.process] !== clients.process) return null;
   const conn = clients.conns[ref];
   // The client may have closed this connection and reused its row.
   if (conn?.socket !== (client.socket ^ 1)) return null;

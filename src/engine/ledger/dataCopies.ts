@@ -3,7 +3,14 @@
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
-import { NONE, SOCKET_TIMES, SOCKET_WORDS, SocketBit, Time, Word } from '../network/Network.ts';
+import {
+  NONE,
+  SOCKET_TIMES,
+  SOCKET_FIELDS,
+  SocketBit,
+  Time,
+  SocketField,
+} from '../network/Network.ts';
 import { peerSocket } from '../network/sockets.ts';
 import { isOfRedis } from '../persistence/aof/aofText.ts';
 import { fileProvenance } from '../persistence/fileProvenance.ts';
@@ -77,12 +84,13 @@ function streamInFlight(world: World, { replication }: ServerState): Provenance 
   if (master === null) return undefined;
   const { words, times, stalls } = world.net;
   const sender = peerSocket(socket);
-  const row = sender * SOCKET_WORDS;
-  if (((words[row + Word.bits] as number) & SocketBit.open) !== 0) return undefined;
+  const row = sender * SOCKET_FIELDS;
+  if (((words[row + SocketField.bits] as number) & SocketBit.open) !== 0) return undefined;
   const isOnTheWire = (times[sender * SOCKET_TIMES + Time.lastArrivalUs] as number) > world.nowUs;
-  const isArriving = !stalls.has(sender) && (isOnTheWire || words[row + Word.heldHead] !== NONE);
+  const isArriving =
+    !stalls.has(sender) && (isOnTheWire || words[row + SocketField.heldHead] !== NONE);
   const position = isArriving
-    ? world.ledger.terms.exitPositions[words[row + Word.process] as number]
+    ? world.ledger.terms.exitPositions[words[row + SocketField.process] as number]
     : (lastStamp(unreadCommands(world, socket)) ?? lastStamp(master.queue));
   return { position: position ?? 0, localPositions: [] };
 }
@@ -92,8 +100,8 @@ export function unreadRestores(world: World): ReadonlySet<number> {
   const stamps = new Set<number>();
   const hasPaused = world.processes.some(({ state }) => state === 'paused');
   if (world.ledger.log.lastMove === 0 || !hasPaused) return stamps;
-  for (let socket = 0; socket * SOCKET_WORDS < world.net.words.length; socket++) {
-    const bits = world.net.words[socket * SOCKET_WORDS + Word.bits] as number;
+  for (let socket = 0; socket * SOCKET_FIELDS < world.net.words.length; socket++) {
+    const bits = world.net.words[socket * SOCKET_FIELDS + SocketField.bits] as number;
     if ((bits & SocketBit.open) === 0) continue;
     for (const command of unreadCommands(world, socket))
       if (command.stamp && command.argv[0]?.startsWith('RESTORE')) stamps.add(command.stamp);
@@ -103,9 +111,10 @@ export function unreadRestores(world: World): ReadonlySet<number> {
 
 /** The commands waiting in a socket's receive buffer. A connection reset discards them. */
 function unreadCommands({ net }: World, socket: number): readonly Command[] {
-  if (((net.words[socket * SOCKET_WORDS + Word.bits] as number) & SocketBit.reset) !== 0) return [];
+  if (((net.words[socket * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.reset) !== 0)
+    return [];
   const payloads: (Partial<StreamPayload> | null)[] = [];
-  const first = net.words[socket * SOCKET_WORDS + Word.recvHead] as number;
+  const first = net.words[socket * SOCKET_FIELDS + SocketField.recvHead] as number;
   for (let segment = first; segment !== NONE; segment = net.segNext[segment] as number)
     payloads.push(net.segPayload[segment] as Partial<StreamPayload> | null);
   return payloads.flatMap((payload) => payload?.commands ?? []);

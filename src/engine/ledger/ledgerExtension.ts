@@ -5,7 +5,7 @@ import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import type { ServerExtension } from '../server/Extension.ts';
 import { replyRecorder } from './acknowledgements.ts';
 import { changeRecorder, noteRestoreTarget, recordScript } from './recordChanges.ts';
-import { noteArrival, noteRefusal } from './refusals.ts';
+import { noteArrival, noteRejection } from './repeatedErrors.ts';
 import { onLedgerTick, watchForLosses } from './reportLosses.ts';
 import { beginTerm, endTerm } from './roleTerms.ts';
 
@@ -29,7 +29,7 @@ export const ledgerExtension: ServerExtension = {
   name: 'ledger',
   gates: [{ at: 1000, gate: onExecuting }],
   dataListener: changeRecorder,
-  onRefusal: noteRefusal,
+  onRefusal: noteRejection,
   onCall: recordScript,
   onServed: recordScript,
   boot: (world, server) => {

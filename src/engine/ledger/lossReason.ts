@@ -6,7 +6,7 @@ import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { ExecutedWrite, RoleTerm } from './roleTerms.ts';
-import { isMasterToSentinels, watchedLossReason } from './watchedLossReason.ts';
+import { isMasterToSentinels, sentinelLossReason } from './sentinelLossReason.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 import type { Stay } from './KeyMoves.ts';
@@ -75,7 +75,7 @@ function reasonWithMaster(
   if (restart !== null) return restart;
   if (!term.isMaster) return 'replicaWrite';
   if (term === successor) return 'unexplained';
-  if (isMasterToSentinels(world, master)) return watchedLossReason(world, write, term, successor);
+  if (isMasterToSentinels(world, master)) return sentinelLossReason(world, write, term, successor);
   if (term.ended === 'died' && successor.began === 'boot' && !write.isCut)
     return restartReason(master);
   const wasReplaced = successor.startMs <= write.atMs;

@@ -14,7 +14,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { awaitReply, senderOf } from './acknowledgements.ts';
 import { keyId, NO_KEY } from './keyIds.ts';
 import { watchForLosses } from './reportLosses.ts';
-import { isCutOff, nowMs } from './roleTerms.ts';
+import { isPartitioned, nowMs } from './roleTerms.ts';
 import { forgetAllKeys, forgetKey, noteWorkloadWrite } from './staleReads.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
@@ -165,7 +165,7 @@ function setLocalPosition({ ledger }: World, { provenance }: ServerState, serial
 }
 
 function cutFlag(world: World, { process }: ServerState): number {
-  return isCutOff(world, process) ? EntryFlag.cutOff : 0;
+  return isPartitioned(world, process) ? EntryFlag.cutOff : 0;
 }
 
 export const changeRecorder: DataListener = {

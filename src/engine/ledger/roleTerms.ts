@@ -129,7 +129,7 @@ export function notePausedProcesses(world: World): void {
  * Whether a partition separates this process's host from another server or from the clients, in
  * either direction.
  */
-export function isCutOff(world: World, process: number): boolean {
+export function isPartitioned(world: World, process: number): boolean {
   if (world.net.faults.length === 0) return false;
   const host = world.processes[process]?.host ?? -1;
   for (const fault of world.net.faults)

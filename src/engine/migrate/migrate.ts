@@ -41,7 +41,7 @@ import {
 } from '../server/Reply.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
-import { awaitSocket, goOnWith } from '../server/systemCall.ts';
+import { awaitSocket, registerContinuation } from '../server/systemCall.ts';
 import type { Migration } from './MigrateState.ts';
 import { readMigrate } from './readMigrate.ts';
 import { migrateCloseSocket, connectionOf, migrateGetSocket } from './targets.ts';
@@ -121,7 +121,7 @@ function wait(world: World, server: ServerState, { timeoutUs }: Migration, conn:
 }
 
 /** Resumes the migration when the target's socket is ready or the timeout has expired. */
-function goOn(world: World, server: ServerState, isOver: boolean): void {
+function resumeMigration(world: World, server: ServerState, isOver: boolean): void {
   const state = server.migrate;
   const migration = state.current;
   const target = state.targets.find(
@@ -201,4 +201,4 @@ function onDown(world: World, { process, index }: Connection): void {
 }
 
 serveConnections(ConnUse.migrate, { timeoutUs: 0, onReply, onDown });
-goOnWith(SocketRole.caller, goOn);
+registerContinuation(SocketRole.caller, resumeMigration);

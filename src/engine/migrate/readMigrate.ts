@@ -9,7 +9,7 @@ import { error, type ErrorReply } from '../server/Reply.ts';
 import { atoi } from '../../base/atoi.ts';
 import { isOption, readInteger } from '../server/table/arguments.ts';
 
-export interface MigrateOrder {
+export interface MigrateRequest {
   readonly ip: string;
   readonly port: number;
   readonly keys: readonly string[];
@@ -33,7 +33,7 @@ interface Options {
   keys: readonly string[];
 }
 
-export function readMigrate({ world, argv }: Call): MigrateOrder | ErrorReply {
+export function readMigrate({ world, argv }: Call): MigrateRequest | ErrorReply {
   const [, host = '', port = '', key = '', dbWord = '', timeoutWord = ''] = argv;
   const options = readOptions(argv, key);
   if ('error' in options) return options;

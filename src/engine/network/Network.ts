@@ -43,7 +43,7 @@ export const SocketBit = {
  * message touches most fields and the two million sockets of a thousand nodes do not fit in any
  * cache.
  */
-export const Word = {
+export const SocketField = {
   process: 0,
   bits: 1,
   /** What the owner uses this socket for. The owner defines the values of `role` and `ref`. */
@@ -72,7 +72,7 @@ export const Word = {
   /** While `owed` is set: the index at which the owner has queued its pending write. */
   owedAt: 15,
 } as const;
-export const SOCKET_WORDS = 16;
+export const SOCKET_FIELDS = 16;
 
 /** Offsets of the times in a socket's record. A direction's times belong to its sending socket. */
 export const Time = {
@@ -156,7 +156,7 @@ export interface Network {
 
   used: number;
   freeHead: number;
-  /** `SOCKET_WORDS` integers for each socket; see `Word`. */
+  /** `SOCKET_FIELDS` integers for each socket; see `SocketField`. */
   words: Int32Array;
   /** `SOCKET_TIMES` numbers for each socket; see `Time`. */
   times: Float64Array;
@@ -183,10 +183,10 @@ declare module '../kernel/World.ts' {
 
 export const NONE = -1;
 /** A host number that matches no host, not even the unknown host `NONE`. */
-const NOWHERE = -2;
+const NO_HOST = -2;
 
 /** Adds an idle link for a new host. */
-export function giveHostLink({ net, hosts }: World): void {
+export function addHostLink({ net, hosts }: World): void {
   const links = new Float64Array(hosts.length + 1);
   links.set(net.linkFreeUs);
   net.linkFreeUs = links;
@@ -203,12 +203,12 @@ export function createNetwork(world: World, options: NetworkOptions, clientHost:
     faults: [],
     nextFault: 1,
     clientHost,
-    outsideHost: NOWHERE,
+    outsideHost: NO_HOST,
     callers: new Map(),
     linkFreeUs: new Float64Array(world.hosts.length + 1),
     used: 0,
     freeHead: NONE,
-    words: new Int32Array(room * 2 * SOCKET_WORDS),
+    words: new Int32Array(room * 2 * SOCKET_FIELDS),
     times: new Float64Array(room * 2 * SOCKET_TIMES),
     createdUs: new Float64Array(room),
     stalls: new Map(),

@@ -12,8 +12,8 @@ import { processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays, planeOf } from './faults.ts';
 import { kernelTimerUs } from './kernelTimer.ts';
-import { drawDelayUs, medianDelayUs } from './latency.ts';
-import { ConnState, NONE, SocketBit, type Network, SOCKET_WORDS, Word } from './Network.ts';
+import { sampleDelayUs, medianDelayUs } from './latency.ts';
+import { ConnState, NONE, SocketBit, type Network, SOCKET_FIELDS, SocketField } from './Network.ts';
 import { hostAt, ipNumber } from './routes.ts';
 import { generationOf, isOpen, raise } from './sockets.ts';
 import { freeConnection, takeConnection } from './table.ts';
@@ -96,21 +96,23 @@ function synAgainUs(atUs: number, attempt: number): number {
 }
 
 /** The response that a SYN would get. A refusal with a long latency counts as `other`. */
-export const Answer = { silence: 0, refusal: 1, other: 2 } as const;
+export const SynResponse = { silence: 0, refusal: 1, other: 2 } as const;
 const PROMPT_US = 20_000;
 
-export function answerTo(
+export function synResponseOf(
   world: World,
   from: number,
   ip: string,
   port: number,
   plane: CutPlane,
 ): number {
-  if (ip === '') return Answer.other;
+  if (ip === '') return SynResponse.other;
   const host = hostAt(world, from, ip, port);
-  if (host === NONE || !passesBothWays(world, from, host, plane)) return Answer.silence;
+  if (host === NONE || !passesBothWays(world, from, host, plane)) return SynResponse.silence;
   const isPrompt = medianDelayUs(world.net, from, host) <= PROMPT_US;
-  return isPrompt && acceptorAt(world, host, port) === undefined ? Answer.refusal : Answer.other;
+  return isPrompt && acceptorAt(world, host, port) === undefined
+    ? SynResponse.refusal
+    : SynResponse.other;
 }
 
 function acceptorAt({ processes, net }: World, host: number, port: number): Process | undefined {
@@ -125,9 +127,9 @@ function acceptorAt({ processes, net }: World, host: number, port: number): Proc
  */
 export function establish(net: Network, from: number, to: number, sinceUs: number): number {
   const socket = takeConnection(net, sinceUs) * 2;
-  net.words[socket * SOCKET_WORDS + Word.state] = ConnState.established;
-  net.words[socket * SOCKET_WORDS + Word.process] = from;
-  net.words[(socket + 1) * SOCKET_WORDS + Word.process] = to;
+  net.words[socket * SOCKET_FIELDS + SocketField.state] = ConnState.established;
+  net.words[socket * SOCKET_FIELDS + SocketField.process] = from;
+  net.words[(socket + 1) * SOCKET_FIELDS + SocketField.process] = to;
   return socket;
 }
 
@@ -140,33 +142,33 @@ function beginConnection(
 ): number {
   const conn = takeConnection(net, options.atUs);
   const socket = conn * 2;
-  net.words[socket * SOCKET_WORDS + Word.process] = process.index;
-  net.words[(socket + 1) * SOCKET_WORDS + Word.process] = NONE;
-  net.words[socket * SOCKET_WORDS + Word.role] = options.role;
-  net.words[socket * SOCKET_WORDS + Word.ref] = options.ref;
-  net.words[socket * SOCKET_WORDS + Word.bits] =
-    SocketBit.open | (options.noDelay ? 0 : SocketBit.nagle) | company(net, process.host, NONE);
+  net.words[socket * SOCKET_FIELDS + SocketField.process] = process.index;
+  net.words[(socket + 1) * SOCKET_FIELDS + SocketField.process] = NONE;
+  net.words[socket * SOCKET_FIELDS + SocketField.role] = options.role;
+  net.words[socket * SOCKET_FIELDS + SocketField.ref] = options.ref;
+  net.words[socket * SOCKET_FIELDS + SocketField.bits] =
+    SocketBit.open | (options.noDelay ? 0 : SocketBit.nagle) | clientBits(net, process.host, NONE);
   // While connecting, the passive end's `role` and `ref` hold the destination address.
-  net.words[(socket + 1) * SOCKET_WORDS + Word.role] = ipNumber(net, ip);
-  net.words[(socket + 1) * SOCKET_WORDS + Word.ref] = port;
+  net.words[(socket + 1) * SOCKET_FIELDS + SocketField.role] = ipNumber(net, ip);
+  net.words[(socket + 1) * SOCKET_FIELDS + SocketField.ref] = port;
   return socket;
 }
 
 function refuseAtOnce({ net, wheel }: World, conn: number, atUs: number): void {
-  const generation = net.words[conn * 2 * SOCKET_WORDS + Word.generation] as number;
+  const generation = net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] as number;
   wheel.push(atUs, EventKind.netConnected, conn, generation, 0);
 }
 
 /** The host that currently has the destination address. */
 function wantedHost(world: World, from: Process, conn: number): number {
   const { ips, words } = world.net;
-  const wanted = (conn * 2 + 1) * SOCKET_WORDS;
-  const ip = ips[words[wanted + Word.role] as number] as string;
-  return hostAt(world, from.host, ip, words[wanted + Word.ref] as number);
+  const wanted = (conn * 2 + 1) * SOCKET_FIELDS;
+  const ip = ips[words[wanted + SocketField.role] as number] as string;
+  return hostAt(world, from.host, ip, words[wanted + SocketField.ref] as number);
 }
 
 /** The socket bits that mark a connection with simulated or external clients. */
-function company(net: Network, from: number, to: number): number {
+function clientBits(net: Network, from: number, to: number): number {
   if (from === net.outsideHost || to === net.outsideHost) return SocketBit.withOutside;
   return from === net.clientHost || to === net.clientHost ? SocketBit.withClients : 0;
 }
@@ -175,14 +177,14 @@ function sendSyn(world: World, conn: number, attempt: number, atUs: number): voi
   const { net } = world;
   const from = processAt(
     world,
-    net.words[conn * 2 * SOCKET_WORDS + Word.process] as number,
+    net.words[conn * 2 * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
-  const delay = drawDelayUs(world, from.host, wantedHost(world, from, conn), 0);
+  const delay = sampleDelayUs(world, from.host, wantedHost(world, from, conn), 0);
   world.wheel.push(
     atUs + delay,
     EventKind.netSyn,
     conn,
-    net.words[conn * 2 * SOCKET_WORDS + Word.generation],
+    net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation],
     attempt,
   );
 }
@@ -190,19 +192,19 @@ function sendSyn(world: World, conn: number, attempt: number, atUs: number): voi
 /** Handler of `netSyn`. */
 export function onNetSyn(world: World, conn: number, generation: number, attempt: number): void {
   const { net } = world;
-  if (net.words[conn * 2 * SOCKET_WORDS + Word.generation] !== generation) return;
+  if (net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] !== generation) return;
   const from = processAt(
     world,
-    net.words[conn * 2 * SOCKET_WORDS + Word.process] as number,
+    net.words[conn * 2 * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
   const host = wantedHost(world, from, conn);
-  const port = net.words[(conn * 2 + 1) * SOCKET_WORDS + Word.ref] as number;
+  const port = net.words[(conn * 2 + 1) * SOCKET_FIELDS + SocketField.ref] as number;
   if (host === NONE || !passesBothWays(world, from.host, host, planeOf(net, conn))) {
     const at = synAgainUs(world.nowUs, attempt);
     world.wheel.push(at, EventKind.netSynRetry, conn, generation, attempt);
     return;
   }
-  const back = drawDelayUs(world, host, from.host, 0);
+  const back = sampleDelayUs(world, host, from.host, 0);
   const listener = acceptorAt(world, host, port);
   const established = listener !== undefined;
   world.wheel.push(
@@ -213,10 +215,10 @@ export function onNetSyn(world: World, conn: number, generation: number, attempt
     established ? 1 : 0,
   );
   if (!established) return;
-  net.words[(conn * 2 + 1) * SOCKET_WORDS + Word.process] = listener.index;
-  net.words[(conn * 2 + 1) * SOCKET_WORDS + Word.role] = 0;
-  net.words[(conn * 2 + 1) * SOCKET_WORDS + Word.bits] =
-    SocketBit.open | company(net, from.host, host);
+  net.words[(conn * 2 + 1) * SOCKET_FIELDS + SocketField.process] = listener.index;
+  net.words[(conn * 2 + 1) * SOCKET_FIELDS + SocketField.role] = 0;
+  net.words[(conn * 2 + 1) * SOCKET_FIELDS + SocketField.bits] =
+    SocketBit.open | clientBits(net, from.host, host);
   world.wheel.push(world.nowUs + back + back, EventKind.netAccept, conn, generation);
 }
 
@@ -227,7 +229,7 @@ export function onNetSynRetry(
   generation: number,
   attempt: number,
 ): void {
-  if (world.net.words[conn * 2 * SOCKET_WORDS + Word.generation] !== generation) return;
+  if (world.net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] !== generation) return;
   if (attempt < SYN_RETRIES) sendSyn(world, conn, attempt + 1, world.nowUs);
   else raise(world, conn * 2, SocketBit.connectFailed);
 }
@@ -240,25 +242,28 @@ export function onNetConnected(
   established: number,
 ): void {
   const { net } = world;
-  if (net.words[conn * 2 * SOCKET_WORDS + Word.generation] !== generation || !isOpen(net, conn * 2))
+  if (
+    net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] !== generation ||
+    !isOpen(net, conn * 2)
+  )
     return;
   if (established === 0) return raise(world, conn * 2, SocketBit.connectFailed);
-  net.words[conn * 2 * SOCKET_WORDS + Word.state] = ConnState.established;
+  net.words[conn * 2 * SOCKET_FIELDS + SocketField.state] = ConnState.established;
   raise(world, conn * 2, SocketBit.connected);
-  if (net.words[conn * 2 * SOCKET_WORDS + Word.generation] === generation)
+  if (net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] === generation)
     releaseHeld(world, conn * 2);
 }
 
 /** Handler of `netAccept`. */
 export function onNetAccept(world: World, conn: number, generation: number): void {
   const { net } = world;
-  if (net.words[conn * 2 * SOCKET_WORDS + Word.generation] !== generation) return;
+  if (net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] !== generation) return;
   if (!isOpen(net, conn * 2 + 1)) return;
   raise(world, conn * 2 + 1, SocketBit.acceptPending);
 }
 
 /** Aborts a connect in progress and frees its row. */
 export function abandon(net: Network, socket: number): void {
-  if (net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.state] === ConnState.connecting)
+  if (net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] === ConnState.connecting)
     freeConnection(net, socket >> 1);
 }

@@ -5,7 +5,7 @@
  * A fault names groups of nodes and affects their hosts. A partition drops packets silently, so
  * connections stay open until their own timers detect it.
  */
-import { NONE, SOCKET_WORDS, Word } from './Network.ts';
+import { NONE, SOCKET_FIELDS, SocketField } from './Network.ts';
 import type { World } from '../kernel/World.ts';
 import type { CutPlane, LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Network, NetworkFault } from './Network.ts';
@@ -42,7 +42,7 @@ export function healFault(world: World, id: number | 'all'): boolean {
 
 /** A connection's plane (cluster bus or data), determined by its initiator's use. */
 export function planeOf(net: Network, conn: number): CutPlane {
-  return net.words[conn * 2 * SOCKET_WORDS + Word.role] === BUS_ROLE ? 'bus' : 'data';
+  return net.words[conn * 2 * SOCKET_FIELDS + SocketField.role] === BUS_ROLE ? 'bus' : 'data';
 }
 
 /** The number that servers give to their outgoing bus links (`SocketRole.busOut`). */

@@ -9,7 +9,7 @@ import { nextUint32 } from '../../base/random.ts';
 import { processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { addedLatencyUs, isUneven, lossPermille } from './faults.ts';
-import { NONE, SOCKET_WORDS, SocketBit, Word, type Network } from './Network.ts';
+import { NONE, SOCKET_FIELDS, SocketBit, SocketField, type Network } from './Network.ts';
 
 /** Quantiles 1/64, 3/64, … of the spread, in 1/256 jitter relative to the median. */
 const SPREAD = [
@@ -18,19 +18,19 @@ const SPREAD = [
 ];
 
 /** External packets have already been delayed by the real network. */
-const OUTSIDE_US = 1;
+const EXTERNAL_DELAY_US = 1;
 
 /** Linux's minimum retransmission timeout. */
 export const RTO_MIN_US = 200_000;
 
 /** Samples the delay of one segment of `bytes` from `from` to `to`, in whole µs and at least 1. */
-export function drawDelayUs(world: World, from: number, to: number, bytes: number): number {
+export function sampleDelayUs(world: World, from: number, to: number, bytes: number): number {
   const { net } = world;
   if (from === net.outsideHost || to === net.outsideHost)
-    return OUTSIDE_US + addedLatencyUs(net, from, to);
+    return EXTERNAL_DELAY_US + addedLatencyUs(net, from, to);
   const isClient = from === net.clientHost || to === net.clientHost;
   const base = isClient ? net.options.clientLatencyUs : net.options.latencyUs;
-  let delay = drawSpreadUs(world, base);
+  let delay = sampleJitteredUs(world, base);
   if (isUneven(net)) delay += addedLatencyUs(net, from, to);
   if (net.options.bandwidthBps > 0) delay += queueingUs(world, from, bytes);
   const loss =
@@ -44,24 +44,27 @@ export function medianDelayUs(net: Network, from: number, to: number): number {
   return net.options.latencyUs + (isUneven(net) ? addedLatencyUs(net, from, to) : 0);
 }
 
-/** Samples the delay of one segment of `bytes` sent on this socket, like `drawDelayUs`. */
-export function drawSocketDelayUs(world: World, socket: number, bytes: number): number {
+/** Samples the delay of one segment of `bytes` sent on this socket, like `sampleDelayUs`. */
+export function sampleSocketDelayUs(world: World, socket: number, bytes: number): number {
   const { net } = world;
   const { options, words } = net;
-  const row = socket * SOCKET_WORDS;
+  const row = socket * SOCKET_FIELDS;
   if (isUneven(net) || options.bandwidthBps > 0 || options.lossPermille > 0) {
-    const from = processAt(world, words[row + Word.process] as number) as Process;
-    const to = processAt(world, words[(socket ^ 1) * SOCKET_WORDS + Word.process] as number);
-    return drawDelayUs(world, from.host, to === undefined ? NONE : to.host, bytes);
+    const from = processAt(world, words[row + SocketField.process] as number) as Process;
+    const to = processAt(
+      world,
+      words[(socket ^ 1) * SOCKET_FIELDS + SocketField.process] as number,
+    );
+    return sampleDelayUs(world, from.host, to === undefined ? NONE : to.host, bytes);
   }
-  const bits = words[row + Word.bits] as number;
-  if ((bits & SocketBit.withOutside) !== 0) return OUTSIDE_US;
+  const bits = words[row + SocketField.bits] as number;
+  if ((bits & SocketBit.withOutside) !== 0) return EXTERNAL_DELAY_US;
   const isClient = (bits & SocketBit.withClients) !== 0;
-  return drawSpreadUs(world, isClient ? options.clientLatencyUs : options.latencyUs);
+  return sampleJitteredUs(world, isClient ? options.clientLatencyUs : options.latencyUs);
 }
 
 /** Samples a latency with jitter, of at least 1 µs. */
-function drawSpreadUs(world: World, baseUs: number): number {
+function sampleJitteredUs(world: World, baseUs: number): number {
   const { net } = world;
   const draw = nextUint32(world.random, net.stream);
   return Math.max(1, baseUs + ((net.options.jitterUs * (SPREAD[draw & 31] as number)) >> 8));

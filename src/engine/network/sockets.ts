@@ -13,11 +13,11 @@ import {
   SocketBit,
   type Network,
   SOCKET_TIMES,
-  SOCKET_WORDS,
+  SOCKET_FIELDS,
   Time,
-  Word,
+  SocketField,
 } from './Network.ts';
-import { drawDelayUs, medianDelayUs } from './latency.ts';
+import { sampleDelayUs, medianDelayUs } from './latency.ts';
 import { isReachable, planeOf } from './faults.ts';
 import { freeConnection, freeSegment } from './table.ts';
 
@@ -36,7 +36,7 @@ export function listen(world: World, process: Process, port: number): void {
 }
 
 export function isOpen(net: Network, socket: number): boolean {
-  return ((net.words[socket * SOCKET_WORDS + Word.bits] as number) & SocketBit.open) !== 0;
+  return ((net.words[socket * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.open) !== 0;
 }
 
 export function peerSocket(socket: number): number {
@@ -47,7 +47,7 @@ export function peerSocket(socket: number): number {
 export function peerHost(world: World, socket: number): number {
   const process = processAt(
     world,
-    world.net.words[(socket ^ 1) * SOCKET_WORDS + Word.process] as number,
+    world.net.words[(socket ^ 1) * SOCKET_FIELDS + SocketField.process] as number,
   );
   return process === undefined ? NONE : process.host;
 }
@@ -55,25 +55,29 @@ export function peerHost(world: World, socket: number): number {
 /** Sets a socket's event bits and notifies its process, unless it is already on the ready list. */
 export function raise(world: World, socket: number, bits: number): void {
   const { words } = world.net;
-  const row = socket * SOCKET_WORDS;
-  const before = words[row + Word.bits] as number;
+  const row = socket * SOCKET_FIELDS;
+  const before = words[row + SocketField.bits] as number;
   if ((before & SocketBit.open) === 0) return;
-  words[row + Word.bits] = before | bits | SocketBit.listed;
+  words[row + SocketField.bits] = before | bits | SocketBit.listed;
   if ((before & SocketBit.listed) !== 0) return;
-  notifyProcess(world, processAt(world, words[row + Word.process] as number) as Process, socket);
+  notifyProcess(
+    world,
+    processAt(world, words[row + SocketField.process] as number) as Process,
+    socket,
+  );
 }
 
 /** Takes the socket off the ready list and reports its bits; one-time events are cleared. */
 export function takeEvents(net: Network, socket: number): number {
   const { words } = net;
-  const at = socket * SOCKET_WORDS + Word.bits;
+  const at = socket * SOCKET_FIELDS + SocketField.bits;
   const bits = words[at] as number;
   words[at] = bits & ~(SocketBit.listed | ONCE);
   return bits;
 }
 
 export function hasUnread(net: Network, socket: number): boolean {
-  return net.words[socket * SOCKET_WORDS + Word.recvHead] !== NONE;
+  return net.words[socket * SOCKET_FIELDS + SocketField.recvHead] !== NONE;
 }
 
 /**
@@ -88,15 +92,17 @@ export function readSegments(
   take: (payload: unknown, bytes: number) => void,
 ): number {
   const { net } = world;
-  const generation = net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.generation] as number;
+  const generation = net.words[
+    (socket >> 1) * 2 * SOCKET_FIELDS + SocketField.generation
+  ] as number;
   let left = budget;
-  while (left > 0 && net.words[socket * SOCKET_WORDS + Word.recvHead] !== NONE) {
-    const seg = net.words[socket * SOCKET_WORDS + Word.recvHead] as number;
+  while (left > 0 && net.words[socket * SOCKET_FIELDS + SocketField.recvHead] !== NONE) {
+    const seg = net.words[socket * SOCKET_FIELDS + SocketField.recvHead] as number;
     const bytes = net.segBytes[seg] as number;
-    const rest = bytes - (net.words[socket * SOCKET_WORDS + Word.recvOffset] as number);
+    const rest = bytes - (net.words[socket * SOCKET_FIELDS + SocketField.recvOffset] as number);
     if (rest > left) {
-      net.words[socket * SOCKET_WORDS + Word.recvOffset] =
-        (net.words[socket * SOCKET_WORDS + Word.recvOffset] as number) + left;
+      net.words[socket * SOCKET_FIELDS + SocketField.recvOffset] =
+        (net.words[socket * SOCKET_FIELDS + SocketField.recvOffset] as number) + left;
       left = 0;
       break;
     }
@@ -105,13 +111,13 @@ export function readSegments(
     popUnread(net, socket, seg);
     take(payload, bytes);
     if (
-      net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.generation] !== generation ||
+      net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.generation] !== generation ||
       !isOpen(net, socket)
     )
       return budget - left;
   }
   acknowledgeRead(world, socket, budget - left);
-  if (net.words[socket * SOCKET_WORDS + Word.recvHead] !== NONE) raise(world, socket, 0);
+  if (net.words[socket * SOCKET_FIELDS + SocketField.recvHead] !== NONE) raise(world, socket, 0);
   return budget - left;
 }
 
@@ -126,13 +132,13 @@ const EVENTFUL =
 
 /** An open socket's only unread segment, if it has no other events; otherwise `NONE`. */
 export function loneSegment({ words }: Network, socket: number): number {
-  const row = socket * SOCKET_WORDS;
-  const bits = words[row + Word.bits] as number;
-  const seg = words[row + Word.recvHead] as number;
+  const row = socket * SOCKET_FIELDS;
+  const bits = words[row + SocketField.bits] as number;
+  const seg = words[row + SocketField.recvHead] as number;
   const isLone =
     (bits & (SocketBit.open | EVENTFUL)) === SocketBit.open &&
-    words[row + Word.recvTail] === seg &&
-    words[row + Word.recvOffset] === 0;
+    words[row + SocketField.recvTail] === seg &&
+    words[row + SocketField.recvOffset] === 0;
   return isLone ? seg : NONE;
 }
 
@@ -140,10 +146,10 @@ export function loneSegment({ words }: Network, socket: number): number {
 export function takeLoneSegment(world: World, socket: number, seg: number): unknown {
   const { net } = world;
   const { words } = net;
-  const row = socket * SOCKET_WORDS;
-  words[row + Word.bits] = (words[row + Word.bits] as number) & ~SocketBit.listed;
-  words[row + Word.recvHead] = NONE;
-  words[row + Word.recvTail] = NONE;
+  const row = socket * SOCKET_FIELDS;
+  words[row + SocketField.bits] = (words[row + SocketField.bits] as number) & ~SocketBit.listed;
+  words[row + SocketField.recvHead] = NONE;
+  words[row + SocketField.recvTail] = NONE;
   const payload = net.segPayload[seg];
   freeSegment(net, seg);
   acknowledgeRead(world, socket, net.segBytes[seg] as number);
@@ -153,9 +159,9 @@ export function takeLoneSegment(world: World, socket: number, seg: number): unkn
 /** Reads the whole first unread segment and returns its payload. One must exist (`hasUnread`). */
 export function takeSegmentUnread(world: World, socket: number): unknown {
   const { net } = world;
-  const row = socket * SOCKET_WORDS;
-  const seg = net.words[row + Word.recvHead] as number;
-  const bytes = (net.segBytes[seg] as number) - (net.words[row + Word.recvOffset] as number);
+  const row = socket * SOCKET_FIELDS;
+  const seg = net.words[row + SocketField.recvHead] as number;
+  const bytes = (net.segBytes[seg] as number) - (net.words[row + SocketField.recvOffset] as number);
   const payload = net.segPayload[seg];
   popUnread(net, socket, seg);
   acknowledgeRead(world, socket, bytes);
@@ -164,44 +170,44 @@ export function takeSegmentUnread(world: World, socket: number): unknown {
 
 /** The generation, which distinguishes successive connections in the same row. */
 export function generationOf(net: Network, socket: number): number {
-  return net.words[(socket & ~1) * SOCKET_WORDS + Word.generation] as number;
+  return net.words[(socket & ~1) * SOCKET_FIELDS + SocketField.generation] as number;
 }
 
 function popUnread(net: Network, socket: number, seg: number): void {
   const { words } = net;
-  const row = socket * SOCKET_WORDS;
+  const row = socket * SOCKET_FIELDS;
   const following = net.segNext[seg] as number;
-  words[row + Word.recvHead] = following;
-  if (following === NONE) words[row + Word.recvTail] = NONE;
-  words[row + Word.recvOffset] = 0;
+  words[row + SocketField.recvHead] = following;
+  if (following === NONE) words[row + SocketField.recvTail] = NONE;
+  words[row + SocketField.recvOffset] = 0;
   freeSegment(net, seg);
 }
 
 /** Opens the window by the bytes read. A blocked sender finds out one latency later. */
 export function acknowledgeRead(world: World, socket: number, bytes: number): void {
   const { words } = world.net;
-  const row = (socket ^ 1) * SOCKET_WORDS;
-  const left = (words[row + Word.queuedBytes] as number) - bytes;
-  words[row + Word.queuedBytes] = Math.max(0, left);
-  const waits = ((words[row + Word.bits] as number) & SocketBit.wantsWrite) !== 0;
+  const row = (socket ^ 1) * SOCKET_FIELDS;
+  const left = (words[row + SocketField.queuedBytes] as number) - bytes;
+  words[row + SocketField.queuedBytes] = Math.max(0, left);
+  const waits = ((words[row + SocketField.bits] as number) & SocketBit.wantsWrite) !== 0;
   if (waits && left < SOCKET_BUFFER_BYTES / 2) tellOfRoom(world, socket);
 }
 
 function tellOfRoom(world: World, socket: number): void {
   const { net } = world;
   const sender = socket ^ 1;
-  const bits = sender * SOCKET_WORDS + Word.bits;
+  const bits = sender * SOCKET_FIELDS + SocketField.bits;
   net.words[bits] = (net.words[bits] as number) & ~SocketBit.wantsWrite;
-  const owner = net.words[socket * SOCKET_WORDS + Word.process] as number;
+  const owner = net.words[socket * SOCKET_FIELDS + SocketField.process] as number;
   const process = processAt(world, owner) as Process;
-  const delay = drawDelayUs(world, process.host, peerHost(world, socket), 0);
+  const delay = sampleDelayUs(world, process.host, peerHost(world, socket), 0);
   const at = world.nowUs + delay;
   world.wheel.push(at, EventKind.netWritable, sender, generationOf(net, socket));
 }
 
 /** Handler of `netWritable`. */
 export function onNetWritable(world: World, socket: number, generation: number): void {
-  if (world.net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.generation] === generation)
+  if (world.net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.generation] === generation)
     raise(world, socket, SocketBit.writable);
 }
 
@@ -213,17 +219,17 @@ export function closeSocket(world: World, socket: number, atUs = world.nowUs): v
   const { net } = world;
   if (!isOpen(net, socket)) return;
   const hadUnread = hasUnread(net, socket);
-  net.words[socket * SOCKET_WORDS + Word.bits] =
-    (net.words[socket * SOCKET_WORDS + Word.bits] as number) & ~SocketBit.open;
+  net.words[socket * SOCKET_FIELDS + SocketField.bits] =
+    (net.words[socket * SOCKET_FIELDS + SocketField.bits] as number) & ~SocketBit.open;
   const peerOpen = isOpen(net, socket ^ 1);
   if (!peerOpen) return freeConnection(net, socket >> 1);
   const isEstablished =
-    net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.state] === ConnState.established;
+    net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] === ConnState.established;
   // The connecting end may abort and free the row. The accepting end may not, because the initiator
   // still uses it, so its kernel replies with a reset.
   const isInitiator = (socket & 1) === 0;
   if (!isEstablished && isInitiator) return freeConnection(net, socket >> 1);
-  if (net.words[socket * SOCKET_WORDS + Word.heldHead] !== NONE) return;
+  if (net.words[socket * SOCKET_FIELDS + SocketField.heldHead] !== NONE) return;
   const isReset = hadUnread || !isEstablished;
   sendEnd(world, socket, isReset ? EventKind.netReset : EventKind.netFin, atUs);
 }
@@ -233,15 +239,20 @@ export function sendEnd(world: World, socket: number, kind: number, atUs: number
   const { net } = world;
   const process = processAt(
     world,
-    net.words[socket * SOCKET_WORDS + Word.process] as number,
+    net.words[socket * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
-  const delay = drawDelayUs(world, process.host, peerHost(world, socket), 0);
+  const delay = sampleDelayUs(world, process.host, peerHost(world, socket), 0);
   const at = Math.max(
     atUs + delay,
     net.times[socket * SOCKET_TIMES + Time.lastArrivalUs] as number,
   );
   net.times[socket * SOCKET_TIMES + Time.lastArrivalUs] = at;
-  world.wheel.push(at, kind, socket, net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.generation]);
+  world.wheel.push(
+    at,
+    kind,
+    socket,
+    net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.generation],
+  );
 }
 
 const END_RETRY_US = 1_000_000;
@@ -261,11 +272,11 @@ export function resumeFin(world: World, socket: number, closedUs: number): void 
 /** Handler of `netFin` and `netReset`: `socket` is the closing end. */
 export function onNetEnd(world: World, socket: number, generation: number, bit: number): void {
   const { net } = world;
-  if (net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.generation] !== generation) return;
+  if (net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.generation] !== generation) return;
   const peer = socket ^ 1;
   const from = processAt(
     world,
-    net.words[socket * SOCKET_WORDS + Word.process] as number,
+    net.words[socket * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
   const reaches = isReachable(world, from.host, peerHost(world, socket), planeOf(net, socket >> 1));
   // It must wait behind data that is still being retransmitted.
@@ -288,7 +299,10 @@ export function closeAllSockets(world: World, process: Process, silent: boolean)
   for (const [key, owner] of net.listeners)
     if (owner === process.index) net.listeners.set(key, ~owner);
   for (let socket = 0; socket < net.used * 2; socket++) {
-    if (net.words[socket * SOCKET_WORDS + Word.process] !== process.index || !isOpen(net, socket))
+    if (
+      net.words[socket * SOCKET_FIELDS + SocketField.process] !== process.index ||
+      !isOpen(net, socket)
+    )
       continue;
     if (silent) dropSilently(net, socket);
     else closeSocket(world, socket);
@@ -301,7 +315,7 @@ export function closeAllSockets(world: World, process: Process, silent: boolean)
  * `onNetArrive`).
  */
 function dropSilently(net: Network, socket: number): void {
-  net.words[socket * SOCKET_WORDS + Word.bits] =
-    (net.words[socket * SOCKET_WORDS + Word.bits] as number) & ~SocketBit.open;
+  net.words[socket * SOCKET_FIELDS + SocketField.bits] =
+    (net.words[socket * SOCKET_FIELDS + SocketField.bits] as number) & ~SocketBit.open;
   if (!isOpen(net, socket ^ 1)) freeConnection(net, socket >> 1);
 }

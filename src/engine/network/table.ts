@@ -4,9 +4,9 @@ import {
   NONE,
   type Network,
   SOCKET_TIMES,
-  SOCKET_WORDS,
+  SOCKET_FIELDS,
   Time,
-  Word,
+  SocketField,
 } from './Network.ts';
 
 type Column = Int32Array | Float64Array;
@@ -18,12 +18,12 @@ type Column = Int32Array | Float64Array;
 export function takeConnection(net: Network, nowUs: number): number {
   let conn = net.freeHead;
   if (conn === NONE) {
-    if (net.used * 2 * SOCKET_WORDS === net.words.length) growConnections(net);
+    if (net.used * 2 * SOCKET_FIELDS === net.words.length) growConnections(net);
     conn = net.used++;
   } else {
-    net.freeHead = net.words[conn * 2 * SOCKET_WORDS + Word.ref] as number;
+    net.freeHead = net.words[conn * 2 * SOCKET_FIELDS + SocketField.ref] as number;
   }
-  net.words[conn * 2 * SOCKET_WORDS + Word.state] = ConnState.connecting;
+  net.words[conn * 2 * SOCKET_FIELDS + SocketField.state] = ConnState.connecting;
   net.createdUs[conn] = nowUs;
   for (let socket = conn * 2; socket <= conn * 2 + 1; socket++) clearSocket(net, socket);
   return conn;
@@ -31,51 +31,51 @@ export function takeConnection(net: Network, nowUs: number): number {
 
 export function freeConnection(net: Network, conn: number): void {
   for (let socket = conn * 2; socket <= conn * 2 + 1; socket++) {
-    dropSegments(net, net.words[socket * SOCKET_WORDS + Word.recvHead] as number);
-    dropSegments(net, net.words[socket * SOCKET_WORDS + Word.heldHead] as number);
-    net.words[socket * SOCKET_WORDS + Word.recvHead] = net.words[
-      socket * SOCKET_WORDS + Word.recvTail
+    dropSegments(net, net.words[socket * SOCKET_FIELDS + SocketField.recvHead] as number);
+    dropSegments(net, net.words[socket * SOCKET_FIELDS + SocketField.heldHead] as number);
+    net.words[socket * SOCKET_FIELDS + SocketField.recvHead] = net.words[
+      socket * SOCKET_FIELDS + SocketField.recvTail
     ] = NONE;
-    net.words[socket * SOCKET_WORDS + Word.heldHead] = net.words[
-      socket * SOCKET_WORDS + Word.heldTail
+    net.words[socket * SOCKET_FIELDS + SocketField.heldHead] = net.words[
+      socket * SOCKET_FIELDS + SocketField.heldTail
     ] = NONE;
     for (const seg of net.stalls.get(socket)?.lost ?? []) freeSegment(net, seg);
     net.stalls.delete(socket);
-    net.words[socket * SOCKET_WORDS + Word.bits] = 0;
+    net.words[socket * SOCKET_FIELDS + SocketField.bits] = 0;
   }
   net.callers.delete(conn);
-  net.words[conn * 2 * SOCKET_WORDS + Word.state] = ConnState.free;
-  net.words[conn * 2 * SOCKET_WORDS + Word.generation] =
-    (net.words[conn * 2 * SOCKET_WORDS + Word.generation] as number) + 1;
-  net.words[conn * 2 * SOCKET_WORDS + Word.ref] = net.freeHead;
+  net.words[conn * 2 * SOCKET_FIELDS + SocketField.state] = ConnState.free;
+  net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] =
+    (net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] as number) + 1;
+  net.words[conn * 2 * SOCKET_FIELDS + SocketField.ref] = net.freeHead;
   net.freeHead = conn;
 }
 
 function clearSocket(net: Network, socket: number): void {
-  net.words[socket * SOCKET_WORDS + Word.process] = NONE;
-  net.words[socket * SOCKET_WORDS + Word.bits] = 0;
-  net.words[socket * SOCKET_WORDS + Word.role] = 0;
-  net.words[socket * SOCKET_WORDS + Word.ref] = NONE;
+  net.words[socket * SOCKET_FIELDS + SocketField.process] = NONE;
+  net.words[socket * SOCKET_FIELDS + SocketField.bits] = 0;
+  net.words[socket * SOCKET_FIELDS + SocketField.role] = 0;
+  net.words[socket * SOCKET_FIELDS + SocketField.ref] = NONE;
   net.words.fill(
     NONE,
-    socket * SOCKET_WORDS + Word.recvHead,
-    socket * SOCKET_WORDS + Word.recvTail + 1,
+    socket * SOCKET_FIELDS + SocketField.recvHead,
+    socket * SOCKET_FIELDS + SocketField.recvTail + 1,
   );
   net.words.fill(
     NONE,
-    socket * SOCKET_WORDS + Word.heldHead,
-    socket * SOCKET_WORDS + Word.heldTail + 1,
+    socket * SOCKET_FIELDS + SocketField.heldHead,
+    socket * SOCKET_FIELDS + SocketField.heldTail + 1,
   );
-  net.words[socket * SOCKET_WORDS + Word.recvOffset] = 0;
+  net.words[socket * SOCKET_FIELDS + SocketField.recvOffset] = 0;
   net.times[socket * SOCKET_TIMES + Time.lastArrivalUs] = 0;
-  net.words[socket * SOCKET_WORDS + Word.queuedBytes] = 0;
-  net.words[socket * SOCKET_WORDS + Word.owedAt] = 0;
+  net.words[socket * SOCKET_FIELDS + SocketField.queuedBytes] = 0;
+  net.words[socket * SOCKET_FIELDS + SocketField.owedAt] = 0;
   net.times[socket * SOCKET_TIMES + Time.ackDueUs] = 0;
   net.times[socket * SOCKET_TIMES + Time.lastSentUs] = -1;
   net.times[socket * SOCKET_TIMES + Time.lastReceivedUs] = -1;
-  net.words[socket * SOCKET_WORDS + Word.sentSecond] = -1;
-  net.words[socket * SOCKET_WORDS + Word.sentThisSecond] = 0;
-  net.words[socket * SOCKET_WORDS + Word.sentLastSecond] = 0;
+  net.words[socket * SOCKET_FIELDS + SocketField.sentSecond] = -1;
+  net.words[socket * SOCKET_FIELDS + SocketField.sentThisSecond] = 0;
+  net.words[socket * SOCKET_FIELDS + SocketField.sentLastSecond] = 0;
 }
 
 export function takeSegment(net: Network, bytes: number, payload: unknown): number {
@@ -106,10 +106,10 @@ export function freeSegment(net: Network, seg: number): void {
 export function appendSegment(
   net: Network,
   socket: number,
-  list: typeof Word.recvHead | typeof Word.heldHead,
+  list: typeof SocketField.recvHead | typeof SocketField.heldHead,
   seg: number,
 ): void {
-  const head = socket * SOCKET_WORDS + list;
+  const head = socket * SOCKET_FIELDS + list;
   net.segNext[seg] = NONE;
   const tail = net.words[head + 1] as number;
   if (tail === NONE) net.words[head] = seg;

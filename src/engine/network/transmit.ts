@@ -14,7 +14,7 @@ import { processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { isReachable, isUneven, passesBothWays, planeOf } from './faults.ts';
 import { JIFFY_US } from './kernelTimer.ts';
-import { RTO_MIN_US, drawSocketDelayUs, medianDelayUs } from './latency.ts';
+import { RTO_MIN_US, sampleSocketDelayUs, medianDelayUs } from './latency.ts';
 import {
   ConnState,
   NONE,
@@ -22,9 +22,9 @@ import {
   type Network,
   type Stall,
   SOCKET_TIMES,
-  SOCKET_WORDS,
+  SOCKET_FIELDS,
   Time,
-  Word,
+  SocketField,
 } from './Network.ts';
 import { RETRIES_MAX, retryLater } from './retransmission.ts';
 import { SOCKET_BUFFER_BYTES, generationOf, isOpen, peerHost, raise, sendEnd } from './sockets.ts';
@@ -38,9 +38,9 @@ const WINDOW_SEGMENTS = 10;
 /** Whether the socket accepts another write now. If not, it gets an event once it is writable. */
 export function canSend(net: Network, socket: number): boolean {
   const { words } = net;
-  const row = socket * SOCKET_WORDS;
-  if ((words[row + Word.queuedBytes] as number) < SOCKET_BUFFER_BYTES) return true;
-  words[row + Word.bits] = (words[row + Word.bits] as number) | SocketBit.wantsWrite;
+  const row = socket * SOCKET_FIELDS;
+  if ((words[row + SocketField.queuedBytes] as number) < SOCKET_BUFFER_BYTES) return true;
+  words[row + SocketField.bits] = (words[row + SocketField.bits] as number) | SocketBit.wantsWrite;
   return false;
 }
 
@@ -59,10 +59,10 @@ export function send(
 ): void {
   const { net } = world;
   const { words } = net;
-  const row = socket * SOCKET_WORDS;
-  if (((words[row + Word.bits] as number) & SocketBit.open) === 0) return;
+  const row = socket * SOCKET_FIELDS;
+  if (((words[row + SocketField.bits] as number) & SocketBit.open) === 0) return;
   const seg = takeSegment(net, bytes, payload);
-  words[row + Word.queuedBytes] = (words[row + Word.queuedBytes] as number) + bytes;
+  words[row + SocketField.queuedBytes] = (words[row + SocketField.queuedBytes] as number) + bytes;
   net.segmentsSent++;
   countSent(words, row, atUs);
   noteSent(world, socket, atUs);
@@ -88,14 +88,14 @@ export function secondOf(us: number): number {
 /** Counts the segments of the current and the previous virtual second, for display. */
 function countSent(words: Int32Array, row: number, atUs: number): void {
   const now = secondOf(atUs);
-  const former = words[row + Word.sentSecond] as number;
+  const former = words[row + SocketField.sentSecond] as number;
   if (now !== former) {
-    const before = words[row + Word.sentThisSecond] as number;
-    words[row + Word.sentLastSecond] = now === former + 1 ? before : 0;
-    words[row + Word.sentThisSecond] = 0;
-    words[row + Word.sentSecond] = now;
+    const before = words[row + SocketField.sentThisSecond] as number;
+    words[row + SocketField.sentLastSecond] = now === former + 1 ? before : 0;
+    words[row + SocketField.sentThisSecond] = 0;
+    words[row + SocketField.sentSecond] = now;
   }
-  words[row + Word.sentThisSecond] = (words[row + Word.sentThisSecond] as number) + 1;
+  words[row + SocketField.sentThisSecond] = (words[row + SocketField.sentThisSecond] as number) + 1;
 }
 
 /** Outgoing data also carries the ACK for the data received so far. */
@@ -104,12 +104,13 @@ function noteSent(world: World, socket: number, atUs: number): void {
   const at = socket * SOCKET_TIMES;
   const received = times[at + Time.lastReceivedUs] as number;
   if (received >= 0 && atUs - received < DELAYED_ACK_US) {
-    const bits = socket * SOCKET_WORDS + Word.bits;
+    const bits = socket * SOCKET_FIELDS + SocketField.bits;
     words[bits] = (words[bits] as number) | SocketBit.pingpong;
   }
   times[at + Time.lastSentUs] = atUs;
   const peer = socket ^ 1;
-  const isNagle = ((words[peer * SOCKET_WORDS + Word.bits] as number) & SocketBit.nagle) !== 0;
+  const isNagle =
+    ((words[peer * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.nagle) !== 0;
   if (!isNagle || (times[peer * SOCKET_TIMES + Time.lastArrivalUs] as number) > atUs) return;
   acknowledge(world, peer, atUs + baseLatencyUs(world, socket));
 }
@@ -121,7 +122,7 @@ function acknowledge(world: World, direction: number, atUs: number): void {
   const due = direction * SOCKET_TIMES + Time.ackDueUs;
   if (atUs >= (times[due] as number)) return;
   times[due] = atUs;
-  if (net.words[direction * SOCKET_WORDS + Word.heldHead] === NONE) return;
+  if (net.words[direction * SOCKET_FIELDS + SocketField.heldHead] === NONE) return;
   if (net.stalls.has(direction)) return;
   const at = Math.max(atUs, world.nowUs);
   world.wheel.push(at, EventKind.netUnhold, direction, generationOf(net, direction));
@@ -133,22 +134,24 @@ function acknowledge(world: World, direction: number, atUs: number): void {
  */
 function hold(world: World, socket: number, seg: number): void {
   const { net } = world;
-  const isFirst = net.words[socket * SOCKET_WORDS + Word.heldHead] === NONE;
-  appendSegment(net, socket, Word.heldHead, seg);
+  const isFirst = net.words[socket * SOCKET_FIELDS + SocketField.heldHead] === NONE;
+  appendSegment(net, socket, SocketField.heldHead, seg);
   const due = net.times[socket * SOCKET_TIMES + Time.ackDueUs] as number;
   if (!isFirst || due === Infinity || due < world.nowUs || net.stalls.has(socket)) return;
-  if (net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.state] !== ConnState.established) return;
+  if (net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] !== ConnState.established)
+    return;
   world.wheel.push(due, EventKind.netUnhold, socket, generationOf(net, socket));
 }
 
 function mustHold(net: Network, socket: number, atUs: number): boolean {
   const { words } = net;
-  const row = socket * SOCKET_WORDS;
-  const isConnected = words[(socket & ~1) * SOCKET_WORDS + Word.state] === ConnState.established;
-  if (!isConnected || words[row + Word.heldHead] !== NONE) return true;
+  const row = socket * SOCKET_FIELDS;
+  const isConnected =
+    words[(socket & ~1) * SOCKET_FIELDS + SocketField.state] === ConnState.established;
+  if (!isConnected || words[row + SocketField.heldHead] !== NONE) return true;
   if (net.stalls.size > 0 && net.stalls.has(socket) && !isWithinWindow(net, socket)) return true;
   return (
-    ((words[row + Word.bits] as number) & SocketBit.nagle) !== 0 &&
+    ((words[row + SocketField.bits] as number) & SocketBit.nagle) !== 0 &&
     (net.times[socket * SOCKET_TIMES + Time.ackDueUs] as number) > atUs
   );
 }
@@ -159,7 +162,7 @@ function launch(world: World, socket: number, seg: number, atUs: number): void {
   const bytes = net.segBytes[seg] as number;
   const slot = socket * SOCKET_TIMES;
   const before = times[slot + Time.lastArrivalUs] as number;
-  const at = Math.max(atUs + drawSocketDelayUs(world, socket, bytes), before);
+  const at = Math.max(atUs + sampleSocketDelayUs(world, socket, bytes), before);
   times[slot + Time.lastArrivalUs] = at;
   times[slot + Time.ackDueUs] = Infinity;
   net.segSentUs[seg] = atUs;
@@ -173,7 +176,7 @@ function launch(world: World, socket: number, seg: number, atUs: number): void {
  */
 function answerWithReset(world: World, socket: number): void {
   const { net } = world;
-  const process = net.words[socket * SOCKET_WORDS + Word.process] as number;
+  const process = net.words[socket * SOCKET_FIELDS + SocketField.process] as number;
   if (!isOutside(processAt(world, process))) raise(world, socket, SocketBit.reset);
   else sendEnd(world, socket ^ 1, EventKind.netReset, world.nowUs);
 }
@@ -197,11 +200,11 @@ const EVENTFUL =
  * Whether nothing is waiting in or for the socket, so that arriving data can be read immediately.
  */
 export function isClear(net: Network, socket: number): boolean {
-  const row = socket * SOCKET_WORDS;
-  const bits = net.words[row + Word.bits] as number;
+  const row = socket * SOCKET_FIELDS;
+  const bits = net.words[row + SocketField.bits] as number;
   return (
     (bits & (SocketBit.open | EVENTFUL)) === SocketBit.open &&
-    net.words[row + Word.recvHead] === NONE &&
+    net.words[row + SocketField.recvHead] === NONE &&
     isQuiet(net)
   );
 }
@@ -215,7 +218,8 @@ export function onNetArrive(world: World, socket: number, generation: number, se
   const { words } = net;
   if (generationOf(net, socket) !== generation) return freeSegment(net, seg);
   const peer = socket ^ 1;
-  const isOpenThere = ((words[peer * SOCKET_WORDS + Word.bits] as number) & SocketBit.open) !== 0;
+  const isOpenThere =
+    ((words[peer * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.open) !== 0;
   // A host without power has no open sockets.
   if (!isOpenThere || !isQuiet(net)) {
     if (!getsThrough(world, socket, seg)) return;
@@ -226,7 +230,7 @@ export function onNetArrive(world: World, socket: number, generation: number, se
     }
   }
   noteReceived(world, socket, peer);
-  appendSegment(net, peer, Word.recvHead, seg);
+  appendSegment(net, peer, SocketField.recvHead, seg);
   raise(world, peer, 0);
 }
 
@@ -235,7 +239,7 @@ function getsThrough(world: World, socket: number, seg: number): boolean {
   const { net } = world;
   const from = processAt(
     world,
-    net.words[socket * SOCKET_WORDS + Word.process] as number,
+    net.words[socket * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
   const toHost = peerHost(world, socket);
   if (net.faults.length > 0 || world.hosts[toHost]?.isUp === false) {
@@ -261,7 +265,7 @@ function isWithinWindow(net: Network, socket: number): boolean {
   const stalled = net.stalls.get(socket);
   if (stalled === undefined || stalled.tries > 0 || stalled.lost.length > 0) return false;
   const isNagle =
-    ((net.words[socket * SOCKET_WORDS + Word.bits] as number) & SocketBit.nagle) !== 0;
+    ((net.words[socket * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.nagle) !== 0;
   return !isNagle && stalled.passed < WINDOW_SEGMENTS;
 }
 
@@ -275,12 +279,13 @@ export function noteReceived(world: World, socket: number, peer: number): void {
   const { words, times } = world.net;
   const now = world.nowUs;
   const there = peer * SOCKET_TIMES;
-  const bits = peer * SOCKET_WORDS + Word.bits;
+  const bits = peer * SOCKET_FIELDS + SocketField.bits;
   const last = times[there + Time.lastReceivedUs] as number;
   if (isUnanswered(world.net, peer) && now - last >= DELAYED_ACK_US)
     words[bits] = (words[bits] as number) & ~SocketBit.pingpong;
   times[there + Time.lastReceivedUs] = now;
-  if (((words[socket * SOCKET_WORDS + Word.bits] as number) & SocketBit.nagle) === 0) return;
+  if (((words[socket * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.nagle) === 0)
+    return;
   if ((times[socket * SOCKET_TIMES + Time.lastArrivalUs] as number) > now) return;
   const isDelayed = ((words[bits] as number) & SocketBit.pingpong) !== 0;
   acknowledge(world, socket, ackLeavesUs(now, isDelayed) + baseLatencyUs(world, peer));
@@ -302,7 +307,7 @@ function baseLatencyUs(world: World, socket: number): number {
   if (!isUneven(net)) return net.options.latencyUs;
   const from = processAt(
     world,
-    net.words[socket * SOCKET_WORDS + Word.process] as number,
+    net.words[socket * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
   return medianDelayUs(net, from.host, peerHost(world, socket));
 }
@@ -336,7 +341,7 @@ export function onNetRetransmit(world: World, socket: number, generation: number
   if (generationOf(net, socket) !== generation || stalled === undefined) return;
   const from = processAt(
     world,
-    net.words[socket * SOCKET_WORDS + Word.process] as number,
+    net.words[socket * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
   const toHost = peerHost(world, socket);
   const plane = planeOf(net, socket >> 1);
@@ -360,7 +365,10 @@ export function onNetRetransmit(world: World, socket: number, generation: number
 function resume(world: World, socket: number, stalled: Stall): void {
   const { net } = world;
   const generation = generationOf(net, socket);
-  if (net.words[(socket ^ 1) * SOCKET_WORDS + Word.process] !== NONE && !isOpen(net, socket ^ 1))
+  if (
+    net.words[(socket ^ 1) * SOCKET_FIELDS + SocketField.process] !== NONE &&
+    !isOpen(net, socket ^ 1)
+  )
     raise(world, socket, SocketBit.reset);
   // The reset may have closed this end too, in which case the row may already belong to another
   // connection.
@@ -383,9 +391,9 @@ export function onNetUnhold(world: World, socket: number, generation: number): v
 /** Sends all held segments in order. If the socket was closed meanwhile, its close follows them. */
 export function releaseHeld(world: World, socket: number): void {
   const { net } = world;
-  let seg = net.words[socket * SOCKET_WORDS + Word.heldHead] as number;
-  net.words[socket * SOCKET_WORDS + Word.heldHead] = net.words[
-    socket * SOCKET_WORDS + Word.heldTail
+  let seg = net.words[socket * SOCKET_FIELDS + SocketField.heldHead] as number;
+  net.words[socket * SOCKET_FIELDS + SocketField.heldHead] = net.words[
+    socket * SOCKET_FIELDS + SocketField.heldTail
   ] = NONE;
   const hadHeld = seg !== NONE;
   while (seg !== NONE) {

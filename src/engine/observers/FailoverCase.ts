@@ -1,7 +1,7 @@
 /** The trace events that belong to one failure of a master. */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { num } from './faultScene.ts';
+import { num } from './activeFaults.ts';
 
 /** One replica's attempt to be elected. */
 export interface Attempt {

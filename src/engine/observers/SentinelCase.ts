@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 /** A Sentinel's attempt to replace the master. */
-export interface SentinelTry {
+export interface SentinelAttempt {
   readonly sentinel: NodeIndex;
   readonly started: TraceEvent;
   votes: number;
@@ -24,7 +24,7 @@ export interface SentinelCase {
   readonly fault: TraceEvent;
   sdown: TraceEvent | null;
   odown: TraceEvent | null;
-  readonly tries: SentinelTry[];
+  readonly tries: SentinelAttempt[];
   /** `+promoted-slave`: the replica has reported the master role. */
   won: TraceEvent | null;
   /** Replicas that were told to replicate from the winner, and those that already do. */
@@ -44,6 +44,6 @@ export const ABORTS: Readonly<Partial<Record<SentinelEvent, FailoverAbort>>> = {
   '-failover-abort-slave-timeout': 'slave-timeout',
 };
 
-export function abortOf({ aborted }: SentinelTry): FailoverAbort | null {
+export function abortOf({ aborted }: SentinelAttempt): FailoverAbort | null {
   return ABORTS[aborted?.facts['event'] as SentinelEvent] ?? null;
 }

@@ -12,8 +12,8 @@ import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { BySeq } from './chainOf.ts';
-import { isApart, noteFree, num } from './faultScene.ts';
-import { ABORTS, type SentinelCase, type SentinelTry } from './SentinelCase.ts';
+import { isApart, noteFree, num } from './activeFaults.ts';
+import { ABORTS, type SentinelCase, type SentinelAttempt } from './SentinelCase.ts';
 
 export class SentinelCases {
   readonly list: SentinelCase[] = [];
@@ -247,7 +247,7 @@ export class SentinelCases {
     else if (ABORTS[told] !== undefined) this.onAbort(one, attempt, event);
   }
 
-  private onAbort(one: SentinelCase, attempt: SentinelTry, event: TraceEvent): void {
+  private onAbort(one: SentinelCase, attempt: SentinelAttempt, event: TraceEvent): void {
     attempt.aborted = event;
     attempt.isOver = true;
     const isMissed = (this.doubts.get(one.name)?.size ?? 0) > 0 || this.down.has(one.master);
@@ -355,7 +355,7 @@ function isSoonAfter(demotion: TraceEvent | null, { atUs }: TraceEvent): boolean
  * Records the chosen replica. Any recovery so far can only have come from the old master, so it is
  * reset.
  */
-function onChosen(one: SentinelCase, attempt: SentinelTry, event: TraceEvent): void {
+function onChosen(one: SentinelCase, attempt: SentinelAttempt, event: TraceEvent): void {
   attempt.chosen = event;
   one.recovered = null;
 }

@@ -13,7 +13,7 @@ import type { Reply } from '../server/Reply.ts';
  * The candidate that a Sentinel sends when it only asks whether others also consider the master
  * down.
  */
-const NOBODY = '*';
+const NO_CANDIDATE = '*';
 
 /**
  * @param to the receiving process
@@ -34,5 +34,5 @@ export function ballotKind(world: World, to: number, payload: unknown): number |
 
 /** `SENTINEL is-master-down-by-addr <ip> <port> <epoch> <candidate>` */
 function isRequest({ argv }: Command): boolean {
-  return argv[1] === 'is-master-down-by-addr' && argv[5] !== NOBODY;
+  return argv[1] === 'is-master-down-by-addr' && argv[5] !== NO_CANDIDATE;
 }

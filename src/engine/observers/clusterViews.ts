@@ -9,7 +9,7 @@ import { isLinkUp } from '../replication/role.ts';
 import {
   firstCellOf,
   messagesOf,
-  NOBODY,
+  NO_COLUMN,
   NodeFlag,
   processOf,
   Traffic,
@@ -27,8 +27,8 @@ export function clusterStateAt(world: World, node: number): 'ok' | 'fail' | null
  * down.
  */
 export function ownerSeenBy(world: World, node: number, slot: number): number {
-  const column = clusterAt(world, node)?.owner[slot] ?? NOBODY;
-  return column === NOBODY ? NOBODY : processOf(world, column);
+  const column = clusterAt(world, node)?.owner[slot] ?? NO_COLUMN;
+  return column === NO_COLUMN ? NO_COLUMN : processOf(world, column);
 }
 
 /**
@@ -38,9 +38,9 @@ export function ownerSeenBy(world: World, node: number, slot: number): number {
 export function masterSeenBy(world: World, node: number, other: number): number {
   const cluster = world.processes[node]?.state === 'running' ? clusterAt(world, node) : null;
   const column = cluster?.known.find((each) => processOf(world, each) === other);
-  if (column === undefined) return NOBODY;
+  if (column === undefined) return NO_COLUMN;
   const master = world.bus.slaveOf[firstCellOf(world.bus, node) + column] as number;
-  return master === NOBODY ? other : processOf(world, master);
+  return master === NO_COLUMN ? other : processOf(world, master);
 }
 
 /** Number of nodes that `node` knows, including itself. */
@@ -60,7 +60,7 @@ export function isFullyLinked(world: World, node: number): boolean {
 }
 
 /** Whether this node flags any peer as PFAIL or FAIL. */
-function suspectsAnybody(world: World, node: number): boolean {
+function flagsAnyPeer(world: World, node: number): boolean {
   const cluster = clusterAt(world, node);
   if (cluster === null) return false;
   const base = firstCellOf(world.bus, node);
@@ -77,7 +77,7 @@ export function isHealthy(world: World): boolean {
     if (isSentinel(world.processes[node])) continue;
     const server = world.servers[node];
     if (!server || clusterStateAt(world, node) !== 'ok') return false;
-    if (!isFullyLinked(world, node) || suspectsAnybody(world, node)) return false;
+    if (!isFullyLinked(world, node) || flagsAnyPeer(world, node)) return false;
     if (server.isReplica && !isLinkUp(server)) return false;
   }
   return true;

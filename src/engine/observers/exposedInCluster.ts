@@ -3,7 +3,7 @@
  * replica would start an election.
  */
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { ownBlock } from '../cluster/electionFacts.ts';
+import { ownBlock } from '../cluster/electionPreconditions.ts';
 import { quorum } from '../cluster/failure.ts';
 import type { World } from '../kernel/World.ts';
 import { keyCount } from '../persistence/dataset.ts';
@@ -11,13 +11,13 @@ import { secondsSinceMasterInteraction } from '../replication/role.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { Exposure } from './Exposure.ts';
 import { clusterAt, isAlive } from '../topology/identity.ts';
-import type { Roll } from './Roll.ts';
+import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 
-const NOBODY = -1;
+const NONE = -1;
 
-export function exposedInCluster(roll: Roll): readonly Exposure[] {
+export function exposedInCluster(roll: ClusterSnapshot): readonly Exposure[] {
   const hasOrphans = [...roll.followers.keys()].some(
-    (master) => master !== NOBODY && !isAlive(roll.world, master),
+    (master) => master !== NONE && !isAlive(roll.world, master),
   );
   return [...roll.voters].flatMap((master) => exposureOf(roll, master, hasOrphans) ?? []);
 }
@@ -28,7 +28,11 @@ export function exposedInCluster(roll: Roll): readonly Exposure[] {
  * @param hasOrphans whether a running replica has a dead master; if it can be elected, there will
  *   soon be one more voter
  */
-function exposureOf(roll: Roll, master: NodeIndex, hasOrphans: boolean): Exposure | null {
+function exposureOf(
+  roll: ClusterSnapshot,
+  master: NodeIndex,
+  hasOrphans: boolean,
+): Exposure | null {
   const { world, voters } = roll;
   const replicas = roll.followers.get(master) ?? [];
   const need = quorum(clusterAt(world, master)?.size ?? 1);
@@ -40,16 +44,16 @@ function exposureOf(roll: Roll, master: NodeIndex, hasOrphans: boolean): Exposur
   const [best] = reach.toSorted((a, b) => b.have - a.have);
   if (best !== undefined && best.have < need)
     return { ...facts(master), id: 'mastersApart', node: best.node, have: best.have, need };
-  return unwilling(world, master, replicas);
+  return noEligibleReplica(world, master, replicas);
 }
 
 function facts(master: NodeIndex): Omit<Exposure, 'id'> {
-  const nobody = { node: NOBODY, sentinel: NOBODY, name: '' };
-  return { master, ...nobody, have: 0, need: 0, keys: 0, ageUs: NOBODY };
+  const nobody = { node: NONE, sentinel: NONE, name: '' };
+  return { master, ...nobody, have: 0, need: 0, keys: 0, ageUs: NONE };
 }
 
 /** Why no replica would start an election; null if one would, or is completing its first sync. */
-function unwilling(
+function noEligibleReplica(
   world: World,
   master: NodeIndex,
   replicas: readonly NodeIndex[],

@@ -9,10 +9,10 @@ import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { exposedInCluster } from './exposedInCluster.ts';
 import { exposedToSentinels } from './exposedToSentinels.ts';
-import type { Roll } from './Roll.ts';
+import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 
 export function exposedMasters(
-  roll: Roll,
+  roll: ClusterSnapshot,
   sentinels: readonly SentinelView[],
 ): readonly ExposedMaster[] {
   const { world } = roll;

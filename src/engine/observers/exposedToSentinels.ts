@@ -9,35 +9,35 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 import type { Exposure } from './Exposure.ts';
 import { isAlive, isMasterNode, everyNode } from '../topology/identity.ts';
-import { bestOf, consentMissing, deadSentinel } from './sentinelWait.ts';
+import { bestOf, quorumMissing, deadSentinel } from './sentinelWait.ts';
 import { unfitReplicas } from './unfitReplicas.ts';
 
-const NOBODY = -1;
+const NONE = -1;
 
 export function exposedToSentinels(
   world: World,
   views: readonly SentinelView[],
 ): readonly Exposure[] {
   const there = views.filter(({ node }) => isAlive(world, node));
-  if (there.length === 0) return unwatched(world);
+  if (there.length === 0) return withoutSentinels(world);
   const names = [...new Set(there.map(({ name }) => name))];
   return names.flatMap((name) => {
     const own = there.filter((view) => view.name === name);
     const isQuiet = own.every(({ step, isSdown }) => step === 'none' && !isSdown);
-    const master = own[0]?.master ?? NOBODY;
+    const master = own[0]?.master ?? NONE;
     return isQuiet && isAlive(world, master) ? (exposureOf(world, master, own) ?? []) : [];
   });
 }
 
 /** All Sentinels are down, so no master can be failed over. */
-function unwatched(world: World): readonly Exposure[] {
+function withoutSentinels(world: World): readonly Exposure[] {
   const all = everyNode(world);
   const node = deadSentinel(world);
   return all
     .filter(
       (one) => isAlive(world, one) && !isSentinel(world.processes[one]) && isMasterNode(world, one),
     )
-    .map((master) => ({ ...facts(master, NOBODY, ''), id: 'noSentinel', node }));
+    .map((master) => ({ ...facts(master, NONE, ''), id: 'noSentinel', node }));
 }
 
 function exposureOf(
@@ -49,7 +49,7 @@ function exposureOf(
   if (best === undefined) return null;
   const { view } = best;
   const about = facts(master, view.node, view.name);
-  const obstacle = consentMissing(world, there, best);
+  const obstacle = quorumMissing(world, there, best);
   // Sentinels discover each other within seconds as long as the master is reachable.
   if (obstacle !== null && obstacle.block !== 'sentinelsStrange')
     return { ...about, ...consentOf(obstacle) };
@@ -70,5 +70,5 @@ function consentOf({
 }
 
 function facts(master: NodeIndex, sentinel: NodeIndex, name: string): Omit<Exposure, 'id'> {
-  return { master, node: NOBODY, sentinel, name, have: 0, need: 0, keys: 0, ageUs: NOBODY };
+  return { master, node: NONE, sentinel, name, have: 0, need: 0, keys: 0, ageUs: NONE };
 }

@@ -2,7 +2,7 @@
  * Real clients do not report their failures as simulated ones do. For them, a failover ends with
  * the first write that the new master acknowledged, which is found in the ledger's log.
  */
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { World } from '../kernel/World.ts';
 import { EntryFlag, EntryKind, type WriteLog } from '../ledger/WriteLog.ts';
 
@@ -15,7 +15,7 @@ interface Search {
 /** Each search resumes where the previous summary left it. This cache is not part of the state. */
 const searches = new WeakMap<WriteLog, Map<string, Search>>();
 
-export function withExternalWrite(world: World, failover: FailoverAnatomy): FailoverAnatomy {
+export function withExternalWrite(world: World, failover: FailoverPhases): FailoverPhases {
   if (world.outside === null || failover.outcome !== 'won') return failover;
   const { log } = world.ledger;
   const known = searches.get(log) ?? new Map<string, Search>();
@@ -28,7 +28,7 @@ export function withExternalWrite(world: World, failover: FailoverAnatomy): Fail
     : { ...failover, externalWriteAtUs: search.foundUs };
 }
 
-function findWrite(log: WriteLog, failover: FailoverAnatomy, search: Search): number | undefined {
+function findWrite(log: WriteLog, failover: FailoverPhases, search: Search): number | undefined {
   const { winner, wonAtUs } = failover;
   for (let serial = Math.max(search.next, log.start); serial < log.end; serial++) {
     const isCandidate =

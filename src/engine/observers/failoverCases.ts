@@ -10,25 +10,25 @@ import { FAULT_BY_TRACE } from '../../protocol/faults/faults.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { BySeq } from './chainOf.ts';
-import { Doubts } from './Doubts.ts';
+import { PendingPfails } from './PendingPfails.ts';
 import { newAttempt, newCase, type Attempt, type FailoverCase } from './FailoverCase.ts';
 import {
   commandBehind,
   noteFree,
   diskBehind,
-  isCutOff,
+  isPartitionedFromMajority,
   linkFaultBehind,
   num,
-  type FaultScene,
-} from './faultScene.ts';
+  type ActiveFaults,
+} from './activeFaults.ts';
 
 /** CLUSTER_MF_TIMEOUT. */
 const MANUAL_US = 5_000_000;
 
 export class FailoverCases {
   readonly list: FailoverCase[] = [];
-  private readonly scene: FaultScene;
-  private readonly doubts: Doubts;
+  private readonly scene: ActiveFaults;
+  private readonly doubts: PendingPfails;
   /** Number of nodes that must accept a winner. */
   private readonly members: number;
   /** For each node, the cases that it has won, and its attempts with their cases. */
@@ -48,7 +48,7 @@ export class FailoverCases {
     bySeq: BySeq,
     newcomers: Iterable<NodeIndex> = [],
   ) {
-    this.doubts = new Doubts(shardOf.length, bySeq);
+    this.doubts = new PendingPfails(shardOf.length, bySeq);
     this.members = shardOf.filter((shard) => shard >= 0).length;
     this.scene = {
       shardOf,
@@ -164,7 +164,8 @@ export class FailoverCases {
   private onCut(event: TraceEvent): void {
     this.noteLinkFault(event);
     for (const master of this.scene.masters)
-      if (!this.open.has(master) && isCutOff(this.scene, master)) this.begin(master, event);
+      if (!this.open.has(master) && isPartitionedFromMajority(this.scene, master))
+        this.begin(master, event);
   }
 
   private noteLinkFault(event: TraceEvent): void {
@@ -177,7 +178,7 @@ export class FailoverCases {
     if (fault < 0) this.scene.linkFaults.clear();
     else this.scene.linkFaults.delete(fault);
     for (const master of this.open.keys())
-      if (!isCutOff(this.scene, master) && !this.scene.down.has(master))
+      if (!isPartitionedFromMajority(this.scene, master) && !this.scene.down.has(master))
         this.endUnnoticed(master, event);
   }
 

@@ -10,7 +10,7 @@ import type { VoteDenial } from '../../protocol/causes/causes.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { authTimeoutMs } from '../cluster/election.ts';
-import { electionBlock } from '../cluster/electionFacts.ts';
+import { electionBlock } from '../cluster/electionPreconditions.ts';
 import { quorum } from '../cluster/failure.ts';
 import type { World } from '../kernel/World.ts';
 import { configNumber } from '../server/config.ts';
@@ -19,18 +19,18 @@ import { wasEverInSync } from '../replication/ReplicationState.ts';
 import { secondsSinceMasterInteraction } from '../replication/role.ts';
 import type { FailoverCase } from './FailoverCase.ts';
 import { clusterAt, columnAt, isAlive, virtualUs } from '../topology/identity.ts';
-import type { Roll } from './Roll.ts';
-import { troubleOf } from './standingCauses.ts';
+import type { ClusterSnapshot } from './ClusterSnapshot.ts';
+import { syncFailureOf } from './ongoingCauses.ts';
 
 const NEVER = -1;
-const NOBODY = -1;
+const NONE = -1;
 /**
  * FAIL is broadcast immediately. A node that has not received it after this many µs missed it and
  * must detect the failure itself.
  */
-const HEARING_US = 1_000_000;
+const FAIL_PROPAGATION_US = 1_000_000;
 
-export function failoverWait(roll: Roll, one: FailoverCase): FailoverWait {
+export function failoverWait(roll: ClusterSnapshot, one: FailoverCase): FailoverWait {
   const { world } = roll;
   // Detecting the failure needs at least one other running member.
   if (roll.running.every((node) => node === one.master)) return wait('alone');
@@ -40,7 +40,8 @@ export function failoverWait(roll: Roll, one: FailoverCase): FailoverWait {
   // Without a partition, every replica reaches the same voters.
   if (
     have < need &&
-    (world.net.faults.length === 0 || have + heirsSeenBy(roll, candidate, one.master) < need)
+    (world.net.faults.length === 0 ||
+      have + electableReplicasSeenBy(roll, candidate, one.master) < need)
   ) {
     const kind = hasMajorityElsewhere(roll, one.master, need) ? 'apart' : 'noMajority';
     return wait(kind, { candidate, have, need });
@@ -58,16 +59,16 @@ const NOTHING = {
   need: 1,
   block: 'none',
   untilUs: NEVER,
-  candidate: NOBODY,
+  candidate: NONE,
   keys: 0,
   ageUs: NEVER,
   trouble: null,
   denial: null,
-  denier: NOBODY,
+  denier: NONE,
 } as const;
 
 /** Running processes that replicate from this master in their own view. */
-function candidatesOf({ followers }: Roll, master: NodeIndex): readonly NodeIndex[] {
+function candidatesOf({ followers }: ClusterSnapshot, master: NodeIndex): readonly NodeIndex[] {
   return followers.get(master) ?? [];
 }
 
@@ -82,7 +83,7 @@ interface Voters {
 }
 
 /** The replica that can reach the most voters, or null if there is no replica. */
-function bestCandidate(roll: Roll, master: NodeIndex): Voters | null {
+function bestCandidate(roll: ClusterSnapshot, master: NodeIndex): Voters | null {
   const all = candidatesOf(roll, master).map((candidate) => {
     const need = quorum(clusterAt(roll.world, candidate)?.size ?? 1);
     return { candidate, have: roll.votersSeenBy(candidate, master), need };
@@ -94,9 +95,13 @@ function bestCandidate(roll: Roll, master: NodeIndex): Voters | null {
  * Counts other failed masters that have an electable replica, which will also vote once it is
  * elected.
  */
-function heirsSeenBy(roll: Roll, from: NodeIndex, master: NodeIndex): number {
+function electableReplicasSeenBy(
+  roll: ClusterSnapshot,
+  from: NodeIndex,
+  master: NodeIndex,
+): number {
   return [...roll.followers.keys()].filter((other) => {
-    if (other === NOBODY || other === master || isAlive(roll.world, other)) return false;
+    if (other === NONE || other === master || isAlive(roll.world, other)) return false;
     const best = bestCandidate(roll, other);
     return best !== null && best.have >= best.need && roll.canTalk(from, best.candidate);
   }).length;
@@ -106,7 +111,7 @@ function heirsSeenBy(roll: Roll, from: NodeIndex, master: NodeIndex): number {
  * Whether a majority of masters can reach each other, although no replica of this master can reach
  * them.
  */
-function hasMajorityElsewhere(roll: Roll, master: NodeIndex, need: number): boolean {
+function hasMajorityElsewhere(roll: ClusterSnapshot, master: NodeIndex, need: number): boolean {
   return [...roll.voters].some((node) => roll.votersSeenBy(node, master) >= need);
 }
 
@@ -114,7 +119,10 @@ function hasMajorityElsewhere(roll: Roll, master: NodeIndex, need: number): bool
  * Running nodes that currently flag the master as PFAIL or FAIL. Dead and paused nodes are
  * excluded, because they send no reports.
  */
-function doubtersOf({ world, suspicious }: Roll, master: NodeIndex): readonly NodeIndex[] {
+function nodesFlagging(
+  { world, suspicious }: ClusterSnapshot,
+  master: NodeIndex,
+): readonly NodeIndex[] {
   const { bus } = world;
   const column = columnAt(world, master);
   return suspicious.filter(
@@ -127,17 +135,17 @@ function doubtersOf({ world, suspicious }: Roll, master: NodeIndex): readonly No
  * Whether a master that was marked PFAIL is back, and only nodes that are not running still flag
  * it.
  */
-export function isCleared(roll: Roll, { master, firstPfail }: FailoverCase): boolean {
+export function isCleared(roll: ClusterSnapshot, { master, firstPfail }: FailoverCase): boolean {
   if (firstPfail === null || !isAlive(roll.world, master)) return false;
   const isHeard = roll.running.every((node) => roll.canTalk(master, node));
-  return isHeard && doubtersOf(roll, master).length === 0;
+  return isHeard && nodesFlagging(roll, master).length === 0;
 }
 
 /**
  * The obstacle before FAIL: either no node has marked the master PFAIL, or too few masters have.
  */
-function detection(roll: Roll, one: FailoverCase, need: number): FailoverWait {
-  const doubters = doubtersOf(roll, one.master);
+function detection(roll: ClusterSnapshot, one: FailoverCase, need: number): FailoverWait {
+  const doubters = nodesFlagging(roll, one.master);
   if (doubters.length === 0) return wait('pfail', { untilUs: firstPfailUs(roll, one.master) });
   // A node acts on failure reports only if it has marked the master PFAIL itself.
   return wait('agreement', { have: mostReports(roll, doubters, one.master), need });
@@ -148,7 +156,7 @@ function detection(roll: Roll, one: FailoverCase, need: number): FailoverWait {
  * master.
  */
 export function mostReports(
-  { world, clusters, voters }: Roll,
+  { world, clusters, voters }: ClusterSnapshot,
   nodes: Iterable<NodeIndex>,
   master: NodeIndex,
 ): number {
@@ -164,7 +172,7 @@ export function mostReports(
 }
 
 /** The earliest time at which some node's timeout for the master can expire. */
-function firstPfailUs({ world, running, clusters }: Roll, master: NodeIndex): number {
+function firstPfailUs({ world, running, clusters }: ClusterSnapshot, master: NodeIndex): number {
   let earliest = Infinity;
   const { bus } = world;
   const column = columnAt(world, master);
@@ -179,7 +187,7 @@ function firstPfailUs({ world, running, clusters }: Roll, master: NodeIndex): nu
 }
 
 /** The obstacle after FAIL, taken from the most advanced candidate. */
-function election(roll: Roll, one: FailoverCase): FailoverWait {
+function election(roll: ClusterSnapshot, one: FailoverCase): FailoverWait {
   const waits = candidatesOf(roll, one.master).map((node) => candidateWait(roll.world, one, node));
   const order = (a: FailoverWait, b: FailoverWait): number =>
     rankOf(a) - rankOf(b) || a.untilUs - b.untilUs;
@@ -201,9 +209,10 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
   const block = electionBlock(world, server);
   // Right after the FAIL, the candidate may simply not have received it yet. Other reasons are real
   // obstacles.
-  const isFresh = world.nowUs - (one.fail?.atUs ?? world.nowUs) < HEARING_US;
+  const isFresh = world.nowUs - (one.fail?.atUs ?? world.nowUs) < FAIL_PROPAGATION_US;
   if (block === 'masterNotFail' && isFresh) return wait('schedule', { candidate });
-  if (block !== 'none') return wait('blocked', { candidate, block, ...copyOf(world, server) });
+  if (block !== 'none')
+    return wait('blocked', { candidate, block, ...replicaDataOf(world, server) });
   if (!one.attempts.some((each) => each.candidate === candidate))
     return wait('schedule', { candidate });
   const { denial } = one.attempts.findLast((each) => each.candidate === candidate) ?? {};
@@ -211,13 +220,13 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
 }
 
 /** The data that would remain if the replica were elected in its current state. */
-function copyOf(
+function replicaDataOf(
   world: World,
   server: ServerState,
 ): Pick<FailoverWait, 'keys' | 'ageUs' | 'trouble'> {
   const keys = keyCount(server);
   const ageUs = wasEverInSync(server) ? secondsSinceMasterInteraction(server) * 1_000_000 : NEVER;
-  return { keys, ageUs, trouble: troubleOf(world, server) };
+  return { keys, ageUs, trouble: syncFailureOf(world, server) };
 }
 
 function denialOf(denial: TraceEvent | null | undefined): Partial<FailoverWait> {

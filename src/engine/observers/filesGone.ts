@@ -1,4 +1,4 @@
-import { cellOf, NOBODY } from '../cluster/BusTable.ts';
+import { cellOf, NO_COLUMN } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, isAlive, everyNode, ownCell } from '../topology/identity.ts';
@@ -7,10 +7,10 @@ import { clusterAt, isAlive, everyNode, ownCell } from '../topology/identity.ts'
  * Whether a node restarted without its nodes.conf and its old ID has not been replaced. Either
  * other nodes still assign slots to the old ID, or no node owns any slot.
  */
-export function hasForgottenItself(world: World, { process, isReplica }: ServerState): boolean {
+export function hasLostItsIdentity(world: World, { process, isReplica }: ServerState): boolean {
   const { bus, processes } = world;
-  const myself = clusterAt(world, process)?.myself ?? NOBODY;
-  if (isReplica || myself === NOBODY || (processes[process]?.incarnation ?? 0) < 2) return false;
+  const myself = clusterAt(world, process)?.myself ?? NO_COLUMN;
+  if (isReplica || myself === NO_COLUMN || (processes[process]?.incarnation ?? 0) < 2) return false;
   if (bus.numSlots[cellOf(bus, process, myself)] !== 0) return false;
   const former = bus.identities.flatMap((one, column) =>
     one.process === process && column !== myself ? [column] : [],

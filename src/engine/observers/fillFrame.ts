@@ -10,7 +10,7 @@ import {
   frameViews,
   type FrameShape,
 } from '../../protocol/Frame.ts';
-import type { ViewWants } from '../../protocol/messages.ts';
+import type { ViewSubscription } from '../../protocol/messages.ts';
 import type { World } from '../kernel/World.ts';
 import { beliefDifferences } from './beliefDifferences.ts';
 import { fillBeliefs } from './beliefs.ts';
@@ -33,7 +33,7 @@ const NO_PACKETS: PacketList = { count: 0, next: -1, fields: new Float32Array(0)
 /** @param take provides a buffer of at least the given size, which is filled and returned */
 export function fillFrame(
   world: World,
-  wants: ViewWants,
+  wants: ViewSubscription,
   clock: FrameClock,
   take: (byteLength: number) => ArrayBuffer,
 ): ArrayBuffer {

@@ -5,15 +5,15 @@
  * own counters, and a finished second never changes.
  */
 import { FlowField, PacketKind } from '../../protocol/Frame.ts';
-import { readSentKey } from '../cluster/resting/Resting.ts';
+import { readSentKey } from '../cluster/resting/SocketlessLinks.ts';
 import type { World } from '../kernel/World.ts';
-import { ConnState, type Network, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { ConnState, type Network, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { endOf, isReplication } from './packets.ts';
 
 const FLOWS_MAX = 2_000;
 /** With more flows than this, the strongest could not be distinguished from the rest. */
-const TOLD_APART_MAX = 20_000;
+const DISTINGUISHABLE_MAX = 20_000;
 
 export interface FlowList {
   readonly count: number;
@@ -31,7 +31,7 @@ export function flowsOfLastSecond(world: World, isListed: boolean): FlowList {
   const second = Math.floor(world.nowUs / 1_000_000);
   const known = kept.get(world);
   if (known?.second === second && (known.isListed || !isListed)) return known.flows;
-  const flows = countFlows(world, second, isListed ? TOLD_APART_MAX : 0);
+  const flows = countFlows(world, second, isListed ? DISTINGUISHABLE_MAX : 0);
   kept.set(world, { second, isListed, flows });
   return flows;
 }
@@ -41,7 +41,7 @@ function countFlows(world: World, second: number, toldApart: number): FlowList {
   const rates = new Map<number, number>();
   let total = 0;
   for (let socket = 0; socket < net.used * 2; socket++) {
-    if (net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.state] !== ConnState.established)
+    if (net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] !== ConnState.established)
       continue;
     const rate = lastFullSecond(net, socket, second);
     if (rate === 0) continue;
@@ -66,16 +66,17 @@ function countFlows(world: World, second: number, toldApart: number): FlowList {
 }
 
 function lastFullSecond(net: Network, socket: number, second: number): number {
-  const counted = net.words[socket * SOCKET_WORDS + Word.sentSecond] as number;
-  if (counted === second) return net.words[socket * SOCKET_WORDS + Word.sentLastSecond] as number;
+  const counted = net.words[socket * SOCKET_FIELDS + SocketField.sentSecond] as number;
+  if (counted === second)
+    return net.words[socket * SOCKET_FIELDS + SocketField.sentLastSecond] as number;
   return counted === second - 1
-    ? (net.words[socket * SOCKET_WORDS + Word.sentThisSecond] as number)
+    ? (net.words[socket * SOCKET_FIELDS + SocketField.sentThisSecond] as number)
     : 0;
 }
 
 /** The kind of packet that a direction mostly carries, derived from its sending socket's role. */
 function kindOf(world: World, socket: number): number {
-  const role = world.net.words[socket * SOCKET_WORDS + Word.role];
+  const role = world.net.words[socket * SOCKET_FIELDS + SocketField.role];
   if (role === SocketRole.busOut) return PacketKind.ping;
   if (role === SocketRole.busIn) return PacketKind.pong;
   if (isReplication(world, socket)) return PacketKind.replication;

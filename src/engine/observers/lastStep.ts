@@ -1,5 +1,5 @@
 /** Classifies the most recently handled event, for stepping through a run. */
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { isBetweenNodes } from './packets.ts';
@@ -12,7 +12,7 @@ export function wasStep(world: World, by: 'message' | 'tick'): boolean {
   if (kind === EventKind.processWake || kind === EventKind.serverTimer) return ranCron(world, a);
   return (
     kind === EventKind.netArrive &&
-    ranCron(world, world.net.words[(a ^ 1) * SOCKET_WORDS + Word.process] as number)
+    ranCron(world, world.net.words[(a ^ 1) * SOCKET_FIELDS + SocketField.process] as number)
   );
 }
 

@@ -11,11 +11,11 @@ import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
-import { num } from './faultScene.ts';
+import { num } from './activeFaults.ts';
 import { readTrace } from './readTrace.ts';
 
 /** Slots that are taken more than this many µs after the first belong to a separate merger. */
-const TOGETHER_US = 60_000_000;
+const MERGER_WINDOW_US = 60_000_000;
 
 /** A key for an unordered pair of nodes. */
 function pairOf(a: NodeIndex, b: NodeIndex): number {
@@ -52,7 +52,7 @@ class Mergers {
     const pair = pairOf(loser, winner);
     if (this.promoted.has(winner) || this.given.has(pair) || !this.met.has(pair)) return;
     const last = this.list.at(-1);
-    const isSame = last !== undefined && atUs - last.atUs < TOGETHER_US;
+    const isSame = last !== undefined && atUs - last.atUs < MERGER_WINDOW_US;
     const { losers, winners } = isSame ? last : { losers: [], winners: [] };
     const next = {
       atUs: isSame ? last.atUs : atUs,

@@ -12,7 +12,7 @@ import type { World } from '../kernel/World.ts';
 import { cellOf, NodeFlag } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import { authTimeoutMs } from '../cluster/election.ts';
-import { ownBlock } from '../cluster/electionFacts.ts';
+import { ownBlock } from '../cluster/electionPreconditions.ts';
 import { quorum } from '../cluster/failure.ts';
 import { usedMemory } from '../database/snapshot.ts';
 import { wallMs } from '../kernel/Host.ts';
@@ -31,7 +31,7 @@ import {
   virtualUs,
 } from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
-import { godSlotCounts } from '../topology/slotOwners.ts';
+import { globalSlotCounts } from '../topology/slotOwners.ts';
 import { lastMasterOf } from '../replication/lastMaster.ts';
 
 const LINKS: Readonly<Record<LinkState, number>> = {
@@ -94,7 +94,7 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
     if (server?.cluster) fillCluster(world, server, server.cluster, fields, at);
     if (isAlive(world, node)) continue;
     // A dead node is shown with its last slots that no other node has taken yet.
-    claimed ??= godSlotCounts(world);
+    claimed ??= globalSlotCounts(world);
     fields[at + NodeField.slots] = claimed[node] as number;
   }
 }
@@ -135,7 +135,7 @@ function fillServer(world: World, server: ServerState, fields: Float64Array, at:
   const masters = server.sentinel?.masters ?? [];
   fields[at + NodeField.pfailSeen] = masters.filter((master) => has(master, Flag.sDown)).length;
   fields[at + NodeField.opsPerSecond] = opsPerSecond(world, server);
-  fields[at + NodeField.cpu] = cpuShare(world, server);
+  fields[at + NodeField.cpu] = cpuFraction(world, server);
 }
 
 /** Fills the data and replication fields. A Sentinel has neither. */
@@ -216,7 +216,7 @@ function opsPerSecond(world: World, server: ServerState): number {
  * The fraction of one CPU used in the last measured second. Only a running server updates it, once
  * a second.
  */
-function cpuShare(world: World, { stats, cronRanUs }: ServerState): number {
+function cpuFraction(world: World, { stats, cronRanUs }: ServerState): number {
   const isAwake = world.nowUs - cronRanUs < 1_000_000;
   return isAwake ? Math.min(1, stats.cpuLastSecondUs / 1_000_000) : 0;
 }

@@ -1,5 +1,5 @@
 /** The outcome of an operator program after a dry run in a copy of the world. */
-import type { Foresight } from '../../protocol/messages.ts';
+import type { DryRunResult } from '../../protocol/messages.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { dumpPayload } from '../commands/dump/dump.ts';
 import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
@@ -21,7 +21,7 @@ export function operatorFate(
   world: World,
   console: number,
   slots: readonly number[],
-): Omit<Foresight, 'text' | 'lastsUs' | 'isOver'> {
+): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'> {
   const view = operatorViews(world).findLast((one) => one.console === console);
   const transfers = view?.transfers ?? [];
   return {

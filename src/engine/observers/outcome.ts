@@ -2,13 +2,13 @@
 import type { RunOutcome } from '../../protocol/RunOutcome.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt, isAlive, isMasterNode } from '../topology/identity.ts';
-import { godSlotCounts } from '../topology/slotOwners.ts';
+import { globalSlotCounts } from '../topology/slotOwners.ts';
 import { summarizeLedger } from '../ledger/countWrites.ts';
 
 export function outcomeOf(world: World): RunOutcome {
   const { acked, lost } = summarizeLedger(world);
   const masters: (readonly [number, number])[] = [];
-  for (const [node, slots] of godSlotCounts(world).entries()) {
+  for (const [node, slots] of globalSlotCounts(world).entries()) {
     if (!isAlive(world, node)) continue;
     const isAloneMaster = clusterAt(world, node) === null && isMasterNode(world, node);
     if (slots > 0 || isAloneMaster) masters.push([node, slots]);

@@ -35,7 +35,7 @@ export function isFlagged(payload: unknown): boolean {
 /**
  * The node that a FAIL message or a heartbeat's first failure entry is about; -1 if there is none.
  */
-export function nodeInDoubt(world: World, payload: unknown): number {
+export function flaggedNodeOf(world: World, payload: unknown): number {
   if (!isFlagged(payload)) return -1;
   const message = (payload as readonly BusMessage[]).find((one) => one.flagged) as BusMessage;
   const column = message.type === MessageType.fail ? message.subject : badEntryOf(message);

@@ -1,16 +1,22 @@
 /** Packets in flight: the network's pending arrivals. */
 import { isSentinel } from '../../protocol/deployment.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { CLIENT_END, PacketField, PacketKind } from '../../protocol/Frame.ts';
 import { processOf } from '../cluster/BusTable.ts';
 import { MessageType } from '../cluster/message.ts';
-import { firstFailedIn } from '../cluster/resting/spellOut.ts';
-import { Beat, BEAT_TIMES, BEAT_WORDS, BeatTime, Stage } from '../cluster/resting/Beats.ts';
+import { firstFailedIn } from '../cluster/resting/expandGossip.ts';
+import {
+  HeartbeatField,
+  HEARTBEAT_TIMES,
+  HEARTBEAT_FIELDS,
+  HeartbeatTime,
+  HeartbeatStage,
+} from '../cluster/resting/HeartbeatRows.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { ballotKind } from './ballots.ts';
-import { isFlagged, nodeInDoubt, packetKind } from './packetKind.ts';
+import { isFlagged, flaggedNodeOf, packetKind } from './packetKind.ts';
 
 /** Maximum number of packets. More could not be distinguished on a screen. */
 const PACKETS_MAX = 4_000;
@@ -33,7 +39,7 @@ export function packetsInFlight(world: World): PacketList {
   world.wheel.forEach((time, kind, a, b, c) => {
     const isBeat = kind === EventKind.beatArrive;
     if ((kind !== EventKind.netArrive && !isBeat) || count >= PACKETS_MAX) return;
-    if (!(isBeat ? writeBeat : writePacket)(world, count, time, a, b, c)) return;
+    if (!(isBeat ? writeHeartbeatPacket : writePacket)(world, count, time, a, b, c)) return;
     if (time < nextUs && (isBeat || isBetweenNodes(world, a))) {
       nextUs = time;
       next = count;
@@ -67,7 +73,7 @@ export function isBetweenNodes(world: World, socket: number): boolean {
 
 /** Whether the connection on which a packet was sent still exists. */
 function isOpen({ net }: World, socket: number, generation: number): boolean {
-  return net.words[(socket >> 1) * 2 * SOCKET_WORDS + Word.generation] === generation;
+  return net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.generation] === generation;
 }
 
 /** Writes a packet's fields. Returns false if there is nothing to show. */
@@ -97,12 +103,12 @@ function writePacket(
     arrivalUs > sentUs ? (nowUs - sentUs) / (arrivalUs - sentUs) : 1;
   scratch[at + PacketField.flagged] = isFlagged(payload) ? 1 : 0;
   scratch[at + PacketField.bytes] = net.segBytes[seg] as number;
-  scratch[at + PacketField.about] = nodeInDoubt(world, payload);
+  scratch[at + PacketField.about] = flaggedNodeOf(world, payload);
   return true;
 }
 
 /** Like `writePacket`, for a heartbeat on a link without sockets. */
-function writeBeat(
+function writeHeartbeatPacket(
   world: World,
   index: number,
   arrivalUs: number,
@@ -111,12 +117,12 @@ function writeBeat(
   beat: number,
 ): boolean {
   const { beats } = world.resting;
-  const word = (name: number): number => beats.words[beat * BEAT_WORDS + name] as number;
-  if (beats.stageOf(beat) === Stage.woken) {
-    const [socket, generation] = [word(Beat.socket), word(Beat.generation)];
-    return writePacket(world, index, arrivalUs, socket, generation, word(Beat.segment));
+  const word = (name: number): number => beats.words[beat * HEARTBEAT_FIELDS + name] as number;
+  if (beats.stageOf(beat) === HeartbeatStage.woken) {
+    const [socket, generation] = [word(HeartbeatField.socket), word(HeartbeatField.generation)];
+    return writePacket(world, index, arrivalUs, socket, generation, word(HeartbeatField.segment));
   }
-  const sentUs = beats.times[beat * BEAT_TIMES + BeatTime.sentUs] as number;
+  const sentUs = beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.sentUs] as number;
   if (sentUs > world.nowUs) return false;
   const at = index * PacketField.size;
   if (at + PacketField.size > scratch.length) grow();
@@ -124,7 +130,7 @@ function writeBeat(
   scratch[at + PacketField.from] = from;
   scratch[at + PacketField.to] = to;
   scratch[at + PacketField.kind] =
-    word(Beat.type) === MessageType.ping ? PacketKind.ping : PacketKind.pong;
+    word(HeartbeatField.type) === MessageType.ping ? PacketKind.ping : PacketKind.pong;
   scratch[at + PacketField.progress] = (world.nowUs - sentUs) / (arrivalUs - sentUs);
   scratch[at + PacketField.flagged] = about < 0 ? 0 : 1;
   scratch[at + PacketField.bytes] = beats.voices[beat]?.bytes ?? 0;
@@ -138,14 +144,14 @@ function areSentinels({ processes }: World, from: number, to: number): boolean {
 
 /** The node index of a socket's owner, or `CLIENT_END` for a client. */
 export function endOf(world: World, socket: number): number {
-  const process = world.net.words[socket * SOCKET_WORDS + Word.process] as number;
+  const process = world.net.words[socket * SOCKET_FIELDS + SocketField.process] as number;
   return process < 0 ? CLIENT_END : process;
 }
 
 export function isReplication(world: World, socket: number): boolean {
   const { words } = world.net;
-  const own = words[socket * SOCKET_WORDS + Word.role];
-  const other = words[(socket ^ 1) * SOCKET_WORDS + Word.role];
+  const own = words[socket * SOCKET_FIELDS + SocketField.role];
+  const other = words[(socket ^ 1) * SOCKET_FIELDS + SocketField.role];
   return own === SocketRole.masterLink || other === SocketRole.masterLink;
 }
 

@@ -1,10 +1,10 @@
 /** Groups the real and simulated client connections that are not being served normally. */
 import { shorten } from '../../base/shorten.ts';
 import { holdsData } from '../../protocol/deployment.ts';
-import type { ProgramGroup, ProgramState } from '../../protocol/Programs.ts';
+import type { ExternalClientGroup, ExternalClientState } from '../../protocol/ExternalClients.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { standingRefusals } from '../ledger/refusals.ts';
+import { ongoingErrorSeries } from '../ledger/repeatedErrors.ts';
 import { BUSY_US } from '../commands/monitoring/busy.ts';
 import type { SlowEntry } from '../commands/monitoring/MonitoringState.ts';
 import type { World } from '../kernel/World.ts';
@@ -14,18 +14,18 @@ import { clientAddress } from '../server/clientLine.ts';
 import { quoteBytes } from '../server/quoteBytes.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, isVoter } from '../topology/identity.ts';
-import { godSlotCounts } from '../topology/slotOwners.ts';
+import { globalSlotCounts } from '../topology/slotOwners.ts';
 
 /** A slow command, and a client's last command, are shown for this many seconds. */
-const LATELY_S = 10;
+const RECENT_S = 10;
 const CALLERS_MAX = 3;
 const CHANNELS_MAX = 4;
-const WORDS_MAX = 4;
+const ARGUMENTS_MAX = 4;
 const ABOUT_CHARS_MAX = 80;
 /** Maximum number of groups, which is more than a user would read. */
 const GROUPS_MAX = 200;
 
-const ORDER: readonly ProgramState[] = [
+const ORDER: readonly ExternalClientState[] = [
   'refused',
   'replaced',
   'behind',
@@ -39,8 +39,8 @@ export function programGroups(
   world: World,
   views: readonly SentinelView[],
   mayBeReplaced: boolean,
-): readonly ProgramGroup[] {
-  const refused = standingRefusals(world).map(({ node, error, times }): ProgramGroup => ({
+): readonly ExternalClientGroup[] {
+  const refused = ongoingErrorSeries(world).map(({ node, error, times }): ExternalClientGroup => ({
     node,
     state: 'refused',
     about: error,
@@ -53,7 +53,7 @@ export function programGroups(
   const others = everyNode(world).flatMap((node) => {
     const server = world.servers[node];
     if (!server || !isAlive(world, node)) return [];
-    const programs = programsAt(world, server, hostsOfNodes);
+    const programs = applicationClientsAt(world, server, hostsOfNodes);
     if (programs.length === 0) return [];
     return [...behind(server, programs), ...grouped(world, server, programs, replaced.has(node))];
   });
@@ -66,7 +66,7 @@ export function programGroups(
  * A server's application clients. Replicas and Sentinels are excluded because they connect from a
  * node's machine.
  */
-function programsAt(
+function applicationClientsAt(
   world: World,
   server: ServerState,
   hostsOfNodes: ReadonlySet<number>,
@@ -86,7 +86,7 @@ function programsAt(
 function replacedMasters(world: World, views: readonly SentinelView[]): readonly NodeIndex[] {
   const masters = everyNode(world).filter((node) => isMasterNode(world, node));
   if (views.length === 0) {
-    const slots = godSlotCounts(world);
+    const slots = globalSlotCounts(world);
     return masters.filter((node) => isVoter(world, node) && slots[node] === 0);
   }
   const shardOf = (node: NodeIndex): number | undefined => world.shared.processes[node]?.shard;
@@ -106,10 +106,10 @@ function shown(words: readonly string[], between = ' '): string {
   return shorten(quoted.join(between), ABOUT_CHARS_MAX);
 }
 
-function behind(server: ServerState, programs: readonly Client[]): readonly ProgramGroup[] {
+function behind(server: ServerState, programs: readonly Client[]): readonly ExternalClientGroup[] {
   const slow = programs.length < 2 || !holdsData(server) ? undefined : slowLately(server);
   if (slow === undefined) return [];
-  const about = shown(slow.argv.slice(0, WORDS_MAX));
+  const about = shown(slow.argv.slice(0, ARGUMENTS_MAX));
   const callers = [slow.name || slow.address];
   const count = programs.length - 1;
   return [
@@ -121,7 +121,7 @@ function behind(server: ServerState, programs: readonly Client[]): readonly Prog
 function slowLately({ monitoring: { slowlog }, unixtime }: ServerState): SlowEntry | undefined {
   for (let at = slowlog.length - 1; at >= 0; at--) {
     const entry = slowlog.at(at) as SlowEntry;
-    if (unixtime - entry.unix > LATELY_S + entry.durationUs / 1e6) return undefined;
+    if (unixtime - entry.unix > RECENT_S + entry.durationUs / 1e6) return undefined;
     if (entry.durationUs >= BUSY_US) return entry;
   }
   return undefined;
@@ -132,8 +132,8 @@ function grouped(
   server: ServerState,
   programs: readonly Client[],
   isReplaced: boolean,
-): readonly ProgramGroup[] {
-  const groups = new Map<string, ProgramGroup>();
+): readonly ExternalClientGroup[] {
+  const groups = new Map<string, ExternalClientGroup>();
   for (const client of programs) {
     const found = stateOf(server, client, isReplaced);
     if (found === null) continue;
@@ -150,13 +150,13 @@ function stateOf(
   server: ServerState,
   { blocked, subscriptions, lastInteractionUs }: Client,
   isReplaced: boolean,
-): readonly [ProgramState, string] | null {
-  if (isReplaced && serverNowUs(server) - lastInteractionUs <= LATELY_S * 1e6)
+): readonly [ExternalClientState, string] | null {
+  if (isReplaced && serverNowUs(server) - lastInteractionUs <= RECENT_S * 1e6)
     return ['replaced', ''];
   if (blocked !== null)
     return blocked.call === null
       ? ['paused', '']
-      : ['blocked', shown(blocked.call.argv.slice(0, WORDS_MAX))];
+      : ['blocked', shown(blocked.call.argv.slice(0, ARGUMENTS_MAX))];
   if (subscriptions === null) return null;
   const { channels, patterns, shardChannels } = subscriptions;
   const names = [channels, patterns, shardChannels].flatMap((set) =>

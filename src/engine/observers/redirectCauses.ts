@@ -4,7 +4,7 @@
  * Open connections keep working, so the workload may see no error, while every client that follows
  * a MOVED fails.
  */
-import type { StandingCause } from '../../protocol/Summary.ts';
+import type { ActiveCause } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { addressOf, cellOf } from '../cluster/BusTable.ts';
 import { preferredEndpoint } from '../cluster/describe.ts';
@@ -19,8 +19,8 @@ const OBSERVERS_MAX = 8;
 /** @param known causes found so far; a master that rejects writes anyway is not listed again */
 export function redirectCauses(
   world: World,
-  known: readonly StandingCause[],
-): readonly StandingCause[] {
+  known: readonly ActiveCause[],
+): readonly ActiveCause[] {
   // Real clients may reach a live world through DNS or port forwarding, which the simulation cannot
   // see.
   if (world.shared.setup.live !== undefined) return [];

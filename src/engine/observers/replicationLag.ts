@@ -2,7 +2,7 @@
  * A replica's true replication lag, which no single node can observe: the bytes that it has not
  * applied, and the age of the oldest one.
  */
-import { SOCKET_TIMES, SOCKET_WORDS, Time, Word } from '../network/Network.ts';
+import { SOCKET_TIMES, SOCKET_FIELDS, Time, SocketField } from '../network/Network.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { replicationOffset } from '../replication/role.ts';
@@ -36,8 +36,8 @@ export function replicationLag(world: World, server: ServerState): Lag {
 function oldestUnreadUs(world: World, server: ServerState): number {
   const { net } = world;
   const { socket } = server.replication;
-  if (socket < 0) return lastHeardUs(world, server);
-  const unread = net.words[socket * SOCKET_WORDS + Word.recvHead] as number;
+  if (socket < 0) return lastReceivedUs(world, server);
+  const unread = net.words[socket * SOCKET_FIELDS + SocketField.recvHead] as number;
   if (unread >= 0) return net.segSentUs[unread] as number;
   const sender = socket ^ 1;
   const stalled = net.stalls.get(sender)?.lost[0];
@@ -48,7 +48,7 @@ function oldestUnreadUs(world: World, server: ServerState): number {
   return arrivesUs > world.nowUs ? world.nowUs - (arrivesUs - sentUs) : sentUs;
 }
 
-function lastHeardUs(world: World, server: ServerState): number {
+function lastReceivedUs(world: World, server: ServerState): number {
   const { masterIoUnix, downUnix } = server.replication;
   const unix = Math.max(masterIoUnix, downUnix);
   return unix === 0

@@ -2,7 +2,7 @@
  * Sentinel failovers in the form that the page shows: their timestamps, the decisive attempt and
  * the causal chain.
  */
-import type { ReignCause } from '../../protocol/causes/causes.table.ts';
+import type { NeedlessFailoverCause } from '../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { SentinelFailover } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -11,9 +11,9 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
-import { CREEPING, num } from './faultScene.ts';
+import { GRADUAL_FAULTS, num } from './activeFaults.ts';
 import { readTrace } from './readTrace.ts';
-import { abortOf, type SentinelCase, type SentinelTry } from './SentinelCase.ts';
+import { abortOf, type SentinelCase, type SentinelAttempt } from './SentinelCase.ts';
 import { SentinelCases } from './SentinelCases.ts';
 import { sentinelWait } from './sentinelWait.ts';
 import { shardOf } from '../topology/identity.ts';
@@ -27,7 +27,7 @@ export function sentinelFailovers(
 ): readonly SentinelFailover[] {
   const bySeq: BySeq = (seq) => past.bySeq(seq);
   const { processes, setup } = world.shared;
-  const watched = watchedFirst(world, past, views);
+  const watched = initialMasters(world, past, views);
   const begin = (): SentinelCases => {
     const shards = processes.map(({ shard }) => shard);
     return new SentinelCases(new Map(watched), shards, bySeq, setup.processes.length);
@@ -37,7 +37,7 @@ export function sentinelFailovers(
   return cases.list.map((one, at) => {
     const own = views.filter(({ name }) => name === one.name);
     const before = cases.list.slice(0, at).findLast(({ name }) => name === one.name);
-    return { ...failoverOf(world, one, own, bySeq), unrest: unrestOf(one, before) };
+    return { ...failoverOf(world, one, own, bySeq), unrest: flappingCauseOf(one, before) };
   });
 }
 
@@ -56,7 +56,7 @@ class FirstSwitches {
  * The master of each name at the start of the retained trace. A long run has dropped its earliest
  * events.
  */
-function watchedFirst(
+function initialMasters(
   { traceSeq }: World,
   past: TracePast,
   views: readonly SentinelView[],
@@ -74,7 +74,7 @@ function failoverOf(
   const { won, returned, fault } = one;
   const waitingFor = won === null && returned === null ? sentinelWait(world, one, views) : null;
   const cannot = waitingFor?.kind === 'blocked';
-  const attempt = tryOf(one);
+  const attempt = decisiveAttemptOf(one);
   const settings = settingsOf(views, attempt);
   const aborted = one.tries.filter((each) => each.aborted !== null);
   const last = aborted.at(-1);
@@ -96,7 +96,7 @@ function failoverOf(
     faultKind: fault.kind,
     command: String(fault.facts['command'] ?? ''),
     ...settings,
-    ...momentsOf(one, attempt),
+    ...phaseTimesOf(one, attempt),
     writeOkAtUs: writeOkAtUs(world, one),
     votes: attempt?.votes ?? 0,
     agreed: one.odown === null ? 0 : num(one.odown, 'agreed'),
@@ -111,7 +111,7 @@ function failoverOf(
  * When the master became unresponsive. For a gradual fault this is derived from the first SDOWN.
  */
 function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number {
-  if (sdown === null || !CREEPING.has(fault.kind)) return fault.atUs;
+  if (sdown === null || !GRADUAL_FAULTS.has(fault.kind)) return fault.atUs;
   return Math.max(fault.atUs, sdown.atUs - downAfterMs * 1_000);
 }
 
@@ -135,10 +135,10 @@ const CONNECTING_US = 2_000_000;
  * Detects a master that was marked down right after its promotion without any fault, because no
  * Sentinel had reached it yet.
  */
-function unrestOf(
+function flappingCauseOf(
   { master, fault, won }: SentinelCase,
   before: SentinelCase | undefined,
-): ReignCause | null {
+): NeedlessFailoverCause | null {
   const crowned = before?.won ?? null;
   const isNew =
     crowned !== null &&
@@ -153,14 +153,14 @@ function unrestOf(
 }
 
 /** The winner's attempt or, if there is no winner, the last attempt. */
-function tryOf({ tries, won }: SentinelCase): SentinelTry | undefined {
+function decisiveAttemptOf({ tries, won }: SentinelCase): SentinelAttempt | undefined {
   if (won === null) return tries.at(-1);
   return tries.findLast(({ sentinel }) => sentinel === won.node);
 }
 
 function settingsOf(
   views: readonly SentinelView[],
-  attempt: SentinelTry | undefined,
+  attempt: SentinelAttempt | undefined,
 ): Pick<
   SentinelFailover,
   'downAfterMs' | 'failoverTimeoutMs' | 'parallelSyncs' | 'quorum' | 'votesNeeded'
@@ -176,13 +176,13 @@ function settingsOf(
 }
 
 /** The votes that an attempt needed, not counting Sentinels that joined after it began. */
-function votesNeeded(view: SentinelView, attempt: SentinelTry | undefined): number {
+function votesNeeded(view: SentinelView, attempt: SentinelAttempt | undefined): number {
   const later = view.peers.filter(({ node }) => attempt?.newcomers.has(node) === true).length;
   if (later === 0) return view.votesNeeded;
   return Math.max(view.quorum, Math.floor((view.known - later) / 2) + 1);
 }
 
-type Moments = Pick<
+type PhaseTimes = Pick<
   SentinelFailover,
   | 'sdownAtUs'
   | 'odownAtUs'
@@ -198,7 +198,7 @@ type Moments = Pick<
  * The timestamps of a failover's phases. For an aborted attempt, only those up to the agreement
  * count.
  */
-function momentsOf(one: SentinelCase, attempt: SentinelTry | undefined): Moments {
+function phaseTimesOf(one: SentinelCase, attempt: SentinelAttempt | undefined): PhaseTimes {
   const at = (event: TraceEvent | null | undefined): number => event?.atUs ?? -1;
   const current = attempt?.aborted === null ? attempt : undefined;
   return {
@@ -213,7 +213,7 @@ function momentsOf(one: SentinelCase, attempt: SentinelTry | undefined): Moments
   };
 }
 
-function milestonesOf(one: SentinelCase, attempt: SentinelTry | undefined) {
+function milestonesOf(one: SentinelCase, attempt: SentinelAttempt | undefined) {
   const { fault, sdown, odown, won, reconfigured, spread, returned, recovered } = one;
   const tried = [attempt?.started, attempt?.elected, attempt?.chosen, attempt?.aborted];
   return [fault, sdown, odown, ...tried, won, reconfigured, spread, returned, recovered];

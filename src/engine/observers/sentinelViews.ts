@@ -6,7 +6,7 @@ import type { World } from '../kernel/World.ts';
 import { getCurrentMasterAddress, nodeAt } from '../sentinel/addresses.ts';
 import { silenceOf } from '../sentinel/down.ts';
 import { unfitness } from '../sentinel/selectReplica.ts';
-import { electionPatienceMs, votesFor, votesNeeded } from '../sentinel/votes.ts';
+import { electionTimeoutMs, votesFor, votesNeeded } from '../sentinel/votes.ts';
 import {
   Flag,
   has,
@@ -72,7 +72,7 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
 function voteUntilUs(me: Sentinel, master: Master): number {
   const { leader, leaderEpoch, failoverStartMs } = master;
   if (leader === null || leaderEpoch !== me.state.currentEpoch) return -1;
-  const untilUs = virtualUs(me, failoverStartMs + electionPatienceMs(me, master));
+  const untilUs = virtualUs(me, failoverStartMs + electionTimeoutMs(me, master));
   return untilUs > me.world.nowUs ? untilUs : -1;
 }
 
@@ -89,7 +89,7 @@ function stepOf(
   const { failoverState, failoverStateChangeMs, failoverStartMs, failoverTimeoutMs } = master;
   const untilMs =
     failoverState === 'wait_start'
-      ? failoverStartMs + electionPatienceMs(me, master)
+      ? failoverStartMs + electionTimeoutMs(me, master)
       : failoverStateChangeMs + failoverTimeoutMs;
   const nextTryUs = virtualUs(me, failoverStartMs + failoverTimeoutMs * 2);
   return {

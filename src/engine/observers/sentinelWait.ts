@@ -16,19 +16,19 @@ import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from '../topolog
 import { abortOf, type SentinelCase } from './SentinelCase.ts';
 import { unfitReplicas } from './unfitReplicas.ts';
 
-const NOBODY = -1;
+const NONE = -1;
 const NEVER = -1;
 /**
  * A successful promotion command takes effect immediately. If it takes longer than this many µs, it
  * was rejected.
  */
-const OBEYING_US = 1_000_000;
+const PROMOTION_US = 1_000_000;
 
 const NOTHING: Omit<SentinelWait, 'kind'> = {
   block: 'none',
-  sentinel: NOBODY,
-  candidate: NOBODY,
-  missing: NOBODY,
+  sentinel: NONE,
+  candidate: NONE,
+  missing: NONE,
   have: 0,
   need: 0,
   untilUs: NEVER,
@@ -54,11 +54,11 @@ export function sentinelWait(
 ): SentinelWait {
   const there = views.filter(({ node }) => isAlive(world, node));
   const leader = there.find(({ step }) => step !== 'none');
-  if (leader !== undefined && leader.promoted !== NOBODY) return promotion(world, leader);
+  if (leader !== undefined && leader.promoted !== NONE) return promotion(world, leader);
   const best = bestOf(world, there);
   if (best === undefined) return blocked('noSentinel', { missing: deadSentinel(world) });
   const isForced = one.tries.at(-1)?.started.facts['forced'] === 1;
-  const obstacle = isForced && leader !== undefined ? null : consentMissing(world, there, best);
+  const obstacle = isForced && leader !== undefined ? null : quorumMissing(world, there, best);
   // The Sentinel that made the last attempt has evaluated the replicas.
   const tried = there.find(({ node }) => node === one.tries.at(-1)?.sentinel);
   const view = leader ?? tried ?? best.view;
@@ -66,15 +66,17 @@ export function sentinelWait(
     leader === undefined
       ? missingToAll(world, one, view, there)
       : replicasMissing(world, one, leader);
-  const found = obstacle ?? unfit ?? patience(world, there);
-  return BY_ORDER.has(found.block) ? { ...found, ...emptyHeir(world, view) } : found;
+  const found = obstacle ?? unfit ?? normalWait(world, there);
+  return BYPASSED_BY_MANUAL_FAILOVER.has(found.block)
+    ? { ...found, ...unsyncedCandidate(world, view) }
+    : found;
 }
 
 /**
  * Obstacles that SENTINEL FAILOVER would bypass, because it needs no agreement and promotes any
  * available replica.
  */
-const BY_ORDER: ReadonlySet<SentinelWait['block']> = new Set([
+const BYPASSED_BY_MANUAL_FAILOVER: ReadonlySet<SentinelWait['block']> = new Set([
   'tooFewAgree',
   'tooFewVote',
   'waitingRetry',
@@ -84,7 +86,7 @@ const BY_ORDER: ReadonlySet<SentinelWait['block']> = new Set([
  * Detects that no promotable replica has synced since it started, so a manual failover would lose
  * the data.
  */
-function emptyHeir(world: World, { replicas }: SentinelView): Partial<SentinelWait> {
+function unsyncedCandidate(world: World, { replicas }: SentinelView): Partial<SentinelWait> {
   const heirs = replicas.flatMap(({ node, unfit }) => {
     const server = unfit === null && isAlive(world, node) ? world.servers[node] : null;
     return server ? [server] : [];
@@ -122,7 +124,7 @@ function reachesOf(world: World, there: readonly SentinelView[]): readonly Reach
 }
 
 /** The obstacle if too few Sentinels can agree or vote; otherwise null. */
-export function consentMissing(
+export function quorumMissing(
   world: World,
   there: readonly SentinelView[],
   { view, awake, judging }: Reach,
@@ -159,7 +161,7 @@ function missingToAll(
   there: readonly SentinelView[],
 ): SentinelWait | null {
   const able = reachesOf(world, there).filter(
-    (reach) => consentMissing(world, there, reach) === null,
+    (reach) => quorumMissing(world, there, reach) === null,
   );
   const isKnown = able.some(({ view }) => replicasMissing(world, one, view) === null);
   return isKnown ? null : replicasMissing(world, one, first);
@@ -177,7 +179,7 @@ function replicasMissing(world: World, one: SentinelCase, view: SentinelView): S
 }
 
 /** Describes the current wait when nothing is blocking the failover. */
-function patience(world: World, there: readonly SentinelView[]): SentinelWait {
+function normalWait(world: World, there: readonly SentinelView[]): SentinelWait {
   const leader = there.find(({ step }) => step !== 'none');
   if (leader !== undefined) {
     const { node: sentinel, step, votes: have, votesNeeded: need, stepUntilUs: untilUs } = leader;
@@ -203,14 +205,14 @@ function promotion(world: World, leader: SentinelView): SentinelWait {
   const facts = { sentinel, candidate, untilUs };
   if (!isAlive(world, candidate) || !canTalk(world, sentinel, candidate))
     return blocked('chosenGone', facts);
-  const isLate = step === 'wait_promotion' && world.nowUs - stepSinceUs > OBEYING_US;
+  const isLate = step === 'wait_promotion' && world.nowUs - stepSinceUs > PROMOTION_US;
   const hasRefused = isLate && !isMasterNode(world, candidate);
   return hasRefused ? blocked('orderRefused', facts) : wait('promotion', facts);
 }
 
 export function deadSentinel(world: World): NodeIndex {
   const all = everyNode(world);
-  return all.find((node) => isSentinel(world.processes[node]) && !isAlive(world, node)) ?? NOBODY;
+  return all.find((node) => isSentinel(world.processes[node]) && !isAlive(world, node)) ?? NONE;
 }
 
 function masterSeen(world: World, { node, name }: SentinelView): Master | undefined {

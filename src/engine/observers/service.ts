@@ -51,7 +51,7 @@ export function slotFates(world: World): readonly SlotFate[] {
   const running = nodes.filter((node) => isAlive(world, node) && holdsData(world.processes[node]));
   const inCluster = running.filter((node) => clusterAt(world, node) !== null);
   if (inCluster.length > 0) return fatesInCluster(world, inCluster);
-  return [...alike(world.clients.slotShard)].map(([shard, slots]) => ({
+  return [...groupSlotsByValue(world.clients.slotShard)].map(([shard, slots]) => ({
     slots,
     key: keyOfSlot(slots[0] ?? 0, 0),
     entries: [masterInUse(world, shard)],
@@ -64,7 +64,7 @@ function fatesInCluster(world: World, running: readonly NodeIndex[]): readonly S
     for (let slot = 0; slot < SLOT_COUNT; slot++)
       beliefs[slot] = (Math.imul(beliefs[slot] as number, 31) + (table?.[slot] ?? -1) + 7) | 0;
   const entries = [0, running.length >> 1, running.length - 1].map((at) => running[at] as number);
-  return [...alike(beliefs).values()].map((slots) => ({
+  return [...groupSlotsByValue(beliefs).values()].map((slots) => ({
     slots,
     key: keyOfSlot(slots[0] ?? 0, 0),
     entries: running.length <= ENTRIES ? running : entries,
@@ -72,7 +72,7 @@ function fatesInCluster(world: World, running: readonly NodeIndex[]): readonly S
 }
 
 /** Groups the slots by their value. */
-function alike(values: ArrayLike<number>): ReadonlyMap<number, readonly number[]> {
+function groupSlotsByValue(values: ArrayLike<number>): ReadonlyMap<number, readonly number[]> {
   const groups = new Map<number, number[]>();
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
     const value = values[slot] ?? 0;

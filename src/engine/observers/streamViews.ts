@@ -4,7 +4,7 @@
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type {
-  FollowerView,
+  StreamReplicaView,
   FullSyncView,
   StreamView,
 } from '../../protocol/replication/StreamView.ts';
@@ -96,7 +96,7 @@ function followerView(
   { process, replication }: ServerState,
   client: Client,
   steps: SyncSteps,
-): FollowerView {
+): StreamReplicaView {
   const replica = replicaOf(client);
   const node = processOf(world, client);
   const isFed = replica.state === 'online' && replica.nextSeq >= 0;

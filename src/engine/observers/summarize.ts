@@ -14,24 +14,24 @@ import { summarizeClients } from '../clients/metrics.ts';
 import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
 import { busTraffic } from './busTraffic.ts';
-import { nodeCards, shardCards } from './cards.ts';
+import { nodeSummaries, shardSummaries } from './summaries.ts';
 import type { BySeq } from './chainOf.ts';
 import { exposedMasters } from './exposedMasters.ts';
-import { failoverAnatomy } from './failoverAnatomy.ts';
+import { failoverPhases } from './failoverPhases.ts';
 import type { FailoverCase } from './FailoverCase.ts';
 import { FailoverCases } from './failoverCases.ts';
-import { listHandovers } from './handovers.ts';
+import { listManualFailovers } from './manualFailovers.ts';
 import { ownCell } from '../topology/identity.ts';
 import { lastMerger } from './mergers.ts';
 import { programGroups } from './programGroups.ts';
 import { readTrace } from './readTrace.ts';
-import { Roll } from './Roll.ts';
+import { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { openSlots } from './openSlots.ts';
 import { operatorViews } from './operatorViews.ts';
 import { sentinelFailovers } from './sentinelFailovers.ts';
 import { sentinelViews } from './sentinelViews.ts';
 import { streamViews } from './streamViews.ts';
-import { standingCauses } from './standingCauses.ts';
+import { ongoingCauses } from './ongoingCauses.ts';
 import { listInterruptions } from '../clients/interruptions.ts';
 import { countUnreplicated } from '../ledger/countUnreplicated.ts';
 import { slotOwnership } from './slotOwnership.ts';
@@ -73,13 +73,13 @@ export function summarize(
   const isWatched = world.processes.some(isSentinel);
   const sentinels = isWatched ? sentinelViews(world) : [];
   const bySeq: BySeq = (seq) => past.bySeq(seq);
-  const roll = new Roll(world);
+  const roll = new ClusterSnapshot(world);
   const faults = linkFaults(world);
   const writes = countIfAny(world);
   return {
     nowUs: world.nowUs,
-    nodes: nodeCards(world),
-    shards: shardCards(world),
+    nodes: nodeSummaries(world),
+    shards: shardSummaries(world),
     faults,
     nodeFaults: world.nodeFaults,
     failovers: [
@@ -88,8 +88,8 @@ export function summarize(
     ]
       .slice(-failoversMax(world))
       .map((one) => withExternalWrite(world, one)),
-    causes: standingCauses(world, (node) => cases.commandAt(node, world.nowUs), sentinels),
-    handovers: listHandovers(world, past),
+    causes: ongoingCauses(world, (node) => cases.commandAt(node, world.nowUs), sentinels),
+    handovers: listManualFailovers(world, past),
     mergers: lastMerger(world, past),
     exposed: exposedMasters(roll, sentinels),
     sentinels,
@@ -124,12 +124,16 @@ function casesOf(world: World, past: TracePast): FailoverCases {
   return readTrace(past, 'failovers', world.traceSeq, String(processes.length), begin);
 }
 
-function failoversOf(roll: Roll, cases: FailoverCases, bySeq: BySeq): RunSummary['failovers'] {
+function failoversOf(
+  roll: ClusterSnapshot,
+  cases: FailoverCases,
+  bySeq: BySeq,
+): RunSummary['failovers'] {
   const { world } = roll;
   return cases.list
     .filter((one) => isServing(world, one))
     .slice(-failoversMax(world))
-    .map((one) => failoverAnatomy(roll, one, bySeq));
+    .map((one) => failoverPhases(roll, one, bySeq));
 }
 
 /** Whether a process owns slots at the start. Slots assigned later appear in the trace. */

@@ -6,14 +6,14 @@ import type { NodeKind } from '../../protocol/deployment.ts';
 import { nearestWord } from '../../base/nearestWord.ts';
 import { userRefusal } from '../acl/configuredUsers.ts';
 import { isSentinelDirective } from '../sentinel/directiveName.ts';
-import { directiveRefusal } from '../sentinel/directiveRefusal.ts';
+import { directiveError } from '../sentinel/directiveError.ts';
 import { isShownByMonitor } from '../commands/monitoring/monitor.ts';
 import { findConfig, remarkOn } from '../server/config.ts';
 import { parseConfig } from '../server/configValue.ts';
 import { findCommand } from '../server/dispatch.ts';
 import { isFileLine } from '../server/fileLine.ts';
 import { kit } from '../server/kit.ts';
-import { isRenameLine, renameRefusal } from '../server/renamed.ts';
+import { isRenameLine, renameError } from '../server/renamed.ts';
 import { commandTexts } from '../server/table/commandTexts.table.ts';
 
 export interface CommandHelp {
@@ -62,7 +62,7 @@ export function configRefusal(
   if (isSentinelDirective(name))
     return file === undefined
       ? 'sentinel directive while not in sentinel mode'
-      : directiveRefusal(name, value, file);
+      : directiveError(name, value, file);
   if (isFileLine(name)) return lineRefusal(name, value, file === undefined ? 'server' : 'sentinel');
   const spec = findConfig(kit.configs, name);
   if (spec === undefined) {
@@ -75,6 +75,6 @@ export function configRefusal(
 
 /** Like `configRefusal`, for directives that can occur several times (`rename-command`, `user`). */
 export function lineRefusal(name: string, value: string, kind: NodeKind = 'server'): string | null {
-  if (isRenameLine(name)) return renameRefusal(name, value);
+  if (isRenameLine(name)) return renameError(name, value);
   return userRefusal(kind, name.slice('user '.length), value);
 }

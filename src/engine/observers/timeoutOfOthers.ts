@@ -3,14 +3,14 @@
  * other nodes rather than its own.
  */
 import type { FailoverCase } from './FailoverCase.ts';
-import type { Roll } from './Roll.ts';
+import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 
 /**
  * Uses the median, because a majority must agree. The values are those at detection time, or the
  * current ones before detection.
  */
 export function timeoutOfOthersMs(
-  roll: Roll,
+  roll: ClusterSnapshot,
   { master, timeoutsMs }: Pick<FailoverCase, 'master' | 'timeoutsMs'>,
 ): number {
   const known = [...(timeoutsMs.size > 0 ? timeoutsMs : timeoutsNowMs(roll, master))];
@@ -24,7 +24,7 @@ export function timeoutOfOthersMs(
 
 /** The number of other nodes that currently use each timeout. */
 function timeoutsNowMs(
-  { timeoutsMs, clusters }: Roll,
+  { timeoutsMs, clusters }: ClusterSnapshot,
   master: number,
 ): ReadonlyMap<number, number> {
   const own = clusters[master]?.nodeTimeoutMs;

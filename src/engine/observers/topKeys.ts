@@ -4,7 +4,7 @@ import type { BigKey, HotKey, TopKeys } from '../../protocol/TopKeys.ts';
 import { isClusterMode } from '../database/keyspaceSlice.ts';
 import { isString, typeName, type Entry } from '../keyspace/Entry.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
-import { memoryUsage, USUAL_SAMPLES } from '../keyspace/memoryUsage.ts';
+import { memoryUsage, DEFAULT_SAMPLES } from '../keyspace/memoryUsage.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 const SHOWN = 6;
@@ -69,6 +69,6 @@ function bigKey({ db, key, entry }: Candidate): BigKey {
     db,
     type: typeName(value),
     elements: isString(value) ? 0 : value.size,
-    bytes: memoryUsage(key, entry, USUAL_SAMPLES),
+    bytes: memoryUsage(key, entry, DEFAULT_SAMPLES),
   };
 }

@@ -13,7 +13,7 @@ import { isAlive, masterNodeOf, everyNode } from '../topology/identity.ts';
  * Reasons that the next reply may resolve, because a query that is sent every second is answered
  * within five.
  */
-const PASSING: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);
+const TRANSIENT_CAUSES: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);
 
 export interface Unfit {
   readonly unfit: readonly UnfitReplica[];
@@ -32,7 +32,7 @@ export function unfitReplicas(world: World, master: NodeIndex, view: SentinelVie
   const isHopeless =
     known.length === view.replicas.length &&
     unfit.length > 0 &&
-    !known.some(({ reason }) => PASSING.has(reason));
+    !known.some(({ reason }) => TRANSIENT_CAUSES.has(reason));
   return { unfit, isHopeless };
 }
 

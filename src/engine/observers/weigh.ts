@@ -26,7 +26,7 @@ export interface WorldWeight {
   readonly files: ReadonlyMap<unknown, number>;
 }
 
-export function weighWorld(world: World): WorldWeight {
+export function estimateWorldSize(world: World): WorldWeight {
   const tables =
     tableBytes(world.bus) +
     tableBytes(world.resting.beats) +

@@ -34,7 +34,7 @@ export interface Operator {
 }
 
 /** The last finished program that planned to move slots. */
-export interface FormerOperator {
+export interface FinishedOperator {
   readonly console: number;
   readonly argv: readonly string[];
   readonly startedAtUs: number;
@@ -47,7 +47,7 @@ declare module '../clients/ClientsState.ts' {
   interface ClientsState {
     /** Absent until the first program is started. */
     operators?: Operator[];
-    formerOperator?: FormerOperator;
+    formerOperator?: FinishedOperator;
   }
 }
 

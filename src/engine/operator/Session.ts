@@ -47,16 +47,16 @@ export function* ask(member: Member, ...argv: readonly string[]): Program<Answer
 /** Whether a command succeeded. An error reply is printed, but a dead connection is not. */
 export function* expectFine(member: Member, answer: Answer): Program<boolean> {
   const error = errorIn(answer);
-  if (error !== null) yield* tellError(member, error);
+  if (error !== null) yield* printNodeError(member, error);
   return answer !== undefined && error === null;
 }
 
-export function* tellError(member: Member, error: string): Program<void> {
+export function* printNodeError(member: Member, error: string): Program<void> {
   yield* print(`Node ${placeOf(member)} replied with error:\n${error}\n`);
 }
 
 /** Sends a command whose reply only indicates success or failure. */
-export function* order(member: Member, ...argv: readonly string[]): Program<boolean> {
+export function* sendExpectingOk(member: Member, ...argv: readonly string[]): Program<boolean> {
   return yield* expectFine(member, yield* ask(member, ...argv));
 }
 

@@ -4,7 +4,7 @@ import { isFine, print, textIn, type Program } from './Program.ts';
 import { ask, expectFine, type Session } from './Session.ts';
 
 /** Seconds without agreement after which redis-cli looks for broken links. */
-const PATIENCE_SECONDS = 20;
+const LINK_CHECK_AFTER_SECONDS = 20;
 
 export function* doAgree({ members }: Session): Program<boolean> {
   if (members.length <= 1) return true;
@@ -32,7 +32,8 @@ function* signatureOf(member: Member): Program<string | null> {
 }
 
 export function* waitForJoin(session: Session): Program<void> {
-  const patience = PATIENCE_SECONDS + Math.trunc(Math.fround(session.members.length * 0.15));
+  const patience =
+    LINK_CHECK_AFTER_SECONDS + Math.trunc(Math.fround(session.members.length * 0.15));
   yield* print('Waiting for the cluster to join\n');
   for (let waited = 0; !(yield* doAgree(session));) {
     yield* print('.');

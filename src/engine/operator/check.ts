@@ -13,7 +13,7 @@ import { placeOf, type Member } from './Member.ts';
 import { print, type Program } from './Program.ts';
 import { mastersOf, type Session } from './Session.ts';
 import { showMembers } from './show.ts';
-import { countKeys } from './slotOrders.ts';
+import { countKeys } from './slotCommands.ts';
 
 /** Returns whether the cluster was healthy or has been fixed. */
 export function* checkCluster(session: Session, isQuiet = false): Program<boolean> {

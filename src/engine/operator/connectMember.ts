@@ -9,7 +9,7 @@ import {
   type Member,
 } from './Member.ts';
 import { errorIn, isFine, print, textIn, type Program } from './Program.ts';
-import { ask, order, tellError, type Session } from './Session.ts';
+import { ask, sendExpectingOk, printNodeError, type Session } from './Session.ts';
 
 export function* connectMember({ options }: Session, member: Member): Program<boolean> {
   yield* hangUp(member);
@@ -20,7 +20,7 @@ export function* connectMember({ options }: Session, member: Member): Program<bo
   member.line = line;
   const { user, password } = options;
   if (password === null) return true;
-  return yield* order(member, 'AUTH', ...(user === null ? [] : [user]), password);
+  return yield* sendExpectingOk(member, 'AUTH', ...(user === null ? [] : [user]), password);
 }
 
 export function* hangUp(member: Member): Program<void> {
@@ -90,7 +90,7 @@ export function* loadCluster(session: Session, first: Member): Program<boolean> 
   if (!(yield* expectCluster(first))) return false;
   const friends = yield* loadMember(first);
   if (!Array.isArray(friends)) {
-    if (friends !== null) yield* tellError(first, friends);
+    if (friends !== null) yield* printNodeError(first, friends);
     yield* hangUp(first);
     return false;
   }

@@ -17,7 +17,7 @@ import {
 } from './connectMember.ts';
 import { createMember, placeOf, readAddress, type Member } from './Member.ts';
 import { errorIn, print, type Program } from './Program.ts';
-import { ask, confirm, expectFine, tellError, type Session } from './Session.ts';
+import { ask, confirm, expectFine, printNodeError, type Session } from './Session.ts';
 import { showMembers } from './show.ts';
 import { spreadReplicas } from './spreadReplicas.ts';
 
@@ -37,7 +37,7 @@ export function* create(session: Session, addresses: readonly string[]): Program
   yield* spreadReplicas(members);
   yield* showMembers(session);
   if (!(yield* confirm(session, 'Can I set the above configuration?'))) return true;
-  if (!(yield* tellPlans(session, true))) return false;
+  if (!(yield* flushNodeConfigs(session, true))) return false;
   yield* print('>>> Nodes configuration updated\n');
   return yield* join(session);
 }
@@ -66,7 +66,7 @@ export function* loadEmptyNode(
   if (!(yield* expectCluster(member))) return null;
   const loaded = yield* loadMember(member);
   if (!Array.isArray(loaded)) {
-    if (loaded !== null) yield* tellError(member, loaded);
+    if (loaded !== null) yield* printNodeError(member, loaded);
     return null;
   }
   return (yield* expectEmpty(member)) ? member : null;
@@ -86,14 +86,14 @@ function* refuseSoFew({ members, options }: Session): Program<false> {
 function* plan({ members, options }: Session, count: number): Program<void> {
   const inTurn = takeInTurn(members);
   const masters = inTurn.slice(0, count);
-  yield* shareSlots(masters);
+  yield* assignSlots(masters);
   const [first, ...others] = inTurn.slice(count);
   // Rotating the list puts fewer replicas on their master's machine.
   const free = first === undefined ? [] : [...others, first];
-  yield* shareReplicas(masters, free, options.replicas);
+  yield* assignReplicas(masters, free, options.replicas);
   if (free.length === 0) return;
   yield* print('Adding extra replicas...\n');
-  yield* shareReplicas(masters, free, 1);
+  yield* assignReplicas(masters, free, 1);
 }
 
 /** Interleaves the nodes, taking one from each machine in turn. */
@@ -108,7 +108,7 @@ function takeInTurn(members: readonly Member[]): Member[] {
 }
 
 /** Divides the slots among the masters, rounding with 32-bit floats as redis-cli does. */
-function* shareSlots(masters: readonly Member[]): Program<void> {
+function* assignSlots(masters: readonly Member[]): Program<void> {
   const each = Math.fround(SLOT_COUNT / masters.length);
   let first = 0;
   let cursor = 0;
@@ -125,7 +125,7 @@ function* shareSlots(masters: readonly Member[]): Program<void> {
 }
 
 /** Assigns replicas from `free` to the masters, preferring those on other machines. */
-function* shareReplicas(masters: readonly Member[], free: Member[], each: number): Program<void> {
+function* assignReplicas(masters: readonly Member[], free: Member[], each: number): Program<void> {
   for (const master of masters) {
     for (let given = 0; given < each && free.length > 0; given++) {
       const elsewhere = free.findIndex(({ ip }) => ip !== master.ip);
@@ -143,7 +143,7 @@ function* shareReplicas(masters: readonly Member[], free: Member[], each: number
  *
  * @param isFirst true before the nodes have met
  */
-function* tellPlans({ members }: Session, isFirst: boolean): Program<boolean> {
+function* flushNodeConfigs({ members }: Session, isFirst: boolean): Program<boolean> {
   for (const member of members) {
     if (!member.isDirty) continue;
     const slots = [...member.slots.keys()].filter((slot) => member.slots[slot] === 1);
@@ -153,7 +153,7 @@ function* tellPlans({ members }: Session, isFirst: boolean): Program<boolean> {
     const error = errorIn(answer);
     if (answer !== undefined && error === null) member.isDirty = false;
     else if (member.follows === null) {
-      if (error !== null) yield* tellError(member, error);
+      if (error !== null) yield* printNodeError(member, error);
       return false;
     } else if (!isFirst) member.isDirty = false;
   }
@@ -168,13 +168,13 @@ function* join(session: Session): Program<boolean> {
     yield* ask(member, 'cluster', 'set-config-epoch', String(at + 1));
   yield* print('>>> Sending CLUSTER MEET messages to join the cluster\n');
   for (const member of others) {
-    const answer = yield* ask(member, 'cluster', 'meet', ...meetWords(first));
+    const answer = yield* ask(member, 'cluster', 'meet', ...meetArguments(first));
     if (answer === undefined) yield* print('Failed to send CLUSTER MEET command.\n');
     if (!(yield* expectFine(member, answer))) return false;
   }
   yield { do: 'sleep', ms: 1_000 };
   yield* waitForJoin(session);
-  if (!(yield* tellPlans(session, false))) return false;
+  if (!(yield* flushNodeConfigs(session, false))) return false;
   for (const member of others) yield* hangUp(member);
   session.members = [];
   if (!(yield* loadCluster(session, first))) return false;
@@ -183,6 +183,6 @@ function* join(session: Session): Program<boolean> {
 }
 
 /** The arguments of CLUSTER MEET. The bus port is included only if it is not the default. */
-export function meetWords({ ip, port, busPort }: Member): string[] {
+export function meetArguments({ ip, port, busPort }: Member): string[] {
   return [ip, String(port), ...(busPort === port + BUS_PORT_OFFSET ? [] : [String(busPort)])];
 }

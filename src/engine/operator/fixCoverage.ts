@@ -9,7 +9,7 @@ import { placeOf, slotsText, type Member } from './Member.ts';
 import { moveSlot } from './moveSlot.ts';
 import { listIn, print, type Program } from './Program.ts';
 import { ask, confirm, Exit, expectFine, mastersOf, type Session } from './Session.ts';
-import { closeSlot, fullest, giveSlot, setSlot } from './slotOrders.ts';
+import { closeSlot, fullest, assignSlot, setSlot } from './slotCommands.ts';
 
 interface Uncovered {
   readonly slot: number;
@@ -107,7 +107,7 @@ function* coverWithHolder(session: Session, { slot, holders }: Uncovered): Progr
 function* cover(session: Session, slot: number, owner: Member, how: string): Program<boolean> {
   const link = how === '' ? 'with' : `${how} to`;
   yield* print(`>>> Covering slot ${slot} ${link} ${placeOf(owner)}\n`);
-  if (!(yield* giveSlot(session, owner, slot, how !== ''))) return false;
+  if (!(yield* assignSlot(session, owner, slot, how !== ''))) return false;
   owner.slots[slot] = 1;
   return true;
 }

@@ -9,7 +9,7 @@ import { moveSlot } from './moveSlot.ts';
 import { isFine, listIn, print, type Program } from './Program.ts';
 import { refuseWithoutMasters } from './fixCoverage.ts';
 import { ask, expectFine, mastersOf, type Session } from './Session.ts';
-import { closeSlot, countKeys, dropSlot, fullest, giveSlot, setSlot } from './slotOrders.ts';
+import { closeSlot, countKeys, dropSlot, fullest, assignSlot, setSlot } from './slotCommands.ts';
 
 /** The nodes that are involved in an open slot. */
 interface Claims {
@@ -77,7 +77,7 @@ function* chooseOwner(session: Session, claims: Claims): Program<Member | null> 
     return null;
   }
   yield* print(`*** Configuring ${placeOf(owner)} as the slot owner\n`);
-  if (!(yield* closeSlot(owner, slot)) || !(yield* giveSlot(session, owner, slot))) return null;
+  if (!(yield* closeSlot(owner, slot)) || !(yield* assignSlot(session, owner, slot))) return null;
   owner.slots[slot] = 1;
   claims.migrating = claims.migrating.filter((member) => member !== owner);
   claims.importing = claims.importing.filter((member) => member !== owner);

@@ -5,7 +5,7 @@
 import { placeOf, type Member } from './Member.ts';
 import { print, type Program } from './Program.ts';
 import { mastersOf, type Session } from './Session.ts';
-import { countKeys, dropSlot, fullest, giveSlot, setSlot } from './slotOrders.ts';
+import { countKeys, dropSlot, fullest, assignSlot, setSlot } from './slotCommands.ts';
 import { moveSlot } from './moveSlot.ts';
 
 export function* fixOwners(
@@ -16,7 +16,7 @@ export function* fixOwners(
   yield* print(`>>> Fixing multiple owners for slot ${slot}...\n`);
   const owner = (yield* fullest(owners, slot)) ?? (owners[0] as Member);
   yield* print(`>>> Setting slot ${slot} owner: ${placeOf(owner)}\n`);
-  if (!(yield* giveSlot(session, owner, slot))) return false;
+  if (!(yield* assignSlot(session, owner, slot))) return false;
   for (const master of mastersOf(session)) {
     if (master === owner) continue;
     const keys = yield* countKeys(master, slot);

@@ -7,17 +7,21 @@ import { FOOTER_BYTES } from '../commands/dump/dump.ts';
 import { waitForJoin } from './agreement.ts';
 import { checkCluster } from './check.ts';
 import { loadCluster } from './connectMember.ts';
-import { loadEmptyNode, meetWords } from './create.ts';
+import { loadEmptyNode, meetArguments } from './create.ts';
 import { createMember, placeOf, type Member } from './Member.ts';
 import { errorIn, isFine, listIn, print, textIn, type Program } from './Program.ts';
-import { ask, mastersOf, order, type Session } from './Session.ts';
+import { ask, mastersOf, sendExpectingOk, type Session } from './Session.ts';
 
-export interface Place {
+export interface NodeAddress {
   readonly ip: string;
   readonly port: number;
 }
 
-export function* addNode(session: Session, added: Place, known: Place): Program<boolean> {
+export function* addNode(
+  session: Session,
+  added: NodeAddress,
+  known: NodeAddress,
+): Program<boolean> {
   const place = `${added.ip}:${added.port}`;
   yield* print(`>>> Adding node ${place} to cluster ${known.ip}:${known.port}\n`);
   const first = createMember(known.ip, known.port);
@@ -30,12 +34,12 @@ export function* addNode(session: Session, added: Place, known: Place): Program<
   session.members.push(member);
   if (master === null && !(yield* copyFunctions(first, member))) return false;
   yield* print(`>>> Send CLUSTER MEET to node ${place} to make it join the cluster.\n`);
-  if (!(yield* order(member, 'CLUSTER', 'MEET', ...meetWords(first)))) return false;
+  if (!(yield* sendExpectingOk(member, 'CLUSTER', 'MEET', ...meetArguments(first)))) return false;
   if (master !== null) {
     yield { do: 'sleep', ms: 1_000 };
     yield* waitForJoin(session);
     yield* print(`>>> Configure node as replica of ${placeOf(master)}.\n`);
-    if (!(yield* order(member, 'CLUSTER', 'REPLICATE', master.id))) return false;
+    if (!(yield* sendExpectingOk(member, 'CLUSTER', 'REPLICATE', master.id))) return false;
   }
   yield* print('[OK] New node added correctly.\n');
   return true;
@@ -105,7 +109,7 @@ function* copyFunctions(from: Member, to: Member): Program<boolean> {
   return false;
 }
 
-export function* removeNode(session: Session, known: Place, id: string): Program<boolean> {
+export function* removeNode(session: Session, known: NodeAddress, id: string): Program<boolean> {
   yield* print(`>>> Removing node ${id} from cluster ${known.ip}:${known.port}\n`);
   if (!(yield* loadCluster(session, createMember(known.ip, known.port)))) return false;
   const leaver = memberCalled(session, id);
@@ -122,14 +126,14 @@ export function* removeNode(session: Session, known: Place, id: string): Program
   for (const member of session.members) {
     if (member === leaver) continue;
     if (member.follows === leaver.id && !(yield* rehome(session, member))) return false;
-    if (!(yield* order(member, 'CLUSTER', 'FORGET', id))) return false;
+    if (!(yield* sendExpectingOk(member, 'CLUSTER', 'FORGET', id))) return false;
   }
   yield* print('>>> Sending CLUSTER RESET SOFT to the deleted node.\n');
-  return yield* order(leaver, 'CLUSTER', 'RESET', 'SOFT');
+  return yield* sendExpectingOk(leaver, 'CLUSTER', 'RESET', 'SOFT');
 }
 
 function* rehome(session: Session, replica: Member): Program<boolean> {
   const master = leastReplicas(session);
   yield* print(`>>> ${placeOf(replica)} as replica of ${placeOf(master)}\n`);
-  return yield* order(replica, 'CLUSTER', 'REPLICATE', master.id);
+  return yield* sendExpectingOk(replica, 'CLUSTER', 'REPLICATE', master.id);
 }

@@ -12,7 +12,7 @@ import { print, type PlannedMove, type Program } from './Program.ts';
 import { DEFAULTS, withCredentials } from './readOptions.ts';
 import { moveAll } from './reshard.ts';
 import { Exit, mastersOf, type Session } from './Session.ts';
-import { placeIn } from './subcommands.ts';
+import { addressIn } from './subcommands.ts';
 import type { Credentials } from '../acl/Credentials.ts';
 
 const USAGE =
@@ -24,7 +24,7 @@ export function* runMoveSlots(
   credentials: Credentials | null,
 ): Program<number> {
   const [known = '', targetId = '', ...ranges] = argv;
-  const place = placeIn([known]);
+  const place = addressIn([known]);
   const slots = readSlots(ranges);
   if (place === null || slots === null) {
     yield* print(USAGE);

@@ -7,8 +7,8 @@
 import type { Reply } from '../server/Reply.ts';
 import { placeOf, type Member } from './Member.ts';
 import { errorIn, isFine, listIn, print, textIn, type Answer, type Program } from './Program.ts';
-import { ask, mastersOf, tellError, type Session } from './Session.ts';
-import { DONE, isUnowned, setSlot, type Outcome } from './slotOrders.ts';
+import { ask, mastersOf, printNodeError, type Session } from './Session.ts';
+import { DONE, isUnowned, setSlot, type Outcome } from './slotCommands.ts';
 
 export interface Move {
   readonly slot: number;
@@ -43,7 +43,7 @@ export function* moveSlot(session: Session, move: Move): Program<Outcome> {
   if (!isQuiet) yield* print('\n');
   if (!moved.isDone) return moved;
   if (!isCold) {
-    const told = yield* tellOwner(session, move, isTold);
+    const told = yield* announceOwner(session, move, isTold);
     if (!told.isDone) return told;
   }
   if (isNoted) {
@@ -57,7 +57,7 @@ export function* moveSlot(session: Session, move: Move): Program<Outcome> {
  * Announces the new owner, to the target first. If the target died before being told, the slot
  * would have no owner.
  */
-function* tellOwner(
+function* announceOwner(
   session: Session,
   { slot, source, target }: Move,
   isTold: boolean,
@@ -81,7 +81,7 @@ function* migrateKeys(session: Session, move: Move): Program<Outcome> {
     const answer = yield* ask(source, 'CLUSTER', 'GETKEYSINSLOT', String(slot), count);
     if (!isFine(answer)) {
       const error = errorIn(answer);
-      if (error !== null && move.isAsked === true) yield* tellError(source, error);
+      if (error !== null && move.isAsked === true) yield* printNodeError(source, error);
       return { isDone: false, error };
     }
     const keys = listIn(answer).map((key) => textIn(key));
@@ -183,7 +183,7 @@ function* compareValues(
     [target, there],
   ] as const) {
     const error = errorIn(answer);
-    if (error !== null) yield* tellError(member, error);
+    if (error !== null) yield* printNodeError(member, error);
   }
   if (!isFine(here) || !isFine(there)) return null;
   const digest = (reply: Reply | undefined): string =>

@@ -47,7 +47,7 @@ export function onOperatorLine(world: World, { console, argv }: ConsoleCommand):
   const running = operatorOf(world, console);
   if (running === undefined) start(world, console, argv);
   else if (running.waitsFor === 'typing' && running.unheard === null)
-    hear(world, running, argv.join(' '));
+    deliverAnswer(world, running, argv.join(' '));
   else running.typed.push(argv.join(' '));
   flushConnections(world);
 }
@@ -71,7 +71,7 @@ export function stopOperator(
   const { unheard } = running;
   if (isStopped || unheard === null) return ok(null);
   running.unheard = null;
-  hear(world, running, unheard.answer);
+  deliverAnswer(world, running, unheard.answer);
   flushConnections(world);
   return ok(null);
 }
@@ -90,12 +90,12 @@ function runProgram(world: World, [name, ...argv]: readonly string[]): Program<n
 }
 
 /** Passes an answer to the program, or holds it while the program is suspended. */
-function hear(world: World, operator: Operator, answer: Answer): void {
+function deliverAnswer(world: World, operator: Operator, answer: Answer): void {
   if (operator.isStopped) operator.unheard = { answer };
-  else goOn(world, operator, answer);
+  else resumeProgram(world, operator, answer);
 }
 
-function goOn(world: World, operator: Operator, answer: Answer): void {
+function resumeProgram(world: World, operator: Operator, answer: Answer): void {
   const program = programOf(world, operator);
   remember(operator, answer);
   follow(world, operator, program, program.next(answer));
@@ -226,7 +226,7 @@ function sleep(world: World, operator: Operator, ms: number): typeof WAIT {
 onTimer(TimerKind.operator, (world, console, stamp) => {
   const operator = operatorOf(world, console);
   if (operator?.waitsFor !== 'time' || operator.answers.count !== stamp) return;
-  hear(world, operator, undefined);
+  deliverAnswer(world, operator, undefined);
   flushConnections(world);
 });
 
@@ -239,12 +239,12 @@ function onUp(world: World, conn: Connection): void {
   const operator = operatorOf(world, conn.owner);
   if (operator === undefined) return;
   const line = operator.lines.indexOf(conn.index);
-  if (operator.waitsFor === line) hear(world, operator, line);
+  if (operator.waitsFor === line) deliverAnswer(world, operator, line);
 }
 
 function onReply(world: World, conn: Connection, _: number, reply: Answer): void {
   const operator = operatorOf(world, conn.owner);
-  if (operator !== undefined) hear(world, operator, reply);
+  if (operator !== undefined) deliverAnswer(world, operator, reply);
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason): void {
@@ -254,7 +254,7 @@ function onDown(world: World, conn: Connection, reason: DownReason): void {
   operator.lines[line] = -1;
   if (operator.waitsFor !== line) return;
   const isRefused = reason === 'refused' || reason === 'connectTimeout';
-  hear(world, operator, isRefused ? { error: connectError(world, conn) } : undefined);
+  deliverAnswer(world, operator, isRefused ? { error: connectError(world, conn) } : undefined);
 }
 
 // The kernel ends a connect that gets no response. Replies have no timeout.

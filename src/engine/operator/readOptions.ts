@@ -9,7 +9,7 @@ import type { Options } from './Session.ts';
 import { DEFAULT_NAME } from '../acl/AclUser.ts';
 import type { Credentials } from '../acl/Credentials.ts';
 
-export interface Order {
+export interface Invocation {
   readonly command: string;
   readonly words: readonly string[];
   readonly options: Options;
@@ -47,7 +47,7 @@ const VALUES: Readonly<Record<string, (options: Mutable, value: string) => void>
 };
 
 /** The error is the message that redis-cli prints before it exits. */
-export function readOptions(argv: readonly string[]): Result<Order, string> {
+export function readOptions(argv: readonly string[]): Result<Invocation, string> {
   const options: Mutable = { ...DEFAULTS };
   let command: string | null = null;
   let words: readonly string[] = [];

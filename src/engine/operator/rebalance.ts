@@ -7,13 +7,13 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { checkCluster } from './check.ts';
 import { loadCluster } from './connectMember.ts';
 import { createMember, placeOf, type Member } from './Member.ts';
-import type { Place } from './membership.ts';
+import type { NodeAddress } from './membership.ts';
 import { moveSlot } from './moveSlot.ts';
 import { print, type PlannedMove, type Program } from './Program.ts';
 import { planMoves } from './reshard.ts';
 import type { Session } from './Session.ts';
 
-export function* rebalance(session: Session, known: Place): Program<boolean> {
+export function* rebalance(session: Session, known: NodeAddress): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(known.ip, known.port)))) return false;
   if (!(yield* takeWeights(session))) return false;
   const involved = session.members.filter(
@@ -27,7 +27,7 @@ export function* rebalance(session: Session, known: Place): Program<boolean> {
   }
   const total = involved.reduce((sum, { weight }) => Math.fround(sum + weight), 0);
   const { threshold, isVerbose } = session.options;
-  if (!weigh(involved, total, threshold)) {
+  if (!computeBalances(involved, total, threshold)) {
     const within = `All nodes are within the ${threshold.toFixed(2)}% threshold.`;
     yield* print(`*** No rebalancing needed! ${within}\n`);
     return true;
@@ -37,7 +37,7 @@ export function* rebalance(session: Session, known: Place): Program<boolean> {
   yield* print(`>>> Rebalancing across ${involved.length} nodes. ${weights}\n`);
   if (isVerbose)
     for (const one of sorted) yield* print(`${placeOf(one)} balance is ${one.balance} slots\n`);
-  return yield* evenOut(session, sorted);
+  return yield* runTransfers(session, sorted);
 }
 
 function* takeWeights({ options, members }: Session): Program<boolean> {
@@ -57,7 +57,7 @@ function* takeWeights({ options, members }: Session): Program<boolean> {
  * Computes each master's surplus of slots, and returns whether any deviates by more than the
  * threshold percentage.
  */
-function weigh(involved: readonly Member[], total: number, threshold: number): boolean {
+function computeBalances(involved: readonly Member[], total: number, threshold: number): boolean {
   let isOff = false;
   let sum = 0;
   for (const member of involved) {
@@ -81,15 +81,15 @@ function weigh(involved: readonly Member[], total: number, threshold: number): b
 }
 
 /** Slots that one master gives another. */
-interface Gift {
+interface Transfer {
   readonly source: Member;
   readonly target: Member;
   readonly count: number;
   readonly moves: readonly PlannedMove[];
 }
 
-function* evenOut(session: Session, sorted: readonly Member[]): Program<boolean> {
-  const gifts = planGifts(sorted);
+function* runTransfers(session: Session, sorted: readonly Member[]): Program<boolean> {
+  const gifts = planTransfers(sorted);
   if (!session.options.isSimulated)
     yield { do: 'plan', moves: gifts.flatMap(({ moves }) => moves) };
   for (const gift of gifts) if (!(yield* moveSome(session, gift))) return false;
@@ -97,8 +97,8 @@ function* evenOut(session: Session, sorted: readonly Member[]): Program<boolean>
 }
 
 /** Plans transfers from the master with the largest surplus to the one with the largest deficit. */
-function planGifts(sorted: readonly Member[]): Gift[] {
-  const gifts: Gift[] = [];
+function planTransfers(sorted: readonly Member[]): Transfer[] {
+  const gifts: Transfer[] = [];
   const left = new Map(sorted.map((member) => [member, member.slots.slice()]));
   let to = 0;
   let from = sorted.length - 1;
@@ -120,7 +120,7 @@ function planGifts(sorted: readonly Member[]): Gift[] {
   return gifts;
 }
 
-function* moveSome(session: Session, { source, target, count, moves }: Gift): Program<boolean> {
+function* moveSome(session: Session, { source, target, count, moves }: Transfer): Program<boolean> {
   yield* print(`Moving ${count} slots from ${placeOf(source)} to ${placeOf(target)}\n`);
   if (moves.length !== count) {
     yield* print('*** Assertion failed: Reshard table != number of slots');

@@ -2,7 +2,7 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { placeOf, slotsText, type Member } from './Member.ts';
 import { errorIn, print, type Program } from './Program.ts';
-import { ask, mastersOf, tellError, type Session } from './Session.ts';
+import { ask, mastersOf, printNodeError, type Session } from './Session.ts';
 
 export function memberText(member: Member, indent = ''): string {
   const { id, isReplica, isDirty, follows, flags, slots, slotCount, replicas } = member;
@@ -27,7 +27,7 @@ export function* showCluster(session: Session): Program<void> {
   for (const master of masters) {
     const size = yield* ask(master, 'DBSIZE');
     if (typeof size !== 'number') {
-      yield* tellError(master, errorIn(size) ?? '');
+      yield* printNodeError(master, errorIn(size) ?? '');
       return;
     }
     const replicas = session.members.filter(

@@ -5,7 +5,7 @@ import { checkCluster } from './check.ts';
 import { connectMember, loadCluster } from './connectMember.ts';
 import { create } from './create.ts';
 import { createMember, placeOf, readAddress } from './Member.ts';
-import { addNode, removeNode, type Place } from './membership.ts';
+import { addNode, removeNode, type NodeAddress } from './membership.ts';
 import { errorIn, isFine, print, type Program } from './Program.ts';
 import { readOptions, withCredentials } from './readOptions.ts';
 import { rebalance } from './rebalance.ts';
@@ -81,11 +81,11 @@ const INVALID =
  *   port`)
  */
 function at(
-  run: (session: Session, place: Place, rest: readonly string[]) => Program<boolean>,
+  run: (session: Session, place: NodeAddress, rest: readonly string[]) => Program<boolean>,
   count?: number,
 ): Subcommand['run'] {
   return function* locate(session, words) {
-    const place = placeIn(words.slice(0, count));
+    const place = addressIn(words.slice(0, count));
     if (place !== null) return yield* run(session, place, words.slice(count ?? words.length));
     yield* print(INVALID);
     return false;
@@ -93,31 +93,35 @@ function at(
 }
 
 /** Parses an address, or returns null if it is invalid. */
-export function placeIn([ip = '', port]: readonly string[]): Place | null {
+export function addressIn([ip = '', port]: readonly string[]): NodeAddress | null {
   const place = port === undefined ? readAddress(ip) : { ip, port: atoi(port) };
   return place === null || place.ip === '' || place.port === 0 ? null : place;
 }
 
 function* add(session: Session, [added = '', known = '']: readonly string[]): Program<boolean> {
-  const [one, other] = [placeIn([added]), placeIn([known])];
+  const [one, other] = [addressIn([added]), addressIn([known])];
   if (one !== null && other !== null) return yield* addNode(session, one, other);
   yield* print(INVALID);
   return false;
 }
 
-function* check(session: Session, { ip, port }: Place): Program<boolean> {
+function* check(session: Session, { ip, port }: NodeAddress): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(ip, port)))) return false;
   yield* showCluster(session);
   return yield* checkCluster(session);
 }
 
-function* info(session: Session, { ip, port }: Place): Program<boolean> {
+function* info(session: Session, { ip, port }: NodeAddress): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(ip, port)))) return false;
   yield* showCluster(session);
   return true;
 }
 
-function* call(session: Session, { ip, port }: Place, argv: readonly string[]): Program<boolean> {
+function* call(
+  session: Session,
+  { ip, port }: NodeAddress,
+  argv: readonly string[],
+): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(ip, port)))) return false;
   yield* print(`>>> Calling ${argv.join(' ')}\n`);
   const { onlyMasters, onlyReplicas } = session.options;
@@ -133,7 +137,7 @@ function* call(session: Session, { ip, port }: Place, argv: readonly string[]): 
 
 function* setTimeouts(
   session: Session,
-  { ip, port }: Place,
+  { ip, port }: NodeAddress,
   [text = '']: readonly string[],
 ): Program<boolean> {
   const timeout = atoi(text);

@@ -91,7 +91,7 @@ function schedule(world: World, server: ServerState, atUs: number, word: string)
 }
 
 /** Samples the time that a child takes to exit after its work, in µs. */
-export function drawExitUs(world: World, server: ServerState): number {
+export function sampleExitUs(world: World, server: ServerState): number {
   const stream = randomStream(world.random, `child:${server.process}`);
   if (machineProfile(server.machine).forkUs === 0) return 1;
   return EXIT_MIN_US + nextBelow(world.random, stream, EXIT_SPREAD_US);
@@ -105,7 +105,7 @@ export function killRdbChild(world: World, server: ServerState): void {
   const { child } = server.persistence;
   if (child === null || child.hasExited || child.target === 'aof') return;
   child.outcome = 'killed';
-  endChildAt(world, server, serverNowUs(server) + drawExitUs(world, server));
+  endChildAt(world, server, serverNowUs(server) + sampleExitUs(world, server));
 }
 
 /** Handler of `EventKind.childDone`. */

@@ -15,7 +15,13 @@ import { loadAppendOnlyFiles } from './aof/loadAof.ts';
 import { loadManifestFromDisk } from './aof/loadManifestFromDisk.ts';
 import { restartAofAfterSync, stopAppendOnly } from './aof/switching.ts';
 import { dropExpired, loadDataset } from './dataset.ts';
-import { goOnLoading, haltTimers, leaveLoading, READY, welcomeClients } from './loadingTurns.ts';
+import {
+  scheduleNextLoadPart,
+  haltTimers,
+  leaveLoading,
+  READY,
+  finishStartup,
+} from './loadingTurns.ts';
 import { openRawRdb } from './rawRdb.ts';
 import { persistenceWatcher, type Loading, type RdbImage } from './PersistenceState.ts';
 import { loadWorkUs } from './rdbImage.ts';
@@ -97,7 +103,7 @@ export function continueLoading(world: World, server: ServerState): void {
   server.cpuUs += (loading.durationUs * part) / loading.image.bytes;
   loading.loadedBytes += part;
   if (loading.loadedBytes >= loading.image.bytes) return endLoading(world, server, loading);
-  goOnLoading(world, server);
+  scheduleNextLoadPart(world, server);
 }
 
 /**
@@ -131,5 +137,5 @@ export function endLoading(world: World, server: ServerState, loading: Loading):
   if (server.aof !== null) delHistoryFiles(world, server);
   watcher.booted(world, server, loading.image);
   for (const { db, key } of expired) watcher.expiredWhileLoading(world, server, db, key);
-  welcomeClients(world, server);
+  finishStartup(world, server);
 }

@@ -19,7 +19,7 @@ export function haltTimers(server: ServerState): void {
 }
 
 /** Schedules the next part after clients have been served, with no cron in between. */
-export function goOnLoading(world: World, server: ServerState): void {
+export function scheduleNextLoadPart(world: World, server: ServerState): void {
   haltTimers(server);
   wakeProcess(world, world.processes[server.process] as Process, serverNowUs(server) + 1);
 }
@@ -30,7 +30,7 @@ export function leaveLoading(server: ServerState): void {
 }
 
 /** Runs the post-load hooks and then starts accepting clients. */
-export function welcomeClients(world: World, server: ServerState): void {
+export function finishStartup(world: World, server: ServerState): void {
   for (const extension of kitOf(server).extensions) {
     extension.onBootLoaded?.(world, server);
     if (world.servers[server.process] !== server) return;

@@ -12,7 +12,7 @@ import {
   CronOrder,
   GateOrder,
   SleepOrder,
-  type PlacedStep,
+  type OrderedStep,
   type ServerExtension,
   type ServerStep,
 } from '../server/Extension.ts';
@@ -45,7 +45,7 @@ import { bgsaveCommand, lastsaveCommand, saveCommand } from './saveCommands.ts';
 const isAofIdle = ({ aof }: ServerState): boolean => aof === null || !aof.hasWork;
 
 /** Wraps a step so that it runs only when the AOF has work. */
-function forAof(step: ServerStep): Pick<PlacedStep, 'step' | 'isIdle'> {
+function forAof(step: ServerStep): Pick<OrderedStep, 'step' | 'isIdle'> {
   return {
     step: (world, server) => {
       if (!isAofIdle(server)) step(world, server);

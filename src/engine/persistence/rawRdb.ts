@@ -18,12 +18,12 @@ export function openRawRdb(world: World, server: ServerState, file: RawFile): Rd
     const dataset = { ...shared.dataset, provenance: rawProvenance(file) };
     return { bytes, shared: { ...shared, dataset } };
   }
-  endWith(world, server, read.error);
+  exitWithLog(world, server, read.error);
   return null;
 }
 
 /** Logs these lines and makes the server exit. */
-export function endWith(world: World, server: ServerState, lines: readonly string[]): void {
+export function exitWithLog(world: World, server: ServerState, lines: readonly string[]): void {
   for (const line of lines.slice(0, -1)) log(world, server, 'warning', line);
   exitFatally(world, server, lines.at(-1) ?? '');
 }

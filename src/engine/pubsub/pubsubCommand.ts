@@ -3,7 +3,7 @@
  *
  * Source: redis 7.0.15, pubsub.c, pubsubCommand, channelList.
  */
-import { badWords } from '../server/table/badWords.ts';
+import { subcommandSyntaxError } from '../server/table/subcommandSyntaxError.ts';
 import { commandRow, containerRow, helpRow } from '../server/table/commandRow.ts';
 import { matchGlob } from '../keyspace/glob.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
@@ -12,7 +12,7 @@ import type { SubscriptionKind } from '../server/subscriptions.ts';
 
 function channels(call: Call, kind: SubscriptionKind): Reply {
   const { argv, server } = call;
-  if (argv.length > 3) return badWords(argv);
+  if (argv.length > 3) return subcommandSyntaxError(argv);
   const names = [...server.pubsub[kind].keys()];
   const pattern = argv[2];
   return pattern === undefined ? names : names.filter((name) => matchGlob(pattern, name));

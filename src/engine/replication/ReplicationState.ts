@@ -6,7 +6,7 @@
 import { nextHex } from '../../base/random.ts';
 import type { SyncCause } from '../../protocol/causes/causes.table.ts';
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
-import { laidOut } from '../../base/stateCopy.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { World } from '../kernel/World.ts';
 import type { Client } from '../server/Client.ts';
 import type { Command } from '../server/Command.ts';
@@ -295,7 +295,7 @@ export function createReplication(world: World, server: ServerState): void {
 
 /** A client's replica record, created on first use. */
 export function replicaOf(client: Client): ReplicaOfUs {
-  client.replica ??= laidOut<ReplicaOfUs>({
+  client.replica ??= withCopyLayout<ReplicaOfUs>({
     state: 'none',
     port: 0,
     ip: '',

@@ -7,7 +7,7 @@
  * not been sent. Here the commands are in a queue, and blocks serve only for accounting. Source:
  * redis 7.0.15, replication.c, feedReplicationBuffer, incrementalTrimReplicationBacklog.
  */
-import { laidOut } from '../../base/stateCopy.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { Command } from '../server/Command.ts';
 import { StreamEntries } from '../server/StreamEntries.ts';
 
@@ -43,7 +43,7 @@ export const TRIM_BLOCKS = 64;
 
 /** Source: replication.c, createReplicationBacklog. */
 export function createReplicationBacklog(masterReplOffset: number): Backlog {
-  return laidOut({
+  return withCopyLayout({
     entries: new StreamEntries(),
     firstSeq: 0,
     blocks: [],
@@ -103,7 +103,7 @@ export function growBlocks(backlog: Backlog, bytes: number, offset: number, limi
       firstSeq: nextSeqOf(backlog) - (isStart ? 1 : 0),
       firstSeqOffset: isStart ? offset + 1 : offset + 1 + bytes,
     };
-    blocks.push(laidOut(block));
+    blocks.push(withCopyLayout(block));
     start += used;
     left -= used;
   }

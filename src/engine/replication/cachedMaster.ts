@@ -5,13 +5,13 @@
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { SocketBit, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SocketBit, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { closeClient } from '../server/clients.ts';
 import { createClient, type Client } from '../server/Client.ts';
 import { discardTransaction } from '../server/transaction.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { syncCause } from './linkNow.ts';
-import { noteTrouble } from './syncTrouble.ts';
+import { noteSyncFailure } from './syncFailure.ts';
 import { announceAndConnect } from './masterAttempt.ts';
 import { causeNow, masterProcess, processOf } from './masterProcess.ts';
 
@@ -44,7 +44,7 @@ export function createMasterClient(
   replication.masterIoUnix = server.unixtime;
   // Client sockets set TCP_NODELAY, which the handshake connection did not.
   const { words } = world.net;
-  const bits = replication.socket * SOCKET_WORDS + Word.bits;
+  const bits = replication.socket * SOCKET_FIELDS + SocketField.bits;
   words[bits] = (words[bits] as number) & ~SocketBit.nagle;
   return client;
 }
@@ -85,7 +85,7 @@ export function onMasterClosed(world: World, server: ServerState, client: Client
   replication.downUnix = server.unixtime;
   // The master closed the link for an output buffer overflow, which will recur when the replica
   // reconnects.
-  if (syncCause(world, server) === 'outputOverflow') noteTrouble(world, server);
+  if (syncCause(world, server) === 'outputOverflow') noteSyncFailure(world, server);
   if (replication.masterHost !== null) announceAndConnect(world, server, 'Reconnecting to');
 }
 

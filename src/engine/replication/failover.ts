@@ -37,7 +37,7 @@ const NO_TARGET = error('ERR FAILOVER target HOST and PORT is not a replica.');
 const NOT_ONLINE = error('ERR FAILOVER target replica is not online.');
 const BAD_TIMEOUT = error('ERR FAILOVER timeout must be greater than 0');
 
-interface Order {
+interface FailoverOptions {
   /** The TIMEOUT option, or 0 if not given. */
   timeoutMs: number;
   isForced: boolean;
@@ -50,7 +50,7 @@ export function failoverCommand(call: Call): Reply {
   const { world, server, argv } = call;
   if (configBool(server, 'cluster-enabled')) return IN_CLUSTER;
   if (argv.length === 2 && isOption(argv[1], 'abort')) return abortByHand(world, server);
-  const order = readOrder(argv);
+  const order = readFailoverOptions(argv);
   if ('error' in order) return order;
   const { replication } = server;
   if (replication.failover !== null) return IN_PROGRESS;
@@ -73,8 +73,8 @@ function abortByHand(world: World, server: ServerState): Reply {
 }
 
 /** Parses the options. As in Redis, a repeated TIMEOUT or TO is a syntax error. */
-function readOrder(argv: readonly string[]): Order | ErrorReply {
-  const order: Order = { timeoutMs: 0, isForced: false, host: null, port: 0 };
+function readFailoverOptions(argv: readonly string[]): FailoverOptions | ErrorReply {
+  const order: FailoverOptions = { timeoutMs: 0, isForced: false, host: null, port: 0 };
   for (let at = 1; at < argv.length; at++) {
     const left = argv.length - at - 1;
     if (isOption(argv[at], 'timeout') && left >= 1 && order.timeoutMs === 0) {
@@ -106,7 +106,12 @@ function findReplica(
   );
 }
 
-function begin(world: World, server: ServerState, order: Order, target: Client | undefined): void {
+function begin(
+  world: World,
+  server: ServerState,
+  order: FailoverOptions,
+  target: Client | undefined,
+): void {
   const { host, port, isForced, timeoutMs } = order;
   const whom = host === null ? 'any replica.' : `${host}:${port}.`;
   log(world, server, 'notice', `FAILOVER requested to ${whom}`);

@@ -17,7 +17,7 @@ import { configBool, configNumber } from '../server/config.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import {
-  drawExitUs,
+  sampleExitUs,
   endChildAt,
   fillPipeAt,
   forkRdbChild,
@@ -210,7 +210,7 @@ function sendPart(world: World, server: ServerState, pipe: Pipe, receivers: Clie
     'warning',
     `Diskless rdb transfer, done reading from pipe, ${up} replicas still up.`,
   );
-  endChildAt(world, server, serverNowUs(server) + drawExitUs(world, server));
+  endChildAt(world, server, serverNowUs(server) + sampleExitUs(world, server));
 }
 
 function dropPipe(world: World, server: ServerState): void {

@@ -1,9 +1,9 @@
 /** Diagnoses a replica's link with knowledge of both ends. For the trace and for display only. */
 import { CAUSE_IDS, CAUSE_ROWS, type SyncCause } from '../../protocol/causes/causes.table.ts';
-import type { LinkNow } from '../../protocol/causes/CauseRow.ts';
+import type { ReplicaLinkState } from '../../protocol/causes/CauseRow.ts';
 import { defaultUser } from '../acl/AclState.ts';
 import { DEFAULT_NAME, DEFAULT_USER, mayDoAll } from '../acl/AclUser.ts';
-import { checkAllUserCommandPerm } from '../acl/judge.ts';
+import { checkAllUserCommandPerm } from '../acl/permissions.ts';
 import { checkUserCredentials } from '../acl/login.ts';
 import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -35,7 +35,7 @@ export function syncCause(world: World, server: ServerState): SyncCause | null {
   return (found as SyncCause | undefined) ?? null;
 }
 
-function linkNow(world: World, server: ServerState): LinkNow {
+function linkNow(world: World, server: ServerState): ReplicaLinkState {
   const process = masterProcess(world, server);
   const master = world.servers[process] ?? null;
   const [from, to] = [server.process, process].map((each) => world.processes[each]?.host ?? -1);
@@ -62,7 +62,7 @@ function sourceNow(
   world: World,
   server: ServerState,
   master: ServerState,
-): Omit<LinkNow, 'master' | 'isCut' | 'isTargetFull'> {
+): Omit<ReplicaLinkState, 'master' | 'isCut' | 'isTargetFull'> {
   const { masterHost, link, overflows } = master.replication;
   const connections = master.clients.size + ownLinks(world, master).connections;
   const overflowUnix = overflows.get(server.process) ?? -Infinity;
@@ -77,7 +77,7 @@ function sourceNow(
   };
 }
 
-function stateOf(world: World, server: ServerState, master: number): LinkNow['master'] {
+function stateOf(world: World, server: ServerState, master: number): ReplicaLinkState['master'] {
   const process = world.processes[master];
   if (process === undefined) return 'nobody';
   if (master === server.process) return 'itself';
@@ -102,7 +102,7 @@ export function isStillLoading(world: World, node: number): boolean {
 }
 
 /** Predicts the master's reply to AUTH and to the PSYNC that follows. */
-function loginNow(server: ServerState, master: ServerState): LinkNow['login'] {
+function loginNow(server: ServerState, master: ServerState): ReplicaLinkState['login'] {
   const given = configText(server, 'masterauth');
   const user = configText(server, 'masteruser');
   // Without a password no AUTH is sent, regardless of the user.

@@ -8,7 +8,7 @@ import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { abandon, connect } from '../network/connect.ts';
 import { resolveName } from '../network/names.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { closeSocket } from '../network/sockets.ts';
 import { send } from '../network/transmit.ts';
 import { READ_BYTES, type RequestPayload } from '../server/clients.ts';
@@ -16,7 +16,7 @@ import { SocketRole } from '../server/Extension.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { causeNow, masterProcess } from './masterProcess.ts';
-import { isStuck, noteTrouble } from './syncTrouble.ts';
+import { isStuck, noteSyncFailure } from './syncFailure.ts';
 import { commandOf } from './wire.ts';
 
 /**
@@ -31,7 +31,7 @@ function connectWithMaster(world: World, server: ServerState): void {
   // The name did not resolve. Only the effect is modelled, not getaddrinfo's error message.
   if (ip === '') {
     log(world, server, 'warning', 'Unable to connect to MASTER: Invalid argument');
-    return noteTrouble(world, server);
+    return noteSyncFailure(world, server);
   }
   server.cpuUs += machineProfile(server.machine).connectUs;
   const atUs = Math.max(world.nowUs, serverNowUs(server));
@@ -71,10 +71,11 @@ export function announceAndConnect(
 /** The remaining bytes of the first unread segment, limited to one read. */
 export function headBytes(world: World, socket: number): number {
   const { net } = world;
-  const seg = net.words[socket * SOCKET_WORDS + Word.recvHead] as number;
+  const seg = net.words[socket * SOCKET_FIELDS + SocketField.recvHead] as number;
   return Math.min(
     READ_BYTES,
-    (net.segBytes[seg] as number) - (net.words[socket * SOCKET_WORDS + Word.recvOffset] as number),
+    (net.segBytes[seg] as number) -
+      (net.words[socket * SOCKET_FIELDS + SocketField.recvOffset] as number),
   );
 }
 
@@ -87,7 +88,7 @@ export function sendToMaster(world: World, server: ServerState, argv: readonly s
 
 /** Abandons the current attempt. The cron starts the next one. */
 export function dropAttempt(world: World, server: ServerState): void {
-  noteTrouble(world, server);
+  noteSyncFailure(world, server);
   endAttempt(world, server);
 }
 

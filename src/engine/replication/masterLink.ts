@@ -27,7 +27,7 @@ import {
 } from './masterAttempt.ts';
 import { masterProcess } from './masterProcess.ts';
 import { loadFromSocket } from './socketLoad.ts';
-import { isStuck } from './syncTrouble.ts';
+import { isStuck } from './syncFailure.ts';
 import { readSyncBulkPayload } from './transfer.ts';
 import type { LinkPayload } from './wire.ts';
 

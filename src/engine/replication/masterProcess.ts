@@ -6,7 +6,7 @@ import { serverAt } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { addressNamed } from '../network/names.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { isLoopback } from '../network/routes.ts';
 import { peerSocket } from '../network/sockets.ts';
 import type { Client } from '../server/Client.ts';
@@ -30,7 +30,7 @@ export function masterProcess(world: World, server: ServerState): number {
 
 /** The process at the other end of a client's connection. For the trace only. */
 export function processOf(world: World, client: Client): number {
-  return world.net.words[peerSocket(client.socket) * SOCKET_WORDS + Word.process] ?? -1;
+  return world.net.words[peerSocket(client.socket) * SOCKET_FIELDS + SocketField.process] ?? -1;
 }
 
 /** The trace event that caused a request, read from the requesting server. For the trace only. */

@@ -4,7 +4,7 @@
  */
 import type { FullReason } from '../../protocol/replication/FullReason.ts';
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
-import { laidOut } from '../../base/stateCopy.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import { isOption, readInteger } from '../server/table/arguments.ts';
 import type { World } from '../kernel/World.ts';
 import type { Client } from '../server/Client.ts';
@@ -79,7 +79,7 @@ function noteVerdict(
   [askedId, askedByte]: readonly [string, number],
   fullReason: FullReason | null,
 ): void {
-  replicaOf(client).verdict = laidOut<SyncVerdict>({
+  replicaOf(client).verdict = withCopyLayout<SyncVerdict>({
     atUs: world.nowUs,
     askedId,
     askedByte,

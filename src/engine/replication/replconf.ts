@@ -6,7 +6,7 @@ import { isOption, optionOf, readInteger } from '../server/table/arguments.ts';
 import type { World } from '../kernel/World.ts';
 import type { Client } from '../server/Client.ts';
 import type { Call } from '../server/CommandSpec.ts';
-import { Errors, shownWord } from '../server/errors.ts';
+import { Errors, printableArgument } from '../server/errors.ts';
 import { error, NO_REPLY, OK, type ErrorReply, type NoReply, type Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { splitWords } from '../../base/splitWords.ts';
@@ -60,7 +60,7 @@ function setOption(call: Call, name: string, value: string): Reply | NoReply | n
     case 'rdb-filter-only':
       return setFilter(replica, value);
     default:
-      return error(`ERR Unrecognized REPLCONF option: ${shownWord(name)}`);
+      return error(`ERR Unrecognized REPLCONF option: ${printableArgument(name)}`);
   }
 }
 
@@ -78,12 +78,12 @@ function setNumber(
 
 /** Records which parts of the dataset the replica wants: only functions, or nothing at all. */
 function setFilter(replica: ReplicaOfUs, text: string): ErrorReply | null {
-  const parts = splitWords(shownWord(text));
+  const parts = splitWords(printableArgument(text));
   if (parts === null) return error('ERR Missing rdb-filter-only values');
   replica.wants = 'nothing';
   for (const part of parts) {
     if (part.toLowerCase() !== 'functions')
-      return error(`ERR Unsupported rdb-filter-only option: ${shownWord(part)}`);
+      return error(`ERR Unsupported rdb-filter-only option: ${printableArgument(part)}`);
     replica.wants = 'functions';
   }
   return null;

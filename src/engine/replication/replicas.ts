@@ -147,7 +147,7 @@ export function disconnectReplicas(world: World, server: ServerState): void {
   for (const client of server.replication.replicas.slice()) closeClient(world, server, client);
 }
 
-export function hasNobodyFlagged({ replication }: ServerState): boolean {
+export function hasNoFlaggedClients({ replication }: ServerState): boolean {
   const { replicas, master } = replication;
   const isMasterFlagged = master !== null && (master.closeAsap || master.closeAfterReply);
   if (isMasterFlagged) return false;
@@ -157,7 +157,7 @@ export function hasNobodyFlagged({ replication }: ServerState): boolean {
 
 /** Before-sleep step that closes the connections that are flagged for closing. */
 export function closeFlagged(world: World, server: ServerState): void {
-  if (hasNobodyFlagged(server)) return;
+  if (hasNoFlaggedClients(server)) return;
   const { replicas, master } = server.replication;
   if (replicas.length > 0)
     for (const client of replicas.slice()) if (client.closeAsap) closeClient(world, server, client);

@@ -101,7 +101,8 @@ function checkTimeouts(world: World, server: ServerState): void {
 function replicasCron(world: World, server: ServerState): void {
   const { replication } = server;
   const period = configNumber(server, 'repl-ping-replica-period');
-  if (replication.cronLoops % period === 0 && !mustStandStill(server)) feedOwn(world, server, PING);
+  if (replication.cronLoops % period === 0 && !mustFreezeOffset(server))
+    feedOwn(world, server, PING);
   for (const client of replication.replicas.slice()) {
     keepAlive(world, server, client);
     dropIfSilent(world, server, client);
@@ -113,7 +114,7 @@ function replicasCron(world: World, server: ServerState): void {
  * Whether pings must stop to keep the offset fixed: during a Cluster manual failover, or a FAILOVER
  * with a timeout. A FAILOVER without one keeps pinging, ten times as often (rule FV5).
  */
-function mustStandStill(server: ServerState): boolean {
+function mustFreezeOffset(server: ServerState): boolean {
   const { failover } = server.replication;
   if (!isPaused(server)) return false;
   return failover === null ? server.pauses.failover !== undefined : failover.endMs > 0;

@@ -1,7 +1,7 @@
 /** The server extension for replication: commands, directives, gates, steps and hooks. */
 import { ok, fail, type Result } from '../../base/Result.ts';
 import { commandRow } from '../server/table/commandRow.ts';
-import { runQueuesWith } from '../server/blocked.ts';
+import { registerQueueRunner } from '../server/blocked.ts';
 import { countBuffers } from '../server/buffers.ts';
 import { writeStreamsWith } from '../server/clients.ts';
 import { readCLong } from '../server/cLong.ts';
@@ -43,7 +43,7 @@ import { replconfCommand } from './replconf.ts';
 import { replicaofCommand } from './replicaof.ts';
 import {
   closeFlagged,
-  hasNobodyFlagged,
+  hasNoFlaggedClients,
   onEmptyLine,
   onReplicaClosed,
   refreshGoodReplicasCount,
@@ -154,7 +154,7 @@ const configs: readonly ConfigSpec[] = [
 
 writeStreamsWith('replica', writeStream);
 writeStreamsWith('master', writeAcks);
-runQueuesWith('master', executeQueue);
+registerQueueRunner('master', executeQueue);
 answerWaitTimeouts();
 watchPersistence({
   rdbFields: rdbPopulateSaveInfo,
@@ -237,7 +237,7 @@ export const replicationExtension: ServerExtension = {
     {
       at: SleepOrder.closeAsap,
       step: closeFlagged,
-      isIdle: hasNobodyFlagged,
+      isIdle: hasNoFlaggedClients,
       mindsCommands: true,
     },
     {

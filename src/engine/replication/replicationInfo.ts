@@ -11,7 +11,7 @@ import { replicaOf, type LinkState } from './ReplicationState.ts';
 import { serverMs } from '../server/clock.ts';
 
 /** A replica's state as INFO and the log name it. */
-export const STATE_WORDS = {
+export const STATE_NAMES = {
   none: '',
   waitBgsaveStart: 'wait_bgsave',
   waitBgsaveEnd: 'wait_bgsave',
@@ -31,7 +31,7 @@ export function roleCommand({ world, server }: Call): Reply {
     'slave',
     replication.masterHost,
     replication.masterPort,
-    roleWord(replication.link),
+    roleLinkName(replication.link),
     offset,
   ];
 }
@@ -42,7 +42,7 @@ function roleRow(world: World, client: Client): Reply {
 }
 
 /** The link state as ROLE prints it. */
-function roleWord(link: LinkState): string {
+function roleLinkName(link: LinkState): string {
   switch (link) {
     case 'none':
     case 'connect':
@@ -97,7 +97,7 @@ function replicaLine(world: World, server: ServerState, client: Client, at: numb
   const nowUnix = Math.floor(serverMs(world, server) / 1000);
   const lag = replica.state === 'online' ? nowUnix - replica.ackUnix : 0;
   const where = `ip=${replicaIp(world, client)},port=${replica.port}`;
-  return `slave${at}:${where},state=${STATE_WORDS[replica.state]},offset=${replica.ackOffset},lag=${lag}`;
+  return `slave${at}:${where},state=${STATE_NAMES[replica.state]},offset=${replica.ackOffset},lag=${lag}`;
 }
 
 function linkLines(server: ServerState): string[] {

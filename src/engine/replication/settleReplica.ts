@@ -2,7 +2,7 @@
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { establish } from '../network/connect.ts';
-import { SOCKET_WORDS, SocketBit, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketBit, SocketField } from '../network/Network.ts';
 import { createClient } from '../server/Client.ts';
 import { configNumber, configText } from '../server/config.ts';
 import { SocketRole } from '../server/Extension.ts';
@@ -44,9 +44,9 @@ export function settleReplica(
 }
 
 function openEnd({ net: { words } }: World, socket: number, role: number, ref: number): void {
-  words[socket * SOCKET_WORDS + Word.bits] = SocketBit.open;
-  words[socket * SOCKET_WORDS + Word.role] = role;
-  words[socket * SOCKET_WORDS + Word.ref] = ref;
+  words[socket * SOCKET_FIELDS + SocketField.bits] = SocketBit.open;
+  words[socket * SOCKET_FIELDS + SocketField.role] = role;
+  words[socket * SOCKET_FIELDS + SocketField.ref] = ref;
 }
 
 /** Sets up the master's side of the link. */

@@ -26,7 +26,7 @@ import { error, NO_REPLY, OK, type NoReply, type Reply } from '../server/Reply.t
 import { log, type ServerState } from '../server/ServerState.ts';
 import { feedOwn } from './feed.ts';
 import { replicaName } from './replicas.ts';
-import { STATE_WORDS } from './replicationInfo.ts';
+import { STATE_NAMES } from './replicationInfo.ts';
 import { replicaOf, type ShutdownPlan } from './ReplicationState.ts';
 import { GETACK } from './wire.ts';
 import { optionOf } from '../server/table/arguments.ts';
@@ -34,23 +34,23 @@ import { optionOf } from '../server/table/arguments.ts';
 const FAILED = error('ERR Errors trying to SHUTDOWN. Check logs.');
 export const NONE_IN_PROGRESS = error('ERR No shutdown in progress.');
 
-const WORDS = ['save', 'nosave', 'now', 'force', 'abort'];
+const OPTIONS = ['save', 'nosave', 'now', 'force', 'abort'];
 
 /**
  * Parses the options of SHUTDOWN, or returns null if they are unknown or contradictory. Sentinel
  * uses it too.
  */
-export function shutdownWords(argv: readonly string[]): ReadonlySet<string> | null {
+export function shutdownOptions(argv: readonly string[]): ReadonlySet<string> | null {
   const words = new Set(argv.slice(1).map(optionOf));
   const isContradiction =
     (words.has('abort') && words.size > 1) || (words.has('save') && words.has('nosave'));
-  return isContradiction || [...words].some((word) => !WORDS.includes(word)) ? null : words;
+  return isContradiction || [...words].some((word) => !OPTIONS.includes(word)) ? null : words;
 }
 
 /** Source: db.c, shutdownCommand. */
 export function shutdownCommand(call: Call): Reply | NoReply {
   const { world, server, client, argv } = call;
-  const words = shutdownWords(argv);
+  const words = shutdownOptions(argv);
   if (words === null) return Errors.syntax;
   const has = (word: string): boolean => words.has(word);
   if (has('abort')) return abortShutdown(world, server);
@@ -62,7 +62,7 @@ export function shutdownCommand(call: Call): Reply | NoReply {
     };
     log(world, server, 'warning', 'User requested shutdown...');
     const mustWait = !has('now') && configNumber(server, 'shutdown-timeout') > 0;
-    if (!mustWait || !isAnyoneBehind(server))
+    if (!mustWait || !isAnyReplicaLagging(server))
       return finishShutdown(world, server, plan) ? NO_REPLY : FAILED;
     beginWait(world, server, plan);
   }
@@ -75,7 +75,7 @@ function mayNotSave(server: ServerState): boolean {
   return server.isLoading || !holdsData(server);
 }
 
-function isAnyoneBehind(server: ServerState): boolean {
+function isAnyReplicaLagging(server: ServerState): boolean {
   const { replicas, masterReplOffset } = server.replication;
   return replicas.some((client) => replicaOf(client).ackOffset !== masterReplOffset);
 }
@@ -108,7 +108,7 @@ function cancelShutdown(world: World, server: ServerState): void {
 export function pollShutdown(world: World, server: ServerState): void {
   const plan = server.replication.shutdown;
   if (plan === null) return;
-  if (isAnyoneBehind(server) && serverMs(world, server) < plan.endMs) return;
+  if (isAnyReplicaLagging(server) && serverMs(world, server) < plan.endMs) return;
   if (!finishShutdown(world, server, plan)) cancelShutdown(world, server);
 }
 
@@ -158,7 +158,7 @@ function reportReplicas(world: World, server: ServerState): void {
       const lag = state === 'online' ? server.unixtime - ackUnix : 0;
       const text =
         `Lagging replica ${replicaName(world, client)} reported offset ${masterReplOffset - ackOffset} ` +
-        `behind master, lag=${lag}, state=${STATE_WORDS[state]}.`;
+        `behind master, lag=${lag}, state=${STATE_NAMES[state]}.`;
       log(world, server, 'warning', text);
     }
   }

@@ -19,7 +19,7 @@ import { configNumber } from '../server/config.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
-import { awaitSocket, goOnWith } from '../server/systemCall.ts';
+import { awaitSocket, registerContinuation } from '../server/systemCall.ts';
 import { cancelReplicationHandshake, headBytes } from './masterAttempt.ts';
 import type { Transfer } from './ReplicationState.ts';
 import { attachToNewMaster, sendNewlineToMaster, takePart } from './transfer.ts';
@@ -113,7 +113,7 @@ function fail(world: World, server: ServerState, problem: string): void {
 }
 
 /** Resumes the load after a blocking read from the master has returned or timed out. */
-function goOn(world: World, server: ServerState, isOver: boolean): void {
+function resumeLoad(world: World, server: ServerState, isOver: boolean): void {
   const { transfer, socket } = server.replication;
   if (transfer === null) return;
   if (isOver) return fail(world, server, 'Connection timed out');
@@ -122,4 +122,4 @@ function goOn(world: World, server: ServerState, isOver: boolean): void {
   loadFromSocket(world, server, transfer, takeEvents(world.net, socket));
 }
 
-goOnWith(SocketRole.masterLink, goOn);
+registerContinuation(SocketRole.masterLink, resumeLoad);

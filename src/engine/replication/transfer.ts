@@ -70,7 +70,7 @@ export function readSyncBulkPayload(world: World, server: ServerState): void {
   transfer.lastIoUnix = server.unixtime;
   // The next iteration starts the load.
   if (transfer.target !== 'disk') return raise(world, socket, 0);
-  if (transfer.received > 0 && isDiskFull(world, server)) return onNoRoom(world, server);
+  if (transfer.received > 0 && isDiskFull(world, server)) return onDiskFull(world, server);
   if (transfer.image !== null) finishTransfer(world, server, transfer.image);
 }
 
@@ -121,7 +121,7 @@ function isDiskFull(world: World, { process }: ServerState): boolean {
 }
 
 /** Handles a full disk. The old data is kept, and the next attempt starts immediately. */
-function onNoRoom(world: World, server: ServerState): void {
+function onDiskFull(world: World, server: ServerState): void {
   const text =
     'Write error or short write writing to the DB dump file needed for MASTER <-> REPLICA ' +
     'synchronization: No space left on device';

@@ -4,7 +4,12 @@
  */
 import type { World } from '../kernel/World.ts';
 import { readInteger } from '../server/table/arguments.ts';
-import { answerTimeouts, blockClient, blockedClients, unblockClient } from '../server/blocked.ts';
+import {
+  registerTimeoutReply,
+  blockClient,
+  blockedClients,
+  unblockClient,
+} from '../server/blocked.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { error, NO_REPLY, type NoReply, type Reply } from '../server/Reply.ts';
 import { isPaused } from '../server/pause.ts';
@@ -85,7 +90,7 @@ export function noteWriteOffset({ server, client }: Call, _spec: CommandSpec): v
 }
 
 export function answerWaitTimeouts(): void {
-  answerTimeouts('wait', (_world, server, client) =>
+  registerTimeoutReply('wait', (_world, server, client) =>
     countAcksByOffset(
       server,
       (client.blocked?.facts as unknown as WaitFacts)?.offset ?? client.writeOffset,

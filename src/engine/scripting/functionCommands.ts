@@ -7,7 +7,7 @@ import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { error, OK, type Reply } from '../server/Reply.ts';
 import { serverNowUs } from '../server/ServerState.ts';
 import { isOption, optionOf } from '../server/table/arguments.ts';
-import { badWords } from '../server/table/badWords.ts';
+import { subcommandSyntaxError } from '../server/table/subcommandSyntaxError.ts';
 import { commandRow, containerRow, helpRow } from '../server/table/commandRow.ts';
 import { busyError, scriptKill } from './busy.ts';
 import {
@@ -54,7 +54,7 @@ function remove(call: Call): Reply {
 }
 
 function flush(call: Call): Reply {
-  if (call.argv.length > 3) return badWords(call.argv);
+  if (call.argv.length > 3) return subcommandSyntaxError(call.argv);
   if (!isFlushMode(call.argv)) return error('ERR FUNCTION FLUSH only supports SYNC|ASYNC option');
   flushLibraries(call.server);
   return changed(call, null);
@@ -67,7 +67,7 @@ function dump({ server }: Call): Reply {
 /** Differs from Redis: the format of the 7.0 release candidates is not supported. */
 function restore(call: Call): Reply {
   const { server, argv } = call;
-  if (argv.length > 4) return badWords(argv);
+  if (argv.length > 4) return subcommandSyntaxError(argv);
   const payload = argv[2] as string;
   const policy = optionOf(argv[3] ?? 'append');
   if (policy !== 'append' && policy !== 'replace' && policy !== 'flush')

@@ -4,14 +4,14 @@ import { OWN_WORK } from '../kernel/Process.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { GateOrder, type ServerExtension } from '../server/Extension.ts';
 import { OK, type Reply } from '../server/Reply.ts';
-import { goOnWith } from '../server/systemCall.ts';
+import { registerContinuation } from '../server/systemCall.ts';
 import { busyGate, noteScriptOver } from './busy.ts';
 import { functionRows } from './functionCommands.ts';
 import { scriptRows } from './scriptCommands.ts';
 import { scriptEngine } from './ScriptEngine.ts';
 import { createScripting } from './ScriptingState.ts';
 
-goOnWith(OWN_WORK, (world, server) => scriptEngine().goOn(world, server));
+registerContinuation(OWN_WORK, (world, server) => scriptEngine().goOn(world, server));
 
 function allowEveryCommand({ server, argv }: Call): Reply {
   server.scripting.allowsEveryCommand = atoi(argv[2] as string) !== 0;

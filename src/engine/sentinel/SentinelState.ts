@@ -89,7 +89,7 @@ interface Instance {
 }
 
 /** Fields that are read from a redis-server's INFO. */
-interface Informed {
+interface InfoFields {
   /** The latest INFO reply, verbatim. */
   info: string | null;
   infoRefreshMs: number;
@@ -105,7 +105,7 @@ interface Informed {
   slaveConfChangeMs: number;
 }
 
-export interface Master extends Instance, Informed {
+export interface Master extends Instance, InfoFields {
   readonly kind: 'master';
   oDownSinceMs: number;
   quorum: number;
@@ -139,7 +139,7 @@ export interface Master extends Instance, Informed {
   eventSeq: number;
 }
 
-export interface Replica extends Instance, Informed {
+export interface Replica extends Instance, InfoFields {
   readonly kind: 'slave';
   readonly master: Master;
   reconfSentMs: number;

@@ -8,7 +8,7 @@ export function isSentinelDirective(name: string): boolean {
  * Splits a line into its arguments after `sentinel`. The value may contain spaces unless it is an
  * address.
  */
-export function wordsOf(name: string, value: string): string[] {
+export function argumentsOf(name: string, value: string): string[] {
   const words = name.slice(PREFIX.length).split(' ').filter(isWord);
   if (value === '') return words;
   return [...words, ...(words[0] === 'monitor' ? value.split(' ').filter(isWord) : [value])];

@@ -7,7 +7,7 @@
  * SP2.
  */
 import { atoi } from '../../base/atoi.ts';
-import { wordsOf, isSentinelDirective } from './directiveName.ts';
+import { argumentsOf, isSentinelDirective } from './directiveName.ts';
 import { addMaster, addPeer, addReplica } from './instances.ts';
 import type { Master, Sentinel } from './SentinelState.ts';
 
@@ -161,7 +161,7 @@ export function loadConfigFromQueue(
   const lines = [...config].filter(([name]) => isSentinelDirective(name));
   for (const turn of [0, 1, 2]) {
     for (const [name, value] of lines) {
-      const words = wordsOf(name, value);
+      const words = argumentsOf(name, value);
       const reason = turnOf(words) === turn ? handleConfiguration(me, words) : null;
       if (reason !== null) return { line: `${name} ${value}`.trim(), reason };
     }

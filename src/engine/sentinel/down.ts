@@ -30,7 +30,7 @@ import {
  */
 export function checkSubjectivelyDown(me: Sentinel, instance: Monitored, now: number): void {
   const silentMs = silenceOf(instance, now);
-  giveUpStuck(me, instance, now);
+  closeStalledConnections(me, instance, now);
   const isDown = silentMs > instance.downAfterMs || isUnfit(me, instance, now);
   if (isDown === has(instance, Flag.sDown)) return;
   if (!isDown) {
@@ -71,7 +71,11 @@ function isUnfit({ state }: Sentinel, instance: Monitored, now: number): boolean
 }
 
 /** Closes connections that have been silent for a long time, because a new one may get through. */
-function giveUpStuck(me: Sentinel, { link, downAfterMs }: Monitored, now: number): void {
+function closeStalledConnections(
+  me: Sentinel,
+  { link, downAfterMs }: Monitored,
+  now: number,
+): void {
   const { minLinkReconnectPeriod, publishPeriod } = me.state.periods;
   const halfMs = Math.floor(downAfterMs / 2);
   const isCommandStuck =
@@ -108,7 +112,7 @@ export function checkObjectivelyDown(me: Sentinel, master: Master): void {
 }
 
 /** Another Sentinel's reply expires after this many ask periods. */
-const OPINION_PERIODS = 5;
+const REPLY_VALIDITY_PERIODS = 5;
 
 /**
  * Asks the other Sentinels whether they also consider the master down, and for their votes if we
@@ -126,7 +130,7 @@ export function askMasterStateToOtherSentinels(
   for (const peer of master.sentinels) {
     if (!isDown && peer.leader === null && !has(peer, Flag.masterDown)) continue;
     const sinceMs = nowMs(me) - peer.lastMasterDownReplyMs;
-    if (sinceMs > askPeriod * OPINION_PERIODS) {
+    if (sinceMs > askPeriod * REPLY_VALIDITY_PERIODS) {
       peer.flags &= ~Flag.masterDown;
       peer.leader = null;
     }

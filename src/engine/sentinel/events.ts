@@ -16,7 +16,7 @@ import { masterOf, type Monitored, type Sentinel } from './SentinelState.ts';
  * Events that directly follow a command to a node. The trace cites them as the cause of the node's
  * next action.
  */
-const ORDERS: ReadonlySet<SentinelEvent> = new Set([
+const COMMAND_EVENTS: ReadonlySet<SentinelEvent> = new Set([
   '+failover-state-wait-promotion',
   '+slave-reconf-sent',
   '+slave-reconf-sent-be',
@@ -47,7 +47,7 @@ export function sentinelEvent(
   const { cause = master?.eventSeq ?? -1, ...others } = facts;
   const told = { event, text, subject, master: master?.name ?? '', ...others };
   const seq = emit(world, server.process, 'sentinel.event', told, Number(cause));
-  if (ORDERS.has(event)) world.orderSeq[subject] = seq;
+  if (COMMAND_EVENTS.has(event)) world.orderSeq[subject] = seq;
   if (master === null) return;
   master.eventSeq = seq;
   const { notificationScript } = master;

@@ -11,14 +11,14 @@ import { announceAddress } from './addresses.ts';
 import { simFailureCrash } from './simFailureCrash.ts';
 import { ctime } from './ctime.ts';
 import { instanceText, sentinelEvent } from './events.ts';
-import { tellSwitch } from './hello.ts';
-import { sendSlaveOf } from './orders.ts';
+import { publishSwitchMaster } from './hello.ts';
+import { sendSlaveOf } from './sendSlaveOf.ts';
 import { DESYNC_MS } from './periods.ts';
 import { failoverReconfNextReplica } from './reconfigure.ts';
 import { resetMasterAndChangeAddress } from './reset.ts';
 import { selectReplica } from './selectReplica.ts';
 import { enterStep, Flag, has, nowMs, type Master, type Sentinel } from './SentinelState.ts';
-import { electionPatienceMs, getLeader, votesFor, votesNeeded } from './votes.ts';
+import { electionTimeoutMs, getLeader, votesFor, votesNeeded } from './votes.ts';
 
 /**
  * Source: sentinel.c, sentinelStartFailoverIfNeeded.
@@ -83,7 +83,7 @@ function failoverWaitStart(me: Sentinel, master: Master): void {
   const { state } = me;
   const isLeader = getLeader(me, master, master.failoverEpoch) === state.id;
   if (!isLeader && !has(master, Flag.forceFailover)) {
-    const patienceMs = electionPatienceMs(me, master);
+    const patienceMs = electionTimeoutMs(me, master);
     if (nowMs(me) - master.failoverStartMs <= patienceMs) return;
     sentinelEvent(me, '-failover-abort-not-elected', master);
     return abortFailover(me, master);
@@ -150,6 +150,6 @@ function abortFailover(me: Sentinel, master: Master): void {
  */
 export function failoverSwitchToPromotedReplica(me: Sentinel, master: Master): void {
   const to = master.promoted ?? master;
-  tellSwitch(me, master, announceAddress(me.state, to), to.port);
+  publishSwitchMaster(me, master, announceAddress(me.state, to), to.port);
   resetMasterAndChangeAddress(me, master, to.hostname, to.port);
 }

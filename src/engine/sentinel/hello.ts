@@ -144,13 +144,13 @@ function onNewAddress(
   const old = { hostname: master.hostname, ip: master.ip, port: master.port };
   const cause = causeOf(me, master, from);
   sentinelEvent(me, '+config-update-from', from, instanceText(me, from), { cause });
-  tellSwitch(me, master, hostname, port);
+  publishSwitchMaster(me, master, hostname, port);
   resetMasterAndChangeAddress(me, master, hostname, port);
   callClientReconfScript(me, master, 'observer', old, master);
 }
 
 /** Publishes `+switch-master` with the old and the new address, for clients. */
-export function tellSwitch(me: Sentinel, master: Master, to: string, port: number): void {
+export function publishSwitchMaster(me: Sentinel, master: Master, to: string, port: number): void {
   const text = `${master.name} ${announceAddress(me.state, master)} ${master.port} ${to} ${port}`;
   const facts = { to: nodeAt(me.world, { hostname: to, ip: '', port }) };
   sentinelEvent(me, '+switch-master', master, text, facts);

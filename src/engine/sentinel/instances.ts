@@ -19,7 +19,7 @@ import {
 const PORT_MAX = 65_535;
 
 /** The address for a new master, replica or Sentinel, or Redis's error message if it is invalid. */
-function placeFor(me: Sentinel, hostname: string, port: number): Address | string {
+function addressFor(me: Sentinel, hostname: string, port: number): Address | string {
   if (port < 0 || port > PORT_MAX) return 'Invalid port number.';
   return createAddress(me, hostname, port, true) ?? "Can't resolve instance hostname.";
 }
@@ -31,7 +31,7 @@ export function addMaster(
   port: number,
   quorum: number,
 ): Master | string {
-  const address = placeFor(me, hostname, port);
+  const address = addressFor(me, hostname, port);
   if (typeof address === 'string') return address;
   const { state } = me;
   if (state.masters.some((other) => other.name === name)) return 'Duplicate master name.';
@@ -39,7 +39,7 @@ export function addMaster(
   const master: Master = {
     kind: 'master',
     ...instance(me, name, address, defaultDownAfter),
-    ...uninformed(me, 'master'),
+    ...initialInfoFields(me, 'master'),
     oDownSinceMs: 0,
     quorum,
     parallelSyncs: 1,
@@ -73,7 +73,7 @@ export function addReplica(
   hostname: string,
   port: number,
 ): Replica | string {
-  const address = placeFor(me, hostname, port);
+  const address = addressFor(me, hostname, port);
   if (typeof address === 'string') return address;
   const name = announceAddressAndPort(me.state, address);
   if (master.replicas.some((other) => other.name === name))
@@ -81,7 +81,7 @@ export function addReplica(
   return place(me, master.replicas, {
     kind: 'slave',
     ...instance(me, name, address, master.downAfterMs),
-    ...uninformed(me, 'slave'),
+    ...initialInfoFields(me, 'slave'),
     master,
     reconfSentMs: 0,
   });
@@ -94,7 +94,7 @@ export function addPeer(
   hostname: string,
   port: number,
 ): Peer | string {
-  const address = placeFor(me, hostname, port);
+  const address = addressFor(me, hostname, port);
   if (typeof address === 'string') return address;
   if (master.sentinels.some(({ name }) => name === id)) return 'Duplicate runid for sentinel.';
   const peer: Peer = {
@@ -136,7 +136,7 @@ function instance(
 }
 
 /** The INFO fields before the first reply. The role is the configured one. */
-function uninformed(me: Sentinel, role: 'master' | 'slave') {
+function initialInfoFields(me: Sentinel, role: 'master' | 'slave') {
   return {
     info: null,
     infoRefreshMs: 0,

@@ -5,7 +5,7 @@
  * Rules SF7-SF9.
  */
 import { sentinelEvent } from './events.ts';
-import { sendSlaveOf } from './orders.ts';
+import { sendSlaveOf } from './sendSlaveOf.ts';
 import {
   enterStep,
   Flag,

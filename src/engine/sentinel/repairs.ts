@@ -10,7 +10,7 @@ import { flushConfig } from './configFile.ts';
 import { simFailureCrash } from './simFailureCrash.ts';
 import { sentinelEvent } from './events.ts';
 import { readInfo } from './info.ts';
-import { sendSlaveOf } from './orders.ts';
+import { sendSlaveOf } from './sendSlaveOf.ts';
 import { forceHelloUpdateForMaster } from './periodic.ts';
 import { callClientReconfScript } from './callClientReconfScript.ts';
 import {

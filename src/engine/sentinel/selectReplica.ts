@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, sentinel.c, sentinelSelectSlave, compareSlavesForPromotion. Rules SS1, SS2.
  */
-import type { Unfitness } from '../../protocol/sentinel/SentinelView.ts';
+import type { IneligibleReason } from '../../protocol/sentinel/SentinelView.ts';
 import { Flag, has, nowMs, type Master, type Replica, type Sentinel } from './SentinelState.ts';
 
 /** Source: sentinel.c, sentinelSelectSlave. */
@@ -16,7 +16,7 @@ export function selectReplica(me: Sentinel, master: Master): Replica | null {
 const PERIODS_OF_SILENCE = 5;
 
 /** The first reason, in Redis's order, why a replica cannot be promoted; null if it can. */
-export function unfitness(me: Sentinel, master: Master, replica: Replica): Unfitness | null {
+export function unfitness(me: Sentinel, master: Master, replica: Replica): IneligibleReason | null {
   const { pingPeriod, infoPeriod } = me.state.periods;
   const now = nowMs(me);
   const isMasterDown = has(master, Flag.sDown);

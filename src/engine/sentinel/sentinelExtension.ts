@@ -75,12 +75,12 @@ export function inSentinelMode(server: readonly ServerExtension[]): readonly Ser
       debug: [],
       configs: [],
     }));
-  const configs = server.flatMap((extension) => extension.configs ?? []).map(openToAll);
+  const configs = server.flatMap((extension) => extension.configs ?? []).map(withoutProtectedMode);
   return [{ name: 'directives', configs }, ...parts, sentinelExtension];
 }
 
 /** Source: redis 7.0.15, sentinel.c, initSentinelConfig. */
-function openToAll(row: ConfigSpec): ConfigSpec {
+function withoutProtectedMode(row: ConfigSpec): ConfigSpec {
   return row.name === 'protected-mode' ? { ...row, initial: 'no' } : row;
 }
 

@@ -81,7 +81,7 @@ export function votesNeeded(master: Master): number {
 }
 
 /** How long a candidate waits for votes. */
-export function electionPatienceMs({ state }: Sentinel, { failoverTimeoutMs }: Master): number {
+export function electionTimeoutMs({ state }: Sentinel, { failoverTimeoutMs }: Master): number {
   return Math.min(state.periods.electionTimeout, failoverTimeoutMs);
 }
 

@@ -4,9 +4,9 @@
  * This is plain data. Commands wait in `queue` while the client is blocked or postponed, and
  * replies wait in `output` until the loop sleeps.
  */
-import { laidOut } from '../../base/stateCopy.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { Command, CommandFlag } from './Command.ts';
-import type { OutsideEnds } from './OutsideEnds.ts';
+import type { ExternalBuffers } from './ExternalBuffers.ts';
 import type { Reply } from './Reply.ts';
 import type { Silence } from './silence.ts';
 
@@ -78,7 +78,7 @@ export interface Client {
   /** Commands that have been received but not yet executed. */
   queue: Command[];
   /** The byte buffers of an external client; null for simulated clients. */
-  outside: OutsideEnds | null;
+  outside: ExternalBuffers | null;
   output: Reply[];
   outputBytes: number;
   /** Whether the client is in the server's list of clients with pending output. */
@@ -113,7 +113,7 @@ export interface Client {
 export const AOF_CLIENT_ID = 0;
 
 export function createClient(id: number, socket: number, nowUs: number): Client {
-  return laidOut({
+  return withCopyLayout({
     id,
     socket,
     kind: 'normal',

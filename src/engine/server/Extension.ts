@@ -42,7 +42,7 @@ export type Held = typeof HELD;
  */
 export type Gate = (call: Call, spec: CommandSpec) => ErrorReply | Held | null;
 
-export interface PlacedGate {
+export interface OrderedGate {
   readonly at: number;
   readonly gate: Gate;
   /**
@@ -104,7 +104,7 @@ export const CronOrder = {
 export type ServerStep = (world: World, server: ServerState) => void;
 
 /** A hook with its position within a phase. */
-export interface PlacedStep {
+export interface OrderedStep {
   readonly at: number;
   readonly step: ServerStep;
   /**
@@ -120,7 +120,7 @@ export interface PlacedStep {
   readonly mindsCommands?: true;
 }
 
-export interface CronStep extends PlacedStep {
+export interface CronStep extends OrderedStep {
   /** The step only has work in ticks of this period (`isPeriod`) and is idle in between. */
   readonly everyMs?: number;
 }
@@ -157,8 +157,8 @@ export interface ServerExtension {
   readonly boot?: ServerStep;
   /** Called when the data file has been loaded at startup, before any client is served. */
   readonly onBootLoaded?: ServerStep;
-  readonly gates?: readonly PlacedGate[];
-  readonly beforeSleep?: readonly PlacedStep[];
+  readonly gates?: readonly OrderedGate[];
+  readonly beforeSleep?: readonly OrderedStep[];
   readonly cron?: readonly CronStep[];
   /** `onSocket` is called when a socket with one of these roles has events (`SocketBit`s). */
   readonly roles?: readonly number[];

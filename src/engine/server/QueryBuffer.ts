@@ -7,7 +7,7 @@
  * processMultibulkBuffer (multibulklen, bulklen).
  */
 import { ownCopy } from '../../base/ownCopy.ts';
-import { createQueryRoom, type QueryRoom } from './clientBuffers.ts';
+import { createQueryRoom, type QueryBufferUsage } from './clientBuffers.ts';
 
 export interface QueryBuffer {
   /** The bytes that were received but not yet parsed are `text` from index `at`. */
@@ -28,7 +28,7 @@ export interface QueryBuffer {
   crumbs: string[];
   gatheredBytes: number;
   /** The memory that this buffer would take in a real server. */
-  room: QueryRoom;
+  room: QueryBufferUsage;
 }
 
 /** An incomplete argument of at least this length is collected in pieces. */
@@ -37,8 +37,8 @@ const GATHER_BYTES_MIN = 1024;
  * This many small fragments are joined into one piece, so that an argument that arrives byte by
  * byte does not cost one object per byte.
  */
-const CRUMBS_MAX = 1024;
-const CRUMB_BYTES_MAX = 1024;
+const FRAGMENTS_MAX = 1024;
+const FRAGMENT_BYTES_MAX = 1024;
 
 export function createQueryBuffer(): QueryBuffer {
   return {
@@ -85,10 +85,10 @@ function isGathering(query: QueryBuffer): boolean {
 
 function gather(query: QueryBuffer, bytes: string): void {
   query.gatheredBytes += bytes.length;
-  if (bytes.length > CRUMB_BYTES_MAX) {
+  if (bytes.length > FRAGMENT_BYTES_MAX) {
     sweepCrumbs(query);
     query.pieces.push(bytes);
-  } else if (query.crumbs.push(bytes) === CRUMBS_MAX) sweepCrumbs(query);
+  } else if (query.crumbs.push(bytes) === FRAGMENTS_MAX) sweepCrumbs(query);
 }
 
 function sweepCrumbs(query: QueryBuffer): void {
@@ -101,7 +101,7 @@ function sweepCrumbs(query: QueryBuffer): void {
  * Consumes the argument of `wordBytes` bytes at `at` and its CRLF. Returns null if it is
  * incomplete.
  */
-export function takeWord(query: QueryBuffer): string | null {
+export function takeArgument(query: QueryBuffer): string | null {
   const { wordBytes } = query;
   if (query.gatheredBytes > 0) return takeGathered(query);
   const end = query.at + wordBytes;

@@ -40,17 +40,17 @@ export type TimeoutReply = (world: World, server: ServerState, client: Client) =
 const timeoutReplies = new Map<string, TimeoutReply>();
 
 /** Registers the timeout reply for clients blocked for this reason. The default is a null array. */
-export function answerTimeouts(kind: string, reply: TimeoutReply): void {
+export function registerTimeoutReply(kind: string, reply: TimeoutReply): void {
   timeoutReplies.set(kind, reply);
 }
 
 /** Called when a client stops waiting for any reason. Its `blocked` field is still set. */
-export type WaitEnd = (server: ServerState, client: Client) => void;
+export type UnblockHook = (server: ServerState, client: Client) => void;
 
-const waitEnds = new Map<string, WaitEnd>();
+const waitEnds = new Map<string, UnblockHook>();
 
 /** Registers the cleanup that runs when a client blocked for this reason stops waiting. */
-export function afterWait(kind: string, end: WaitEnd): void {
+export function registerUnblockHook(kind: string, end: UnblockHook): void {
   waitEnds.set(kind, end);
 }
 
@@ -178,7 +178,7 @@ const queueRunners = new Map<string, QueueRunner>();
  * Registers the function that runs the queued commands of an unblocked client of this kind. By
  * default they run like those of any client.
  */
-export function runQueuesWith(kind: string, run: QueueRunner): void {
+export function registerQueueRunner(kind: string, run: QueueRunner): void {
   queueRunners.set(kind, run);
 }
 

@@ -18,7 +18,7 @@ const RECENT_S = 8;
  * CLIENTS_CRON_MIN_ITERATIONS: at least this many clients are checked per tick, and all of them
  * within a second.
  */
-const LOOKS_MIN = 5;
+const CLIENTS_PER_TICK_MIN = 5;
 /** Seconds since the client last sent or received anything, as shown by CLIENT LIST. */
 export function idleSeconds(server: ServerState, client: Client): number {
   return Math.floor(serverNowUs(server) / 1e6) - Math.floor(client.lastInteractionUs / 1e6);
@@ -27,7 +27,10 @@ export function idleSeconds(server: ServerState, client: Client): number {
 /** Cron step. */
 export function resizeBuffers(world: World, server: ServerState): void {
   const { unsettled } = server.buffers;
-  const looks = Math.max(LOOKS_MIN, Math.floor((server.clients.size * server.tickMs) / 1000));
+  const looks = Math.max(
+    CLIENTS_PER_TICK_MIN,
+    Math.floor((server.clients.size * server.tickMs) / 1000),
+  );
   for (const id of [...unsettled].slice(0, looks)) {
     const client = server.clients.get(id);
     // A client whose buffers must be checked again goes to the end of the queue.

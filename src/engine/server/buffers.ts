@@ -64,7 +64,7 @@ export function setOutput(server: ServerState, client: Client, bytes: number): v
 }
 
 /** Overhead of one argument of an incomplete command: an object, a header and a pointer. */
-const WORD_BYTES = 32;
+const ARGUMENT_OVERHEAD_BYTES = 32;
 
 /**
  * Updates the totals after the query buffer or the arguments of an incomplete command may have
@@ -73,7 +73,8 @@ const WORD_BYTES = 32;
 export function queryResized(server: ServerState, client: Client, query: QueryBuffer): void {
   const { buffers } = server;
   const { room, wordsLeft, argv, commandBytes } = query;
-  const bytes = room.allocated + (wordsLeft > 0 ? commandBytes + argv.length * WORD_BYTES : 0);
+  const bytes =
+    room.allocated + (wordsLeft > 0 ? commandBytes + argv.length * ARGUMENT_OVERHEAD_BYTES : 0);
   buffers.queryBytes += bytes - room.counted;
   room.counted = bytes;
   if (buffers.touched !== null) buffers.touched.add(client.id);

@@ -9,7 +9,7 @@
  */
 import { allocated } from '../keyspace/memory.ts';
 
-export interface QueryRoom {
+export interface QueryBufferUsage {
   /** Bytes in use: received and not yet trimmed from the buffer. */
   length: number;
   /** Capacity in bytes. */
@@ -25,7 +25,7 @@ export interface QueryRoom {
   isWordAlone: boolean;
 }
 
-export interface ReplyRoom {
+export interface ReplyBufferUsage {
   room: number;
   /** Peak usage since the last reset, and the time of that reset in wall-clock ms. */
   peak: number;
@@ -36,7 +36,7 @@ export interface ReplyRoom {
 export const EMPTY_QUERY_BYTES = 8;
 /** PROTO_IOBUF_LEN, PROTO_MBULK_BIG_ARG, PROTO_RESIZE_THRESHOLD. */
 const READ_BYTES = 16_384;
-const BIG_WORD_BYTES = 32_768;
+const BIG_ARGUMENT_BYTES = 32_768;
 const LARGE_BYTES = 32_768;
 /**
  * The query buffer keeps up to `SPARE_BYTES` unused, and more for `IDLE_S` seconds after a read.
@@ -61,7 +61,7 @@ export function listedReplies(bytes: number): { nodes: number; bytes: number } {
   return { nodes, bytes: nodes * (NODE_BYTES + NODE_RECORD_BYTES) };
 }
 
-export function createQueryRoom(): QueryRoom {
+export function createQueryRoom(): QueryBufferUsage {
   return {
     length: 0,
     room: 4,
@@ -73,7 +73,7 @@ export function createQueryRoom(): QueryRoom {
   };
 }
 
-export function createReplyRoom(): ReplyRoom {
+export function createReplyRoom(): ReplyBufferUsage {
   return { room: REPLY_BYTES, peak: REPLY_BYTES, peakMs: 0 };
 }
 
@@ -83,7 +83,7 @@ function headerBytes(length: number): number {
 }
 
 /** Allocates a string of `bytes` bytes, which can use all the space that the allocator returns. */
-function allocate(query: QueryRoom, bytes: number, header: number): void {
+function allocate(query: QueryBufferUsage, bytes: number, header: number): void {
   query.header = header;
   query.allocated = allocated(header + bytes + 1);
   const most = header === 3 ? 255 : header === 5 ? 65_535 : Infinity;
@@ -91,7 +91,7 @@ function allocate(query: QueryRoom, bytes: number, header: number): void {
 }
 
 /** Ensures capacity for `more` bytes. With `isGreedy`, it grows to twice the required size. */
-function makeRoom(query: QueryRoom, more: number, isGreedy: boolean): void {
+function ensureCapacity(query: QueryBufferUsage, more: number, isGreedy: boolean): void {
   if (query.room - query.length >= more) return;
   let bytes = query.length + more;
   if (isGreedy) bytes += Math.min(bytes, GREEDY_BYTES_MAX);
@@ -103,11 +103,11 @@ function makeRoom(query: QueryRoom, more: number, isGreedy: boolean): void {
  *
  * @param wordBytes the length of the argument being read, or -1 if unknown
  */
-export function noteRead(query: QueryRoom, bytes: number, wordBytes: number): void {
-  if (wordBytes >= BIG_WORD_BYTES) {
+export function noteRead(query: QueryBufferUsage, bytes: number, wordBytes: number): void {
+  if (wordBytes >= BIG_ARGUMENT_BYTES) {
     const left = wordBytes + 2 - query.length;
-    makeRoom(query, left > 0 ? left : READ_BYTES, false);
-  } else makeRoom(query, READ_BYTES, query.room >= READ_BYTES);
+    ensureCapacity(query, left > 0 ? left : READ_BYTES, false);
+  } else ensureCapacity(query, READ_BYTES, query.room >= READ_BYTES);
   query.length += bytes;
   query.peak = Math.max(query.peak, query.length);
 }
@@ -117,18 +117,22 @@ export function noteRead(query: QueryRoom, bytes: number, wordBytes: number): vo
  *
  * @param unparsed the bytes that follow it in the buffer
  */
-export function noteWordLength(query: QueryRoom, wordBytes: number, unparsed: number): void {
-  query.isWordAlone = wordBytes >= BIG_WORD_BYTES && unparsed <= wordBytes + 2;
+export function noteArgumentLength(
+  query: QueryBufferUsage,
+  wordBytes: number,
+  unparsed: number,
+): void {
+  query.isWordAlone = wordBytes >= BIG_ARGUMENT_BYTES && unparsed <= wordBytes + 2;
   if (!query.isWordAlone) return;
   query.length = unparsed;
-  makeRoom(query, wordBytes + 2 - unparsed, false);
+  ensureCapacity(query, wordBytes + 2 - unparsed, false);
 }
 
 /**
  * Called after an argument was read. If it filled the buffer alone, it takes over the buffer and a
  * new one of the same size is allocated.
  */
-export function noteWord(query: QueryRoom, wordBytes: number, unparsed: number): void {
+export function noteArgument(query: QueryBufferUsage, wordBytes: number, unparsed: number): void {
   if (!query.isWordAlone) return;
   query.isWordAlone = false;
   query.length = unparsed;
@@ -136,7 +140,7 @@ export function noteWord(query: QueryRoom, wordBytes: number, unparsed: number):
 }
 
 /** Trims the parsed bytes once all complete commands have been executed. */
-export function cutParsed(query: QueryRoom, unparsed: number): void {
+export function trimParsed(query: QueryBufferUsage, unparsed: number): void {
   query.length = unparsed;
 }
 
@@ -145,13 +149,13 @@ export function cutParsed(query: QueryRoom, unparsed: number): void {
  *
  * @param outputBytes all output that is waiting to be sent
  */
-export function noteReply(replies: ReplyRoom, outputBytes: number): void {
+export function noteReply(replies: ReplyBufferUsage, outputBytes: number): void {
   const used = Math.min(replies.room, outputBytes);
   if (used > replies.peak) replies.peak = used;
 }
 
 /** The cron's check of the query buffer. */
-export function resizeQuery(query: QueryRoom, idleS: number, wordBytes: number): void {
+export function resizeQuery(query: QueryBufferUsage, idleS: number, wordBytes: number): void {
   const inUse = Math.max(query.length, wordBytes);
   if (query.room - query.length > SPARE_BYTES) {
     if (idleS > IDLE_S) shrink(query, query.length);
@@ -162,7 +166,7 @@ export function resizeQuery(query: QueryRoom, idleS: number, wordBytes: number):
 }
 
 /** A large string that shrinks only a little keeps its header type. */
-function shrink(query: QueryRoom, bytes: number): void {
+function shrink(query: QueryBufferUsage, bytes: number): void {
   const fitting = headerBytes(bytes);
   const keeps = fitting === query.header || (fitting < query.header && fitting > 3);
   if (!keeps) query.header = fitting;
@@ -181,7 +185,7 @@ export interface ReplyResizing {
  * The cron's check of the reply buffer: halves it if half is enough, and doubles it if it was full.
  */
 export function resizeReplies(
-  replies: ReplyRoom,
+  replies: ReplyBufferUsage,
   outputBytes: number,
   nowMs: number,
   { isOn, peakResetMs }: ReplyResizing,
@@ -199,7 +203,7 @@ export function resizeReplies(
 }
 
 /** Whether the cron can skip this client until something is read or sent. */
-export function isSettled(query: QueryRoom, replies: ReplyRoom): boolean {
+export function isSettled(query: QueryBufferUsage, replies: ReplyBufferUsage): boolean {
   if (query.room - query.length > SPARE_BYTES) return false;
   return replies.room / 2 < REPLY_BYTES_MIN && replies.peak < replies.room;
 }

@@ -5,7 +5,7 @@
  * connection's number. Source: redis 7.0.15, networking.c, catClientInfoString, getClientType.
  */
 import type { World } from '../kernel/World.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { peerHost, peerSocket } from '../network/sockets.ts';
 import { idleSeconds } from './bufferCron.ts';
 import type { Client } from './Client.ts';
@@ -37,7 +37,7 @@ export function clientAddress(world: World, client: Client): string {
  * port.
  */
 function peerPort(world: World, { kind, socket }: Client): number {
-  const peer = world.net.words[peerSocket(socket) * SOCKET_WORDS + Word.process] as number;
+  const peer = world.net.words[peerSocket(socket) * SOCKET_FIELDS + SocketField.process] as number;
   const listens = kind === 'master' ? world.processes[peer]?.port : undefined;
   return listens ?? madeUpPort(socket);
 }

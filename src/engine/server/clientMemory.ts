@@ -16,19 +16,19 @@ import { serverNowUs, type ServerState } from './ServerState.ts';
 /** The size of the client structure. */
 const RECORD_BYTES = 768;
 /** The query buffer: its capacity for one read, and the size that the allocator returns for it. */
-const QUERY_ROOM_BYTES = 20_474;
+const QUERY_CAPACITY_BYTES = 20_474;
 const QUERY_BYTES = 20_480;
 /** The query buffer is freed after this much idle time. */
 const QUERY_IDLE_S = 2;
 /** The size of the reply buffer initially, and after the cron has checked the client. */
 const REPLY_BYTES = 16_384;
 const SMALL_REPLY_BYTES = 1_024;
-const FIRST_LOOK_US = 100_000;
+const FIRST_CRON_CHECK_US = 100_000;
 /**
  * The sizes of an argument pointer, a queued command, a watched key and a channel or pattern
  * subscription.
  */
-const WORD_BYTES = 8;
+const ARGUMENT_POINTER_BYTES = 8;
 const QUEUED_BYTES = 24;
 const WATCH_BYTES = 56;
 const SUBSCRIPTION_BYTES = 24;
@@ -37,7 +37,7 @@ const SUBSCRIPTION_BYTES = 24;
  * full.
  */
 const SLOTS_MIN = 4;
-const USED_SHARE = 0.63;
+const USED_FRACTION = 0.63;
 
 /**
  * The values by their CLIENT LIST field names and in its order. All except `oll` are in bytes.
@@ -47,7 +47,7 @@ const USED_SHARE = 0.63;
 export function clientMemory(
   server: ServerState,
   client: Client,
-  argv: readonly string[] = unfinishedWords(client),
+  argv: readonly string[] = pendingArguments(client),
 ): Readonly<Record<string, number>> {
   const query = queryMemory(server, client, argv);
   const replies = replyRoom(server, client);
@@ -75,7 +75,7 @@ export function clientMemory(
 /**
  * The arguments of a blocked command, or of a command that an external client has only partly sent.
  */
-function unfinishedWords(client: Client): readonly string[] {
+function pendingArguments(client: Client): readonly string[] {
   const { blocked, outside } = client;
   const postponed = postponedCommand(client);
   if (postponed !== null) return postponed.argv;
@@ -100,7 +100,7 @@ function queryMemory(server: ServerState, client: Client, argv: readonly string[
   const length = Math.max(running, queued);
   if (length === 0 && idleSeconds(server, client) > QUERY_IDLE_S)
     return { length: 0, free: 0, allocated: EMPTY_QUERY_BYTES };
-  const free = Math.max(0, QUERY_ROOM_BYTES - length);
+  const free = Math.max(0, QUERY_CAPACITY_BYTES - length);
   return { length, free, allocated: Math.max(QUERY_BYTES, length) };
 }
 
@@ -109,7 +109,7 @@ function replyRoom(
   client: Client,
 ): { readonly room: number; readonly peak: number } {
   if (client.outside !== null) return client.outside.replies;
-  const isFresh = serverNowUs(server) - client.createdUs < FIRST_LOOK_US;
+  const isFresh = serverNowUs(server) - client.createdUs < FIRST_CRON_CHECK_US;
   return isFresh ? { room: REPLY_BYTES, peak: REPLY_BYTES } : { room: SMALL_REPLY_BYTES, peak: 0 };
 }
 
@@ -118,7 +118,7 @@ function wordBytes(argv: readonly string[]): number {
 }
 
 function argvMemory(argv: readonly string[]): number {
-  return wordBytes(argv) + argv.length * WORD_BYTES;
+  return wordBytes(argv) + argv.length * ARGUMENT_POINTER_BYTES;
 }
 
 /** The array of queued commands has a capacity of 2, 4, 8, … */
@@ -133,7 +133,7 @@ function subscriptionBytes({ subscriptions }: Client): number {
   const { channels, patterns, shardChannels } = subscriptions;
   const tables = tableSlots(channels.size) + tableSlots(shardChannels.size);
   const all = channels.size + patterns.size + shardChannels.size;
-  return SUBSCRIPTION_BYTES * all + WORD_BYTES * tables;
+  return SUBSCRIPTION_BYTES * all + ARGUMENT_POINTER_BYTES * tables;
 }
 
 /**
@@ -143,6 +143,6 @@ function subscriptionBytes({ subscriptions }: Client): number {
 function tableSlots(entries: number): number {
   if (entries <= SLOTS_MIN) return entries === 0 ? 0 : SLOTS_MIN;
   const before = 2 ** (31 - Math.clz32(entries - 1));
-  const isMoving = entries <= before + Math.round(before * USED_SHARE);
+  const isMoving = entries <= before + Math.round(before * USED_FRACTION);
   return 2 * before + (isMoving ? before : 0);
 }

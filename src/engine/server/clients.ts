@@ -7,7 +7,7 @@
  */
 import { afterFailure } from '../kernel/failure.ts';
 import type { World } from '../kernel/World.ts';
-import { SocketBit, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SocketBit, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { closeSocket, hasUnread, isOpen, raise, readSegments } from '../network/sockets.ts';
 import { canSend, send } from '../network/transmit.ts';
 import { setOutput } from './buffers.ts';
@@ -19,8 +19,12 @@ import { SocketRole } from './Extension.ts';
 import { kitOf } from './kit.ts';
 import { machineProfile } from './MachineProfile.ts';
 import { ownLinks } from './ownLinks.ts';
-import { drainBytes, noteEmptyLine, takeBytes, writePieces } from './outsideClient.ts';
-import { outsideEnds, type BytesPayload, type OutsideEnds } from './OutsideEnds.ts';
+import { drainBytes, noteEmptyLine, takeBytes, writeToExternalClient } from './externalClient.ts';
+import {
+  createExternalBuffers,
+  type BytesPayload,
+  type ExternalBuffers,
+} from './ExternalBuffers.ts';
 import type { Reply } from './Reply.ts';
 import { replyBytes } from './replyBytes.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
@@ -45,11 +49,11 @@ export function acceptClient(world: World, server: ServerState, socket: number):
     return rejectClient(world, server, socket, tooMany(server));
   const client = createClient(server.nextClientId++, socket, serverNowUs(server));
   client.authenticated = !server.needsLogin;
-  client.outside = outsideEnds(world, socket);
+  client.outside = createExternalBuffers(world, socket);
   if (client.outside !== null) server.buffers.unsettled.add(client.id);
   server.clients.set(client.id, client);
-  world.net.words[socket * SOCKET_WORDS + Word.role] = SocketRole.client;
-  world.net.words[socket * SOCKET_WORDS + Word.ref] = client.id;
+  world.net.words[socket * SOCKET_FIELDS + SocketField.role] = SocketRole.client;
+  world.net.words[socket * SOCKET_FIELDS + SocketField.ref] = client.id;
   if (hasUnread(world.net, socket)) raise(world, socket, 0);
 }
 
@@ -85,7 +89,9 @@ export function onClientSocket(
   socket: number,
   bits: number,
 ): void {
-  const client = server.clients.get(world.net.words[socket * SOCKET_WORDS + Word.ref] as number);
+  const client = server.clients.get(
+    world.net.words[socket * SOCKET_FIELDS + SocketField.ref] as number,
+  );
   if (client === undefined || client.socket !== socket) return;
   if ((bits & SocketBit.reset) !== 0) return closeRead(world, server, client);
   if ((bits & SocketBit.writable) !== 0) writeReplies(world, server, client);
@@ -110,7 +116,7 @@ function readCommands(world: World, server: ServerState, client: Client): void {
   const bytes =
     client.outside === null
       ? readSegments(world, client.socket, READ_BYTES, takeCommands)
-      : readOutside(world, server, client, client.outside);
+      : readExternal(world, server, client, client.outside);
   client.lastInteractionUs = serverNowUs(server);
   server.stats.netInputBytes += bytes;
   drainQueue(world, server, client);
@@ -120,11 +126,11 @@ function readCommands(world: World, server: ServerState, client: Client): void {
  * A separate function, so that other clients do not pay for the variables that its closure
  * captures.
  */
-function readOutside(
+function readExternal(
   world: World,
   server: ServerState,
   client: Client,
-  outside: OutsideEnds,
+  outside: ExternalBuffers,
 ): number {
   return readSegments(world, client.socket, READ_BYTES, (payload) =>
     takeBytes(world, server, client, outside, (payload as BytesPayload).bytes),
@@ -207,14 +213,14 @@ export function writeStreamsWith(kind: ClientKind, write: StreamWriter): void {
 function writeReplies(world: World, server: ServerState, client: Client): void {
   server.stats.writes++;
   if (client.outside !== null && !client.closeAsap)
-    writePieces(world, server, client, client.outside);
+    writeToExternalClient(world, server, client, client.outside);
   if (client.output.length > 0 && !client.closeAsap && canSend(world.net, client.socket)) {
     server.cpuUs += machineProfile(server.machine).writeUs;
     const payload: ReplyPayload = { replies: client.output };
     send(world, client.socket, client.outputBytes, payload, serverNowUs(server));
     server.stats.netOutputBytes += client.outputBytes;
     client.lastInteractionUs = serverNowUs(server);
-    client.output = NOTHING;
+    client.output = NO_OUTPUT;
     setOutput(server, client, 0);
   }
   if (client.kind !== 'normal' && !client.closeAsap) {
@@ -225,7 +231,7 @@ function writeReplies(world: World, server: ServerState, client: Client): void {
 }
 
 /** The empty array shared by all clients without output. It is never appended to (`putOutput`). */
-const NOTHING: Reply[] = [];
+const NO_OUTPUT: Reply[] = [];
 
 /** Closes a connection and removes the client. */
 export function closeClient(world: World, server: ServerState, client: Client): void {

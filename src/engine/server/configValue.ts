@@ -70,14 +70,15 @@ function parseNumber(spec: ConfigSpec, value: string): Result<string> {
 
 function parseSize(spec: ConfigSpec, value: string): Result<string> {
   const bytes = parseMemory(value);
-  if (spec.percentMax !== undefined) return parseShare(spec, value, bytes, spec.percentMax);
+  if (spec.percentMax !== undefined)
+    return parseBytesOrPercent(spec, value, bytes, spec.percentMax);
   return bytes === null ? fail('argument must be a memory value') : inBounds(spec, bytes);
 }
 
 /**
  * Parses bytes or a percentage. In the 64-bit value, a percentage is stored as a negative number.
  */
-function parseShare(
+function parseBytesOrPercent(
   spec: ConfigSpec,
   value: string,
   bytes: bigint | null,

@@ -10,7 +10,7 @@
  * not shown then. Source: redis 7.0.15, server.c, call, incrCommandStatsOnError,
  * updateCommandLatencyHistogram; hdr_histogram.c.
  */
-import { laidOut } from '../../base/stateCopy.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { CommandSpec } from './CommandSpec.ts';
 import type { CallStats } from './CallStats.ts';
 import type { ServerState } from './ServerState.ts';
@@ -33,7 +33,7 @@ const NOT_IN_TABLE = 0;
 /** Fills the array up to `index`, so that it has no holes. */
 function freshStats(calls: (CallStats | null)[], index: number, name: string): CallStats {
   while (calls.length <= index) calls.push(null);
-  return laidOut({
+  return withCopyLayout({
     name,
     calls: 0,
     us: 0,

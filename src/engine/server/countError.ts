@@ -10,7 +10,7 @@ import type { ErrorReply } from './Reply.ts';
 import { logAt, serverNowUs, type ServerState } from './ServerState.ts';
 
 /** Redis logs its predefined errors exactly as sent, and other errors without `-ERR `. */
-const READY_MADE: ReadonlySet<ErrorReply> = new Set(Object.values(Errors));
+const PREDEFINED_ERRORS: ReadonlySet<ErrorReply> = new Set(Object.values(Errors));
 
 const counted = new WeakSet<ErrorReply>();
 
@@ -37,7 +37,7 @@ export function countError(server: ServerState, client: Client, reply: ErrorRepl
 function tellOfDisagreement(server: ServerState, client: Client, reply: ErrorReply): void {
   const [from, to] = endsOf(client);
   const { error } = reply;
-  const isPlain = error.startsWith('ERR ') && !READY_MADE.has(reply);
+  const isPlain = error.startsWith('ERR ') && !PREDEFINED_ERRORS.has(reply);
   const shown = isPlain ? error.slice('ERR '.length) : `-${error}`;
   const name = client.lastCommand === NO_COMMAND ? '<unknown>' : client.lastCommand;
   server.stats.unexpectedErrorReplies++;

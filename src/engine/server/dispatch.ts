@@ -45,7 +45,7 @@ const NOT_QUEUED: ReadonlySet<string> = new Set([
  */
 const LOOKUPS = 256;
 
-function lookupPlace(word: string): number {
+function lookupIndex(word: string): number {
   const last = word.length - 1;
   return (word.charCodeAt(0) * 7 + word.charCodeAt(last) * 31 + last) & (LOOKUPS - 1);
 }
@@ -61,7 +61,7 @@ export function findCommand(
   table: ServerKit = kit,
 ): CommandSpec | ErrorReply {
   const word = argv[0] ?? '';
-  const known = table.lookups[lookupPlace(word)];
+  const known = table.lookups[lookupIndex(word)];
   const found = known?.word === word ? known : lookUp(table, word);
   if (found === undefined) return unknownCommand(argv);
   if (found.subcommands === null || argv.length < 2) return found.spec;
@@ -91,7 +91,7 @@ function lookUp({ commands, lookups }: ServerKit, word: string): Lookup | undefi
   }
   const found: Lookup = { word, spec, subcommands: subcommands.size > 0 ? subcommands : null };
   while (lookups.length < LOOKUPS) lookups.push(undefined);
-  lookups[lookupPlace(word)] = found;
+  lookups[lookupIndex(word)] = found;
   return found;
 }
 
@@ -122,12 +122,12 @@ function processCommand(world: World, server: ServerState, client: Client, comma
   const kitHere = kitOf(server);
   const found = server.renamed === null ? findCommand(argv, kitHere) : commandOf(server, argv);
   client.lastCommand = 'error' in found ? NO_COMMAND : found.name;
-  if ('error' in found) return refuse(call, found);
-  if (!arityFits(found, argv.length)) return refuse(call, wrongArity(found.name), found);
+  if ('error' in found) return rejectCommand(call, found);
+  if (!arityFits(found, argv.length)) return rejectCommand(call, wrongArity(found.name), found);
   const judged = found.rowFor?.(call) ?? found;
   const refusal = passGates(kitHere.gateRow, call, judged);
   if (refusal !== null) {
-    if ('error' in refusal) refuse(call, refusal, found);
+    if ('error' in refusal) rejectCommand(call, refusal, found);
     return;
   }
   if (client.multi !== null && !NOT_QUEUED.has(found.name)) {
@@ -164,7 +164,7 @@ export function runIfPlain(
   client.lastCommand = spec.name;
   const refusal = passFewGates(kit.constantGates, call, spec);
   if (refusal === null) executePlain(call, spec, startCpuUs);
-  else refuse(call, refusal as ErrorReply, spec);
+  else rejectCommand(call, refusal as ErrorReply, spec);
   return true;
 }
 
@@ -195,7 +195,7 @@ const ROUTING = /^(MOVED|ASK|TRYAGAIN|CROSSSLOT|CLUSTERDOWN) /;
  * A rejected command marks an open transaction as failed, and a rejected EXEC discards it. Source:
  * redis 7.0.15, server.c, rejectCommand; multi.c, execCommandAbort.
  */
-function refuse(call: Call, refusal: ErrorReply, spec?: CommandSpec): void {
+function rejectCommand(call: Call, refusal: ErrorReply, spec?: CommandSpec): void {
   const { server, client } = call;
   if (spec !== undefined) countRejected(server, spec);
   let reply = refusal;

@@ -34,19 +34,19 @@ export function wrongArity(name: string): ErrorReply {
 export function unknownCommand(argv: readonly string[]): ErrorReply {
   let args = '';
   for (let i = 1; i < argv.length && args.length < 128; i++) {
-    args += `'${oneLine(shownWord(argv[i] as string, 128 - args.length))}' `;
+    args += `'${oneLine(printableArgument(argv[i] as string, 128 - args.length))}' `;
   }
-  const name = oneLine(shownWord(argv[0] as string, 128));
+  const name = oneLine(printableArgument(argv[0] as string, 128));
   return { error: `ERR unknown command '${name}', with args beginning with: ${args}` };
 }
 
 export function unknownSubcommand(parent: string, name: string): ErrorReply {
-  const shown = oneLine(shownWord(name, 128));
+  const shown = oneLine(printableArgument(name, 128));
   return { error: `ERR unknown subcommand '${shown}'. Try ${parent.toUpperCase()} HELP.` };
 }
 
 /** A client's argument as an error prints it: up to its first zero byte, like a C string. */
-export function shownWord(word: string, bytesMax = Infinity): string {
+export function printableArgument(word: string, bytesMax = Infinity): string {
   return cString(word).slice(0, bytesMax);
 }
 

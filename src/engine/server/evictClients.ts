@@ -48,7 +48,7 @@ function limitBytes(server: ServerState): number {
 }
 
 /** Starts or stops tracking the memory usage of clients after the directive was set. */
-export function weighClients(server: ServerState): void {
+export function updateClientEvictionConfig(server: ServerState): void {
   const { buffers, eviction } = server;
   if (configNumber(server, 'maxmemory-clients') === 0) {
     buffers.touched = null;
@@ -70,7 +70,7 @@ export function evictClients(world: World, server: ServerState): void {
   for (const id of touched) {
     const client = server.clients.get(id);
     // Clients that cannot be evicted are only measured by the cron.
-    if (client !== undefined && isEvictable(client)) weigh(server, clients, client);
+    if (client !== undefined && isEvictable(client)) measureClient(server, clients, client);
   }
   touched.clear();
   const limit = limitBytes(server);
@@ -78,12 +78,12 @@ export function evictClients(world: World, server: ServerState): void {
 }
 
 /** Cron step. */
-export function weighAll(server: ServerState): void {
+export function measureAllClients(server: ServerState): void {
   const { clients } = server.eviction;
   if (clients === null) return;
   for (const client of server.clients.values()) {
     const type = clientType(client);
-    if (type === 'normal' || type === 'pubsub') weigh(server, clients, client);
+    if (type === 'normal' || type === 'pubsub') measureClient(server, clients, client);
     else forgetUsage(server, client);
   }
 }
@@ -93,7 +93,7 @@ function isEvictable(client: Client): boolean {
   return !client.noEvict && (type === 'normal' || type === 'pubsub');
 }
 
-function weigh(server: ServerState, clients: ClientUsage, client: Client): void {
+function measureClient(server: ServerState, clients: ClientUsage, client: Client): void {
   const bytes = clientMemory(server, client)['tot-mem'] ?? 0;
   const bits = bytes < 2 ** 32 ? 32 - Math.clz32(bytes) : BITS_MAX;
   const bucket = Math.max(BITS_MIN, bits);

@@ -25,7 +25,7 @@ export function canBeForced(command: string): boolean {
  *
  * @returns false if none matches, in which case nothing has been done
  */
-export function answerByForce(
+export function replyWithForcedError(
   forced: ForcedError[],
   server: ServerState,
   client: Client,

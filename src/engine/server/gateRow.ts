@@ -19,12 +19,12 @@ export type GateRow = readonly [
   ...[Gate, Gate, Gate, Gate, Gate],
   ...[Gate, Gate, Gate, Gate, Gate],
 ];
-const PLACES = 20;
+const GATE_COUNT = 20;
 
 /** These gates in order, padded with gates that let everything pass. */
 export function gateRow(gates: readonly Gate[]): GateRow {
-  assert(gates.length <= PLACES, 'every gate has a place in passGates');
-  const free = Array.from({ length: PLACES - gates.length }, () => pass);
+  assert(gates.length <= GATE_COUNT, 'every gate has a place in passGates');
+  const free = Array.from({ length: GATE_COUNT - gates.length }, () => pass);
   return [...gates, ...free] as unknown as GateRow;
 }
 

@@ -12,8 +12,8 @@ import type { DebugCommand } from './DebugCommand.ts';
 import type {
   CronStep,
   InfoSection,
-  PlacedGate,
-  PlacedStep,
+  OrderedGate,
+  OrderedStep,
   ServerExtension,
   ServerStep,
 } from './Extension.ts';
@@ -24,7 +24,7 @@ import {
   fewSteps,
   lastSteps,
   stepRow,
-  takeSteps,
+  runStepRow,
   type FewSteps,
   type LastSteps,
   type StepRow,
@@ -39,7 +39,7 @@ export interface Lookup {
 }
 
 /** The steps of one phase, in order, grouped by when they are idle. */
-export interface Phase<Step extends PlacedStep> {
+export interface Phase<Step extends OrderedStep> {
   placed: Step[];
   /** The functions that the loop calls: every step, or functions that call several. */
   all: ServerStep[];
@@ -65,7 +65,7 @@ export interface ServerKit {
   /** Subcommands of DEBUG by name. */
   debug: Map<string, DebugCommand>;
   configs: ConfigTable;
-  gates: PlacedGate[];
+  gates: OrderedGate[];
   /** The same gates, in the form that `passGates` uses. */
   gateRow: GateRow;
   /** Gates that run even when gates are skipped. */
@@ -75,8 +75,8 @@ export interface ServerKit {
    * skipped.
    */
   skipTests: ((server: ServerState) => boolean)[];
-  beforeSleep: Phase<PlacedStep>;
-  /** All before-sleep steps, in the form that `takeSteps` uses. */
+  beforeSleep: Phase<OrderedStep>;
+  /** All before-sleep steps, in the form that `runStepRow` uses. */
   sleepRow: StepRow;
   /** Steps that run after plain commands when gates are skipped. */
   constantSteps: FewSteps;
@@ -137,7 +137,7 @@ function emptyKit(): ServerKit {
   };
 }
 
-function emptyPhase<Step extends PlacedStep>(): Phase<Step> {
+function emptyPhase<Step extends OrderedStep>(): Phase<Step> {
   return { placed: [], all: [], neverIdle: [], lastSteps: lastSteps([]), awake: [], idleTests: [] };
 }
 
@@ -156,7 +156,7 @@ export function assembleServer(
   kit.gateRow = gateRow(kit.gates.map(({ gate }) => gate));
   orderPhase(kit.beforeSleep);
   kit.sleepRow = stepRow(kit.beforeSleep.all);
-  kit.beforeSleep.all = [(world, server) => takeSteps(kit.sleepRow, world, server)];
+  kit.beforeSleep.all = [(world, server) => runStepRow(kit.sleepRow, world, server)];
   sortSkippable(kit);
   orderPhase(kit.cron);
   const periods = kit.cron.placed.map((step) => step.everyMs ?? 0).filter((ms) => ms > 0);
@@ -173,12 +173,12 @@ function sortSkippable(kit: ServerKit): void {
     gates.filter(({ isIdle }) => isIdle === undefined).map(({ gate }) => gate),
   );
   kit.skipTests = [...gates, ...steps].flatMap(({ isIdle }) => isIdle ?? []);
-  const isMinding = ({ isIdle, mindsCommands }: PlacedStep): boolean =>
+  const isMinding = ({ isIdle, mindsCommands }: OrderedStep): boolean =>
     isIdle === undefined || mindsCommands === true;
   kit.constantSteps = fewSteps(beforeSleep.placed.filter(isMinding).map(({ step }) => step));
 }
 
-function orderPhase(phase: Phase<PlacedStep>): void {
+function orderPhase(phase: Phase<OrderedStep>): void {
   phase.placed.sort((a, b) => a.at - b.at);
   for (const placed of phase.placed) {
     phase.all.push(placed.step);

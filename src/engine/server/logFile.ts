@@ -19,7 +19,7 @@ declare module '../kernel/World.ts' {
  * Saves the log of a server that exits. `silent` means that its host lost power, so lines that were
  * not yet written to disk are lost.
  */
-export function leaveLog(world: World, server: ServerState, silent: boolean): void {
+export function saveLogOnExit(world: World, server: ServerState, silent: boolean): void {
   const { host } = world.processes[server.process] as Process;
   const shownUs = world.nowUs + clockErrorUs(world, host);
   const keptUs = silent ? shownUs - WRITE_BACK_US : Infinity;

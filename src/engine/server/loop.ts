@@ -12,9 +12,9 @@
  */
 import { nextUint32 } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
-import { NOT_WAITING, PARCEL, wakeProcess, type Process } from '../kernel/Process.ts';
+import { NOT_WAITING, SOCKETLESS_MESSAGE, wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { SocketBit, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SocketBit, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { hasUnread, isOpen, raise, takeEvents } from '../network/sockets.ts';
 import { markActive, allHold, noteSkippableGates, touch } from './activity.ts';
 import { acceptClient, dropFirst } from './clients.ts';
@@ -51,7 +51,7 @@ export function runServerLoop(world: World, process: Process, socket: number): v
   if ((server.idle & IdlePhase.beforeSleep) !== 0) runSteps(world, server, beforeSleep.neverIdle);
   else if (server.canSkipGates) takeFewSteps(kit.constantSteps, world, server);
   else runSteps(world, server, beforeSleep.all);
-  if ((server.idle & IDLE) === 0 && server.activeUs !== server.loopStartUs) settle(server);
+  if ((server.idle & IDLE) === 0 && server.activeUs !== server.loopStartUs) updateIdleState(server);
   // If a postponed command is now blocked in a system call, the iteration ends when that call
   // returns.
   if (process.awaits === NOT_WAITING) sleep(world, server, process);
@@ -70,7 +70,7 @@ export function processEventsWhileBlocked(
   mustWait: (socket: number) => boolean,
 ): void {
   const process = world.processes[server.process] as Process;
-  const waits = (socket: number): boolean => socket < PARCEL && mustWait(socket);
+  const waits = (socket: number): boolean => socket < SOCKETLESS_MESSAGE && mustWait(socket);
   const served = process.ready.filter((socket) => !waits(socket));
   if (served.length === 0 && server.pendingWrites.length === 0) return;
   process.ready = process.ready.filter(waits);
@@ -130,7 +130,7 @@ export const COUNTED = 8;
  * Determines whether the server is idle now. A Sentinel never is, because each of its ticks has
  * work.
  */
-function settle(server: ServerState): void {
+function updateIdleState(server: ServerState): void {
   if (kitOf(server) !== kit) return;
   const isIdleBeforeSleep = allHold(server, kit.beforeSleep.idleTests);
   const canTickIdle = isIdleBeforeSleep && isIdleInCron(server);
@@ -173,14 +173,16 @@ function handleReady(world: World, server: ServerState, process: Process, socket
 /** Charges the time from the arrival of a segment until the process runs. */
 function chargeWake(world: World, server: ServerState, profile: MachineProfile): void {
   server.cpuUs += profile.wakeUs;
-  if (profile.wakeJitterUs > 0) server.cpuUs += drawWakeJitter(world, server, profile.wakeJitterUs);
+  if (profile.wakeJitterUs > 0)
+    server.cpuUs += sampleWakeJitter(world, server, profile.wakeJitterUs);
 }
 
 export function handleIfOurs(world: World, server: ServerState, socket: number): void {
-  if (socket >= PARCEL) return kit.onParcel?.(world, server, socket - PARCEL);
+  if (socket >= SOCKETLESS_MESSAGE)
+    return kit.onParcel?.(world, server, socket - SOCKETLESS_MESSAGE);
   if (serveRequest(world, server, socket)) return;
   const { net } = world;
-  const owner = net.words[socket * SOCKET_WORDS + Word.process];
+  const owner = net.words[socket * SOCKET_FIELDS + SocketField.process];
   if (owner === server.process && isOpen(net, socket)) handleSocket(world, server, socket);
 }
 
@@ -191,7 +193,7 @@ const EXPONENTIAL = [
 ] as const;
 
 /** Samples the delay that the scheduler adds before the process runs, in µs. */
-export function drawWakeJitter(world: World, server: ServerState, meanUs: number): number {
+export function sampleWakeJitter(world: World, server: ServerState, meanUs: number): number {
   const draw = nextUint32(world.random, server.random) & 31;
   return (meanUs * (EXPONENTIAL[draw] as number)) >> 8;
 }
@@ -216,7 +218,7 @@ function handleSocket(world: World, server: ServerState, socket: number): void {
       raise(world, socket, bits & SocketBit.eof);
     return;
   }
-  const role = net.words[socket * SOCKET_WORDS + Word.role] as number;
+  const role = net.words[socket * SOCKET_FIELDS + SocketField.role] as number;
   if (role !== SocketRole.busIn && role !== SocketRole.busOut) {
     if ((bits & EVENTFUL) !== 0) markActive(server);
     else touch(server);
@@ -226,7 +228,7 @@ function handleSocket(world: World, server: ServerState, socket: number): void {
 
 function accept(world: World, server: ServerState, socket: number): void {
   server.cpuUs += machineProfile(server.machine).acceptUs;
-  const port = world.net.words[socket * SOCKET_WORDS + Word.ref] as number;
+  const port = world.net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;
   for (const take of kitOf(server).onAccept) if (take(world, server, socket, port)) return;
   markActive(server);
   acceptClient(world, server, socket);
@@ -240,7 +242,7 @@ function runCron(world: World, server: ServerState, process: Process): void {
   runSteps(world, server, steps);
   // Periodic steps handle clients and the master link, and may have created work for other steps.
   const mayHaveWork = steps === cron.awake && (server.clients.size > 0 || server.isReplica);
-  if (mayHaveWork && (server.idle & IDLE) !== 0) settle(server);
+  if (mayHaveWork && (server.idle & IDLE) !== 0) updateIdleState(server);
   // An idle server has not been active since its last full check, so only a full tick checks again.
   if (steps === cron.all) noteSkippableGates(server);
   if (isPeriod(server, SECOND_MS)) countCpu(server.stats);
@@ -299,7 +301,7 @@ function runSteps(world: World, server: ServerState, steps: readonly ServerStep[
 function nextPeriodicLoop({ cronLoops, tickMs }: ServerState): number {
   let next = Infinity;
   for (const periodMs of kit.cronPeriods) {
-    const turns = turnsOf(periodMs, tickMs);
+    const turns = ticksPerPeriod(periodMs, tickMs);
     next = Math.min(next, Math.ceil(cronLoops / turns) * turns);
   }
   return next;
@@ -336,10 +338,10 @@ export function onServerTimer(world: World, index: number, incarnation: number):
 /** `run_with_period(ms)`: a phase-locked count of cron ticks, not a time comparison (rule TB2). */
 export function isPeriod({ cronLoops, tickMs }: ServerState, periodMs: number): boolean {
   // Most callers run on every tick, and the modulo would cost more than everything else here.
-  return periodMs <= tickMs || cronLoops % turnsOf(periodMs, tickMs) === 0;
+  return periodMs <= tickMs || cronLoops % ticksPerPeriod(periodMs, tickMs) === 0;
 }
 
 /** The number of ticks in a period. */
-function turnsOf(periodMs: number, tickMs: number): number {
+function ticksPerPeriod(periodMs: number, tickMs: number): number {
   return periodMs <= tickMs ? 1 : Math.floor(periodMs / tickMs);
 }

@@ -36,7 +36,7 @@ export function addPush(server: ServerState, client: Client, reply: Reply): void
 }
 
 function putOutput(server: ServerState, client: Client, reply: Reply): void {
-  if (client.kind === 'replica') return closeRogue(server, client);
+  if (client.kind === 'replica') return closeReplyingReplica(server, client);
   const { outside } = client;
   if (outside === null) {
     // A one-element literal is the smallest array. Pushing onto an empty one allocates seventeen
@@ -59,7 +59,7 @@ function putOutput(server: ServerState, client: Client, reply: Reply): void {
  * Closes a replica that triggered a reply, because the reply would corrupt the replication stream.
  * Source: redis 7.0.15, networking.c, _addReplyToBufferOrList.
  */
-function closeRogue(server: ServerState, client: Client): void {
+function closeReplyingReplica(server: ServerState, client: Client): void {
   const name = client.lastCommand === NO_COMMAND ? '<unknown>' : client.lastCommand;
   const text = `Replica generated a reply to command '${name}', disconnecting it: id=${client.id}`;
   logAt(server, serverNowUs(server), 'warning', text);

@@ -5,9 +5,9 @@
  * continue when more bytes arrive. Source: redis 7.0.15, networking.c, processMultibulkBuffer,
  * processInlineBuffer.
  */
-import { noteWord, noteWordLength } from './clientBuffers.ts';
+import { noteArgument, noteArgumentLength } from './clientBuffers.ts';
 import { commandBytes, type Command } from './Command.ts';
-import { takeWord, unparsedBytes, type QueryBuffer } from './QueryBuffer.ts';
+import { takeArgument, unparsedBytes, type QueryBuffer } from './QueryBuffer.ts';
 import { splitWords } from '../../base/splitWords.ts';
 
 export interface ProtocolError {
@@ -24,8 +24,8 @@ export interface ParseLimits {
 /** PROTO_INLINE_MAX_SIZE: the maximum length of an inline command or a count line. */
 const INLINE_BYTES_MAX = 65_536;
 /** The maximum number of arguments of a command: INT_MAX, or 10 before authentication. */
-const WORDS_MAX = 2_147_483_647;
-const UNAUTHENTICATED_WORDS_MAX = 10;
+const ARGUMENTS_MAX = 2_147_483_647;
+const UNAUTHENTICATED_ARGUMENTS_MAX = 10;
 const UNAUTHENTICATED_BYTES_MAX = 16_384;
 /**
  * The maximum string length of a JavaScript engine. Differs from Redis: with the default
@@ -50,7 +50,7 @@ export function parseCommand(
   query: QueryBuffer,
   limits: ParseLimits,
 ): Command | ProtocolError | null {
-  if (query.wordsLeft > 0) return parseWords(query, limits);
+  if (query.wordsLeft > 0) return parseBulkArguments(query, limits);
   if (query.at >= query.text.length) return null;
   return query.text.charCodeAt(query.at) === ARRAY ? parseArray(query, limits) : parseInline(query);
 }
@@ -61,8 +61,8 @@ function parseArray(query: QueryBuffer, limits: ParseLimits): Command | Protocol
   const lineEnd = findReturn(query);
   if (lineEnd < 0) return tooLong(query, 'too big mbulk count string');
   const words = wholeNumber(query.text, query.at + 1, lineEnd);
-  if (words === null || words > WORDS_MAX) return refusal('invalid multibulk length');
-  if (words > UNAUTHENTICATED_WORDS_MAX && !limits.authenticated)
+  if (words === null || words > ARGUMENTS_MAX) return refusal('invalid multibulk length');
+  if (words > UNAUTHENTICATED_ARGUMENTS_MAX && !limits.authenticated)
     return refusal('unauthenticated multibulk length');
   const bytes = lineEnd + 2 - query.at;
   query.at = lineEnd + 2;
@@ -70,10 +70,13 @@ function parseArray(query: QueryBuffer, limits: ParseLimits): Command | Protocol
   query.wordsLeft = words;
   query.argv = [];
   query.commandBytes = bytes;
-  return parseWords(query, limits);
+  return parseBulkArguments(query, limits);
 }
 
-function parseWords(query: QueryBuffer, limits: ParseLimits): Command | ProtocolError | null {
+function parseBulkArguments(
+  query: QueryBuffer,
+  limits: ParseLimits,
+): Command | ProtocolError | null {
   while (query.wordsLeft > 0) {
     if (query.wordBytes < 0) {
       const lineEnd = findReturn(query);
@@ -81,10 +84,10 @@ function parseWords(query: QueryBuffer, limits: ParseLimits): Command | Protocol
       const problem = parseLength(query, lineEnd, limits);
       if (problem !== null) return problem;
     }
-    const word = takeWord(query);
+    const word = takeArgument(query);
     if (word === null) return null;
     query.argv.push(word);
-    noteWord(query.room, query.wordBytes, unparsedBytes(query));
+    noteArgument(query.room, query.wordBytes, unparsedBytes(query));
     query.commandBytes += query.wordBytes + 2;
     query.wordBytes = -1;
     query.wordsLeft--;
@@ -110,7 +113,7 @@ function parseLength(
   query.commandBytes += lineEnd + 2 - at;
   query.at = lineEnd + 2;
   query.wordBytes = length;
-  noteWordLength(query.room, length, unparsedBytes(query));
+  noteArgumentLength(query.room, length, unparsedBytes(query));
   return null;
 }
 

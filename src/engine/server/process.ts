@@ -2,7 +2,7 @@
  * The lifecycle of a redis-server process: start, kill and pause. A restart is a new incarnation
  * with a new run ID.
  */
-import { laidOut, layOutFields } from '../../base/stateCopy.ts';
+import { withCopyLayout, layOutFields } from '../../base/stateCopy.ts';
 import { nextHex, nextBelow, randomStream } from '../../base/random.ts';
 import { isSentinel, type NodeKind } from '../../protocol/deployment.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -15,8 +15,8 @@ import { hzOf } from './hz.ts';
 import { savedConfig } from './configFile.ts';
 import { parseConfig } from './configValue.ts';
 import { kitOf } from './kit.ts';
-import { leaveLog, loggedBefore } from './logFile.ts';
-import { drawWakeJitter } from './loop.ts';
+import { saveLogOnExit, loggedBefore } from './logFile.ts';
+import { sampleWakeJitter } from './loop.ts';
 import { machineNumber, machineProfile } from './MachineProfile.ts';
 import { isFileLine } from './fileLine.ts';
 import { readRenamed } from './renamed.ts';
@@ -66,7 +66,7 @@ export function startServer(world: World, process: Process, options: StartOption
 function createServer(world: World, process: Process, options: StartOptions): ServerState {
   const random = randomStream(world.random, `node:${process.index}`);
   const kind = process.kind as NodeKind;
-  const server: ServerState = laidOut({
+  const server: ServerState = withCopyLayout({
     // The fields that every iteration needs are kept together, see `createClusterState`.
     process: process.index,
     kind,
@@ -149,7 +149,7 @@ export function killServer(world: World, process: Process, silent: boolean): voi
   const server = world.servers[process.index];
   if (server)
     for (const extension of kitOf(server).extensions) extension.onExit?.(world, server, silent);
-  if (server) leaveLog(world, server, silent);
+  if (server) saveLogOnExit(world, server, silent);
   process.state = 'dead';
   process.incarnation++;
   process.wakeAtUs = -1;
@@ -170,7 +170,7 @@ export function resumeServer(world: World, process: Process): void {
   const server = world.servers[process.index];
   const queueUs = server ? machineProfile(server.machine).resumeJitterUs : 0;
   if (server && queueUs > 0 && process.awaits === NOT_WAITING)
-    process.busyUntilUs = world.nowUs + drawWakeJitter(world, server, queueUs);
+    process.busyUntilUs = world.nowUs + sampleWakeJitter(world, server, queueUs);
   wakeProcess(world, process, world.nowUs);
 }
 

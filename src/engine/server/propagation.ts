@@ -46,7 +46,7 @@ export function beginUnit(argv: readonly string[]): void {
 }
 
 /** The arguments of the command being executed, or empty if there is none. */
-export function commandInHand(): readonly string[] {
+export function currentCommand(): readonly string[] {
   return unit.depth > 0 ? unit.argv : [];
 }
 

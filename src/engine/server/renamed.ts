@@ -24,7 +24,7 @@ export function isRenameLine(name: string): boolean {
 export function readRenamed(lines: Readonly<Record<string, string>>): Renamed | null {
   const renamed = new Map<string, string>();
   for (const [name, text] of Object.entries(lines)) {
-    if (!isRenameLine(name) || renameRefusal(name, text, renamed) !== null) continue;
+    if (!isRenameLine(name) || renameError(name, text, renamed) !== null) continue;
     const [to = ''] = splitWords(text) ?? [];
     const from = name.slice(PREFIX.length).toLowerCase();
     const command = renamed.get(from) ?? from;
@@ -38,7 +38,7 @@ export function readRenamed(lines: Readonly<Record<string, string>>): Renamed | 
  * The reason why a server would not start with this line after the lines that produced `renamed`,
  * or null if it would start.
  */
-export function renameRefusal(
+export function renameError(
   name: string,
   text: string,
   renamed: Renamed = new Map(),

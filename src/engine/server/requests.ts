@@ -4,7 +4,7 @@
  * bypassing the client's queue.
  */
 import type { World } from '../kernel/World.ts';
-import { NONE, SOCKET_WORDS, Word } from '../network/Network.ts';
+import { NONE, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { loneSegment, takeLoneSegment } from '../network/sockets.ts';
 import { isOrdinary, touch } from './activity.ts';
 import type { Client } from './Client.ts';
@@ -18,13 +18,13 @@ import { serverNowUs, type ServerState } from './ServerState.ts';
 /** @returns false if the socket holds anything else, in which case nothing has been done */
 export function serveRequest(world: World, server: ServerState, socket: number): boolean {
   const { net } = world;
-  const row = socket * SOCKET_WORDS;
+  const row = socket * SOCKET_FIELDS;
   const isOurs =
-    net.words[row + Word.process] === server.process &&
-    net.words[row + Word.role] === SocketRole.client;
+    net.words[row + SocketField.process] === server.process &&
+    net.words[row + SocketField.role] === SocketRole.client;
   if (!isOurs || server.canSkipGates !== true) return false;
   const seg = loneSegment(net, socket);
-  const client = server.clients.get(net.words[row + Word.ref] as number);
+  const client = server.clients.get(net.words[row + SocketField.ref] as number);
   if (seg === NONE || client === undefined || client.socket !== socket) return false;
   const bytes = net.segBytes[seg] as number;
   if (!isOrdinary(client) || client.outside !== null || client.queue.length > 0) return false;

@@ -5,14 +5,20 @@
  *
  * Source: redis 7.0.15, networking.c, clientCommand (REPLY), resetClient, prepareClientToWrite.
  */
-const WORDS = ['off', 'skip', 'armed'] as const;
-type Word = (typeof WORDS)[number];
+const SILENCE_FLAGS = ['off', 'skip', 'armed'] as const;
+type SilenceFlag = (typeof SILENCE_FLAGS)[number];
 
 /** `on`, or the flags that are set, in the order above. */
-export type Silence = 'on' | Word | 'off skip' | 'off armed' | 'skip armed' | 'off skip armed';
+export type Silence =
+  | 'on'
+  | SilenceFlag
+  | 'off skip'
+  | 'off armed'
+  | 'skip armed'
+  | 'off skip armed';
 
-function silenceOf(holds: (word: Word) => boolean): Silence {
-  return (WORDS.filter(holds).join(' ') || 'on') as Silence;
+function silenceOf(holds: (word: SilenceFlag) => boolean): Silence {
+  return (SILENCE_FLAGS.filter(holds).join(' ') || 'on') as Silence;
 }
 
 /** Whether a reply would be dropped now. */

@@ -7,9 +7,9 @@ import type { World } from '../kernel/World.ts';
 import type { ServerStep } from './Extension.ts';
 import type { ServerState } from './ServerState.ts';
 
-const rest: ServerStep = () => undefined;
+const noopStep: ServerStep = () => undefined;
 
-/** Exactly as many steps as `takeSteps` calls. */
+/** Exactly as many steps as `runStepRow` calls. */
 export type StepRow = readonly [
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
@@ -17,16 +17,16 @@ export type StepRow = readonly [
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
   ...[ServerStep, ServerStep],
 ];
-const PLACES = 22;
+const STEP_COUNT = 22;
 
 /** These steps in order, padded with steps that do nothing. */
 export function stepRow(steps: readonly ServerStep[]): StepRow {
-  assert(steps.length <= PLACES, 'every step has a place in takeSteps');
-  const free = Array.from({ length: PLACES - steps.length }, () => rest);
+  assert(steps.length <= STEP_COUNT, 'every step has a place in takeSteps');
+  const free = Array.from({ length: STEP_COUNT - steps.length }, () => noopStep);
   return [...steps, ...free] as unknown as StepRow;
 }
 
-export function takeSteps(row: StepRow, world: World, server: ServerState): void {
+export function runStepRow(row: StepRow, world: World, server: ServerState): void {
   row[0](world, server);
   row[1](world, server);
   row[2](world, server);
@@ -63,7 +63,7 @@ const FEW = 8;
 
 export function fewSteps(steps: readonly ServerStep[]): FewSteps {
   assert(steps.length <= FEW, 'every step has a place in takeFewSteps');
-  const free = Array.from({ length: FEW - steps.length }, () => rest);
+  const free = Array.from({ length: FEW - steps.length }, () => noopStep);
   return [...steps, ...free] as unknown as FewSteps;
 }
 
@@ -84,5 +84,5 @@ const LAST = 2;
 
 export function lastSteps(steps: readonly ServerStep[]): LastSteps {
   assert(steps.length <= LAST, 'every step that is never idle has a place in tickIdle');
-  return [steps[0] ?? rest, steps[1] ?? rest];
+  return [steps[0] ?? noopStep, steps[1] ?? noopStep];
 }

@@ -6,7 +6,7 @@
 import { EventKind } from '../kernel/EventKind.ts';
 import { IN_CALL, NOT_WAITING, OWN_WORK, wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { SOCKET_WORDS, Word } from '../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { machineProfile } from './MachineProfile.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
@@ -25,7 +25,7 @@ export type AfterCall = (world: World, server: ServerState, isOver: boolean) => 
 const after = new Map<number, AfterCall>();
 
 /** Registers the function that continues when a server's wait for a socket of this role ends. */
-export function goOnWith(role: number, run: AfterCall): void {
+export function registerContinuation(role: number, run: AfterCall): void {
   after.set(role, run);
 }
 
@@ -62,7 +62,7 @@ function stopUntil(world: World, server: ServerState, awaited: number, untilUs: 
 
 /** Called when the awaited socket has an event. */
 export function onAwaited(world: World, process: Process): void {
-  goOn(world, process, false);
+  continueAfterWait(world, process, false);
 }
 
 /** Handler of `callOver`. The timeout is not checked while the process is paused. */
@@ -70,19 +70,21 @@ export function onCallOver(world: World, index: number, incarnation: number, wai
   const process = world.processes[index] as Process;
   const isThisWait = world.servers[index]?.waits === wait && process.awaits !== NOT_WAITING;
   if (process.incarnation !== incarnation || !isThisWait) return;
-  if (process.state === 'running') goOn(world, process, true);
+  if (process.state === 'running') continueAfterWait(world, process, true);
   else world.wheel.push(world.nowUs + PAUSED_US, EventKind.callOver, index, incarnation, wait);
 }
 
 /** The interval for checking whether a paused process has resumed. */
 const PAUSED_US = 10_000;
 
-function goOn(world: World, process: Process, isOver: boolean): void {
+function continueAfterWait(world: World, process: Process, isOver: boolean): void {
   const server = world.servers[process.index];
   if (server === null || server === undefined) return;
   const { awaits } = process;
   const hasSlept = awaits !== OWN_WORK;
-  const role = hasSlept ? (world.net.words[awaits * SOCKET_WORDS + Word.role] as number) : OWN_WORK;
+  const role = hasSlept
+    ? (world.net.words[awaits * SOCKET_FIELDS + SocketField.role] as number)
+    : OWN_WORK;
   process.awaits = NOT_WAITING;
   if (hasSlept) process.busyUntilUs = world.nowUs;
   server.loopStartUs = world.nowUs;

@@ -76,7 +76,7 @@ export function touchWatchedKey(
     // Deleting an expired key is not a visible change, but setting it again is.
     if (watcher.wasExpired && !exists) still.push({ ...watcher, wasExpired: false });
     else {
-      spoil(server, watcher.client);
+      markWatchBroken(server, watcher.client);
       still.push(watcher);
     }
   }
@@ -84,7 +84,7 @@ export function touchWatchedKey(
 }
 
 /** The current state of a key in a database. */
-export type KeyFate = 'missing' | 'live' | 'expired';
+export type WatchedKeyState = 'missing' | 'live' | 'expired';
 
 /**
  * Called when a whole database is flushed or swapped. Transactions that watch a key that looks
@@ -97,8 +97,8 @@ export type KeyFate = 'missing' | 'live' | 'expired';
 export function touchWatchedDatabase(
   server: ServerState,
   db: number,
-  before: (key: string) => KeyFate,
-  after: (key: string) => KeyFate,
+  before: (key: string) => WatchedKeyState,
+  after: (key: string) => WatchedKeyState,
 ): void {
   for (const [name, watchers] of server.watched) {
     const colon = name.indexOf(':');
@@ -114,19 +114,19 @@ export function touchWatchedDatabase(
 function replaceWatched(
   server: ServerState,
   watcher: Watcher,
-  was: KeyFate,
-  becomes: KeyFate,
+  was: WatchedKeyState,
+  becomes: WatchedKeyState,
 ): Watcher {
   if (watcher.wasExpired && becomes === 'missing') return { ...watcher, wasExpired: false };
   if (watcher.wasExpired && becomes === 'expired') return watcher;
   if (!watcher.wasExpired && was === 'missing' && becomes === 'expired')
     return { ...watcher, wasExpired: true };
-  spoil(server, watcher.client);
+  markWatchBroken(server, watcher.client);
   return watcher;
 }
 
 /** Sets CLIENT_DIRTY_CAS, even before MULTI. Source: redis 7.0.15, multi.c. */
-function spoil(server: ServerState, id: number): void {
+function markWatchBroken(server: ServerState, id: number): void {
   const client = server.clients.get(id);
   if (client === undefined) return;
   client.watchBroken = true;

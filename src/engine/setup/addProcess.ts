@@ -14,13 +14,13 @@ import { EventKind } from '../kernel/EventKind.ts';
 import { listenerAt } from '../kernel/Host.ts';
 import { createProcess } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { giveHostLink } from '../network/Network.ts';
+import { addHostLink } from '../network/Network.ts';
 import { configRefusal } from '../observers/tableHelp.ts';
 
 /** Validates the whole input, then creates the process, which starts immediately. */
 export function addProcess(world: World, input: ProcessAddInput): Result<null, RequestError> {
   const { process, on } = input;
-  const refusal = refuse(world, input);
+  const refusal = validateAddition(world, input);
   if (refusal !== null) return fail(refusal);
   const host = 'node' in on ? hostOfNode(world, on.node) : addHost(world, on.ip);
   const index = world.processes.length;
@@ -55,11 +55,11 @@ function addHost(world: World, ip: string): number {
   const index = world.hosts.length;
   world.hosts.push({ index, ip, isUp: true, wallOffsetUs: 0 });
   diskOf(world, index);
-  giveHostLink(world);
+  addHostLink(world);
   return index;
 }
 
-function refuse(world: World, { process, on }: ProcessAddInput): RequestError | null {
+function validateAddition(world: World, { process, on }: ProcessAddInput): RequestError | null {
   const { name, shard, port, config = {} } = process;
   const host = 'node' in on ? world.hosts[hostOfNode(world, on.node)] : { ip: on.ip, isUp: true };
   if (host === undefined) return refusal('noMachine', 'there is no such node to share a machine');

@@ -6,15 +6,15 @@
 import { nextHex, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { MemberSetup, ProcessSetup, SlotRange } from '../../protocol/RunSetup.ts';
-import { NOWHERE } from '../cluster/addresses.ts';
-import { columnFor, NOBODY, NodeFlag } from '../cluster/BusTable.ts';
+import { NO_ADDRESS } from '../cluster/addresses.ts';
+import { columnFor, NO_COLUMN, NodeFlag } from '../cluster/BusTable.ts';
 import type { SavedNode } from '../cluster/savedConfig.ts';
 import { EMPTY_SET, internSet } from '../cluster/slotSets.ts';
 import type { World } from '../kernel/World.ts';
 
 /** Writes the files of all processes that have one, and assigns their node IDs. */
 export function writeFirstNodesConf(world: World, processes: readonly ProcessSetup[]): void {
-  const columns = drawIds(world, processes);
+  const columns = generateIds(world, processes);
   const members = processes.flatMap(({ files }, index) => {
     const conf = files?.nodesConf;
     return conf === undefined || conf === 'alone' ? [] : [savedMember(world, conf, index, columns)];
@@ -38,13 +38,13 @@ export function writeFirstNodesConf(world: World, processes: readonly ProcessSet
   });
 }
 
-/** The columns of the processes that have an ID, and `NOBODY` for the others. */
-function drawIds(world: World, processes: readonly ProcessSetup[]): readonly number[] {
+/** The columns of the processes that have an ID, and `NO_COLUMN` for the others. */
+function generateIds(world: World, processes: readonly ProcessSetup[]): readonly number[] {
   if (processes.every(({ files }) => files?.nodesConf === undefined)) return [];
   const ids = randomStream(world.random, 'ids');
   return processes.map(({ files }, index) => {
     const conf = files?.nodesConf;
-    if (conf === undefined) return NOBODY;
+    if (conf === undefined) return NO_COLUMN;
     // An ID is generated for every process, so that a preset ID does not change the IDs of the
     // others.
     const drawn = nextHex(world.random, ids, 40);
@@ -55,11 +55,11 @@ function drawIds(world: World, processes: readonly ProcessSetup[]): readonly num
 /** A live node is given its own address, as with cluster-announce-ip. */
 function savedAlone(world: World, column: number): SavedNode {
   const isTold = world.shared.setup.live !== undefined;
-  return { ...EMPTY_NODE, column, address: isTold ? ownAddress(world, column) : NOWHERE };
+  return { ...EMPTY_NODE, column, address: isTold ? ownAddress(world, column) : NO_ADDRESS };
 }
 
 function ownAddress(world: World, column: number): number {
-  return world.bus.identities[column]?.home ?? NOWHERE;
+  return world.bus.identities[column]?.home ?? NO_ADDRESS;
 }
 
 function savedMember(
@@ -75,17 +75,17 @@ function savedMember(
     column,
     address: ownAddress(world, column),
     flags: isMaster ? NodeFlag.master : NodeFlag.slave,
-    master: isMaster ? NOBODY : (columns[replicaOf] as number),
+    master: isMaster ? NO_COLUMN : (columns[replicaOf] as number),
     epoch,
     slotSet: slots.length === 0 ? EMPTY_SET : internSet(world.bus.sets, bitmapOf(slots)),
   };
 }
 
 const EMPTY_NODE: SavedNode = {
-  column: NOBODY,
+  column: NO_COLUMN,
   flags: NodeFlag.master,
-  master: NOBODY,
-  address: NOWHERE,
+  master: NO_COLUMN,
+  address: NO_ADDRESS,
   epoch: 0,
   slotSet: EMPTY_SET,
   wasHeard: false,

@@ -36,7 +36,7 @@ function membersOf({ settled, processes }: RunSetup): ReadonlyMap<number, Member
  * Whether this setup uses links without sockets. Small clusters sample each gossip entry
  * individually, which requires sockets.
  */
-export function letsLinksRest(setup: RunSetup): boolean {
+export function usesSocketlessLinks(setup: RunSetup): boolean {
   return membersOf(setup).size > SMALL_NODES_MAX;
 }
 

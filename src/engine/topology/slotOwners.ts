@@ -7,7 +7,7 @@
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';
-import { NOBODY, processOf } from '../cluster/BusTable.ts';
+import { NO_COLUMN, processOf } from '../cluster/BusTable.ts';
 import { EMPTY_SET } from '../cluster/slotSets.ts';
 import { clusterAt, isAlive, nodeCountOf, ownCell } from './identity.ts';
 
@@ -16,19 +16,19 @@ const NO_OWNER = -1;
 /** @param seenBy the node whose table is shown, or -1 for the global view */
 export function fillSlotOwners(world: World, seenBy: number, owners: Int16Array): void {
   owners.fill(NO_OWNER);
-  if (seenBy < 0) return fillGodView(world, owners);
+  if (seenBy < 0) return fillGlobalView(world, owners);
   const cluster = clusterAt(world, seenBy);
   if (cluster === null) return;
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
     const column = cluster.owner[slot] as number;
-    if (column !== NOBODY) owners[slot] = processOf(world, column);
+    if (column !== NO_COLUMN) owners[slot] = processOf(world, column);
   }
 }
 
 /** The number of slots that each process owns in the global view. */
-export function godSlotCounts(world: World): Int32Array {
+export function globalSlotCounts(world: World): Int32Array {
   const owners = new Int16Array(SLOT_COUNT).fill(NO_OWNER);
-  fillGodView(world, owners);
+  fillGlobalView(world, owners);
   const counts = new Int32Array(nodeCountOf(world));
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
     const owner = owners[slot] as number;
@@ -67,14 +67,14 @@ export function fillStrongestClaims(
   for (const { node, cell } of ranked) claim(world, node, cell, owners);
 }
 
-function fillGodView(world: World, owners: Int16Array): void {
+function fillGlobalView(world: World, owners: Int16Array): void {
   fillStrongestClaims(world, slotClaims(world), ({ node }) => isAlive(world, node), owners);
 }
 
 function claim(world: World, node: number, cell: number, owners: Int16Array): void {
   const { bus } = world;
   const set = bus.slotSet[cell] as number;
-  if (set === NOBODY) return claimByTable(world, node, owners);
+  if (set === NO_COLUMN) return claimByTable(world, node, owners);
   if (set === EMPTY_SET) return;
   const ranges = rangesOf(bus.sets.bitmaps[set] as Uint8Array);
   for (let at = 0; at < ranges.length; at += 2) owners.fill(node, ranges[at], ranges[at + 1]);

@@ -34,7 +34,7 @@ const PATTERNS: Readonly<Record<string, string>> = {
 };
 
 /** Additional forms that the fault table has no column for. */
-const FURTHER: readonly (readonly [Phrase['type'], string, Fields?])[] = [
+const EXTRA_FORMS: readonly (readonly [Phrase['type'], string, Fields?])[] = [
   ['link.heal', 'heal {fault}'],
   ['link.slow', 'LATENCY {ms} {a} {b}'],
   ['network.latency', 'LATENCY {ms}'],
@@ -50,7 +50,7 @@ const FURTHER: readonly (readonly [Phrase['type'], string, Fields?])[] = [
  */
 export const PHRASES: readonly Phrase[] = [
   ...fromTable(({ lesson }) => lesson),
-  ...FURTHER.map(([type, text, fixed = {}]) => phraseOf(type, text, fixed)),
+  ...EXTRA_FORMS.map(([type, text, fixed = {}]) => phraseOf(type, text, fixed)),
   ...fromTable(({ control }) =>
     control
       ?.replaceAll(/ \[[^\]]*\]/g, '')

@@ -5,7 +5,7 @@
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
-import { inLine, InputError, shortened, taken } from '../InputError.ts';
+import { inLine, InputError, shortened, unwrapOrThrow } from '../InputError.ts';
 import { NUMBER, parseDurationUs, TIME_UNIT } from '../quantities.ts';
 import { FAULTS_MAX, LINE_CHARS_MAX } from '../questions/Question.ts';
 import { foldWidth, normalizeTyped, splitUnquoted } from '../typedText.ts';
@@ -165,7 +165,7 @@ function checked(input: WorldInput, nodeCount: number): WorldInput {
       'In a fault list, added latency must be above 0 and apply between nodes, as in "slow A to B by 20 ms". Use "heal" to remove it.';
     throw new InputError('badLatency', text);
   }
-  return input.type === 'network.latency' ? input : taken(checkInput(input, nodeCount));
+  return input.type === 'network.latency' ? input : unwrapOrThrow(checkInput(input, nodeCount));
 }
 
 /** Makes `heal` undo `LATENCY ms` as well, as it does at the control port. Lines need not be in order of time. */

@@ -6,7 +6,7 @@
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 
-export interface Said {
+export interface LocalizedText {
   readonly en: string;
   readonly zh: string;
 }
@@ -42,13 +42,13 @@ export interface LessonWorld {
 }
 
 /** A prediction question that the learner answers before seeing the outcome. */
-export interface Bet {
-  readonly asks: Said;
+export interface Prediction {
+  readonly asks: LocalizedText;
   readonly options: readonly Option[];
 }
 
 export interface Option {
-  readonly says: Said;
+  readonly says: LocalizedText;
   /**
    * The condition under which this option is correct. It is evaluated on the run, never hard-coded
    * by the author.
@@ -57,8 +57,8 @@ export interface Option {
 }
 
 /** An action offered to the learner. The simulation is paused until the action is taken. */
-export interface Act {
-  readonly says: Said;
+export interface LessonAction {
+  readonly says: LocalizedText;
   /** Faults or commands without a time, such as `kill A` or `A> GET user:1`. */
   readonly does?: readonly string[];
   /** Restarts the run with these setup changes and replays it to the same time. */
@@ -87,17 +87,17 @@ export interface Step {
    */
   readonly joins?: true;
   /** The step's text. Placeholders such as `{outage}` are filled with metrics from the run. */
-  readonly says: Said;
-  readonly orElse?: Said;
-  readonly bet?: Bet;
+  readonly says: LocalizedText;
+  readonly orElse?: LocalizedText;
+  readonly bet?: Prediction;
   /** This step reveals the answer to the preceding prediction. */
   readonly reveals?: true;
-  readonly acts?: readonly Act[];
+  readonly acts?: readonly LessonAction[];
   /**
    * Describes a task that the learner solves by typing a command. It is complete when the next
    * step's `waits` condition holds.
    */
-  readonly task?: Said;
+  readonly task?: LocalizedText;
   /** Rewinds to the lesson's opening time first. The list is the fault script for the replay. */
   readonly again?: readonly string[];
   /** With `again`: replay in a different deployment. */
@@ -119,7 +119,7 @@ export interface Step {
 export interface Lesson {
   /** The lesson's URL fragment: lower-case letters and hyphens. */
   readonly name: string;
-  readonly title: Said;
+  readonly title: LocalizedText;
   readonly world: LessonWorld;
   /** Faults that occur automatically: `15.5 restart A`. */
   readonly script?: readonly string[];
@@ -127,7 +127,7 @@ export interface Lesson {
   readonly opensAtS: number;
   readonly steps: readonly Step[];
   /** The lesson's one-sentence takeaway. */
-  readonly knows?: Said;
+  readonly knows?: LocalizedText;
   /** A condition that holds at the end if the learner chose the actions marked `solves`. */
   readonly goal: Claim;
   /** A condition that becomes true within 30 virtual seconds if the learner does nothing. */
@@ -136,6 +136,6 @@ export interface Lesson {
 
 export interface Course {
   readonly name: string;
-  readonly title: Said;
+  readonly title: LocalizedText;
   readonly lessons: readonly Lesson[];
 }

@@ -1,6 +1,6 @@
 /** Validates a claim from untrusted data: a message or a user-written lesson. */
-import { nearestWord, refuseWord } from '../../base/nearestWord.ts';
-import { FACT_WORDS, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
+import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
+import { FACT_VALUES, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { LESSON_ALIASES } from './lessonAliases.ts';
@@ -19,13 +19,13 @@ export function readClaim(value: unknown, names: readonly string[] | null = null
   if (form === undefined) return refuseForm(Object.keys(value));
   const fields = [LESSON_ALIASES.writtenIn(value, form.key), ...form.fields];
   const unknown = Object.keys(value).find((name) => !fields.includes(name));
-  if (unknown !== undefined) return refuseWord('field', unknown, fields);
+  if (unknown !== undefined) return unknownWordError('field', unknown, fields);
   return form.refuse(given, names) ?? withInternalNames(value);
 }
 
 /** Renames the fields of a valid claim, and of the claims nested in it. */
-function withInternalNames(claim: Given): Claim {
-  const { all, any, not } = claim as { all?: Given[]; any?: Given[]; not?: Given };
+function withInternalNames(claim: RawObject): Claim {
+  const { all, any, not } = claim as { all?: RawObject[]; any?: RawObject[]; not?: RawObject };
   if (all !== undefined) return { all: all.map(withInternalNames) };
   if (any !== undefined) return { any: any.map(withInternalNames) };
   if (not !== undefined) return { not: withInternalNames(not) };
@@ -35,11 +35,11 @@ function withInternalNames(claim: Given): Claim {
 function refuseForm(given: readonly string[]): string {
   const keys = FORMS.map(({ key }) => LESSON_ALIASES.standard(key));
   const near = given.find((name) => nearestWord(name, keys) !== null);
-  if (near !== undefined) return refuseWord('claim', near, keys);
+  if (near !== undefined) return unknownWordError('claim', near, keys);
   return `a claim needs one of ${keys.join(', ')}, but this one has ${given.join(', ') || 'nothing'}`;
 }
 
-type Given = Readonly<Record<string, unknown>>;
+type RawObject = Readonly<Record<string, unknown>>;
 type Names = readonly string[] | null;
 
 interface Form {
@@ -47,11 +47,11 @@ interface Form {
   readonly key: string;
   readonly fields: readonly string[];
   /** Returns an error message, or null if the claim is valid. */
-  readonly refuse: (given: Given, names: Names) => string | null;
+  readonly refuse: (given: RawObject, names: Names) => string | null;
 }
 
 const FORMS: readonly Form[] = [
-  { key: 'event', fields: ['node', 'facts', 'times'], refuse: refuseEvent },
+  { key: 'event', fields: ['node', 'facts', 'times'], refuse: eventError },
   {
     key: 'reply',
     fields: ['like'],
@@ -72,7 +72,7 @@ const FORMS: readonly Form[] = [
   { key: 'not', fields: [], refuse: ({ not }, names) => wantClaims([not], 'not', names) },
 ];
 
-function refuseEvent({ event, node, facts = {}, times }: Given, names: Names): string | null {
+function eventError({ event, node, facts = {}, times }: RawObject, names: Names): string | null {
   const wrong =
     wantText(event, 'event') ??
     refuseUnless('event', event, Object.keys(TRACE_FACTS)) ??
@@ -80,7 +80,7 @@ function refuseEvent({ event, node, facts = {}, times }: Given, names: Names): s
     (isRecord(facts) ? null : 'facts must be an object') ??
     wantNumber(times, 'times');
   if (wrong !== null) return wrong;
-  for (const [name, value] of Object.entries(facts as Given)) {
+  for (const [name, value] of Object.entries(facts as RawObject)) {
     const refusal = refuseFact(String(event), name, value, names);
     if (refusal !== null) return refusal;
   }
@@ -89,10 +89,10 @@ function refuseEvent({ event, node, facts = {}, times }: Given, names: Names): s
 
 function refuseFact(event: string, name: string, value: unknown, names: Names): string | null {
   const known = TRACE_FACTS[event] ?? [];
-  if (!known.includes(name)) return `${event}: ${refuseWord('fact', name, known)}`;
+  if (!known.includes(name)) return `${event}: ${unknownWordError('fact', name, known)}`;
   if (isNodeFact(event, name))
     return typeof value === 'number' ? null : refuseNode(value, name, names);
-  const words = FACT_WORDS[`${event} ${name}`];
+  const words = FACT_VALUES[`${event} ${name}`];
   return words === undefined ? null : refuseUnless(name, value, words);
 }
 
@@ -101,10 +101,10 @@ function refuseNode(value: unknown, name: string, names: Names): string | null {
 }
 
 function refuseUnless(kind: string, value: unknown, known: readonly string[]): string | null {
-  return known.includes(String(value)) ? null : refuseWord(kind, String(value), known);
+  return known.includes(String(value)) ? null : unknownWordError(kind, String(value), known);
 }
 
-function isRecord(value: unknown): value is Given {
+function isRecord(value: unknown): value is RawObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

@@ -9,7 +9,7 @@ import { readAction, readScript } from '../faults/readFaults.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
 import { SENTINELS } from '../../scenarios/watched.ts';
-import { refuseWord } from '../../base/nearestWord.ts';
+import { unknownWordError } from '../../base/nearestWord.ts';
 import { reading } from '../InputError.ts';
 import { parseRelaxedJson } from '../relaxedJson.ts';
 import { modeNamed } from '../settings/defaults.ts';
@@ -19,7 +19,7 @@ import { placeholdersIn, REPLY } from './placeholders.ts';
 import { LESSON_ALIASES } from './lessonAliases.ts';
 import { LESSON_VERSION, migrateLesson } from './migrateLesson.ts';
 
-type Given = Readonly<Record<string, unknown>>;
+type RawObject = Readonly<Record<string, unknown>>;
 type Names = readonly string[];
 
 /** The context in which a step's faults are parsed. */
@@ -61,7 +61,7 @@ const SETTINGS = {
 };
 
 /** Thrown and caught in this file only. */
-class Objection extends Error {}
+class LessonError extends Error {}
 
 /** @returns the lesson, or a message for the first error */
 export function readLesson(text: string): Lesson | string {
@@ -76,7 +76,7 @@ export function readLesson(text: string): Lesson | string {
     );
     return readWhole(given);
   } catch (thrown) {
-    if (thrown instanceof Objection) return thrown.message;
+    if (thrown instanceof LessonError) return thrown.message;
     throw thrown;
   }
 }
@@ -94,24 +94,26 @@ function parsed<T>(position: string, read: () => T): T {
     .replace(`In "${line}": `, '')
     .replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())
     .replace(/\.$/, '');
-  throw new Objection(`${position}: ${cause}${line === undefined ? '' : ` (in "${line}")`}`);
+  throw new LessonError(`${position}: ${cause}${line === undefined ? '' : ` (in "${line}")`}`);
 }
 
-function readWhole(given: Given): Lesson {
+function readWhole(given: RawObject): Lesson {
   const { version = 1 } = given;
   if (version !== 1 && version !== LESSON_VERSION)
-    throw new Objection(
+    throw new LessonError(
       `version must be 1 or ${LESSON_VERSION}; a higher version needs a newer release of Slotscope`,
     );
   if (typeof given['name'] !== 'string' || !/^[a-z][a-z-]*$/.test(given['name']))
-    throw new Objection('name must consist of lowercase letters and hyphens, such as "my-lesson"');
-  const title = said(given['title'], 'title');
+    throw new LessonError(
+      'name must consist of lowercase letters and hyphens, such as "my-lesson"',
+    );
+  const title = readLocalizedText(given['title'], 'title');
   const world = readWorld(given['world'] ?? {}, 'world');
   const { opensAtS } = given;
   if (typeof opensAtS !== 'number' || !(opensAtS >= 0 && opensAtS <= 3_600))
-    throw new Objection('opensAtS must be a number of seconds from 0 to 3600');
+    throw new LessonError('opensAtS must be a number of seconds from 0 to 3600');
   const steps = list(given['steps'], 'steps');
-  if (steps.length === 0) throw new Objection('steps must contain at least one step');
+  if (steps.length === 0) throw new LessonError('steps must contain at least one step');
   const added: WorldInput[] = [];
   const script = readLines(given['script'] ?? [], 'script', { world, added }, 'timed');
   const known = [...new Set(worldsIn(steps, world).flatMap(namesOf))];
@@ -120,7 +122,8 @@ function readWhole(given: Given): Lesson {
     ...added.flatMap((one) => (one.type === 'process.add' ? [one.process.name] : [])),
   ];
   const whole = { ...given, name: given['name'], title, world, opensAtS, script };
-  const knows = given['knows'] === undefined ? {} : { knows: said(given['knows'], 'knows') };
+  const knows =
+    given['knows'] === undefined ? {} : { knows: readLocalizedText(given['knows'], 'knows') };
   // Node names come from the most recently opened world.
   let here = world;
   return {
@@ -144,7 +147,7 @@ function readWhole(given: Given): Lesson {
 function worldsIn(steps: readonly unknown[], world: LessonWorld): readonly LessonWorld[] {
   const others = steps.flatMap((step, at) => {
     const { acts = [], world: own } = record(step, `step ${at + 1}`);
-    const all = [{ world: own }, ...(Array.isArray(acts) ? acts : [])] as readonly Given[];
+    const all = [{ world: own }, ...(Array.isArray(acts) ? acts : [])] as readonly RawObject[];
     return all.map((one) => readWorld(one['world'] ?? {}, `step ${at + 1}, world`));
   });
   return [world, ...others.map((own) => ({ ...world, ...own }))];
@@ -156,15 +159,17 @@ function readWorld(value: unknown, place: string): LessonWorld {
     if (world[name] !== undefined) {
       const unknown = strangerIn(record(world[name], `${place}, ${name}`), settings);
       if (unknown !== undefined)
-        throw new Objection(`${place}, ${name}: ${refuseWord('setting', unknown, settings)}`);
+        throw new LessonError(
+          `${place}, ${name}: ${unknownWordError('setting', unknown, settings)}`,
+        );
     }
   const { kind } = world;
   if (typeof kind !== 'string' || modeNamed(kind) === undefined) oneOf(kind, place, 'kind', KINDS);
   parsed(place, () => directivesIn(world));
   if (world['settled'] !== undefined && typeof world['settled'] !== 'boolean')
-    throw new Objection(`${place}: settled must be true or false`);
+    throw new LessonError(`${place}: settled must be true or false`);
   if (!isCount(world['sites'], SITES_MAX) || world['sites'] === 0)
-    throw new Objection(`${place}: sites must be a whole number from 1 to ${SITES_MAX}`);
+    throw new LessonError(`${place}: sites must be a whole number from 1 to ${SITES_MAX}`);
   return world;
 }
 
@@ -180,28 +185,32 @@ function readStep(
   const { look, waitsS } = step;
   oneOf(look, `${place}, look`, 'panel', PANELS);
   if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
-    throw new Objection(`${place}, waitsS must be a number of seconds`);
+    throw new LessonError(`${place}, waitsS must be a number of seconds`);
   if (step['again'] !== undefined) readLines(step['again'], `${place}, again`, here, 'timed');
   const bet = step['bet'] === undefined ? undefined : readBet(step['bet'], place, allNames);
   const acts = list(step['acts'] ?? [], `${place}, acts`).map((one, at) =>
     readAct(one, `${place}, act ${at + 1}`, here),
   );
   if (step['task'] !== undefined && !isTyped(acts))
-    throw new Objection(
+    throw new LessonError(
       `${place}: a task needs exactly one act, which must begin with a command such as "A> GET user:1"`,
     );
   return {
     ...step,
     ...waits,
-    ...(step['task'] === undefined ? {} : { task: said(step['task'], `${place}, task`) }),
-    says: told(step['says'], `${place}, says`),
-    ...(step['orElse'] === undefined ? {} : { orElse: told(step['orElse'], `${place}, orElse`) }),
+    ...(step['task'] === undefined
+      ? {}
+      : { task: readLocalizedText(step['task'], `${place}, task`) }),
+    says: readStepText(step['says'], `${place}, says`),
+    ...(step['orElse'] === undefined
+      ? {}
+      : { orElse: readStepText(step['orElse'], `${place}, orElse`) }),
     ...(bet === undefined ? {} : { bet }),
     ...(acts.length === 0 ? {} : { acts }),
   };
 }
 
-function isTyped(acts: readonly Given[]): boolean {
+function isTyped(acts: readonly RawObject[]): boolean {
   const [line] = list(acts[0]?.['does'] ?? [], 'does');
   return acts.length === 1 && splitCommandLine(String(line)) !== null;
 }
@@ -212,9 +221,9 @@ function readBet(value: unknown, place: string, allNames: Names) {
     const name = `${place}, option ${at + 1}`;
     const option = part(one, name, 'option');
     const isTrue = claim(option['isTrue'], `${name}, isTrue`, allNames);
-    return { says: said(option['says'], name), isTrue };
+    return { says: readLocalizedText(option['says'], name), isTrue };
   });
-  return { asks: said(bet['asks'], `${place}, asks`), options };
+  return { asks: readLocalizedText(bet['asks'], `${place}, asks`), options };
 }
 
 function readAct(value: unknown, place: string, { world, added }: Scope) {
@@ -223,7 +232,7 @@ function readAct(value: unknown, place: string, { world, added }: Scope) {
   const here = { world: { ...world, ...own }, added };
   readLines(act['script'] ?? [], `${place}, script`, here, 'timed');
   readLines(act['does'] ?? [], `${place}, does`, here, 'untimed');
-  return { ...act, says: said(act['says'], `${place}, says`) };
+  return { ...act, says: readLocalizedText(act['says'], `${place}, says`) };
 }
 
 function isCount(value: unknown, max = 100): boolean {
@@ -238,71 +247,75 @@ function namesOf(world: LessonWorld): Names {
     !isCount(masters, MASTERS_MAX) ||
     ![replicas, emptyNodes, sentinels?.count].every((count) => isCount(count))
   )
-    throw new Objection(
+    throw new LessonError(
       `world: masters, replicas, emptyNodes and sentinels must be whole numbers; the limit is ${MASTERS_MAX} for masters and 100 for the others`,
     );
   if (masters * (1 + replicas) > NODES_MAX)
-    throw new Objection(
+    throw new LessonError(
       `world: there can be at most ${NODES_MAX} nodes, not ${masters * (1 + replicas)}`,
     );
   return setupOf({ name: '', world }).processes.map(({ name }) => name);
 }
 
-function record(value: unknown, place: string): Given {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Given;
-  throw new Objection(`${place} must be an object in braces`);
+function record(value: unknown, place: string): RawObject {
+  if (typeof value === 'object' && value !== null && !Array.isArray(value))
+    return value as RawObject;
+  throw new LessonError(`${place} must be an object in braces`);
 }
 
 /** Checks that a value is either absent or one of the known strings. */
 function oneOf(value: unknown, place: string, kind: string, known: readonly string[]): void {
   if (value === undefined) return;
-  if (typeof value !== 'string') throw new Objection(`${place}: ${kind} must be a string`);
-  if (!known.includes(value)) throw new Objection(`${place}: ${refuseWord(kind, value, known)}`);
+  if (typeof value !== 'string') throw new LessonError(`${place}: ${kind} must be a string`);
+  if (!known.includes(value))
+    throw new LessonError(`${place}: ${unknownWordError(kind, value, known)}`);
 }
 
 /** Checks that a value is an object with no unknown fields. */
-function part(value: unknown, place: string, kind: keyof typeof FIELDS): Given {
+function part(value: unknown, place: string, kind: keyof typeof FIELDS): RawObject {
   const given = record(value, place);
   const fields = FIELDS[kind].split(' ');
   const originals = fields.map((name) => LESSON_ALIASES.original(name));
   const unknown = strangerIn(given, [...fields, ...originals]);
   const error =
-    unknown === undefined ? LESSON_ALIASES.conflictIn(given) : refuseWord('field', unknown, fields);
-  if (error !== null) throw new Objection(`${place}: ${error}`);
+    unknown === undefined
+      ? LESSON_ALIASES.conflictIn(given)
+      : unknownWordError('field', unknown, fields);
+  if (error !== null) throw new LessonError(`${place}: ${error}`);
   return LESSON_ALIASES.resolve(given);
 }
 
-function strangerIn(given: Given, known: readonly string[]): string | undefined {
+function strangerIn(given: RawObject, known: readonly string[]): string | undefined {
   return Object.keys(given).find((name) => !known.includes(name) && !/^(?:[_$]|\/\/)/.test(name));
 }
 
 function list(value: unknown, place: string): readonly unknown[] {
   if (Array.isArray(value)) return value;
-  throw new Objection(`${place} must be a list in brackets`);
+  throw new LessonError(`${place} must be a list in brackets`);
 }
 
 /** Reads localized text. A single string is used for both languages. */
-function said(value: unknown, place: string) {
+function readLocalizedText(value: unknown, place: string) {
   const { en, zh = en } = typeof value === 'string' ? { en: value } : part(value, place, 'text');
   if (typeof en !== 'string' || typeof zh !== 'string')
-    throw new Objection(`${place} must be a string, or {"en": …, "zh": …}`);
+    throw new LessonError(`${place} must be a string, or {"en": …, "zh": …}`);
   return { en, zh };
 }
 
 /** Reads a step's text, the only place where metric placeholders are allowed. */
-function told(value: unknown, place: string) {
-  const { en, zh } = said(value, place);
+function readStepText(value: unknown, place: string) {
+  const { en, zh } = readLocalizedText(value, place);
   const unknown = placeholdersIn(en + zh).find(
     (name) => name !== REPLY && !CLAIM_METRIC_NAMES.some((known) => known === name),
   );
   if (unknown === undefined) return { en, zh };
   const known = [REPLY, ...CLAIM_METRIC_NAMES].map((name) => `{${name}}`);
-  throw new Objection(`${place}: ${refuseWord('metric', `{${unknown}}`, known)}`);
+  throw new LessonError(`${place}: ${unknownWordError('metric', `{${unknown}}`, known)}`);
 }
 
 function claim(value: unknown, place: string, allNames: Names) {
   const read = readClaim(value, allNames);
-  if (typeof read === 'string') throw new Objection(`${place}: ${read}`);
+  if (typeof read === 'string') throw new LessonError(`${place}: ${read}`);
   return read;
 }
 

@@ -4,7 +4,7 @@ import { expandSetup } from '../setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { overSites } from '../setup/sites.ts';
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
-import { SENTINELS, WATCHED } from '../../scenarios/watched.ts';
+import { SENTINELS, SENTINEL_SETUP } from '../../scenarios/watched.ts';
 import { DEFAULT_DEPLOYMENTS } from '../settings/defaultDeployments.ts';
 import { modeNamed } from '../settings/defaults.ts';
 import { overlayDirectives, readDirectives } from '../settings/directives.ts';
@@ -37,7 +37,7 @@ export function setupOf(
     replicasPerMaster: all.replicas ?? base.topology.replicasPerMaster,
     emptyNodes: all.emptyNodes ?? 0,
     start: all.strangers ? 'strangers' : 'formed',
-    ...(base === WATCHED ? { sentinels: { ...SENTINELS, ...all.sentinels } } : {}),
+    ...(base === SENTINEL_SETUP ? { sentinels: { ...SENTINELS, ...all.sentinels } } : {}),
   };
   const setup = expandSetup({
     ...base,

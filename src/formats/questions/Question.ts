@@ -50,7 +50,7 @@ export interface Requirement {
 
 export const CHOICES_MAX = 12;
 export const CASES_MAX = 12;
-export const DEMANDS_MAX = 12;
+export const REQUIREMENTS_MAX = 12;
 export const FAULTS_MAX = 500;
 export const SEEDS_MAX = 10_000;
 /** The largest first seed for which a question's last seed still fits in 32 bits. */

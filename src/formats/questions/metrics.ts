@@ -25,7 +25,7 @@ export type MetricName = keyof typeof METRICS;
 export const METRIC_NAMES = Object.keys(METRICS) as readonly MetricName[];
 
 /** The distribution of a metric over many runs. Each quantile is the value of an actual run. */
-export interface Spread {
+export interface Distribution {
   readonly runs: number;
   /** Number of runs with a value above 0. */
   readonly some: number;
@@ -38,7 +38,7 @@ export interface Spread {
 }
 
 /** Uses nearest-rank percentiles. All fields are 0 for an empty list. */
-export function spreadOf(values: readonly number[]): Spread {
+export function distributionOf(values: readonly number[]): Distribution {
   const sorted = Float64Array.from(values).toSorted();
   const at = (percent: number): number =>
     sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? 0;

@@ -16,7 +16,7 @@ import { parseRelaxedJson } from '../relaxedJson.ts';
 import {
   CASES_MAX,
   CHOICES_MAX,
-  DEMANDS_MAX,
+  REQUIREMENTS_MAX,
   FAULTS_MAX,
   LINE_CHARS_MAX,
   NAME_CHARS_MAX,
@@ -138,7 +138,7 @@ function readFields(check: Checker, written: Fields): Omit<Question, 'setup'> {
     seeds: check.whole(numberIn(seeds), 'seeds', 1, SEEDS_MAX),
     firstSeed: check.whole(numberIn(firstSeed), 'firstSeed', 0, SEED_MAX),
     must: check
-      .list(must, `"${requirements}"`, 0, DEMANDS_MAX)
+      .list(must, `"${requirements}"`, 0, REQUIREMENTS_MAX)
       .map((one) => readRequirement(check, one, requirements, read.length)),
     worst: depth,
   };

@@ -5,7 +5,7 @@
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../toBytes.ts';
-import { DatabaseNotes } from './DatabaseNotes.ts';
+import { DatabaseTracker } from './DatabaseTracker.ts';
 import { PROMPT, SHELL } from './prompts.ts';
 import { readCall } from './readCall.ts';
 import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
@@ -28,7 +28,7 @@ export class CommandReader implements ReplayReader {
   readonly clients = 1;
   readonly remarks = new Set<ReplayRemark>();
   readonly #format: CommandFormat;
-  readonly #databases = new DatabaseNotes();
+  readonly #databases = new DatabaseTracker();
 
   constructor(format: CommandFormat) {
     this.#format = format;
@@ -57,7 +57,7 @@ export class CommandReader implements ReplayReader {
   /** @param db null keeps the database that the previous commands selected */
   #take(argv: readonly string[], db: number | null): ReplayFault | null {
     const [name = ''] = argv;
-    if (name === '' || OWN_WORDS.has(name.toLowerCase())) return null;
+    if (name === '' || CLI_COMMANDS.has(name.toLowerCase())) return null;
     if (!NAME.test(name)) return 'noCommand';
     const atUs = this.commands.length * GAP_US;
     this.commands.push(this.#databases.mark({ atUs, client: 0, argv }, db));
@@ -79,4 +79,11 @@ const WEB_SPACES = /("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')|\u00A0/g;
 const NAME = /^[a-z][a-z\d]*(?:[._-][a-z\d]+)*$/i;
 
 /** Commands that redis-cli handles itself. */
-const OWN_WORDS: ReadonlySet<string> = new Set(['exit', 'quit', 'help', '?', 'clear', 'connect']);
+const CLI_COMMANDS: ReadonlySet<string> = new Set([
+  'exit',
+  'quit',
+  'help',
+  '?',
+  'clear',
+  'connect',
+]);

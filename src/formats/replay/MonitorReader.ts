@@ -2,7 +2,7 @@
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../toBytes.ts';
-import { DatabaseNotes } from './DatabaseNotes.ts';
+import { DatabaseTracker } from './DatabaseTracker.ts';
 import { PROMPT } from './prompts.ts';
 import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
 
@@ -17,7 +17,7 @@ const LINE = /^\s*\+?(\d+)\.(\d{6}) \[(\d+) (\[[^\]]*\]:\d+|[^\]]+)\] (.+)$/;
 const TORN = /^\s*\+?\d+(\.\d*( (\[.*)?)?)?$/;
 
 /** Terminal lines to skip: the MONITOR command, its OK, telnet's messages and the final Ctrl-C. */
-const AROUND =
+const TERMINAL_NOISE =
   /^(\+?OK|\^C|monitor|Trying .*|Connected to .*|Escape character is .*|Connection closed.*|.*redis-cli\b.*|[^"]*[$#%>] *(\^C)?)$/i;
 
 /** Commands that run a script. MONITOR prints the script's own commands on separate lines. */
@@ -33,7 +33,7 @@ export class MonitorReader implements ReplayReader {
   readonly commands: ReplayCommand[] = [];
   readonly remarks = new Set<ReplayRemark>();
   readonly #clients = new Map<string, number>();
-  readonly #databases = new DatabaseNotes();
+  readonly #databases = new DatabaseTracker();
   #startUs = -1;
   /** The connection that ran the last script. */
   #scriptOf: string | null = null;
@@ -82,6 +82,6 @@ export class MonitorReader implements ReplayReader {
     }
     if (hasStamp) return 'quotes';
     const text = line.trim();
-    return AROUND.test(text) || PROMPT.test(text) ? null : 'notMonitor';
+    return TERMINAL_NOISE.test(text) || PROMPT.test(text) ? null : 'notMonitor';
   }
 }

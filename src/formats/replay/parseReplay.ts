@@ -14,7 +14,7 @@ import {
 } from '../../protocol/limits.ts';
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import { CommandReader, formatOfCommands, type CommandFormat } from './CommandReader.ts';
-import { hasNoText } from '../decodeText.ts';
+import { hasInvalidUtf8 } from '../decodeText.ts';
 import { isMonitorLine, MonitorReader } from './MonitorReader.ts';
 import { stripColours } from './stripColours.ts';
 import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
@@ -71,7 +71,7 @@ function readLines(reader: ReplayReader, lines: readonly string[]): readonly Rep
 
 function readLine(reader: ReplayReader, line: string, isLast: boolean): ReplayFault | null {
   if (reader.commands.length >= REPLAY_COMMANDS_MAX) return 'tooMany';
-  if (hasNoText(line) || line.includes('\0')) return 'notText';
+  if (hasInvalidUtf8(line) || line.includes('\0')) return 'notText';
   const before = reader.commands.length;
   const code = reader.read(line, isLast);
   const added = reader.commands[before];

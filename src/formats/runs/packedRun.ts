@@ -12,7 +12,7 @@ import type { RunOutcome, SharedNote } from '../../protocol/RunOutcome.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { checkCountedSetup, type ExpandedSetup } from '../validation/checkCountedSetup.ts';
-import type { RefuseConfig } from '../../protocol/Directives.ts';
+import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { sortDirectives, type BadDirective } from '../validation/checkDirectives.ts';
 import { Checker } from '../validation/Checker.ts';
 import { checkInputs } from '../validation/checkInput.ts';
@@ -42,7 +42,7 @@ export interface OpenedRun {
 /** Describes the engine that opens the run: its version and the directives that it supports. */
 export interface RunReader {
   readonly engineVersion: number;
-  readonly refuseConfig: RefuseConfig;
+  readonly refuseConfig: DirectiveValidator;
 }
 
 export interface PackedRun {
@@ -114,7 +114,7 @@ export function readPackedRun(
 /** Reads a setup given as counts or as lists. Unsupported directives are dropped. */
 export function readSetup(
   given: Fields,
-  refuseConfig: RefuseConfig,
+  refuseConfig: DirectiveValidator,
 ): Result<ExpandedSetup, RequestError> {
   if ('topology' in given) return checkCountedSetup(given, refuseConfig);
   const check = new Checker();

@@ -12,7 +12,7 @@ import { differenceFrom, withDifference, type Fields } from './difference.ts';
  * shared. The page's initial run, `DEFAULT_SETUP`, may diverge from these; that only makes links
  * longer.
  */
-const USUAL = {
+const FORMAT_DEFAULTS = {
   seed: 42,
   scenario: 'three',
   topology: { masters: 3, replicasPerMaster: 1, emptyNodes: 0, start: 'formed' },
@@ -53,9 +53,11 @@ export function packSetup(setup: RunSetup): Fields {
     : setup;
   const parts = PARTS.flatMap((name) => {
     const part = (whole as Fields)[name];
-    return part === undefined ? [] : [[name, differenceFrom(USUAL[name], part as Fields)]];
+    return part === undefined
+      ? []
+      : [[name, differenceFrom(FORMAT_DEFAULTS[name], part as Fields)]];
   });
-  const packed = differenceFrom(USUAL, whole);
+  const packed = differenceFrom(FORMAT_DEFAULTS, whole);
   return Object.fromEntries(
     Object.entries({ ...packed, ...Object.fromEntries(parts) }).filter(([name]) => name in packed),
   );
@@ -72,9 +74,9 @@ function isMadeOf(setup: RunSetup, expanded: RunSetup): boolean {
 export function unpackSetup(packed: Fields): Fields {
   const parts = PARTS.filter((name) => isRecord(packed[name])).map((name) => [
     name,
-    withDifference(USUAL[name], packed[name] as Fields),
+    withDifference(FORMAT_DEFAULTS[name], packed[name] as Fields),
   ]);
-  return withDifference(USUAL, { ...packed, ...Object.fromEntries(parts) });
+  return withDifference(FORMAT_DEFAULTS, { ...packed, ...Object.fromEntries(parts) });
 }
 
 function isRecord(value: unknown): boolean {

@@ -31,7 +31,7 @@ export function readSortedRun(
   const { outcome, setup } = read;
   let left = WORK_MAX;
   const chars = JSON.stringify(run).length;
-  for (const directives of ordersOf(Object.entries(setup.config))) {
+  for (const directives of permutationsOf(Object.entries(setup.config))) {
     const inOrder = { ...setup, config: Object.fromEntries(directives) };
     const tried = { ...read, outcome: outcome as NonNullable<typeof outcome>, setup: inOrder };
     if (isWhole(packRun(tried))) return { ok: true, value: { run: tried, dropped } };
@@ -42,8 +42,8 @@ export function readSortedRun(
 }
 
 /** Yields every permutation of a list, starting with its current order. */
-function* ordersOf<T>(list: readonly T[]): Generator<readonly T[]> {
+function* permutationsOf<T>(list: readonly T[]): Generator<readonly T[]> {
   if (list.length < 2) return yield list;
   for (const [at, first] of list.entries())
-    for (const rest of ordersOf(list.toSpliced(at, 1))) yield [first, ...rest];
+    for (const rest of permutationsOf(list.toSpliced(at, 1))) yield [first, ...rest];
 }

@@ -122,12 +122,12 @@ export function argumentsOf({ args, text }: Setting): readonly string[] {
 }
 
 /** Returns the last setting with this name. */
-export function settingCalled(settings: readonly Setting[], name: string): Setting | undefined {
+export function findSetting(settings: readonly Setting[], name: string): Setting | undefined {
   return settings.findLast((one) => one.name === name);
 }
 
 /** @throws InputError */
-export function wholeOf(
+export function integerOf(
   { name, value }: Pick<Setting, 'name' | 'value'>,
   min: number,
   max: number,

@@ -1,11 +1,11 @@
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
-import { PLAIN, WATCHED } from '../../scenarios/watched.ts';
+import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../scenarios/watched.ts';
 
 /** The default deployment of a question or lesson in each mode. */
 export const DEFAULT_DEPLOYMENTS: Readonly<Record<Mode, CountedSetup>> = {
   cluster: DEFAULT_SETUP,
-  sentinel: WATCHED,
-  replication: PLAIN,
+  sentinel: SENTINEL_SETUP,
+  replication: STANDALONE_SETUP,
 };

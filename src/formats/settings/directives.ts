@@ -29,7 +29,7 @@ export function directiveOf([first = '', ...args]: readonly string[]): Directive
 }
 
 /** Returns a directive's value after one more line. `save ""` discards the earlier lines. */
-export function addedUp(name: string, former: string, value: string): string {
+export function accumulateValue(name: string, former: string, value: string): string {
   return ADDING.has(name) && former !== '' && value !== '' ? `${former} ${value}` : value;
 }
 
@@ -52,7 +52,7 @@ export function readDirectives(lines: readonly Directive[], earlier: Directives 
   const read = new Map(Object.entries(earlier));
   for (const line of lines) {
     const name = currentName(line.name.replace(/^\S+/, (first) => first.toLowerCase()));
-    read.set(name, addedUp(name, read.get(name) ?? '', plainValue(name, line.value)));
+    read.set(name, accumulateValue(name, read.get(name) ?? '', plainValue(name, line.value)));
   }
   return Object.fromEntries(read);
 }
@@ -66,6 +66,8 @@ export function overlayDirectives(base: Directives, over: Directives): Directive
   return {
     ...Object.fromEntries(kept),
     ...over,
-    ...(limits && { [BUFFER_LIMIT]: addedUp(BUFFER_LIMIT, base[BUFFER_LIMIT] ?? '', limits) }),
+    ...(limits && {
+      [BUFFER_LIMIT]: accumulateValue(BUFFER_LIMIT, base[BUFFER_LIMIT] ?? '', limits),
+    }),
   };
 }

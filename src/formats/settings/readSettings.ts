@@ -5,19 +5,19 @@
  */
 import { checkSetup } from '../validation/checkSetup.ts';
 import { CLIENT_LIBRARIES, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
-import { inLine, InputError, shortened, taken } from '../InputError.ts';
+import { inLine, InputError, shortened, unwrapOrThrow } from '../InputError.ts';
 import { BANDWIDTH_UNITS, BYTE_UNITS, COUNT_UNITS, PERCENT_UNITS } from '../quantities.ts';
 import { isSecretDirective } from '../redact.ts';
 import { currentName, directiveOf, overlayDirectives, readDirectives } from './directives.ts';
-import { isOfSentinels, withSentinelSettings } from './withSentinelSettings.ts';
-import { isPlacing, withSites } from './withSites.ts';
-import { isOfTopology, withTopology } from './withTopology.ts';
+import { isSentinelSetting, withSentinelSettings } from './withSentinelSettings.ts';
+import { isPlacementSetting, withSites } from './withSites.ts';
+import { isTopologySetting, withTopology } from './withTopology.ts';
 import {
   argumentsOf,
   MILLISECONDS,
   oneOf,
   splitSettings,
-  wholeOf,
+  integerOf,
   type Scale,
   type Setting,
 } from './Setting.ts';
@@ -54,7 +54,7 @@ export function readSettings(base: RunSetup, ...texts: readonly string[]): Deplo
   const built = withSentinelSettings(withTopology(base, settings), settings);
   const loaded = settings.filter(isOfLoad).reduce(withLoadSetting, built);
   const setup = withSites(layers.reduce(withDirectives, loaded), base, settings);
-  taken(checkSetup(setup, () => null));
+  unwrapOrThrow(checkSetup(setup, () => null));
   return { setup, isFilled: settings.some(({ name }) => name === 'keys') };
 }
 
@@ -65,13 +65,13 @@ function isOfLoad({ name }: Setting): boolean {
 function withLoadSetting(setup: RunSetup, setting: Setting): RunSetup {
   if (setting.name !== 'bandwidth')
     return { ...setup, workload: { ...setup.workload, ...workloadOf(setting) } };
-  const bandwidthBps = wholeOf(setting, 0, MBIT_MAX, { units: BANDWIDTH_UNITS }) * 1_000_000;
+  const bandwidthBps = integerOf(setting, 0, MBIT_MAX, { units: BANDWIDTH_UNITS }) * 1_000_000;
   return { ...setup, network: { ...setup.network, bandwidthBps } };
 }
 
 function workloadOf(setting: Setting): Partial<WorkloadSetup> {
   const [field, min = 0, max = 0, scale] = CLIENT_NUMBERS[setting.name] ?? [];
-  if (field !== undefined) return { [field]: wholeOf(setting, min, max, scale) };
+  if (field !== undefined) return { [field]: integerOf(setting, min, max, scale) };
   if (setting.name === 'library') return { library: oneOf(setting, CLIENT_LIBRARIES) };
   const [, value] = /^1 (\d.*)$/.exec(setting.value) ?? [];
   if (value === undefined)
@@ -79,12 +79,16 @@ function workloadOf(setting: Setting): Partial<WorkloadSetup> {
       'badWait',
       'Clients can wait for only one replica. Write "WAIT 1 500", where the last number is the timeout in ms.',
     );
-  return { waitMs: wholeOf({ name: 'WAIT 1', value }, 1, 600_000, MILLISECONDS) };
+  return { waitMs: integerOf({ name: 'WAIT 1', value }, 1, 600_000, MILLISECONDS) };
 }
 
 function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup {
   const lines = settings.filter(
-    (one) => !isOfTopology(one) && !isOfSentinels(one) && !isPlacing(one) && !isOfLoad(one),
+    (one) =>
+      !isTopologySetting(one) &&
+      !isSentinelSetting(one) &&
+      !isPlacementSetting(one) &&
+      !isOfLoad(one),
   );
   if (lines.length === 0) return setup;
   const directives = lines.reduce((read, line, at) => {

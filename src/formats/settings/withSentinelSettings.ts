@@ -5,7 +5,7 @@ import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { inLine, InputError, shortened } from '../InputError.ts';
 import { mastersNamed, type NamedMaster } from '../setup/mastersNamed.ts';
 import { OWN_OPTIONS, sentinelDirective } from '../texts/sentinelConf/fileLines.ts';
-import { argumentsOf, MILLISECONDS, wholeOf, type Setting } from './Setting.ts';
+import { argumentsOf, MILLISECONDS, integerOf, type Setting } from './Setting.ts';
 
 interface SentinelOption {
   readonly option: string;
@@ -25,14 +25,14 @@ const SHORT_FORMS = [...NUMBERS, 'auth-pass', 'auth-user'];
  */
 const OF_REAL_SENTINEL = /^(?:myid|known-\w+|\w+-epoch|announce-(?:ip|port))$/;
 
-export function isOfSentinels({ name }: Setting): boolean {
+export function isSentinelSetting({ name }: Setting): boolean {
   return name === 'sentinel' || SHORT_FORMS.includes(name);
 }
 
 /** @throws InputError */
 export function withSentinelSettings(setup: RunSetup, settings: readonly Setting[]): RunSetup {
   const options = settings
-    .filter(isOfSentinels)
+    .filter(isSentinelSetting)
     .flatMap(optionsOf)
     .filter(({ option }) => !OF_REAL_SENTINEL.test(option));
   if (options[0] === undefined) return setup;
@@ -104,7 +104,7 @@ function masterDirective(
   if (option === 'auth-pass' && args.length !== 1) throw badLine(line);
   if (!NUMBERS.includes(option)) return sentinelDirective(option, [master.name, ...args]);
   const scale = DURATIONS.includes(option) ? MILLISECONDS : undefined;
-  const value = wholeOf({ name: option, value: args.join(' ') }, 1, DOWN_AFTER_MS_MAX, scale);
+  const value = integerOf({ name: option, value: args.join(' ') }, 1, DOWN_AFTER_MS_MAX, scale);
   if (option !== 'quorum') return sentinelDirective(option, [master.name, String(value)]);
   return { name: master.line, value: `${master.ip} ${master.port} ${value}` };
 }

@@ -3,17 +3,22 @@
  * 3`.
  */
 import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
-import { nodesBySite, SITES_MAX, spreadOverSites, USUAL_SITE_LATENCY_US } from '../setup/sites.ts';
+import {
+  nodesBySite,
+  SITES_MAX,
+  spreadOverSites,
+  DEFAULT_SITE_LATENCY_US,
+} from '../setup/sites.ts';
 import { NodeDirectory } from '../faults/NodeDirectory.ts';
 import { inLine, InputError } from '../InputError.ts';
 import { parseDurationUs } from '../quantities.ts';
 import { isSecretDirective } from '../redact.ts';
-import { MILLISECONDS, settingCalled, splitSettings, wholeOf, type Setting } from './Setting.ts';
+import { MILLISECONDS, findSetting, splitSettings, integerOf, type Setting } from './Setting.ts';
 
 const PLACING = /^(.+) in site ?(\S+)$/i;
 const ROUND_TRIP_MS_MAX = 10_000;
 
-export function isPlacing({ name, text }: Setting): boolean {
+export function isPlacementSetting({ name, text }: Setting): boolean {
   return (
     name === 'sites' || name === 'site-latency' || (!isSecretDirective(name) && PLACING.test(text))
   );
@@ -25,18 +30,17 @@ export function isPlacing({ name, text }: Setting): boolean {
  */
 export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Setting[]): RunSetup {
   const { sites: former, ...network } = setup.network;
-  const [counted, distance] = ['sites', 'site-latency'].map((name) =>
-    settingCalled(settings, name),
-  );
-  const count = counted ? wholeOf(counted, 1, SITES_MAX) : Math.max(1, nodesBySite(base).length);
-  const latencyUs = distance ? oneWayUs(distance) : (former?.latencyUs ?? USUAL_SITE_LATENCY_US);
+  const [counted, distance] = ['sites', 'site-latency'].map((name) => findSetting(settings, name));
+  const count = counted ? integerOf(counted, 1, SITES_MAX) : Math.max(1, nodesBySite(base).length);
+  const latencyUs = distance ? oneWayUs(distance) : (former?.latencyUs ?? DEFAULT_SITE_LATENCY_US);
   const isKept = former !== undefined && counted === undefined && setup.hosts === base.hosts;
   const ofHost = [...(isKept ? former : spreadOverSites(setup, count, latencyUs)).ofHost];
   const directory = new NodeDirectory(setup);
-  for (const { text } of settings.filter(isPlacing)) {
+  for (const { text } of settings.filter(isPlacementSetting)) {
     const [, who, value = ''] = PLACING.exec(text) ?? [];
     for (const node of who === undefined ? [] : inLine(text, () => directory.group(who)))
-      ofHost[setup.processes[node]?.host ?? 0] = wholeOf({ name: 'site', value }, 1, SITES_MAX) - 1;
+      ofHost[setup.processes[node]?.host ?? 0] =
+        integerOf({ name: 'site', value }, 1, SITES_MAX) - 1;
   }
   const sites: SitesSetup = { ofHost, latencyUs };
   return { ...setup, network: ofHost.some((site) => site > 0) ? { ...network, sites } : network };
@@ -46,7 +50,7 @@ export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Se
 function oneWayUs(setting: Setting): number {
   const us = /\.\d{3}$/.test(setting.value) ? NaN : parseDurationUs(setting.value, 1_000);
   if (us >= 0 && us <= ROUND_TRIP_MS_MAX * 1_000) return Math.round(us / 2);
-  return wholeOf(setting, 0, ROUND_TRIP_MS_MAX, MILLISECONDS) * 500;
+  return integerOf(setting, 0, ROUND_TRIP_MS_MAX, MILLISECONDS) * 500;
 }
 
 /**
@@ -61,9 +65,9 @@ export function checkSiteLatency(
   others: readonly string[],
   setups: readonly RunSetup[],
 ): void {
-  const latency = settingCalled(splitSettings(text), 'site-latency');
+  const latency = findSetting(splitSettings(text), 'site-latency');
   if (latency === undefined || setups.some(({ network }) => network.sites !== undefined)) return;
-  if (settingCalled([text, ...others].flatMap(splitSettings), 'sites') !== undefined) return;
+  if (findSetting([text, ...others].flatMap(splitSettings), 'sites') !== undefined) return;
   const line = latency.text;
   const message = `"${line}" has no effect, because this deployment has only one site. Write "sites 2; ${line}".`;
   throw new InputError('latencyWithoutSites', message, { line });

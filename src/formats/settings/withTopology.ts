@@ -8,12 +8,12 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { SENTINELS } from '../../scenarios/watched.ts';
 import { DEFAULT_DEPLOYMENTS } from './defaultDeployments.ts';
 import { COLD_MASTERS_MAX, modeNamed, REPLICAS_MAX, STARTS } from './defaults.ts';
-import { oneOf, settingCalled, wholeOf, type Setting } from './Setting.ts';
+import { oneOf, findSetting, integerOf, type Setting } from './Setting.ts';
 import { noSentinels } from './withSentinelSettings.ts';
 
 const COUNTS = ['mode', 'masters', 'replicas', 'sentinels', 'start'];
 
-export function isOfTopology({ name }: Setting): boolean {
+export function isTopologySetting({ name }: Setting): boolean {
   return COUNTS.includes(name);
 }
 
@@ -28,10 +28,10 @@ export function modeOf(setup: RunSetup): Mode {
  */
 export function withTopology(base: RunSetup, settings: readonly Setting[]): RunSetup {
   const own = countSetup(base);
-  const counted = inMode(own, modeOf(base), settingCalled(settings, 'mode'));
+  const counted = inMode(own, modeOf(base), findSetting(settings, 'mode'));
   const count = (name: string, min: number, max: number): number | undefined => {
-    const setting = settingCalled(settings, name);
-    return setting && wholeOf(setting, min, max);
+    const setting = findSetting(settings, name);
+    return setting && integerOf(setting, min, max);
   };
   const sentinels = count('sentinels', 1, SENTINELS_MAX);
   if (sentinels !== undefined && hasSlots(counted)) throw noSentinels('sentinels');
@@ -48,7 +48,7 @@ export function withTopology(base: RunSetup, settings: readonly Setting[]): RunS
   const isSame = JSON.stringify(topology) === JSON.stringify(own.topology);
   const built = isSame ? base : expandSetup({ ...counted, topology });
   const isGrown = topology.masters > Math.max(COLD_MASTERS_MAX, former.masters);
-  return withStart(built, settingCalled(settings, 'start'), isGrown || base.settled === true);
+  return withStart(built, findSetting(settings, 'start'), isGrown || base.settled === true);
 }
 
 function withStart(

@@ -13,13 +13,13 @@ import { sentinelProcesses } from './sentinelProcesses.ts';
 const FIRST_PORT = 7_000;
 
 /** A node's initial position: its shard, and 0 for the master or 1.. for a replica. */
-interface NodePlace {
+interface ShardPosition {
   readonly shard: number;
   readonly place: number;
 }
 
 export function expandSetup({ topology, live, config, ...common }: CountedSetup): RunSetup {
-  const places = placesOf(topology);
+  const places = shardPositionsOf(topology);
   const slots = evenSlots(topology.masters);
   const ipOf = (index: number): string => live?.ip ?? hostIp(index);
   const portOf = (index: number): number => (live?.firstPort ?? FIRST_PORT) + index;
@@ -48,8 +48,12 @@ export function expandSetup({ topology, live, config, ...common }: CountedSetup)
   };
 }
 
-function placesOf({ masters, replicasPerMaster, emptyNodes }: TopologySetup): NodePlace[] {
-  const places: NodePlace[] = [];
+function shardPositionsOf({
+  masters,
+  replicasPerMaster,
+  emptyNodes,
+}: TopologySetup): ShardPosition[] {
+  const places: ShardPosition[] = [];
   for (let place = 0; place <= replicasPerMaster; place++) {
     for (let shard = 0; shard < masters; shard++) places.push({ shard, place });
   }
@@ -59,7 +63,7 @@ function placesOf({ masters, replicasPerMaster, emptyNodes }: TopologySetup): No
 
 function filesOf(
   { masters, start, mode }: TopologySetup,
-  { shard, place }: NodePlace,
+  { shard, place }: ShardPosition,
   index: number,
   slots: readonly SlotRange[],
 ): { readonly files?: FilesSetup } {
@@ -72,7 +76,7 @@ function filesOf(
 }
 
 /** `A`, `A/1`, …, `Z`, `AA`, … */
-function nodeName({ shard, place }: NodePlace): string {
+function nodeName({ shard, place }: ShardPosition): string {
   const letter = shardLetter(shard);
   return place === 0 ? letter : `${letter}/${place}`;
 }

@@ -6,7 +6,7 @@ import type { ProcessSetup, RunSetup, SitesSetup } from '../../protocol/RunSetup
 
 export const SITES_MAX = 9;
 /** One-way latency, for a round trip of 10 ms. */
-export const USUAL_SITE_LATENCY_US = 5_000;
+export const DEFAULT_SITE_LATENCY_US = 5_000;
 
 /**
  * Returns the nodes of each site, or an empty list if the run has no sites.

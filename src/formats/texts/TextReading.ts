@@ -4,7 +4,7 @@
  */
 import type { Mode } from '../../protocol/deployment.ts';
 import type { BadLine, NodeLine } from './clusterNodes/NodeLine.ts';
-import type { ToldStream } from './clusterNodes/withOffsets.ts';
+import type { ReportedOffset } from './clusterNodes/withOffsets.ts';
 import type { ConfFile } from './readRedisConf.ts';
 
 export type KindName =
@@ -30,7 +30,7 @@ export type KindName =
  */
 export interface Findings {
   readonly nodes?: readonly NodeLine[];
-  readonly stream?: ToldStream;
+  readonly stream?: ReportedOffset;
   /** A CLUSTER NODES line that could not be parsed. */
   readonly badLine?: BadLine;
   /** Directives for the settings of a new run, or for its Sentinels. */

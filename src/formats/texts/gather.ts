@@ -3,7 +3,7 @@
  * order.
  */
 import type { NodeLine } from './clusterNodes/NodeLine.ts';
-import { withOffsets, type ToldStream } from './clusterNodes/withOffsets.ts';
+import { withOffsets, type ReportedOffset } from './clusterNodes/withOffsets.ts';
 import type { ConfFile } from './readRedisConf.ts';
 import type { Counts, Fact, KindName, TextReading } from './TextReading.ts';
 
@@ -15,11 +15,11 @@ export interface Gathered {
   /** The nodes of the user's cluster. */
   readonly nodes: readonly NodeLine[] | null;
   /** The replication offset of one shard, which may arrive before the node list. */
-  readonly stream: ToldStream | null;
+  readonly stream: ReportedOffset | null;
   readonly counts: Counts | null;
   /** Text to be replayed as commands. It may still turn out to be invalid. */
   readonly traffic: { readonly source: string; readonly text: string } | null;
-  readonly sayings: readonly Saying[];
+  readonly sayings: readonly TextFeedback[];
 }
 
 export interface NamedConf {
@@ -29,7 +29,7 @@ export interface NamedConf {
 }
 
 /** The feedback that the page shows about a text. */
-export interface Saying {
+export interface TextFeedback {
   readonly kind: KindName;
   readonly facts: readonly Fact[];
 }

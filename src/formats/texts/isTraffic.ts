@@ -3,7 +3,7 @@
  * unrecognized.
  */
 import { formatOfCommands } from '../replay/CommandReader.ts';
-import { hasNoText } from '../decodeText.ts';
+import { hasInvalidUtf8 } from '../decodeText.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
 /** Number of lines to sample. */
@@ -11,7 +11,7 @@ const LINES_SEEN = 100;
 
 export async function isTraffic(text: string, knowledge: ServerKnowledge): Promise<boolean> {
   // Pass a corrupt text on to the replay parser, which reports the bad lines.
-  if (hasNoText(text) || text.includes('\0')) return true;
+  if (hasInvalidUtf8(text) || text.includes('\0')) return true;
   const lines = text.split(/[\r\n]+/).filter((line) => !/^\s*(?:#|$)/.test(line));
   const seen = lines.slice(0, LINES_SEEN);
   if (seen.length === 0 || formatOfCommands(seen) !== 'commands') return true;

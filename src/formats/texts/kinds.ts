@@ -6,7 +6,7 @@ import { isNodeLine } from './clusterNodes/NodeLine.ts';
 import { holdsConf } from './configAnswer.ts';
 import type { InputText } from './InputText.ts';
 import { isPromptLine } from './isPromptLine.ts';
-import { isWorked } from './isWorked.ts';
+import { isDefinitelyTraffic } from './isDefinitelyTraffic.ts';
 import { readConf } from './readConf.ts';
 import type { Findings, KindName } from './TextReading.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
@@ -41,7 +41,11 @@ export const KINDS: readonly TextKind[] = [
     read: async (text) => (await import('./clusterNodes/readCheck.ts')).readCheck(text),
   },
   // In a session that has real traffic, any diagnostic commands are incidental.
-  { name: 'traffic', isLike: isWorked, read: async ({ lines }) => ({ traffic: lines.join('\n') }) },
+  {
+    name: 'traffic',
+    isLike: isDefinitelyTraffic,
+    read: async ({ lines }) => ({ traffic: lines.join('\n') }),
+  },
   {
     name: 'sentinelLog',
     isLike: (text) => text.has(SENTINEL_EVENT),
@@ -63,7 +67,7 @@ export const KINDS: readonly TextKind[] = [
     name: 'sentinelAnswer',
     isLike: hasList,
     read: async (text, knowledge) =>
-      (await import('./answers/readWatched.ts')).readWatched(text, knowledge),
+      (await import('./answers/readSentinelReplies.ts')).readSentinelReplies(text, knowledge),
   },
   {
     name: 'conf',

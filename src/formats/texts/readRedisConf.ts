@@ -7,7 +7,7 @@ import type { SourceLine } from './InputText.ts';
 import { isPromptLine } from './isPromptLine.ts';
 import type { SentinelFile } from './sentinelConf/SentinelFile.ts';
 import { splitWords } from '../../base/splitWords.ts';
-import { addedUp, directiveOf } from '../settings/directives.ts';
+import { accumulateValue, directiveOf } from '../settings/directives.ts';
 import { toBytes } from '../toBytes.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
@@ -63,7 +63,7 @@ function joinLines(source: readonly SourceLine[]): readonly ConfLine[] {
         ? { name: (trimmed.split(/\s/)[0] ?? '').toLowerCase(), value: null }
         : directiveOf(words);
     const former = found.get(name)?.value ?? '';
-    found.set(name, { line, name, value: value && addedUp(name, former, value) });
+    found.set(name, { line, name, value: value && accumulateValue(name, former, value) });
   }
   return [...found.values()];
 }

@@ -6,7 +6,7 @@
 import { stripColours } from '../replay/stripColours.ts';
 import { plainCharacters, unescapeHtml, unescapeLine } from './characters.ts';
 import { InputText } from './InputText.ts';
-import { takeOff } from './takeOff.ts';
+import { stripLinePrefixes } from './stripLinePrefixes.ts';
 
 /** Notices that tools print before the requested output. */
 const NOISE =
@@ -24,7 +24,9 @@ export function textsIn(given: string): readonly InputText[] {
     block = [];
     from = next;
   };
-  for (const [index, line] of takeOff(lines.map((one) => (NOISE.test(one) ? '' : one))).entries()) {
+  for (const [index, line] of stripLinePrefixes(
+    lines.map((one) => (NOISE.test(one) ? '' : one)),
+  ).entries()) {
     const fence = readFence(line.trim());
     if (fence === null) block.push(line);
     else if (fence.isEnd) {

@@ -7,7 +7,7 @@ import type { CountedLive, SentinelCounts, TopologySetup } from '../../protocol/
 import { expandSetup } from '../setup/expandSetup.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import type { RefuseConfig } from '../../protocol/Directives.ts';
+import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { sortDirectives, type BadDirective } from './checkDirectives.ts';
 import { Checker } from './Checker.ts';
 import { checkCommon, checkLive } from './checkSetup.ts';
@@ -28,7 +28,7 @@ export interface ExpandedSetup {
 
 export function checkCountedSetup(
   counted: unknown,
-  refuseConfig: RefuseConfig,
+  refuseConfig: DirectiveValidator,
 ): Result<ExpandedSetup, RequestError> {
   const check = new Checker();
   const given = check.record(counted, 'setup');

@@ -6,7 +6,7 @@ import { isSentinel, type NodeKind } from '../../protocol/deployment.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Checker } from './Checker.ts';
 import { keepWithin } from './keepWithin.ts';
-import type { Directives, RefuseConfig } from '../../protocol/Directives.ts';
+import type { Directives, DirectiveValidator } from '../../protocol/Directives.ts';
 
 /**
  * A repeatable directive is keyed by everything but its value: `sentinel monitor mymaster`, `user
@@ -35,7 +35,7 @@ export interface SortedDirectives {
 export function sortDirectives(
   check: Checker,
   config: unknown,
-  refuseConfig: RefuseConfig,
+  refuseConfig: DirectiveValidator,
   kind: NodeKind = 'server',
 ): SortedDirectives {
   const entries = Object.entries(check.record(config, 'config'));
@@ -58,7 +58,7 @@ export function sortDirectives(
 export function checkDirectives(
   check: Checker,
   config: unknown,
-  refuseConfig: RefuseConfig,
+  refuseConfig: DirectiveValidator,
   kind: NodeKind = 'server',
 ): Directives {
   const { good, bad } = sortDirectives(check, config, refuseConfig, kind);

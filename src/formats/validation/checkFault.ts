@@ -9,12 +9,12 @@ import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Checker } from './Checker.ts';
 
-type Given = Readonly<Record<string, unknown>>;
+type RawObject = Readonly<Record<string, unknown>>;
 
 export function readFault(
   check: Checker,
   type: FaultType,
-  given: Given,
+  given: RawObject,
   nodeCount: number,
 ): FaultInput {
   const read: Record<string, unknown> = { type };
@@ -32,7 +32,7 @@ function readField(
   check: Checker,
   name: string,
   field: Field,
-  given: Given,
+  given: RawObject,
   nodeCount: number,
 ): unknown {
   const value = given[name];

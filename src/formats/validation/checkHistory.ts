@@ -7,7 +7,7 @@ import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { Checker } from './Checker.ts';
 import { checkInputs } from './checkInput.ts';
 import { checkSetup, nodeCountOf } from './checkSetup.ts';
-import type { RefuseConfig } from '../../protocol/Directives.ts';
+import type { DirectiveValidator } from '../../protocol/Directives.ts';
 
 export interface History {
   readonly setup: RunSetup;
@@ -17,7 +17,7 @@ export interface History {
 
 /** @param moment the name of the request's time field */
 export function checkHistory(
-  { look }: { readonly look: { readonly refuseConfig: RefuseConfig } },
+  { look }: { readonly look: { readonly refuseConfig: DirectiveValidator } },
   payload: unknown,
   moment: 'atUs' | 'untilUs',
 ): Result<History, RequestError> {

@@ -8,7 +8,7 @@ import type {
   SlotRange,
 } from '../../protocol/RunSetup.ts';
 import { isSentinel, holdsData, NODE_KINDS } from '../../protocol/deployment.ts';
-import type { RefuseConfig } from '../../protocol/Directives.ts';
+import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { checkDirectives } from './checkDirectives.ts';
 import type { Checker } from './Checker.ts';
 import { keepWithin } from './keepWithin.ts';
@@ -29,7 +29,7 @@ export function checkProcesses(
   check: Checker,
   processes: unknown,
   hosts: readonly HostSetup[],
-  refuseConfig: RefuseConfig,
+  refuseConfig: DirectiveValidator,
 ): readonly ProcessSetup[] {
   const checked: ProcessSetup[] = [];
   const names = new Set<string>();
@@ -69,7 +69,7 @@ export function checkProcess(
   check: Checker,
   process: unknown,
   shards: number,
-  refuseConfig: RefuseConfig,
+  refuseConfig: DirectiveValidator,
 ): Omit<ProcessSetup, 'host' | 'files'> {
   const given = check.record(process, 'process');
   const { config } = given;

@@ -12,7 +12,7 @@ import {
   type WorkloadSetup,
 } from '../../protocol/RunSetup.ts';
 import { SITES_MAX } from '../setup/sites.ts';
-import type { RefuseConfig } from '../../protocol/Directives.ts';
+import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { checkDirectives } from './checkDirectives.ts';
 import { Checker } from './Checker.ts';
 import { checkHosts, checkProcesses } from './checkProcesses.ts';
@@ -27,7 +27,7 @@ import {
 
 export function checkSetup(
   setup: unknown,
-  refuseConfig: RefuseConfig,
+  refuseConfig: DirectiveValidator,
 ): Result<RunSetup, RequestError> {
   const check = new Checker();
   const given = check.record(setup, 'setup');
@@ -133,12 +133,12 @@ export function checkWorkload(check: Checker, workload: unknown): WorkloadSetup 
     pipeline: check.whole(given['pipeline'], 'pipeline', 1, 1_000),
     readFromReplicas: check.flag(given['readFromReplicas'], 'readFromReplicas'),
     replay: replay === null ? null : checkReplay(check, replay),
-    ...checkConduct(check, given),
+    ...checkClientOptions(check, given),
   };
 }
 
 /** Validates the fields that runs from earlier versions lack. An absent field stays absent. */
-function checkConduct(
+function checkClientOptions(
   check: Checker,
   { library, timeoutMs, waitMs, fixedAddress }: Readonly<Record<string, unknown>>,
 ): Partial<WorkloadSetup> {

@@ -4,7 +4,7 @@
  */
 import { FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
 import { GIVEN_BYTES_MAX, GIVEN_FILES_MAX } from '../../protocol/limits.ts';
-import type { GivenFile, WorldInput } from '../../protocol/WorldInput.ts';
+import type { UploadedFile, WorldInput } from '../../protocol/WorldInput.ts';
 import type { Checker } from './Checker.ts';
 import { checkCrash } from './checkCrash.ts';
 import { readFault } from './checkFault.ts';
@@ -59,7 +59,7 @@ export function readInput(check: Checker, input: unknown, nodeCount: number): Wo
 
 const NAME_CHARS_MAX = 255;
 
-function readFiles(check: Checker, files: unknown): readonly GivenFile[] {
+function readFiles(check: Checker, files: unknown): readonly UploadedFile[] {
   let left = GIVEN_BYTES_MAX;
   keepWithin(check, 'tooManyFiles', 'files', files);
   return check.list(files, 'files', 1, GIVEN_FILES_MAX).map((file) => {

@@ -10,7 +10,7 @@ import type { OutsideInput, WorldInput } from '../../protocol/WorldInput.ts';
 import type { Checker } from './Checker.ts';
 
 type LiveInput = OutsideInput | Extract<WorldInput, { type: 'network.latency' }>;
-type Given = Readonly<Record<string, unknown>>;
+type RawObject = Readonly<Record<string, unknown>>;
 
 const TYPES = [
   'outside.open',
@@ -73,7 +73,7 @@ export function readOutsideInput(
 
 function readForced(
   check: Checker,
-  { command, error, key, node, times }: Given,
+  { command, error, key, node, times }: RawObject,
   readNode: (value: unknown) => number,
 ): ForcedError {
   return {

@@ -13,8 +13,8 @@ import type { Branch } from '../Branch.ts';
 import { Checkpoints } from '../Checkpoints.ts';
 import { ClientLog } from '../ClientLog.ts';
 import type { EngineWorld, HistorySink, NumberedReply } from '../../engine/Engine.ts';
-import type { Moment } from '../Moment.ts';
-import type { PastStretch } from '../Run.ts';
+import type { RunPosition } from '../RunPosition.ts';
+import type { HistorySection } from '../Run.ts';
 import { TraceLog } from '../TraceLog.ts';
 import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 
@@ -41,7 +41,7 @@ const COPY_EVENTS_ALONE = 150_000;
 const COPIES_MAX = 6;
 /** Maximum numbers of console replies and user actions that are sent to a newly attached page. */
 const REPLIES_MAX = 200;
-const ACTS_MAX = 500;
+const ACTIONS_MAX = 500;
 
 /**
  * What-if simulations replay a section of the history many times, so it is limited to this many
@@ -99,7 +99,7 @@ export class LiveHistory {
     this.bytesSince += bytes;
     if (timed.input.type.startsWith('outside.')) return;
     this.acts.push(timed);
-    this.acts.splice(0, this.acts.length - ACTS_MAX);
+    this.acts.splice(0, this.acts.length - ACTIONS_MAX);
   }
 
   /** Creates a checkpoint if one is due, and drops the history that has left the window. */
@@ -136,7 +136,7 @@ export class LiveHistory {
    * Returns a snapshot of the current window for a rewound run. The snapshot does not include later
    * history.
    */
-  stretch(world: EngineWorld): PastStretch {
+  stretch(world: EngineWorld): HistorySection {
     const { forgotten } = this;
     const checkpoints = this.checkpoints.map((one) => ({
       ...one,
@@ -188,7 +188,7 @@ export class LiveHistory {
     const copy = this.engine.copyWorld(world);
     this.engine.attachSink(copy, this.pastSink);
     const inputs = this.forgotten + this.inputs.length;
-    const moment: Moment = { nowUs: world.nowUs, events: this.events, inputs };
+    const moment: RunPosition = { nowUs: world.nowUs, events: this.events, inputs };
     return { moment, world: copy, weight: this.engine.look.weigh(world) };
   }
 
@@ -210,7 +210,7 @@ export class LiveHistory {
   }
 }
 
-function shifted({ moment }: { readonly moment: Moment }, forgotten: number): Moment {
+function shifted({ moment }: { readonly moment: RunPosition }, forgotten: number): RunPosition {
   return { ...moment, inputs: moment.inputs - forgotten };
 }
 

@@ -5,7 +5,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { fail, type Result } from '../../base/Result.ts';
-import { whenThere, type Awaitable } from '../../base/whenThere.ts';
+import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import {
   PROTOCOL_VERSION,
@@ -17,8 +17,8 @@ import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.t
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { EngineWorld, NumberedReply } from '../../engine/Engine.ts';
 import { FramePool } from '../FramePool.ts';
-import { LookFailure } from '../guardLook.ts';
-import { inTurn, type Job } from '../Job.ts';
+import { ObserverError } from '../guardObservers.ts';
+import { chainJobs, type Job } from '../Job.ts';
 import { Publisher } from '../Publisher.ts';
 import { Run } from '../Run.ts';
 import { seekTo } from '../seekJob.ts';
@@ -27,12 +27,12 @@ import { stepBack, stepForward, type StepBy } from '../stepJob.ts';
 import { DiagnosisRunner, type RunnerPort, type DiagnosisRequest } from '../DiagnosisRunner.ts';
 import type { LiveHistory } from './LiveHistory.ts';
 import type { LiveWorld } from './LiveWorld.ts';
-import { answerRequest, type Given, type Viewer } from './viewerRequests.ts';
+import { answerRequest, type InputResult, type Viewer } from './viewerRequests.ts';
 
 /** Time spent on a replay per turn. It is short so that the live world is not delayed. */
 const SLICE_MS = 4;
 /** What-if simulations can run for seconds, so they yield to external clients even sooner. */
-const TRIAL_SLICE_MS = 1;
+const WHAT_IF_SLICE_MS = 1;
 /** A job that finishes within this time shows only its result, not its progress. */
 const QUIET_JOB_MS = 250;
 /**
@@ -67,7 +67,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.port = port;
     this.live = live;
     this.history = live.history;
-    this.desk = new DiagnosisRunner(live.engine, port, TRIAL_SLICE_MS);
+    this.desk = new DiagnosisRunner(live.engine, port, WHAT_IF_SLICE_MS);
     this.repliesShown = live.world.replySeq;
     this.publisher = new Publisher(port, live.engine, this, this.pool);
   }
@@ -105,7 +105,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     try {
       work();
     } catch (thrown) {
-      if (!(thrown instanceof LookFailure)) throw thrown;
+      if (!(thrown instanceof ObserverError)) throw thrown;
       onFailure(thrown.message);
     }
   }
@@ -162,9 +162,9 @@ export class LiveViewer implements PublishedRun, Viewer {
     };
   }
 
-  give(input: WorldInput): Awaitable<Given> {
+  give(input: WorldInput): Awaitable<InputResult> {
     if (this.past !== null) return fail(NO_BRANCH);
-    return whenThere(this.port.give(input), (given) =>
+    return whenResolved(this.port.give(input), (given) =>
       given.ok ? { ok: true, value: { branched: false, branch: 0 } } : given,
     );
   }
@@ -174,7 +174,7 @@ export class LiveViewer implements PublishedRun, Viewer {
    * advances the world to the wall clock, but an input that starts a process may have to wait for
    * its port.
    */
-  giveAtOnce(): (input: WorldInput) => Awaitable<Given> {
+  giveAtOnce(): (input: WorldInput) => Awaitable<InputResult> {
     let isUpToDate = false;
     return (input) => {
       const starts = FAULT_ROWS[input.type as FaultType]?.leaves === 'up';
@@ -211,7 +211,8 @@ export class LiveViewer implements PublishedRun, Viewer {
     if (past === null && !isBack) return done();
     const { nowUs } = this.world;
     const run = past ?? this.lookBack(nowUs);
-    const back = (): Job => inTurn(seekTo(run, nowUs), () => stepBack(run, live.engine.look, by));
+    const back = (): Job =>
+      chainJobs(seekTo(run, nowUs), () => stepBack(run, live.engine.look, by));
     this.begin(isBack ? back() : this.stepOn(run, by), done);
   }
 

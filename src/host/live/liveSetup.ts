@@ -8,9 +8,9 @@ import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.t
 import { ENGINE_VERSION, NO_WORKLOAD, type RunSetup } from '../../protocol/RunSetup.ts';
 import { overSites } from '../../formats/setup/sites.ts';
 import { checkCountedSetup } from '../../formats/validation/checkCountedSetup.ts';
-import type { RefuseConfig } from '../../protocol/Directives.ts';
+import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { badDirective } from '../../formats/validation/checkDirectives.ts';
-import { introduceSentinels } from './introduceSentinels.ts';
+import { configureSentinels } from './configureSentinels.ts';
 
 export interface LiveOptions {
   readonly mode: 'cluster' | 'standalone' | 'sentinel';
@@ -54,7 +54,7 @@ const NETWORK = {
 
 export function liveSetup(
   options: LiveOptions,
-  refuseConfig: RefuseConfig,
+  refuseConfig: DirectiveValidator,
 ): Result<RunSetup, RequestError> {
   const { mode, nodeTimeoutMs, config, ip, port, startWallUs, sentinels = null } = options;
   const own =
@@ -84,7 +84,7 @@ export function liveSetup(
   if (!checked.ok) return checked;
   const [bad] = checked.value.dropped;
   if (bad !== undefined) return fail(badDirective(bad));
-  return ok(withSites(introduceSentinels(checked.value.setup), options));
+  return ok(withSites(configureSentinels(checked.value.setup), options));
 }
 
 function withSites(setup: RunSetup, { sites = 1, siteLatencyMs = 0 }: LiveOptions): RunSetup {

@@ -3,13 +3,13 @@
  * applicable.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
-import { whenThere, type Awaitable } from '../../base/whenThere.ts';
+import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';
 import type { Answer, RequestName, Requests, RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { Checker } from '../../formats/validation/Checker.ts';
 import { checkInput } from '../../formats/validation/checkInput.ts';
 import { readStep, readTopic } from '../checkLaterRequest.ts';
-import { readMoment, readWants } from '../checkRequest.ts';
+import { readTimeUs, readWants } from '../checkRequest.ts';
 import { giveTogether } from '../giveTogether.ts';
 import { readConfig } from '../readConfig.ts';
 import type { StepBy } from '../stepJob.ts';
@@ -18,7 +18,7 @@ import type { Publisher } from '../Publisher.ts';
 import type { DiagnosisRequest } from '../DiagnosisRunner.ts';
 import type { LiveWorld } from './LiveWorld.ts';
 
-export type Given = Answer<{ readonly branched: boolean; readonly branch: number }>;
+export type InputResult = Answer<{ readonly branched: boolean; readonly branch: number }>;
 
 /** The interface that request handlers use to act on a page's view of a live world. */
 export interface Viewer {
@@ -26,9 +26,9 @@ export interface Viewer {
   readonly publisher: Publisher;
   /** The world currently shown on the page. */
   readonly world: EngineWorld;
-  give(input: WorldInput): Awaitable<Given>;
+  give(input: WorldInput): Awaitable<InputResult>;
   /** Returns a function that applies all inputs at the same simulated time as the first one. */
-  giveAtOnce(): (input: WorldInput) => Awaitable<Given>;
+  giveAtOnce(): (input: WorldInput) => Awaitable<InputResult>;
   seek(atUs: number, done: () => void): void;
   /** Returns to the present and follows the live world. */
   follow(): void;
@@ -81,7 +81,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   },
   'transport.seek': (viewer, payload, reply) => {
     const check = new Checker();
-    const atUs = readMoment(check, check.record(payload, 'payload'));
+    const atUs = readTimeUs(check, check.record(payload, 'payload'));
     if (check.error !== null) return reply(fail(check.error));
     viewer.seek(atUs, () => reply(ok(null)));
   },
@@ -93,7 +93,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   },
   'input.give': (viewer, payload, reply) => give(viewer, payload, reply),
   'input.giveAll': (viewer, payload, reply) =>
-    void whenThere(giveTogether(payload, nodesOf(viewer), viewer.giveAtOnce()), reply),
+    void whenResolved(giveTogether(payload, nodesOf(viewer), viewer.giveAtOnce()), reply),
   'workload.set': (viewer, payload, reply) =>
     give(viewer, { type: 'workload.set', workload: payload }, reply),
   'branch.list': (_viewer, _payload, reply) => reply(ok([])),
@@ -133,9 +133,9 @@ function refuse<K extends RequestName>(error: RequestError): Handler<K> {
   return (_viewer, _payload, reply) => reply(fail(error));
 }
 
-function give(viewer: Viewer, input: unknown, reply: (answer: Given) => void): void {
+function give(viewer: Viewer, input: unknown, reply: (answer: InputResult) => void): void {
   const checked: Result<WorldInput, RequestError> = checkInput(input, nodesOf(viewer));
-  void whenThere(checked.ok ? viewer.give(checked.value) : checked, reply);
+  void whenResolved(checked.ok ? viewer.give(checked.value) : checked, reply);
 }
 
 /** Handles one request, and replies either immediately or on completion. */

@@ -3,10 +3,10 @@
  * Similar events of a large run are grouped. During a burst they are buffered briefly first,
  * because only events in the same message can be grouped.
  */
-import type { WallEvents } from '../../protocol/messages.ts';
+import type { HostEvents } from '../../protocol/messages.ts';
 import type { TraceLog } from '../TraceLog.ts';
 import { WHOLE_EVENTS_MAX } from './EventList.ts';
-import { foldAlike, foldedCauses } from './foldAlike.ts';
+import { groupSimilarEvents, groupedCauses } from './groupSimilarEvents.ts';
 
 /**
  * Maximum number of events per message, before grouping. A long history is sent in several
@@ -21,7 +21,7 @@ const FOLDED_MAX = 100_000;
 const GATHER_MS = 50;
 const GATHER_MS_MAX = 500;
 
-type Told = WallEvents['trace'];
+type TraceMessage = HostEvents['trace'];
 
 export class TraceFeed {
   /** The time at which the buffered events are due, or Infinity if there are none. */
@@ -35,8 +35,8 @@ export class TraceFeed {
   private forgottenBefore = 0;
 
   /** @param isMoving whether the run is advancing, so that more events are expected */
-  take(log: TraceLog, nowMs: number, isMoving: boolean): readonly Told[] {
-    const messages: Told[] = [];
+  take(log: TraceLog, nowMs: number, isMoving: boolean): readonly TraceMessage[] {
+    const messages: TraceMessage[] = [];
     const isHeld = isMoving && nowMs < this.nextMs;
     while (!isHeld && (this.isNew || this.sentSeq < log.nextSeq)) messages.push(this.next(log));
     this.dueMs = this.sentSeq < log.nextSeq ? this.nextMs : Infinity;
@@ -45,7 +45,7 @@ export class TraceFeed {
     return messages;
   }
 
-  private next(log: TraceLog): Told {
+  private next(log: TraceLog): TraceMessage {
     const reset = this.isNew;
     const { droppedBefore } = log;
     const fromSeq = Math.max(this.sentSeq, droppedBefore);
@@ -55,8 +55,8 @@ export class TraceFeed {
     if (fromSeq > this.sentSeq) this.forgottenBefore = fromSeq;
     [this.sentSeq, this.isNew] = [toSeq, false];
     if (!log.isLarge) return { events: log.between(fromSeq, toSeq), reset, droppedBefore };
-    const events = foldAlike(log, fromSeq, toSeq);
-    const causes = foldedCauses(log, events);
+    const events = groupSimilarEvents(log, fromSeq, toSeq);
+    const causes = groupedCauses(log, events);
     this.hold(toSeq, events.length + causes.length);
     return { events, causes, reset, droppedBefore: this.forgottenBefore };
   }

@@ -1,9 +1,9 @@
-import type { Advice, CauseWords } from '../../protocol/causes/CauseRow.ts';
+import type { Advice, CauseText } from '../../protocol/causes/CauseRow.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { AdvisedCause, ForeseeableCause } from './english.table.ts';
 
 /** The type requires the same advice fields in both languages. */
-type Words = Readonly<Record<CauseId, CauseWords>> &
+type Words = Readonly<Record<CauseId, CauseText>> &
   Readonly<Record<AdvisedCause, { readonly advice: Advice }>> &
   Readonly<Record<ForeseeableCause, { readonly beforehand: string }>>;
 

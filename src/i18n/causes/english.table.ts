@@ -1,5 +1,5 @@
 /** The text and advice for each cause. Placeholders are the fields of `CauseFacts`. */
-import type { Advice, CauseWords } from '../../protocol/causes/CauseRow.ts';
+import type { Advice, CauseText } from '../../protocol/causes/CauseRow.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 
 /** SENTINEL FAILOVER asks no other Sentinel, so it cannot detect that the master is only partitioned. */
@@ -383,7 +383,7 @@ export const ENGLISH_CAUSES = {
     },
     beforehand: 'Wait until the Sentinels have discovered the replica.',
   },
-} as const satisfies Readonly<Record<CauseId, CauseWords>>;
+} as const satisfies Readonly<Record<CauseId, CauseText>>;
 
 type English = typeof ENGLISH_CAUSES;
 /** Causes that have a separate fix while the master is still running. */

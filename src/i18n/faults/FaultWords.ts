@@ -2,11 +2,11 @@
  * The type of a translation of the fault texts, keyed by fault type. The English texts are in the
  * fault table itself.
  */
-import type { EventWords, OfferWords } from '../../protocol/faults/FaultRow.ts';
+import type { FaultEventText, FaultActionText } from '../../protocol/faults/FaultRow.ts';
 import type { ActionOf, FaultType } from '../../protocol/faults/faults.table.ts';
 
 export type FaultWords = {
-  readonly [Type in FaultType]: EventWords & {
-    readonly offers: { readonly [Action in ActionOf<Type>]: OfferWords };
+  readonly [Type in FaultType]: FaultEventText & {
+    readonly offers: { readonly [Action in ActionOf<Type>]: FaultActionText };
   };
 };

@@ -1,9 +1,9 @@
-import type { Act, Lesson } from '../../formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** The slot of `user:50`, which is in the middle of the 4096 slots that D receives. */
 const HALF_WAY = 11_643;
 
-const REBALANCE: Act = {
+const REBALANCE: LessonAction = {
   says: {
     en: 'rebalance --cluster-use-empty-masters',
     zh: 'rebalance --cluster-use-empty-masters',

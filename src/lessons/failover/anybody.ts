@@ -1,5 +1,5 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Lesson, LessonWorld, Said, Step } from '../../formats/lessons/Lesson.ts';
+import type { Lesson, LessonWorld, LocalizedText, Step } from '../../formats/lessons/Lesson.ts';
 
 const ELECTED: Claim = { event: 'failover.won' };
 
@@ -11,10 +11,10 @@ interface Case {
   readonly world: LessonWorld;
   /** Faults that occur before the question is asked. */
   readonly script: readonly string[];
-  readonly says: Said;
-  readonly kill: Said;
+  readonly says: LocalizedText;
+  readonly kill: LocalizedText;
   readonly does: readonly string[];
-  readonly after: Said;
+  readonly after: LocalizedText;
 }
 
 const FIRST_WORLD: LessonWorld = { masters: 2, replicas: 3 };

@@ -1,13 +1,13 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** No workload, so only the learner sends commands to the first server. */
-const NOBODY = { clients: 0 } as const;
+const NO_CLIENTS = { clients: 0 } as const;
 const ONE_CLIENT = { clients: 1, ratePerSecond: 20 } as const;
 
 export const ONE_SERVER: Lesson = {
   name: 'one-server',
   title: { en: 'Why is one server not enough?', zh: '为什么一台服务器不够？' },
-  world: { kind: 'plain', replicas: 0, workload: NOBODY },
+  world: { kind: 'plain', replicas: 0, workload: NO_CLIENTS },
   opensAtS: 5,
   steps: [
     {

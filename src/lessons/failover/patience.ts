@@ -1,17 +1,17 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Act, Lesson, Said } from '../../formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson, LocalizedText } from '../../formats/lessons/Lesson.ts';
 
 function wait(
   seconds: string,
   solves: boolean,
-  says: Said = { en: `${seconds} s`, zh: `${seconds} 秒` },
-): Act {
+  says: LocalizedText = { en: `${seconds} s`, zh: `${seconds} 秒` },
+): LessonAction {
   const config = { 'cluster-node-timeout': String(Number(seconds) * 1_000) };
   return { says, world: { config }, does: ['kill A'], ...(solves ? { solves } : {}) };
 }
 
 /** A timeout that is too short for a node that is briefly busy. */
-const HASTY = { 'cluster-node-timeout': '500' };
+const SHORT_TIMEOUT = { 'cluster-node-timeout': '500' };
 
 /** A dead master is replaced quickly, and a healthy one is never replaced. */
 const BOTH: Claim = {
@@ -24,7 +24,7 @@ const BOTH: Claim = {
 export const PATIENCE: Lesson = {
   name: 'patience',
   title: { en: 'How long should the timeout be?', zh: '超时该设多长？' },
-  world: { config: HASTY },
+  world: { config: SHORT_TIMEOUT },
   opensAtS: 8,
   steps: [
     {

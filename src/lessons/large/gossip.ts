@@ -1,7 +1,7 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** Redis's default. */
-const PATIENT = { 'cluster-node-timeout': '15000' };
+const DEFAULT_TIMEOUT = { 'cluster-node-timeout': '15000' };
 const NODES = 1_000;
 /**
  * Heartbeat rates that separate the options of the first prediction: twice and four times the rate
@@ -12,7 +12,13 @@ const [TWICE, FOURFOLD] = [70_000, 140_000];
 export const GOSSIP: Lesson = {
   name: 'gossip',
   title: { en: 'How much do 1000 nodes gossip?', zh: '1000 个节点的 gossip 开销有多大？' },
-  world: { masters: NODES / 2, sites: 3, settled: true, config: PATIENT, workload: { clients: 0 } },
+  world: {
+    masters: NODES / 2,
+    sites: 3,
+    settled: true,
+    config: DEFAULT_TIMEOUT,
+    workload: { clients: 0 },
+  },
   opensAtS: 2,
   steps: [
     {
@@ -71,7 +77,7 @@ export const GOSSIP: Lesson = {
     },
     {
       again: [],
-      world: { config: PATIENT },
+      world: { config: DEFAULT_TIMEOUT },
       says: {
         en: 'The timeout is 15 s again. A master will crash, and 999 nodes must find out.',
         zh: '超时改回 15 秒。一个主节点即将宕机，999 个节点都需要得知。',

@@ -1,9 +1,9 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Lesson, LessonWorld, Said, Step } from '../../formats/lessons/Lesson.ts';
+import type { Lesson, LessonWorld, LocalizedText, Step } from '../../formats/lessons/Lesson.ts';
 
 /** A common belief about Redis, and the run that tests it. */
 interface Myth {
-  readonly said: Said;
+  readonly said: LocalizedText;
   readonly world?: LessonWorld;
   /** Faults that occur automatically, with their times in seconds. */
   readonly script?: readonly string[];
@@ -16,7 +16,7 @@ interface Myth {
   readonly waitsS: number;
   /** Holds if the belief is correct. */
   readonly isTrue: Claim;
-  readonly after: Said;
+  readonly after: LocalizedText;
 }
 
 const MYTHS: readonly Myth[] = [

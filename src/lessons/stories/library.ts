@@ -1,6 +1,6 @@
-import type { Act, Lesson } from '../../formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 
-function machines(masters: number, solves: boolean): Act {
+function machines(masters: number, solves: boolean): LessonAction {
   return {
     says: { en: String(masters), zh: `${masters} 台` },
     world: { masters },

@@ -5,7 +5,7 @@
  */
 
 /** The current state of an out-of-sync replica and its master. */
-export interface LinkNow {
+export interface ReplicaLinkState {
   /**
    * The master's state. `nobody` means that no server has the address, and `itself` that it is the
    * replica's own address.
@@ -35,7 +35,7 @@ export interface LinkNow {
 }
 
 /** The current state of a running server that clients are trying to write to. */
-export interface MasterNow {
+export interface MasterState {
   /** The server was a master when its clients got its address, but is now a read-only replica. */
   readonly isReplica: boolean;
   /** A slow command is blocking the server. */
@@ -73,7 +73,7 @@ export interface Advice {
   readonly loses: string | null;
 }
 
-export interface CauseWords {
+export interface CauseText {
   /** The reason clause that completes a sentence about what is not happening. */
   readonly why: string;
   /** Absent if the problem ends on its own or when the fault is undone. */
@@ -88,13 +88,13 @@ export interface CauseWords {
 export type CauseRow =
   | {
       readonly stops: 'sync';
-      readonly holds: (now: LinkNow) => boolean;
+      readonly holds: (now: ReplicaLinkState) => boolean;
       /** The cause follows from a fault or crash that has already been reported. */
       readonly isKnown?: true;
     }
   | {
       readonly stops: 'write';
-      readonly holds: (now: MasterNow) => boolean;
+      readonly holds: (now: MasterState) => boolean;
       /** First word of the error that clients get. */
       readonly error?: string;
     }

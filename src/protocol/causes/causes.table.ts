@@ -111,7 +111,7 @@ const CAUSES = {
     stops: 'sync',
     // tcp_retransmit_timer: after a partition, TCP retransmits only when its backoff expires;
     // replication.c: repl-timeout. Detecting this needs the state of both ends: see
-    // `standingCauses.ts`.
+    // `ongoingCauses.ts`.
     holds: () => false,
   },
 
@@ -433,12 +433,12 @@ export type VoteDenial = StopperOf<'vote'>;
 export type FailoverCause = StopperOf<'failover'>;
 export type PromotionCause = StopperOf<'promotion'>;
 /** Why a healthy master was failed over. */
-export type ReignCause = StopperOf<'reign'>;
-export type TrustCause = StopperOf<'trust'>;
+export type NeedlessFailoverCause = StopperOf<'reign'>;
+export type FalseFailureCause = StopperOf<'trust'>;
 export type RedirectCause = StopperOf<'redirect'>;
-export type ProgramCause = StopperOf<'program'>;
+export type ExternalClientCause = StopperOf<'program'>;
 /** The causes that can prevent a failover and can be detected before the master fails. */
-export type ForeseenCause = StopperOf<'election' | 'majority' | 'failover' | 'promotion'>;
+export type PredictableCause = StopperOf<'election' | 'majority' | 'failover' | 'promotion'>;
 
 export const CAUSE_ROWS: Readonly<Record<CauseId, CauseRow>> = CAUSES;
 export const CAUSE_IDS = Object.keys(CAUSES) as readonly CauseId[];

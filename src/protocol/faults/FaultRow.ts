@@ -75,7 +75,7 @@ export const NEEDS = {
 export type Need = keyof typeof NEEDS;
 
 /** The UI text of a fault action. */
-export interface OfferWords {
+export interface FaultActionText {
   /** The label on buttons and in menus: a verb. */
   readonly name: string;
   /** Describes the effect on the nodes and their kernels. */
@@ -88,13 +88,13 @@ export interface OfferWords {
  * The text of a fault's event in the event list, and its label on the timeline. `{{node}}` and the
  * event's facts are interpolated, and a duration in µs is available as `{{amount}}`.
  */
-export interface EventWords {
+export interface FaultEventText {
   readonly event: string;
   readonly mark: string;
 }
 
 /** One UI action that injects the fault. */
-export interface Offer extends OfferWords {
+export interface FaultActionRow extends FaultActionText {
   /**
    * The shortcut, as `Kbd` shows it. If several actions share a shortcut, it runs the first
    * applicable one.
@@ -141,7 +141,7 @@ export interface FaultForm {
 }
 
 /** The description of one fault. Its text is English; other languages have their own tables. */
-export interface FaultRow extends EventWords {
+export interface FaultRow extends FaultEventText {
   readonly fields: Readonly<Record<string, Field>>;
   /** The precondition on the target process. Absent for link faults. */
   readonly needs?: Need;
@@ -162,6 +162,6 @@ export interface FaultRow extends EventWords {
    * faults.
    */
   readonly storm?: { readonly faces: readonly number[] } | { readonly weight: number };
-  readonly offers: Readonly<Record<string, Offer>>;
+  readonly offers: Readonly<Record<string, FaultActionRow>>;
   readonly forms: readonly FaultForm[];
 }

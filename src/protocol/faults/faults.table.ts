@@ -1,6 +1,6 @@
 /**
  * Every fault that a user, a script, the control port or a random run can inject, keyed by input
- * type. The effects are implemented in `engine/faults/deeds.ts`, and the Chinese text is in
+ * type. The effects are implemented in `engine/faults/faultHandlers.ts`, and the Chinese text is in
  * `chinese.table.ts` under the same key.
  */
 import type { FaultRow, FieldValues } from './FaultRow.ts';

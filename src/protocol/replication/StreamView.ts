@@ -23,10 +23,10 @@ export interface StreamView {
   readonly forkUs: number;
   /** The output buffer limit above which a replica is disconnected, or 0 for no limit. */
   readonly outputMaxBytes: number;
-  readonly replicas: readonly FollowerView[];
+  readonly replicas: readonly StreamReplicaView[];
 }
 
-export interface FollowerView {
+export interface StreamReplicaView {
   readonly node: NodeIndex;
   /** Offset of the last byte sent to the replica, or -1 during a full sync. */
   readonly sentByte: number;

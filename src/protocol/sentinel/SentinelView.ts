@@ -12,7 +12,7 @@ export type FailoverStep =
   | 'update_config';
 
 /** Why a replica cannot be promoted now. */
-export type Unfitness =
+export type IneligibleReason =
   | 'down'
   | 'disconnected'
   | 'silent'
@@ -24,7 +24,7 @@ export interface ReplicaView {
   readonly node: NodeIndex;
   readonly isDown: boolean;
   /** Null if the replica is eligible for promotion. */
-  readonly unfit: Unfitness | null;
+  readonly unfit: IneligibleReason | null;
   readonly priority: number;
   readonly offset: number;
 }

@@ -11,7 +11,7 @@ import { expandSetup, hostIp } from '../../formats/setup/expandSetup.ts';
 import type { ProcessSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../defaultSetup.ts';
-import type { Choice, Said, Scenario } from '../Scenario.ts';
+import type { Choice, LocalizedText, Scenario } from '../Scenario.ts';
 
 const FIRST_PORT = 7_000;
 
@@ -46,12 +46,16 @@ function countsOf(scenario: string, { topology, config, workload }: Members): Co
 }
 
 /** One option of a scenario's switch: its label, its deployment and its inputs. */
-export type Run = readonly [label: string | Said, members: Members, inputs: readonly TimedInput[]];
+export type Run = readonly [
+  label: string | LocalizedText,
+  members: Members,
+  inputs: readonly TimedInput[],
+];
 
 export function operation(
   name: string,
-  about: Said,
-  setting: Said,
+  about: LocalizedText,
+  setting: LocalizedText,
   runs: readonly Run[],
 ): Scenario {
   const choices = runs.map(([label, members, inputs], index): Choice => ({
@@ -82,7 +86,11 @@ export function slotOf(tag: string): number {
 type Typed = Extract<WorldInput, { type: 'console.command' }>;
 
 /** A console command sent to a node. An argument may be empty. */
-export function typed(node: number, words: string | readonly string[], console = 0): Typed {
+export function consoleCommand(
+  node: number,
+  words: string | readonly string[],
+  console = 0,
+): Typed {
   const argv = typeof words === 'string' ? words.split(' ') : words;
   return { type: 'console.command', console, node, argv, follow: false };
 }
@@ -91,11 +99,17 @@ export function typed(node: number, words: string | readonly string[], console =
  * The console of an application user. `redis-cli -c` stays connected to the node that it was last
  * redirected to.
  */
-export const VISITOR = 3;
+export const CLIENT_CONSOLE = 3;
 
 /** A command in the application user's console, sent to this node first. */
-export function visited(node: number, line: string): WorldInput {
-  return { type: 'console.command', console: VISITOR, node, argv: line.split(' '), follow: true };
+export function clientCommand(node: number, line: string): WorldInput {
+  return {
+    type: 'console.command',
+    console: CLIENT_CONSOLE,
+    node,
+    argv: line.split(' '),
+    follow: true,
+  };
 }
 
 /** The console for operator jobs. Direct commands to nodes use the first console. */
@@ -103,5 +117,5 @@ export const OPERATOR = 1;
 
 /** A `redis-cli --cluster …` job, which should be started at the first running node. */
 export function cli(line: string, node = 0, console = OPERATOR): WorldInput {
-  return typed(node, `redis-cli --cluster ${line}`, console);
+  return consoleCommand(node, `redis-cli --cluster ${line}`, console);
 }

@@ -4,7 +4,14 @@
  */
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { at, kill, pause, restart, resume } from '../sentinel/watch.ts';
-import { addressOf, cli, operation, typed, VISITOR, visited } from './cluster.ts';
+import {
+  addressOf,
+  cli,
+  operation,
+  consoleCommand,
+  CLIENT_CONSOLE,
+  clientCommand,
+} from './cluster.ts';
 import { fill, keyOf, migrate, migrateFirst, open } from './openSlot.ts';
 
 const [A, B, C, A1, B1] = [0, 1, 2, 3, 4];
@@ -29,18 +36,18 @@ export const SOURCE_DIES = operation(
       ...at(6, fill(C)),
       ...at(8, ...open(C, A), migrate(C, A, 20)),
       ...at(10, ...kill(C)),
-      ...at(18, visited(B, `GET ${MOVED}`), visited(B, `GET ${STAYED}`)),
-      ...at(20, typed(A, 'CLUSTER INFO'), typed(B, 'CLUSTER INFO')),
+      ...at(18, clientCommand(B, `GET ${MOVED}`), clientCommand(B, `GET ${STAYED}`)),
+      ...at(20, consoleCommand(A, 'CLUSTER INFO'), consoleCommand(B, 'CLUSTER INFO')),
       ...at(22, ...restart(C)),
       ...at(30, FIX),
-      ...at(34, visited(B, `GET ${MOVED}`)),
+      ...at(34, clientCommand(B, `GET ${MOVED}`)),
     ],
   ]),
 );
 
 /** A client that is redirected in a loop until the user presses Ctrl-C. */
-const LOOK_FOR_MOVED = visited(B, `GET ${MOVED}`);
-const STOP: WorldInput = { type: 'console.interrupt', console: VISITOR };
+const LOOK_FOR_MOVED = clientCommand(B, `GET ${MOVED}`);
+const STOP: WorldInput = { type: 'console.interrupt', console: CLIENT_CONSOLE };
 
 export const TARGET_DIES = operation(
   'targetDies',
@@ -59,7 +66,7 @@ export const TARGET_DIES = operation(
       ...at(6, fill(C)),
       ...at(8, ...open(C, A), migrate(C, A, 15)),
       ...at(10, ...kill(A)),
-      ...at(18, typed(C, `GET ${MOVED}`)),
+      ...at(18, consoleCommand(C, `GET ${MOVED}`)),
       ...at(22, ...restart(A)),
       ...at(26, LOOK_FOR_MOVED),
       ...at(26.01, STOP),
@@ -81,7 +88,7 @@ function slowly(timeoutMs: number, backS: number) {
     ...at(8, ...pause(A)),
     ...at(8.1, migrateFirst(E, A, timeoutMs)),
     ...at(backS, ...resume(A)),
-    ...at(20, typed(E, `GET ${STAYED}`)),
+    ...at(20, consoleCommand(E, `GET ${STAYED}`)),
     ...at(21, migrateFirst(E, A, 1_000)),
     ...at(24, FIX),
     ...at(28, cli(`fix ${addressOf(B)} --cluster-replace`, B)),
@@ -114,10 +121,10 @@ export const MAJORITY_LOST = operation(
       {},
       [
         ...at(8, ...kill(A, B)),
-        ...at(14, typed(A1, 'CLUSTER FAILOVER')),
-        ...at(16, typed(A1, 'CLUSTER FAILOVER FORCE')),
-        ...at(22, typed(A1, 'CLUSTER FAILOVER TAKEOVER')),
-        ...at(30, typed(B1, 'CLUSTER INFO')),
+        ...at(14, consoleCommand(A1, 'CLUSTER FAILOVER')),
+        ...at(16, consoleCommand(A1, 'CLUSTER FAILOVER FORCE')),
+        ...at(22, consoleCommand(A1, 'CLUSTER FAILOVER TAKEOVER')),
+        ...at(30, consoleCommand(B1, 'CLUSTER INFO')),
       ],
     ],
     ['5', { topology: { masters: 5 } }, at(8, ...kill(A, B))],

@@ -2,7 +2,7 @@
 import { at, kill, restart } from '../sentinel/watch.ts';
 import { hostIp } from '../../formats/setup/expandSetup.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { idOf, operation, typed, type Run } from './cluster.ts';
+import { idOf, operation, consoleCommand, type Run } from './cluster.ts';
 
 const [A, B, , A1, , C1, A2] = [0, 1, 2, 3, 4, 5, 6];
 const ALL = [0, 1, 2, 3, 4, 5];
@@ -16,7 +16,7 @@ export const HAND_OVER = operation(
   { en: 'Before the reboot', zh: '重启之前' },
   [
     { label: { en: 'do nothing', zh: '不做处理' }, before: [] },
-    { label: 'CLUSTER FAILOVER', before: at(8, typed(A1, 'CLUSTER FAILOVER')) },
+    { label: 'CLUSTER FAILOVER', before: at(8, consoleCommand(A1, 'CLUSTER FAILOVER')) },
   ].map(({ label, before }) => [
     label,
     {},
@@ -53,8 +53,8 @@ export const TAKEOVERS = operation(
     { topology: { replicasPerMaster: 2 } },
     [
       ...at(8, ...kill(A)),
-      ...at(8.5, typed(A1, 'CLUSTER FAILOVER TAKEOVER')),
-      ...at(seconds, typed(A2, 'CLUSTER FAILOVER TAKEOVER', 1)),
+      ...at(8.5, consoleCommand(A1, 'CLUSTER FAILOVER TAKEOVER')),
+      ...at(seconds, consoleCommand(A2, 'CLUSTER FAILOVER TAKEOVER', 1)),
     ],
   ]),
 );
@@ -74,15 +74,17 @@ export const FORGOTTEN = operation(
     {},
     [
       ...at(8, ...kill(C1)),
-      ...at(10, ...nodes.map((node) => typed(node, `CLUSTER FORGET ${idOf(C1)}`, node))),
+      ...at(10, ...nodes.map((node) => consoleCommand(node, `CLUSTER FORGET ${idOf(C1)}`, node))),
       ...at(20, ...restart(C1)),
-      ...at(80, typed(A, 'CLUSTER NODES'), typed(C1, 'CLUSTER NODES')),
+      ...at(80, consoleCommand(A, 'CLUSTER NODES'), consoleCommand(C1, 'CLUSTER NODES')),
     ],
   ]),
 );
 
 function announce(ipOf: (node: number) => string) {
-  return ALL.map((node) => typed(node, `CONFIG SET cluster-announce-ip ${ipOf(node)}`, node));
+  return ALL.map((node) =>
+    consoleCommand(node, `CONFIG SET cluster-announce-ip ${ipOf(node)}`, node),
+  );
 }
 
 /** A container-style address that is unreachable from outside. */
@@ -141,7 +143,9 @@ export const NEW_PODS = operation(
         ...ALL_AT_ONCE,
         ...at(
           20,
-          ...ALL.slice(1).map((node) => typed(A, `CLUSTER MEET ${newIp(node)} ${7_000 + node}`)),
+          ...ALL.slice(1).map((node) =>
+            consoleCommand(A, `CLUSTER MEET ${newIp(node)} ${7_000 + node}`),
+          ),
         ),
       ],
     ],

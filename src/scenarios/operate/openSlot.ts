@@ -4,7 +4,7 @@
  */
 import { hostIp } from '../../formats/setup/expandSetup.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { idOf, slotOf, typed } from './cluster.ts';
+import { idOf, slotOf, consoleCommand } from './cluster.ts';
 
 const FIRST_PORT = 7_000;
 const KEYS = 40;
@@ -19,14 +19,14 @@ export function keyOf(number: number): string {
 /** Writes forty keys of the slot to its owner. */
 export function fill(owner: number): WorldInput {
   const pairs = Array.from({ length: KEYS }, (_, at) => [keyOf(at + 1), `v${at + 1}`]);
-  return typed(owner, ['MSET', ...pairs.flat()]);
+  return consoleCommand(owner, ['MSET', ...pairs.flat()]);
 }
 
 /** Opens the slot on both nodes, the target first. */
 export function open(source: number, target: number): readonly WorldInput[] {
   return [
-    typed(target, `CLUSTER SETSLOT ${SLOT} IMPORTING ${idOf(source)}`),
-    typed(source, `CLUSTER SETSLOT ${SLOT} MIGRATING ${idOf(target)}`),
+    consoleCommand(target, `CLUSTER SETSLOT ${SLOT} IMPORTING ${idOf(source)}`),
+    consoleCommand(source, `CLUSTER SETSLOT ${SLOT} MIGRATING ${idOf(target)}`),
   ];
 }
 
@@ -34,11 +34,24 @@ export function open(source: number, target: number): readonly WorldInput[] {
 export function migrate(source: number, target: number, count: number): WorldInput {
   const keys = Array.from({ length: count }, (_, at) => keyOf(KEYS - at));
   const port = String(FIRST_PORT + target);
-  return typed(source, ['MIGRATE', hostIp(target), port, '', '0', '5000', 'KEYS', ...keys]);
+  return consoleCommand(source, [
+    'MIGRATE',
+    hostIp(target),
+    port,
+    '',
+    '0',
+    '5000',
+    'KEYS',
+    ...keys,
+  ]);
 }
 
 /** Migrates only the first key, from a separate redis-cli that blocks until it finishes. */
 export function migrateFirst(source: number, target: number, timeoutMs: number): WorldInput {
   const port = String(FIRST_PORT + target);
-  return typed(source, ['MIGRATE', hostIp(target), port, keyOf(1), '0', String(timeoutMs)], 2);
+  return consoleCommand(
+    source,
+    ['MIGRATE', hostIp(target), port, keyOf(1), '0', String(timeoutMs)],
+    2,
+  );
 }

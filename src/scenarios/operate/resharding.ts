@@ -1,7 +1,16 @@
 /** Slot migration scenarios: a cluster grows, shrinks, or is left halfway through a migration. */
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { at, kill, restart } from '../sentinel/watch.ts';
-import { addressOf, cli, idOf, operation, OPERATOR, slotOf, typed, visited } from './cluster.ts';
+import {
+  addressOf,
+  cli,
+  idOf,
+  operation,
+  OPERATOR,
+  slotOf,
+  consoleCommand,
+  clientCommand,
+} from './cluster.ts';
 
 const [A, B, C, D, E, F] = [0, 1, 2, 3, 4, 5];
 const NEWCOMERS = [D, E, F];
@@ -103,7 +112,7 @@ export const HOT_SLOT = operation(
   ].map(({ label, keySpace }) => [
     label,
     { workload: { keySpace, ratePerSecond: 2_000, readPercent: 0 } },
-    at(12, typed(A, `move-slots ${addressOf(A)} ${idOf(B)} ${HOT}`, OPERATOR)),
+    at(12, consoleCommand(A, `move-slots ${addressOf(A)} ${idOf(B)} ${HOT}`, OPERATOR)),
   ]),
 );
 
@@ -112,9 +121,9 @@ const TAG_SLOT = slotOf('u');
 
 /** The slot of both keys migrates from C to A, with the first key moved before the second. */
 const SPLIT = [
-  ...at(8, typed(A, `CLUSTER SETSLOT ${TAG_SLOT} IMPORTING ${idOf(C)}`)),
-  ...at(8, typed(C, `CLUSTER SETSLOT ${TAG_SLOT} MIGRATING ${idOf(A)}`)),
-  ...at(9, typed(C, ['MIGRATE', '10.0.0.1', '7000', '{u}:1', '0', '1000'])),
+  ...at(8, consoleCommand(A, `CLUSTER SETSLOT ${TAG_SLOT} IMPORTING ${idOf(C)}`)),
+  ...at(8, consoleCommand(C, `CLUSTER SETSLOT ${TAG_SLOT} MIGRATING ${idOf(A)}`)),
+  ...at(9, consoleCommand(C, ['MIGRATE', '10.0.0.1', '7000', '{u}:1', '0', '1000'])),
 ];
 
 export const SEVERAL_KEYS = operation(
@@ -125,16 +134,16 @@ export const SEVERAL_KEYS = operation(
   },
   { en: 'Keys', zh: '键' },
   [
-    ['u:1 u:2', {}, at(6, visited(A, 'MSET u:1 1 u:2 2'))],
+    ['u:1 u:2', {}, at(6, clientCommand(A, 'MSET u:1 1 u:2 2'))],
     [
       TAGGED,
       {},
       [
-        ...at(6, visited(A, 'MSET {u}:1 1 {u}:2 2')),
+        ...at(6, clientCommand(A, 'MSET {u}:1 1 {u}:2 2')),
         ...SPLIT,
-        ...at(10, visited(A, `MGET ${TAGGED}`)),
+        ...at(10, clientCommand(A, `MGET ${TAGGED}`)),
         ...at(14, cli(`fix ${addressOf(A)}`)),
-        ...at(18, visited(A, `MGET ${TAGGED}`)),
+        ...at(18, clientCommand(A, `MGET ${TAGGED}`)),
       ],
     ],
   ],

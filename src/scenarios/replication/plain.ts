@@ -5,8 +5,8 @@
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
 import type { NetworkSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
-import type { Choice, Said, Scenario } from '../Scenario.ts';
-import { PLAIN } from '../watched.ts';
+import type { Choice, LocalizedText, Scenario } from '../Scenario.ts';
+import { STANDALONE_SETUP } from '../watched.ts';
 
 interface Deployment {
   readonly config?: RunSetup['config'];
@@ -14,17 +14,22 @@ interface Deployment {
   readonly workload?: Partial<WorkloadSetup>;
 }
 
-type Run = readonly [label: Said, deployment: Deployment, inputs: readonly TimedInput[]];
+type Run = readonly [label: LocalizedText, deployment: Deployment, inputs: readonly TimedInput[]];
 
-export function scenario(name: string, about: Said, setting: Said, runs: readonly Run[]): Scenario {
+export function scenario(
+  name: string,
+  about: LocalizedText,
+  setting: LocalizedText,
+  runs: readonly Run[],
+): Scenario {
   const choices = runs.map(([label, { config, network, workload }, inputs], index): Choice => ({
     label,
     setup: {
       ...expandSetup({
-        ...PLAIN,
-        config: { ...PLAIN.config, ...config },
-        network: { ...PLAIN.network, ...network },
-        workload: { ...PLAIN.workload, ...workload },
+        ...STANDALONE_SETUP,
+        config: { ...STANDALONE_SETUP.config, ...config },
+        network: { ...STANDALONE_SETUP.network, ...network },
+        workload: { ...STANDALONE_SETUP.workload, ...workload },
       }),
       scenario: `${name}-${index + 1}`,
     },
@@ -33,7 +38,7 @@ export function scenario(name: string, about: Said, setting: Said, runs: readonl
   return { name, about, setting, choices };
 }
 
-const { hosts, processes } = expandSetup(PLAIN);
+const { hosts, processes } = expandSetup(STANDALONE_SETUP);
 
 /** A node's address, as REPLICAOF and FAILOVER take it. */
 export function addressOf(node: number): string {

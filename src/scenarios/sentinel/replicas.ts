@@ -47,7 +47,7 @@ const SPLIT = [
 ];
 
 /** These clients never learn that A was replaced. */
-const STUBBORN = { workload: { fixedAddress: true } } as const;
+const FIXED_ADDRESS = { workload: { fixedAddress: true } } as const;
 
 export const SPLIT_WRITERS = scenario(
   'splitWriters',
@@ -57,10 +57,10 @@ export const SPLIT_WRITERS = scenario(
   },
   { en: 'min-replicas-to-write', zh: 'min-replicas-to-write' },
   [
-    ['0', STUBBORN, SPLIT],
+    ['0', FIXED_ADDRESS, SPLIT],
     [
       '1',
-      { ...STUBBORN, config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' } },
+      { ...FIXED_ADDRESS, config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' } },
       SPLIT,
     ],
   ],

@@ -6,8 +6,8 @@ import { expandSetup } from '../../formats/setup/expandSetup.ts';
 import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
-import type { Choice, Said, Scenario } from '../Scenario.ts';
-import { SENTINELS, WATCHED } from '../watched.ts';
+import type { Choice, LocalizedText, Scenario } from '../Scenario.ts';
+import { SENTINELS, SENTINEL_SETUP } from '../watched.ts';
 
 export const A = 0;
 export const A1 = 1;
@@ -28,16 +28,16 @@ export interface Deployment {
 
 function deploy(deployment: Deployment): RunSetup {
   const { replicas = 2, sentinels, config, own = {}, workload } = deployment;
-  const { topology } = WATCHED;
+  const { topology } = SENTINEL_SETUP;
   const run = expandSetup({
-    ...WATCHED,
+    ...SENTINEL_SETUP,
     topology: {
       ...topology,
       replicasPerMaster: replicas,
       sentinels: { ...SENTINELS, ...sentinels },
     },
-    config: { ...WATCHED.config, ...config },
-    workload: { ...WATCHED.workload, ...workload },
+    config: { ...SENTINEL_SETUP.config, ...config },
+    workload: { ...SENTINEL_SETUP.workload, ...workload },
   });
   const processes = run.processes.map((process, index) =>
     own[index] === undefined
@@ -49,12 +49,17 @@ function deploy(deployment: Deployment): RunSetup {
 
 /** One option of a scenario's switch: its label, its deployment and its inputs. */
 export type Run = readonly [
-  label: string | Said,
+  label: string | LocalizedText,
   deployment: Deployment,
   inputs: readonly TimedInput[],
 ];
 
-export function scenario(name: string, about: Said, setting: Said, runs: readonly Run[]): Scenario {
+export function scenario(
+  name: string,
+  about: LocalizedText,
+  setting: LocalizedText,
+  runs: readonly Run[],
+): Scenario {
   const choices = runs.map(([label, deployment, inputs], index): Choice => ({
     label: typeof label === 'string' ? { en: label, zh: label } : label,
     setup: { ...deploy(deployment), scenario: `${name}-${index + 1}` },

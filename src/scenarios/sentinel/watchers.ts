@@ -39,7 +39,7 @@ export const QUORUM = scenario(
 );
 
 /** A quorum of one is always reached, so only the majority can be missing. */
-const ONE_WITNESS = { sentinels: { quorum: 1, failoverTimeoutMs: 5_000 } } as const;
+const QUORUM_OF_ONE = { sentinels: { quorum: 1, failoverTimeoutMs: 5_000 } } as const;
 
 export const SENTINELS_GONE = scenario(
   'sentinelsGone',
@@ -51,17 +51,17 @@ export const SENTINELS_GONE = scenario(
   [
     [
       { en: 'two Sentinels', zh: '两个哨兵' },
-      ONE_WITNESS,
+      QUORUM_OF_ONE,
       [...at(8, ...kill(S1, S2)), ...at(10, ...kill(A)), ...at(24, ...restart(S1))],
     ],
     [
       { en: 'one Sentinel', zh: '一个哨兵' },
-      ONE_WITNESS,
+      QUORUM_OF_ONE,
       [...at(8, ...kill(S1)), ...at(10, ...kill(A)), ...at(24, ...restart(S1))],
     ],
     [
       { en: 'two, on A’s side', zh: '两个，与 A 同侧' },
-      ONE_WITNESS,
+      QUORUM_OF_ONE,
       [...at(10, cut([A, S1, S2], [A1, A2, S3], true)), ...at(20, HEAL)],
     ],
   ],
@@ -71,7 +71,7 @@ export const SENTINELS_GONE = scenario(
  * A replica that has been disconnected for ten times this value cannot be promoted, so that limit
  * must exceed the TILT period.
  */
-const PATIENT = { sentinels: { downAfterMs: 4_000 } } as const;
+const LONG_DOWN_AFTER = { sentinels: { downAfterMs: 4_000 } } as const;
 
 function clocksOf(...sentinels: readonly number[]) {
   return [
@@ -88,7 +88,7 @@ export const CLOCK_JUMP = scenario(
   },
   { en: 'The clock jumps on', zh: '时钟跳变的节点' },
   [
-    [{ en: 'all Sentinels', zh: '全部哨兵' }, PATIENT, clocksOf(S1, S2, S3)],
-    [{ en: 'one Sentinel', zh: '一个哨兵' }, PATIENT, clocksOf(S1)],
+    [{ en: 'all Sentinels', zh: '全部哨兵' }, LONG_DOWN_AFTER, clocksOf(S1, S2, S3)],
+    [{ en: 'one Sentinel', zh: '一个哨兵' }, LONG_DOWN_AFTER, clocksOf(S1)],
   ],
 );

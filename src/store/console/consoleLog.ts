@@ -22,14 +22,14 @@ export interface ConsoleState {
   readonly isFollowing: boolean;
   /** The node that the console is connected to. It changes on a redirect, as in redis-cli. */
   readonly node: NodeIndex;
-  readonly underWay: UnderWay;
+  readonly underWay: PendingCommand;
 }
 
 /**
  * What the console is waiting for: a command's reply, a stream of messages that continues until
  * interrupted, or a running program that may prompt for input.
  */
-export type UnderWay = 'nothing' | 'answer' | 'messages' | 'program';
+export type PendingCommand = 'nothing' | 'answer' | 'messages' | 'program';
 
 /** Maximum number of console entries. Older entries are dropped, and the first line says so. */
 const ENTRIES_MAX = 500;
@@ -94,12 +94,12 @@ function appendOutput(text: string): void {
  * Whether this reply completes the pending command. A redirected command is sent again, and a
  * message stream ends only on an error or a lost connection.
  */
-function isLast({ kind }: ConsoleReply, underWay: UnderWay): boolean {
+function isLast({ kind }: ConsoleReply, underWay: PendingCommand): boolean {
   if (underWay === 'program') return kind === 'ended';
   return underWay === 'messages' ? kind === 'error' || kind === 'connection' : kind !== 'redirect';
 }
 
-export function setUnderWay(underWay: UnderWay): void {
+export function setPendingCommand(underWay: PendingCommand): void {
   consoleStore.setState({ underWay });
 }
 
@@ -110,7 +110,7 @@ export function clearConsole(): void {
 /**
  * Resets the console for a new run: no output, no pending command, and connected to the first node.
  */
-export function beginConsole(): void {
+export function resetConsole(): void {
   consoleStore.setState({ entries: [], underWay: 'nothing', node: 0 });
 }
 

@@ -1,5 +1,5 @@
 import { giveInput } from '../actions.ts';
-import { appendEntry, consoleStore, setUnderWay } from './consoleLog.ts';
+import { appendEntry, consoleStore, setPendingCommand } from './consoleLog.ts';
 
 /**
  * Handles Ctrl-C: cancels the pending command or message stream. Does nothing if the console is
@@ -8,6 +8,6 @@ import { appendEntry, consoleStore, setUnderWay } from './consoleLog.ts';
 export function interruptConsole(): void {
   if (consoleStore.getState().underWay === 'nothing') return;
   appendEntry('note', '^C');
-  setUnderWay('nothing');
+  setPendingCommand('nothing');
   void giveInput({ type: 'console.interrupt', console: 0 });
 }

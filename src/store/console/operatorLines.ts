@@ -1,18 +1,18 @@
 /** Builds command lines for `redis-cli --cluster` and similar tools, as a user would type them. */
 import { MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 
-type Place = Pick<NodeCard, 'ip' | 'port'>;
+type NodeAddress = Pick<NodeSummary, 'ip' | 'port'>;
 
-function redisCli(subcommand: string, { ip, port }: Place, ...options: string[]): string[] {
+function redisCli(subcommand: string, { ip, port }: NodeAddress, ...options: string[]): string[] {
   return ['redis-cli', '--cluster', subcommand, `${ip}:${port}`, ...options];
 }
 
 /** Returns the command that moves a master's lowest-numbered slots to another master. */
 export function reshardLine(
-  source: Pick<NodeCard, 'ip' | 'port' | 'id'>,
-  target: Pick<NodeCard, 'id'>,
+  source: Pick<NodeSummary, 'ip' | 'port' | 'id'>,
+  target: Pick<NodeSummary, 'id'>,
   count: number,
 ): string[] {
   const ends = ['--cluster-from', source.id, '--cluster-to', target.id];
@@ -21,8 +21,8 @@ export function reshardLine(
 
 /** Returns the command that moves arbitrary slot ranges. */
 export function moveSlotsLine(
-  known: Place,
-  target: Pick<NodeCard, 'id'>,
+  known: NodeAddress,
+  target: Pick<NodeSummary, 'id'>,
   transfers: readonly SlotTransfer[],
 ): string[] {
   const ranges = transfers.map(({ first, last }) =>
@@ -32,20 +32,20 @@ export function moveSlotsLine(
 }
 
 /** Returns the command that balances slots evenly across all masters, including empty ones. */
-export function rebalanceLine(known: Place): string[] {
+export function rebalanceLine(known: NodeAddress): string[] {
   return redisCli('rebalance', known, '--cluster-use-empty-masters');
 }
 
 /** Returns the command that moves all slots of one master to the other masters. */
-export function emptyLine(known: Place, { id }: Pick<NodeCard, 'id'>): string[] {
+export function emptyLine(known: NodeAddress, { id }: Pick<NodeSummary, 'id'>): string[] {
   return redisCli('rebalance', known, '--cluster-weight', `${id}=0`);
 }
 
 /** Returns the command that removes a node from the cluster. The node must not own any slots. */
-export function delNodeLine(known: Place, { id }: Pick<NodeCard, 'id'>): string[] {
+export function delNodeLine(known: NodeAddress, { id }: Pick<NodeSummary, 'id'>): string[] {
   return [...redisCli('del-node', known), id];
 }
 
-export function fixLine(known: Place): string[] {
+export function fixLine(known: NodeAddress): string[] {
   return redisCli('fix', known);
 }

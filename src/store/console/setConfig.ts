@@ -1,5 +1,5 @@
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { typeAt } from './openConsoleLine.ts';
+import { typeAt } from './submitConsoleLine.ts';
 import { quoteArgument } from '../../base/splitWords.ts';
 
 /**

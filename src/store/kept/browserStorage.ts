@@ -2,7 +2,7 @@
  * Stores saved runs in IndexedDB, which has enough room for runs with recorded traffic. Listing the
  * runs does not read their files.
  */
-import type { RunStorage } from './KeptRun.ts';
+import type { RunStorage } from './SavedRun.ts';
 import { CARDS, FILES, openDatabase } from './openDatabase.ts';
 import { readCard } from './readCard.ts';
 

@@ -5,7 +5,7 @@
  * field gets a default, and a damaged miniature is left out.
  */
 import type { Miniature } from '../../protocol/Miniature.ts';
-import type { KeptRun } from './KeptRun.ts';
+import type { SavedRun } from './SavedRun.ts';
 
 type Check = (value: unknown) => boolean;
 
@@ -56,7 +56,7 @@ const isMiniature = recordOf({
 } satisfies Record<keyof Miniature, Check>);
 
 /** @param key the key under which the card is stored, which is also the key of the run's file */
-export function readCard(key: string, stored: unknown): KeptRun {
+export function readCard(key: string, stored: unknown): SavedRun {
   const { name, scenario, atUs, keptAtMs, miniature } = fieldsOf(stored);
   return {
     key,

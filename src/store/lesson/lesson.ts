@@ -5,7 +5,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
-import type { LeftLesson } from '../../lessons/LessonPlayer.ts';
+import type { SuspendedLesson } from '../../lessons/LessonPlayer.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 
@@ -16,7 +16,7 @@ export interface OpenLesson {
   /** Null if no lesson is open. */
   readonly state: LessonState | null;
   /** The lesson that the user last left, with its position and the data needed to resume it. */
-  readonly left: LeftLesson | null;
+  readonly left: SuspendedLesson | null;
   /** Whether the user supplied this lesson. Such a lesson has no URL. */
   readonly isBrought: boolean;
   /** Whether a lesson is being opened. */
@@ -56,7 +56,7 @@ export function isLessonOpen({ state, isComing }: OpenLesson): boolean {
 /**
  * Records an action that the user took manually. The lesson's own actions are not recorded here.
  */
-export function noteDeed(input: WorldInput): void {
+export function recordUserAction(input: WorldInput): void {
   if (lessonStore.getState().state === null) return;
   lessonStore.setState(({ deeds }) => ({ deeds: [...deeds, input] }));
 }

@@ -6,7 +6,7 @@ import type { LessonState } from '../../lessons/LessonState.ts';
 import { numberOfStep } from '../../lessons/stepNumbers.ts';
 import { LESSON_SEED } from './lesson.ts';
 
-type LessonPlace = Pick<LessonState, 'lesson' | 'at' | 'seed'>;
+type LessonPosition = Pick<LessonState, 'lesson' | 'at' | 'seed'>;
 
 export interface LessonAddress {
   readonly name: string;
@@ -49,7 +49,7 @@ function readSeed(text: string | null): LessonAddress['seed'] {
   return seed <= SEED_MAX ? seed : null;
 }
 
-export function writeLessonAddress({ lesson, at, seed }: LessonPlace): string {
+export function writeLessonAddress({ lesson, at, seed }: LessonPosition): string {
   const number = numberOfStep(lesson, at);
   const step = number === 0 ? '' : `/${number + 1}`;
   return `${lesson.name}${step}${seed === LESSON_SEED ? '' : `?seed=${seed}`}`;

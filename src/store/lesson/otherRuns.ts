@@ -1,7 +1,7 @@
 /** The runs started by *Other seeds*. They are kept until the lesson moves to another step. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { LeftLesson } from '../../lessons/LessonPlayer.ts';
+import type { SuspendedLesson } from '../../lessons/LessonPlayer.ts';
 import { playOtherSeeds, type OtherRun } from '../../lessons/otherSeeds.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { WorkerPool } from '../runs/WorkerPool.ts';
@@ -29,7 +29,7 @@ export function useOtherRuns(): OtherRuns {
 }
 
 /** Starts the runs with other seeds, at most once per step. */
-export async function playOtherRuns(way: LeftLesson): Promise<void> {
+export async function playOtherRuns(way: SuspendedLesson): Promise<void> {
   if (otherRunsStore.getState().runs !== null) return;
   const hostsMax = way.state.facts.setup.processes.length > SHARED_NODES_MAX ? 1 : HOSTS_MAX;
   // A pool that receives requests sequentially uses a single host, so all its requests go to the

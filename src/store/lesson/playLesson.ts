@@ -3,10 +3,10 @@
  * A lesson controls the run until the user leaves it or opens another run. After that, its
  * remaining requests are ignored.
  */
-import type { Beat } from '../../lessons/beats.ts';
+import type { SlowSegment } from '../../lessons/slowSegments.ts';
 import { lessonAfter, LESSONS } from '../../lessons/courses.ts';
 import { doneByHand } from '../../lessons/doneByHand.ts';
-import type { Act, Lesson } from '../../formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 import type { LessonHost } from '../../lessons/LessonHost.ts';
 import { LessonPlayer } from '../../lessons/LessonPlayer.ts';
 import {
@@ -14,14 +14,14 @@ import {
   hasFailed,
   isAsked,
   isAtEnd,
-  needsBet,
+  needsPrediction,
   puzzleOf,
   type LessonState,
 } from '../../lessons/LessonState.ts';
-import { numberOfStep, placeOfStep } from '../../lessons/stepNumbers.ts';
+import { numberOfStep, indexOfStep } from '../../lessons/stepNumbers.ts';
 import type { RunOpened, RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { becomeOpened } from '../actions.ts';
+import { applyOpenedRun } from '../actions.ts';
 import { appendEntry } from '../console/consoleLog.ts';
 import { layoutStore } from '../layout.ts';
 import { LESSON_SEED, lessonStore } from './lesson.ts';
@@ -32,12 +32,12 @@ import { askHost } from '../link/link.ts';
 import { notify } from '../notices.ts';
 import { runStore } from '../run.ts';
 import { selectNode, selectionStore } from '../selection.ts';
-import { endShow, showBeats, turnStill } from '../time/showBeats.ts';
+import { endSegmentPlayback, playSegments, nextStill } from '../time/playSegments.ts';
 import { isReplaying, slowMotionStore } from '../time/slowMotion.ts';
 import { workingStore } from './working.ts';
 
 /** The state of one lesson session, from opening the lesson until leaving it. */
-interface Visit {
+interface LessonSession {
   readonly player: LessonPlayer;
   /** Steps before this index are simulated without being shown. */
   toldFrom: number;
@@ -48,7 +48,7 @@ interface Visit {
   onTold: (isTold: boolean) => void;
 }
 
-let visit: Visit | null = null;
+let visit: LessonSession | null = null;
 /** Whether the run being opened belongs to the lesson. */
 let isOpening = false;
 
@@ -66,7 +66,7 @@ function hostOf(isOver: () => boolean, changed: LessonHost['changed']): LessonHo
     },
     opened: takeRun,
     play: async (beats) => {
-      if (!isOver()) await showBeats(beats);
+      if (!isOver()) await playSegments(beats);
     },
     changed: (state) => {
       if (!isOver()) changed(state);
@@ -76,7 +76,7 @@ function hostOf(isOver: () => boolean, changed: LessonHost['changed']): LessonHo
 
 function takeRun(run: RunOpened): void {
   isOpening = true;
-  becomeOpened(run);
+  applyOpenedRun(run);
   isOpening = false;
   // Start with no selection, so that no node is emphasised before something happens to it.
   selectNode(null);
@@ -109,7 +109,7 @@ export async function openAddress({ name, step, seed }: LessonAddress): Promise<
     left?.state.lesson.name === name && numberOfStep(left.state.lesson, left.state.at) === step;
   if (isLeft && seed !== 'each' && left.state.seed === (seed ?? LESSON_SEED))
     return returnToLesson();
-  const at = placeOfStep(lesson, step);
+  const at = indexOfStep(lesson, step);
   return playLesson(lesson, at, seed === 'each' ? drawSeed() : (seed ?? LESSON_SEED));
 }
 
@@ -143,7 +143,7 @@ function begin(
       (state) => show(mine, state),
     );
     const player = new LessonPlayer(host);
-    const mine: Visit = { player, toldFrom, isOver: false, acting: 0, onTold: resolve };
+    const mine: LessonSession = { player, toldFrom, isOver: false, acting: 0, onTold: resolve };
     visit = mine;
     lessonStore.setState({ isComing: true, coming: { lesson, at } });
     void busy(work).then(() => {
@@ -163,7 +163,7 @@ function end(): ReturnType<LessonPlayer['close']> {
   const { player, onTold } = visit;
   visit.isOver = true;
   visit = null;
-  endShow();
+  endSegmentPlayback();
   onTold(false);
   return player.close();
 }
@@ -204,19 +204,19 @@ runStore.subscribe(({ generation }, former) => {
  */
 export async function goOn(): Promise<void> {
   const { state, own, isComing } = lessonStore.getState();
-  if (state === null || isComing || turnStill()) return;
+  if (state === null || isComing || nextStill()) return;
   if (own === 'aside') return goToStep(state.at);
   // Ignore a double press while the first one is being handled.
   if (isActing() && state.phase !== 'moving') return;
   if (isAtEnd(state) && !isAsked(state)) return endLesson(state);
   // In presentation mode the audience votes now, so the question stays until the next press.
-  if (needsBet(state))
+  if (needsPrediction(state))
     return busy((player) => player.bet(-1, !layoutStore.getState().isPresenting));
   if (!isAsked(state)) return busy((player) => player.next());
   if (own === 'try') return busy((player) => player.goOwnWay());
   const acts = state.lesson.steps[state.at]?.acts ?? [];
   const act = acts.find(({ solves }) => solves) ?? acts[0];
-  if (act !== undefined) await doAct(act);
+  if (act !== undefined) await performLessonAction(act);
 }
 
 /** Opens the next lesson, or returns to the puzzle if it was not solved. */
@@ -243,13 +243,13 @@ export async function goBack(): Promise<void> {
 export async function repeatStep(seed?: number): Promise<void> {
   const { state = null, places = [] } = visit?.player ?? {};
   if (state !== null && canRepeat(state)) void playOtherRuns({ state, places: [...places] });
-  endShow();
+  endSegmentPlayback();
   await busy((player) => player.repeat(seed));
 }
 
 /** Replays the failover that has just ended, without slow motion. */
 export async function replayFailover(): Promise<void> {
-  endShow();
+  endSegmentPlayback();
   await busy((player) => player.replay());
 }
 
@@ -259,7 +259,7 @@ export async function askMissed(): Promise<void> {
 }
 
 export async function goToStep(at: number): Promise<void> {
-  endShow();
+  endSegmentPlayback();
   // Clear any selection that the user made while experimenting.
   if (lessonStore.getState().own !== null) selectNode(null);
   await busy((player) => player.goTo(at));
@@ -269,7 +269,7 @@ export async function chooseOption(option: number): Promise<void> {
   if (!isActing()) await busy((player) => player.bet(option));
 }
 
-export async function doAct(act: Act): Promise<void> {
+export async function performLessonAction(act: LessonAction): Promise<void> {
   if (isActing()) return;
   const { own, state } = lessonStore.getState();
   await busy(async (player) => {
@@ -305,7 +305,7 @@ async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void
   }
 }
 
-function show(mine: Visit, state: LessonState): void {
+function show(mine: LessonSession, state: LessonState): void {
   if (state.at < mine.toldFrom) return;
   // The step's side panel needs a selected node.
   const { look } = state.lesson.steps[state.at] ?? {};
@@ -318,13 +318,13 @@ function show(mine: Visit, state: LessonState): void {
   lessonStore.setState({ state, isBrought, deeds: [], own: null, isComing: false });
   mine.onTold(true);
   if (state.phase === 'told' && !isMeasured)
-    slowMotionStore.setState({ beats: [STANDING], stills: [] });
+    slowMotionStore.setState({ beats: [IDLE_SEGMENT], stills: [] });
   if (isAtEnd(state) && !hasFailed(state)) markDone(state.lesson.name);
   else if (!isBrought) markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
 }
 
 /** A placeholder segment that highlights nothing in the topology while the user reads. */
-const STANDING: Beat = { name: 'pass', untilUs: 0, seconds: 0 };
+const IDLE_SEGMENT: SlowSegment = { name: 'pass', untilUs: 0, seconds: 0 };
 
 lessonStore.subscribe(({ deeds, state, own }, former) => {
   if (deeds.length <= former.deeds.length || state === null || own === 'aside') return;
@@ -335,16 +335,16 @@ lessonStore.subscribe(({ deeds, state, own }, former) => {
   const done = doneByHand(acts, deeds, state.facts.setup, state.facts.summary.nodes);
   if (done !== null && done !== 'begun') void busy((player) => player.actDone(done));
   else if (done === 'begun' || acts.length > 1) lessonStore.setState({ own: 'try' });
-  else goAside();
+  else pauseForExperiment();
 });
 
 /**
  * Pauses the lesson while the user experiments. The run continues without the lesson's scheduled
  * inputs.
  */
-function goAside(): void {
+function pauseForExperiment(): void {
   visit?.player.stray();
-  endShow();
+  endSegmentPlayback();
   lessonStore.setState({ own: 'aside' });
   slowMotionStore.setState({ beats: [], stills: [] });
   void askHost('run.free', null);

@@ -5,7 +5,7 @@
  * Buffers cannot be transferred back over a socket, so returned frames are discarded.
  */
 import type { ToHost, ToPage } from '../../protocol/messages.ts';
-import type { WallPort } from './WorkerLink.ts';
+import type { WorkerPort } from './WorkerLink.ts';
 
 /** The subset of WebSocket that is used, so that tests can provide a fake. */
 export type SocketLike = Pick<
@@ -15,9 +15,9 @@ export type SocketLike = Pick<
 
 const OPEN = 1;
 
-export class SocketPort implements WallPort {
-  onmessage: WallPort['onmessage'] = null;
-  onerror: WallPort['onerror'] = null;
+export class SocketPort implements WorkerPort {
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
   readonly #socket: SocketLike;
   #waiting: string[] = [];
 

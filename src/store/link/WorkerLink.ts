@@ -11,11 +11,11 @@ import type {
   Requests,
   ToHost,
   ToPage,
-  WallEvents,
+  HostEvents,
 } from '../../protocol/messages.ts';
 
 /** The subset of Worker that `WorkerLink` uses, so that a MessagePort or a test fake also works. */
-export interface WallPort {
+export interface WorkerPort {
   postMessage(message: ToHost, transfer: Transferable[]): void;
   onmessage: ((event: MessageEvent<ToPage>) => void) | null;
   onerror: ((event: ErrorEvent) => void) | null;
@@ -23,16 +23,16 @@ export interface WallPort {
 }
 
 export type EventSink = {
-  readonly [K in EventName]: (payload: WallEvents[K]) => void;
+  readonly [K in EventName]: (payload: HostEvents[K]) => void;
 };
 
 export class WorkerLink {
-  readonly #port: WallPort;
+  readonly #port: WorkerPort;
   readonly #open = new Map<number, (answer: Answer<unknown>) => void>();
   #lastId = 0;
   #isDead = false;
 
-  constructor(port: WallPort, sink: EventSink, onDeath: (message: string) => void) {
+  constructor(port: WorkerPort, sink: EventSink, onDeath: (message: string) => void) {
     this.#port = port;
     port.onmessage = (event) => this.#onMessage(event.data, sink);
     port.onerror = (event) => {
@@ -89,7 +89,7 @@ const HOST_GONE = {
 
 function deliver<K extends EventName>(
   sink: EventSink,
-  event: { readonly name: K; readonly payload: WallEvents[K] },
+  event: { readonly name: K; readonly payload: HostEvents[K] },
 ): void {
   sink[event.name]?.(event.payload);
 }

@@ -4,16 +4,16 @@
  */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import { FINDINGS } from './findings.ts';
-import { WorkerLink, type EventSink, type WallPort } from './WorkerLink.ts';
+import { WorkerLink, type EventSink, type WorkerPort } from './WorkerLink.ts';
 
-let makePort: (() => WallPort) | null = null;
+let makePort: (() => WorkerPort) | null = null;
 let link: WorkerLink | null = null;
 
 /**
  * Registers the factory for background workers. They can only process local runs, because the
  * bridge holds the history of a live world.
  */
-export function provideBackgroundHost(make: () => WallPort): void {
+export function provideBackgroundHost(make: () => WorkerPort): void {
   makePort = make;
 }
 

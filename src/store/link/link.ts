@@ -11,7 +11,7 @@ import { runStore } from '../run.ts';
 import { keepSelected } from '../selection.ts';
 import { shareUnchanged } from '../shareUnchanged.ts';
 import { withCards } from './withCards.ts';
-import { WorkerLink, type EventSink, type WallPort } from './WorkerLink.ts';
+import { WorkerLink, type EventSink, type WorkerPort } from './WorkerLink.ts';
 import { readNodeFacts } from '../nodeFacts.ts';
 import { applyPassedLag } from '../passedLag.ts';
 
@@ -21,7 +21,7 @@ let link: WorkerLink | null = null;
 export const frames = new FrameBuffer((buffer) => link?.returnFrame(buffer));
 
 /** Connects to a new host and closes any previous connection. Resolves when the host is ready. */
-export function connectHost(port: WallPort): Promise<void> {
+export function connectHost(port: WorkerPort): Promise<void> {
   link?.close();
   frames.clear();
   return new Promise((resolve) => {

@@ -1,4 +1,4 @@
-import type { WallEvents } from '../../protocol/messages.ts';
+import type { HostEvents } from '../../protocol/messages.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { isolateNames } from '../isolateNames.ts';
 
@@ -8,7 +8,7 @@ let last: RunSummary | null = null;
  * Completes a summary from the host. Summaries of large runs omit the node cards if they have not
  * changed.
  */
-export function withCards({ hasSameCards, ...told }: WallEvents['summary']): RunSummary {
+export function withCards({ hasSameCards, ...told }: HostEvents['summary']): RunSummary {
   last =
     hasSameCards && last ? { ...told, nodes: last.nodes, shards: last.shards } : isolateNames(told);
   return last;

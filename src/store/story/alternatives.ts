@@ -10,8 +10,8 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
-import { asking, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
-import type { FailoverAnatomy, RunSummary } from '../../protocol/Summary.ts';
+import { withoutFixedAddress, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
+import type { FailoverPhases, RunSummary } from '../../protocol/Summary.ts';
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
 import type { NodeIndex, TimedInput } from '../../protocol/WorldInput.ts';
 import { openRun } from '../actions.ts';
@@ -45,13 +45,13 @@ export interface ComparedOutcome {
    * The completed failover with the longest outage for clients, or null if no failover has
    * completed.
    */
-  readonly longest: { readonly failover: FailoverAnatomy; readonly outageUs: number } | null;
+  readonly longest: { readonly failover: FailoverPhases; readonly outageUs: number } | null;
   /** The master's decision on each replica's latest partial resync request. */
   readonly verdicts: Readonly<Record<NodeIndex, SyncVerdict>>;
 }
 
 /** The baseline, or one alternative to it. */
-export interface Tried {
+export interface ComparedRun {
   readonly setup: RunSetup;
   /** `null` while the simulation is running. */
   readonly outcome: ComparedOutcome | 'failed' | null;
@@ -64,7 +64,7 @@ export interface Comparison {
   /** The simulated time at which all runs are compared. */
   readonly untilUs: number;
   /** The compared runs, starting with the baseline. */
-  readonly tried: readonly Tried[];
+  readonly tried: readonly ComparedRun[];
   /**
    * The generation and branch of the open run while it is one of the compared runs. Within a
    * branch, inputs are only ever added.
@@ -164,7 +164,10 @@ function changed(setup: RunSetup, change: Change): RunSetup {
     ...setup,
     processes: sentinels ? withSentinelOptions(setup.processes, sentinels) : setup.processes,
     config: { ...setup.config, ...config },
-    workload: { ...(asksSentinels ? asking(setup.workload) : setup.workload), ...workload },
+    workload: {
+      ...(asksSentinels ? withoutFixedAddress(setup.workload) : setup.workload),
+      ...workload,
+    },
   };
 }
 

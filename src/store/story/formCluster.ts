@@ -1,6 +1,6 @@
 import { formCommands, type FormStep } from '../../analysis/story/formCommands.ts';
 import { topologyOf } from '../../formats/setup/countSetup.ts';
-import { typeAt } from '../console/openConsoleLine.ts';
+import { typeAt } from '../console/submitConsoleLine.ts';
 import { runStore } from '../run.ts';
 
 /** Types the commands of one step of creating a cluster into the console. */

@@ -1,10 +1,10 @@
 import { coverSide } from '../layout.ts';
-import { canBeTried } from '../link/askForTrials.ts';
-import { askForSurvey } from './askForSurvey.ts';
+import { canRunWhatIfs } from '../link/requestWhatIfs.ts';
+import { requestResilienceReport } from './requestResilienceReport.ts';
 
 /** Opens the safety panel, which analyses the current state of the run. */
 export function showSafety(): void {
-  if (!canBeTried(true)) return;
-  void askForSurvey();
+  if (!canRunWhatIfs(true)) return;
+  void requestResilienceReport();
   coverSide('safety');
 }

@@ -4,21 +4,21 @@
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
-import { canBeTried } from '../link/askForTrials.ts';
-import { deedsOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
-import { askForSurvey } from './askForSurvey.ts';
+import { canRunWhatIfs } from '../link/requestWhatIfs.ts';
+import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
+import { requestResilienceReport } from './requestResilienceReport.ts';
 
 /** @returns a function that stops watching */
 export function watchSafety(): () => void {
   let lookedAt = -1;
   const look = (run: RunState, former: RunState): void => {
-    if (run.survey !== null && deedsOf(run) !== deedsOf(former))
+    if (run.survey !== null && historyKeyOf(run) !== historyKeyOf(former))
       runStore.setState({ survey: null });
     if (run.generation === lookedAt || run.setup === null || run.branches.length === 0) return;
     lookedAt = run.generation;
     const isFree =
       !run.isLive && !isLessonOpen(lessonStore.getState()) && inputsOfBranch().length === 0;
-    if (isFree && canBeTried() && isWorthAsking(run.setup)) void askForSurvey();
+    if (isFree && canRunWhatIfs() && isWorthAsking(run.setup)) void requestResilienceReport();
   };
   look(runStore.getState(), runStore.getState());
   return runStore.subscribe(look);

@@ -1,10 +1,12 @@
 import { firstWriteAtUs } from '../../analysis/outcome.ts';
-import { asItWas } from '../../lessons/beats.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import { realTimeSegment } from '../../lessons/slowSegments.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { playFrom } from './slowMotion.ts';
 
 /** Replays a completed failover at real speed. The run then continues from its latest position. */
-export async function replayFailover(failover: FailoverAnatomy): Promise<void> {
+export async function replayFailover(failover: FailoverPhases): Promise<void> {
   const { faultAtUs, wonAtUs } = failover;
-  await playFrom(faultAtUs, [asItWas(faultAtUs, Math.max(wonAtUs, firstWriteAtUs(failover)))]);
+  await playFrom(faultAtUs, [
+    realTimeSegment(faultAtUs, Math.max(wonAtUs, firstWriteAtUs(failover))),
+  ]);
 }

@@ -4,7 +4,7 @@
  */
 import { RUN_US_MAX } from '../../protocol/limits.ts';
 import type { TraceKind } from '../../protocol/Trace.ts';
-import { order } from '../actions.ts';
+import { requestOrNotify } from '../actions.ts';
 import { notify } from '../notices.ts';
 import { runStore } from '../run.ts';
 
@@ -30,7 +30,7 @@ export async function runUntilNext(kind: TraceKind): Promise<void> {
   const patienceUs = LEAST_US + TIMEOUTS * timeoutMs * 1_000;
   const atMostUs = Math.min(transport.nowUs + patienceUs, RUN_US_MAX);
   const until = { kind: 'traceEvent', eventKinds: [kind], atMostUs } as const;
-  if (!(await order('transport.runUntil', until)).ok) return;
+  if (!(await requestOrNotify('transport.runUntil', until)).ok) return;
   let hasBegun = false;
   const stop = runStore.subscribe((run) => {
     const { playing, nowUs } = run.transport;

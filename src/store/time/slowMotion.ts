@@ -5,15 +5,15 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { planBeats, stillOf, type Beat } from '../../lessons/beats.ts';
+import { planSlowSegments, stillOf, type SlowSegment } from '../../lessons/slowSegments.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { askHost } from '../link/link.ts';
 import { recallOneOf, remember } from '../remembered.ts';
 import { runStore, type RunState } from '../run.ts';
 import { isMotionReduced } from '../settings.ts';
-import { goOnFromNow } from './toNow.ts';
+import { resumeFromNow } from './toNow.ts';
 import { traceStore, type TraceState } from '../trace.ts';
-import { watchSteering } from '../actions.ts';
+import { watchPlaybackControl } from '../actions.ts';
 
 const SLOWING = ['first', 'always', 'never'] as const;
 
@@ -22,7 +22,7 @@ export interface SlowMotionState {
   /** Whether the first failover of this visit has been shown. */
   readonly wasShown: boolean;
   /** The segments being played or shown as still frames. Empty during normal playback. */
-  readonly beats: readonly Beat[];
+  readonly beats: readonly SlowSegment[];
   /** The times of the remaining still frames, in reduced-motion mode. */
   readonly stills: readonly number[];
 }
@@ -47,7 +47,7 @@ export function setSlowing(isOn: boolean): void {
   const slows = isOn ? 'always' : 'never';
   remember('slowMotion', slows);
   slowMotionStore.setState({ slows });
-  if (!isOn) void endBeats();
+  if (!isOn) void endSlowMotion();
 }
 
 /** Simulating ahead takes too long for clusters with more nodes than this. */
@@ -60,7 +60,7 @@ const WITHIN_US = 30_000_000;
  * Time for all nodes to learn about the new master. It ends the slow motion if no client write
  * marks the recovery.
  */
-const NEWS_US = 100_000;
+const PROPAGATION_US = 100_000;
 /** On-screen seconds for a segment that does not end at one of the predefined events. */
 const REST_S = 2;
 
@@ -71,10 +71,10 @@ let plannedAt = '';
 let isPassing = false;
 
 /** Seeks to `atUs` and plays these segments from there. */
-export async function playFrom(atUs: number, legs: readonly Beat[]): Promise<void> {
+export async function playFrom(atUs: number, legs: readonly SlowSegment[]): Promise<void> {
   slowMotionStore.setState({ beats: legs, stills: [] });
-  const wasSteered = watchSteering();
-  plannedAt = placeOf(runStore.getState());
+  const wasSteered = watchPlaybackControl();
+  plannedAt = branchKeyOf(runStore.getState());
   isPassing = true;
   try {
     await askHost('transport.seek', { atUs });
@@ -120,36 +120,36 @@ function isWatched(): boolean {
 }
 
 async function slowDown(): Promise<void> {
-  const place = placeOf(runStore.getState());
+  const place = branchKeyOf(runStore.getState());
   plannedAt = place;
   const plan = ++lastPlan;
-  const wasSteered = watchSteering();
+  const wasSteered = watchPlaybackControl();
   const waits = [FAILOVER, { event: 'client.recovered' } as const];
   const ahead = await askHost('run.ahead', { waits, withinUs: WITHIN_US });
   const run = runStore.getState();
-  if (placeOf(run) !== place || plan !== lastPlan || !ahead.ok) return;
+  if (branchKeyOf(run) !== place || plan !== lastPlan || !ahead.ok) return;
   // Starting slow motion would resume playback and override the user's pause.
   if (wasSteered()) return;
   const [wonUs, writtenUs] = ahead.value.foundUs;
-  if (wonUs === undefined) return endBeats();
-  const endUs = writtenUs ?? wonUs + NEWS_US;
+  if (wonUs === undefined) return endSlowMotion();
+  const endUs = writtenUs ?? wonUs + PROPAGATION_US;
   const { nowUs } = run.transport;
   const latencyUs = run.setup?.network.latencyUs ?? 0;
   const { events } = ahead.value;
-  const beats = planBeats({ fromUs: nowUs, untilUs: endUs, events, latencyUs }, REST_S);
+  const beats = planSlowSegments({ fromUs: nowUs, untilUs: endUs, events, latencyUs }, REST_S);
   if (isMotionReduced()) return showStills(nowUs, beats);
   slowMotionStore.setState({ beats, stills: [] });
   await askHost('transport.glide', { legs: beats, stops: false });
 }
 
-async function showStills(fromUs: number, beats: readonly Beat[]): Promise<void> {
+async function showStills(fromUs: number, beats: readonly SlowSegment[]): Promise<void> {
   const stills = beats.map((beat, at) => stillOf(beats[at - 1]?.untilUs ?? fromUs, beat));
   slowMotionStore.setState({ beats, stills });
-  await nextBeat();
+  await nextSegment();
 }
 
 /** Skips the rest of the current segment, or advances to the next still frame. */
-export async function nextBeat(): Promise<void> {
+export async function nextSegment(): Promise<void> {
   const { beats, stills } = slowMotionStore.getState();
   const [still, ...later] = stills;
   if (still !== undefined) {
@@ -157,18 +157,18 @@ export async function nextBeat(): Promise<void> {
     await askHost('transport.seek', { atUs: still });
     return;
   }
-  const current = currentBeat(slowMotionStore.getState(), runStore.getState());
+  const current = currentSegment(slowMotionStore.getState(), runStore.getState());
   const rest = beats.slice(beats.findIndex((beat) => beat === current) + 1);
-  if (isMotionReduced() || current === null || rest.length === 0) return endBeats();
+  if (isMotionReduced() || current === null || rest.length === 0) return endSlowMotion();
   await playFrom(current.untilUs, rest);
 }
 
 /** Ends slow motion and returns to normal playback. */
-export async function endBeats(): Promise<void> {
+export async function endSlowMotion(): Promise<void> {
   const isReal = isReplaying(slowMotionStore.getState());
   if (slowMotionStore.getState().beats.length === 0) return;
   slowMotionStore.setState({ beats: [], stills: [], wasShown: true });
-  if (isReal) await goOnFromNow();
+  if (isReal) await resumeFromNow();
   else await askHost('transport.glide', { legs: [], stops: false });
 }
 
@@ -178,10 +178,10 @@ export function isReplaying({ beats }: Pick<SlowMotionState, 'beats'>): boolean 
 }
 
 /** Returns the segment that contains the run's current time. */
-export function currentBeat(
+export function currentSegment(
   { beats }: Pick<SlowMotionState, 'beats'>,
   { transport }: Pick<RunState, 'transport'>,
-): Beat | null {
+): SlowSegment | null {
   return beats.find(({ untilUs }) => transport.nowUs < untilUs) ?? beats.at(-1) ?? null;
 }
 
@@ -191,17 +191,17 @@ export function currentBeat(
 function follow(run: RunState, former: RunState): void {
   const { beats, stills } = slowMotionStore.getState();
   if (beats.length === 0) return;
-  const isOther = placeOf(run) !== plannedAt;
+  const isOther = branchKeyOf(run) !== plannedAt;
   const isPlayed = former.transport.legsLeft > 0 && run.transport.legsLeft === 0;
   const isSkipping = isPassing || run.transport.seeking || former.transport.seeking;
   const isReal = isReplaying({ beats });
   const isLeft = isMotionReduced() && !isReal && stills.length === 0 && run.transport.playing;
   if (!isOther && !isLeft && (!isPlayed || isSkipping)) return;
-  if (isReal && !isOther) return void endBeats();
+  if (isReal && !isOther) return void endSlowMotion();
   slowMotionStore.setState({ beats: [], stills: [], wasShown: true });
 }
 
 /** Returns a key that identifies the run and the branch. */
-export function placeOf({ generation, transport }: RunState): string {
+export function branchKeyOf({ generation, transport }: RunState): string {
   return `${generation}/${transport.branch}`;
 }

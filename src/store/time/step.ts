@@ -4,7 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { order } from '../actions.ts';
+import { requestOrNotify } from '../actions.ts';
 import { cursorStore } from './cursor.ts';
 import { recallOneOf, remember } from '../remembered.ts';
 import { runStore } from '../run.ts';
@@ -43,5 +43,5 @@ export function stepBy(unit: StepUnit): void {
 export function step(isBack: boolean): void {
   cursorStore.setState({ atUs: null });
   unitStore.setState({ isStepping: true });
-  void order('transport.step', { by: unitStore.getState().unit, back: isBack });
+  void requestOrNotify('transport.step', { by: unitStore.getState().unit, back: isBack });
 }

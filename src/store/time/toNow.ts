@@ -1,4 +1,4 @@
-import { order, watchSteering } from '../actions.ts';
+import { requestOrNotify, watchPlaybackControl } from '../actions.ts';
 import { cursorStore } from './cursor.ts';
 import { runStore, type RunState } from '../run.ts';
 import { seek } from './seek.ts';
@@ -20,15 +20,16 @@ export function isPast({ transport }: Pick<RunState, 'transport'>): boolean {
  */
 export function toNow(): void {
   const { isLive, transport } = runStore.getState();
-  if (isLive) void order('transport.play', null);
+  if (isLive) void requestOrNotify('transport.play', null);
   else seek(transport.headUs);
 }
 
 /** Jumps to the latest time and resumes playback. */
-export async function goOnFromNow(): Promise<void> {
+export async function resumeFromNow(): Promise<void> {
   const run = runStore.getState();
-  const wasSteered = watchSteering();
+  const wasSteered = watchPlaybackControl();
   cursorStore.setState({ atUs: null });
-  if (!run.isLive && isPast(run)) await order('transport.seek', { atUs: run.transport.headUs });
-  if (!wasSteered()) void order('transport.play', null);
+  if (!run.isLive && isPast(run))
+    await requestOrNotify('transport.seek', { atUs: run.transport.headUs });
+  if (!wasSteered()) void requestOrNotify('transport.play', null);
 }

@@ -19,7 +19,7 @@ export function drawingAsSvg(painter: Painter, definitions: Definitions, paper: 
       const owner = [pen, pen.path].find((one) => name in one) ?? real;
       const found: unknown = Reflect.get(owner, name);
       if (typeof found !== 'function') return found;
-      if (owner === real && NOT_KNOWN.has(name)) throw new Error(`no SVG for ${String(name)}()`);
+      if (owner === real && UNSUPPORTED.has(name)) throw new Error(`no SVG for ${String(name)}()`);
       return found.bind(owner) as unknown;
     },
     set: (_real, name, value) => Reflect.set(real, name, value),
@@ -32,7 +32,7 @@ export function drawingAsSvg(painter: Painter, definitions: Definitions, paper: 
  * Unsupported drawing methods, which the page does not use. Ignoring them would produce a wrong
  * image.
  */
-const NOT_KNOWN: ReadonlySet<string | symbol> = new Set(['arcTo', 'ellipse', 'putImageData']);
+const UNSUPPORTED: ReadonlySet<string | symbol> = new Set(['arcTo', 'ellipse', 'putImageData']);
 
 const ANCHORS: Partial<Record<CanvasTextAlign, string>> = {
   center: 'middle',

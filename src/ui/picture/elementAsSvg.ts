@@ -30,10 +30,10 @@ export function elementAsSvg(element: Element, definitions: Definitions): string
 }
 
 /** Returns the effective background colour behind an element. */
-export function paperOf(element: Element | null): string {
+export function backgroundOf(element: Element | null): string {
   if (element === null) return 'white';
   const colour = getComputedStyle(element).backgroundColor;
-  return isTransparent(colour) ? paperOf(element.parentElement) : colour;
+  return isTransparent(colour) ? backgroundOf(element.parentElement) : colour;
 }
 
 function childrenAsSvg(parent: Element, style: CSSStyleDeclaration, definitions: Definitions) {
@@ -52,7 +52,7 @@ function canvasAsSvg(canvas: HTMLCanvasElement, box: DOMRect, definitions: Defin
   if (painter === undefined)
     return tag('image', { ...placeOf(box), 'xlink:href': pixelsOf(canvas) });
   const transform = `translate(${short(box.x)} ${short(box.y)})`;
-  return tag('g', { transform }, drawingAsSvg(painter, definitions, paperOf(canvas)));
+  return tag('g', { transform }, drawingAsSvg(painter, definitions, backgroundOf(canvas)));
 }
 
 function placeOf({ x, y, width, height }: DOMRect, inset = 0) {

@@ -1,6 +1,6 @@
 /** Exports part of the page as a standalone image, with a margin and a caption. */
 import { palette } from '../palette.ts';
-import { elementAsSvg, paperOf } from './elementAsSvg.ts';
+import { elementAsSvg, backgroundOf } from './elementAsSvg.ts';
 import { Definitions, escaped, short, tag } from './markup.ts';
 import { paint, scratchContext } from './paint.ts';
 
@@ -17,7 +17,7 @@ const CAPTION_PX = 11;
 export async function pictureOf(element: Element, caption: string): Promise<Picture> {
   const box = element.getBoundingClientRect();
   const { sans, colour } = palette();
-  const paper = paint('fill', paperOf(element));
+  const paper = paint('fill', backgroundOf(element));
   const definitions = new Definitions();
   const inner = elementAsSvg(element, definitions);
   const shown = (marginPx: number): string => {

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Route } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import type { ClusterFailover, FailoverAnatomy, SentinelFailover } from '../../protocol/Summary.ts';
+import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { currentFailover } from '../../analysis/story/currentFailover.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
@@ -10,9 +10,9 @@ import { selectEvent } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { SaveChart } from '../SaveChart.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import styles from './Anatomy.module.css';
 import { AnatomyTable } from './AnatomyTable.tsx';
 import { Exposed } from './Exposed.tsx';
@@ -20,12 +20,14 @@ import { HandoverTable } from './HandoverTable.tsx';
 import { keyOf } from './livePhases.ts';
 import { phaseRows } from './phaseRows.ts';
 import { Sentence } from './Sentence.tsx';
-import { StandingCauses } from './StandingCauses.tsx';
+import { ActiveCauses } from './ActiveCauses.tsx';
 
-const CrowdAnatomy = later(() => import('./CrowdAnatomy.tsx').then((part) => part.CrowdAnatomy));
+const CrowdAnatomy = lazyComponent(() =>
+  import('./CrowdAnatomy.tsx').then((part) => part.CrowdAnatomy),
+);
 
 export function Anatomy() {
-  const [isCrowd, isCluster] = [useIsCrowd(), useRun(isClusterRun)];
+  const [isCrowd, isCluster] = [useIsLargeCluster(), useRun(isClusterRun)];
   if (!isCrowd || !isCluster) return <OneFailover among={[]} />;
   return <CrowdAnatomy renderOne={(among) => <OneFailover among={among} />} />;
 }
@@ -39,7 +41,7 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
   const t = useT();
   // Re-renders when a failover starts, enters a phase or ends. Running values update themselves in
   // between.
-  const shownOf = ({ summary }: RunState): readonly FailoverAnatomy[] =>
+  const shownOf = ({ summary }: RunState): readonly FailoverPhases[] =>
     summary?.failovers.filter(({ master }) => among.length === 0 || among.includes(master)) ?? [];
   useRun((run) => shownOf(run).map(progressOf).join('|'));
   const [chosen, choose] = useState<string | null>(null);
@@ -107,7 +109,7 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
           </div>
         )}
         <HandoverTable />
-        <StandingCauses />
+        <ActiveCauses />
         <Exposed />
       </div>
     </section>
@@ -135,7 +137,7 @@ function NoFailover() {
   return <EmptyState>{t(emptyText(isCluster, isWatched, hasReplicas))}</EmptyState>;
 }
 
-function Which({ failover }: { readonly failover: FailoverAnatomy }) {
+function Which({ failover }: { readonly failover: FailoverPhases }) {
   const t = useT();
   const nameOf = useNameOf();
   const master = nameOf(failover.master);
@@ -168,7 +170,7 @@ const OUTCOMES = {
 /**
  * Returns a key for everything about a failover that affects rendering, except the running clock.
  */
-function progressOf(one: FailoverAnatomy): string {
+function progressOf(one: FailoverPhases): string {
   const { id, outcome, winner, epoch, wonAtUs, chain } = one;
   // Include the settings, because another run can have the same failover at the same time.
   const own = one.by === 'cluster' ? clusterProgress(one) : sentinelProgress(one);

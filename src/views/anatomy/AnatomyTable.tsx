@@ -1,13 +1,13 @@
 import {
-  promisedTotalUs,
+  expectedTotalUs,
   shownMs,
   summedPhases,
   wholeEndUs,
-} from '../../charts/anatomy/anatomyPhases.ts';
-import type { AnatomyPhase } from '../../charts/anatomy/phase.ts';
+} from '../../charts/anatomy/failoverPhases.ts';
+import type { FailoverPhase } from '../../charts/anatomy/phase.ts';
 import { formatRange, groupDigits } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
@@ -17,13 +17,13 @@ import { keyOf, livePhases } from './livePhases.ts';
 import { PhaseRow } from './PhaseRow.tsx';
 
 /** The total, then its phases on the same axis. Phases that run in parallel can be far longer, so they get no bar. */
-export function AnatomyTable({ failover }: { readonly failover: FailoverAnatomy }) {
+export function AnatomyTable({ failover }: { readonly failover: FailoverPhases }) {
   const t = useT();
   const id = keyOf(failover);
   const live = () => livePhases(id);
   const { phases } = live();
   const summed = summedPhases(phases);
-  const rowOf = (phase: AnatomyPhase) => (
+  const rowOf = (phase: FailoverPhase) => (
     <PhaseRow
       key={phase.name}
       failover={failover}
@@ -33,7 +33,7 @@ export function AnatomyTable({ failover }: { readonly failover: FailoverAnatomy 
       hasBar={summed.includes(phase)}
     />
   );
-  const [promisedMinUs, promisedMaxUs] = promisedTotalUs(failover);
+  const [promisedMinUs, promisedMaxUs] = expectedTotalUs(failover);
   return (
     <table className={styles.table}>
       <thead>
@@ -93,13 +93,13 @@ function NoteRow({ text }: { readonly text: string }) {
   );
 }
 
-function timeoutText(failover: FailoverAnatomy, t: ReturnType<typeof useT>): string {
+function timeoutText(failover: FailoverPhases, t: ReturnType<typeof useT>): string {
   return failover.by === 'cluster'
     ? t('anatomy.nodeTimeout', { ms: String(failover.nodeTimeoutMs) })
     : t('anatomy.downAfter', { ms: String(failover.downAfterMs) });
 }
 
-function totalHint(failover: FailoverAnatomy, t: ReturnType<typeof useT>): string {
+function totalHint(failover: FailoverPhases, t: ReturnType<typeof useT>): string {
   if (failover.by === 'cluster')
     return t('anatomy.hintTotal', { timeout: `${failover.nodeTimeoutMs} ms` });
   return t('anatomy.hintSentinelTotal', { downAfter: `${failover.downAfterMs} ms` });

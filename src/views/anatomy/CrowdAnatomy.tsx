@@ -1,11 +1,11 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import { waveFigures, type WaveFigures } from '../../charts/history/waveFigures.ts';
+import { waveStats, type WaveStats } from '../../charts/history/waveStats.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { useRun } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { useSelection } from '../../store/selection.ts';
 import { crowdHistory } from '../crowd/crowdHistory.ts';
-import { useStanding } from '../crowd/crowdNow.ts';
+import { useClusterStatus } from '../crowd/crowdNow.ts';
 import { Wave } from './Wave.tsx';
 
 const PERIOD_MS = 200;
@@ -23,7 +23,7 @@ interface CrowdAnatomyProps {
  */
 export function CrowdAnatomy({ renderOne }: CrowdAnatomyProps) {
   const wave = useWave();
-  const standing = useStanding();
+  const standing = useClusterStatus();
   const selected = useSelection((selection) => selection.node ?? -1);
   const shard = useRun(({ summary }) => summary?.shards[summary.nodes[selected]?.shard ?? -1]);
   const hasOwn = useRun(
@@ -36,15 +36,15 @@ export function CrowdAnatomy({ renderOne }: CrowdAnatomyProps) {
 }
 
 /** Returns the wave's statistics at the currently displayed time. */
-function useWave(): WaveFigures | null {
-  const [wave, setWave] = useState<WaveFigures | null>(null);
+function useWave(): WaveStats | null {
+  const [wave, setWave] = useState<WaveStats | null>(null);
   useEffect(() => {
     let [lastMs, told] = [-Infinity, ''];
     return onTick((timeMs) => {
       const history = crowdHistory();
       if (timeMs - lastMs < PERIOD_MS) return;
       lastMs = timeMs;
-      const figures = waveFigures(history?.losses.waves ?? [], runClock().nowUs);
+      const figures = waveStats(history?.losses.waves ?? [], runClock().nowUs);
       const text = JSON.stringify(figures);
       if (text !== told) setWave(figures);
       told = text;

@@ -1,7 +1,7 @@
 import { handoverPhases, waitedUs } from '../../charts/anatomy/handoverPhases.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { Handover } from '../../protocol/Summary.ts';
+import type { ManualFailover } from '../../protocol/Summary.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { runStore, useRun } from '../../store/run.ts';
 import styles from './Anatomy.module.css';
@@ -42,7 +42,7 @@ export function HandoverTable() {
   });
 }
 
-function Phases({ handover }: { readonly handover: Handover }) {
+function Phases({ handover }: { readonly handover: ManualFailover }) {
   const t = useT();
   return (
     <table className={styles.table}>

@@ -1,10 +1,10 @@
 import { Check, CircleDashed, TriangleAlert } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
-import { shownMs } from '../../charts/anatomy/anatomyPhases.ts';
-import type { AnatomyPhase } from '../../charts/anatomy/phase.ts';
+import { shownMs } from '../../charts/anatomy/failoverPhases.ts';
+import type { FailoverPhase } from '../../charts/anatomy/phase.ts';
 import { formatRange, groupDigits } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
@@ -15,9 +15,9 @@ import { phaseHint } from './phaseHint.ts';
 import { PHASE_WORDS } from '../phaseWords.ts';
 
 interface PhaseRowProps {
-  readonly failover: FailoverAnatomy;
+  readonly failover: FailoverPhases;
   /** The phase as of the last render. The bar and the number read live values themselves. */
-  readonly phase: AnatomyPhase;
+  readonly phase: FailoverPhase;
   readonly live: () => LivePhases;
   readonly place: number;
   readonly hasBar: boolean;
@@ -25,7 +25,7 @@ interface PhaseRowProps {
 
 export function PhaseRow({ failover, phase, live, place, hasBar }: PhaseRowProps) {
   const t = useT();
-  const now = (): AnatomyPhase => live().phases[place] ?? phase;
+  const now = (): FailoverPhase => live().phases[place] ?? phase;
   // Poll the verdict, because time passing or a rewind can change it without a re-render.
   const verdict = useSyncExternalStore(onTick, () => verdictOf(now()));
   const stamp = (): string => {
@@ -57,18 +57,18 @@ export function PhaseRow({ failover, phase, live, place, hasBar }: PhaseRowProps
   );
 }
 
-function tookText(phase: AnatomyPhase, originUs: number, t: ReturnType<typeof useT>): string {
+function tookText(phase: FailoverPhase, originUs: number, t: ReturnType<typeof useT>): string {
   if (phase.state === 'waiting') return t('anatomy.notYet');
   if (phase.state === 'never') return t('anatomy.never');
   const ms = shownMs(phase, originUs);
   return ms === 0 ? '< 1 ms' : `${groupDigits(ms)} ms`;
 }
 
-function verdictOf({ state, verdict }: AnatomyPhase): AnatomyPhase['verdict'] {
+function verdictOf({ state, verdict }: FailoverPhase): FailoverPhase['verdict'] {
   return state === 'never' && verdict !== 'free' ? 'unknown' : verdict;
 }
 
-function Verdict({ verdict }: { readonly verdict: AnatomyPhase['verdict'] }) {
+function Verdict({ verdict }: { readonly verdict: FailoverPhase['verdict'] }) {
   const t = useT();
   if (verdict === 'free') return null;
   const [Icon, word] = VERDICTS[verdict];
@@ -87,7 +87,7 @@ const VERDICTS = {
   unknown: [CircleDashed, 'anatomy.verdictUnknown'],
 } as const;
 
-function promiseText(phase: AnatomyPhase, t: ReturnType<typeof useT>): string {
+function promiseText(phase: FailoverPhase, t: ReturnType<typeof useT>): string {
   if (phase.verdict === 'free') return '';
   if (phase.promisedMaxUs === Infinity) return t('anatomy.onceHealed');
   return formatRange(phase.promisedMinUs, phase.promisedMaxUs);

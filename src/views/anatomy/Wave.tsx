@@ -1,18 +1,18 @@
 import { mastersThat } from '../../charts/crowd/slotShares.ts';
-import type { Standing } from '../../charts/crowd/Standing.ts';
-import type { WaveFigures } from '../../charts/history/waveFigures.ts';
+import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
+import type { WaveStats } from '../../charts/history/waveStats.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import styles from './Anatomy.module.css';
-import { StandingCauses } from './StandingCauses.tsx';
+import { ActiveCauses } from './ActiveCauses.tsx';
 import own from './Wave.module.css';
 import { retryWords, stayWords, waveRows } from './waveWords.ts';
 
 interface WaveProps {
-  readonly wave: WaveFigures;
-  readonly standing: Standing;
+  readonly wave: WaveStats;
+  readonly standing: ClusterStatus;
 }
 
 /**
@@ -72,7 +72,7 @@ export function Wave({ wave, standing }: WaveProps) {
         ))}
         {retry !== '' && <p className={styles.sentence}>{retry}</p>}
         <NameList title={t('many.waits')} nodes={waiting} />
-        <StandingCauses />
+        <ActiveCauses />
       </div>
     </section>
   );

@@ -1,6 +1,6 @@
 /** Draws failover phase bars: one phase against its expected range, or all phases in a row. */
-import { summedPhases } from '../../charts/anatomy/anatomyPhases.ts';
-import type { AnatomyPhase, PhaseName } from '../../charts/anatomy/phase.ts';
+import { summedPhases } from '../../charts/anatomy/failoverPhases.ts';
+import type { FailoverPhase, PhaseName } from '../../charts/anatomy/phase.ts';
 import type { Palette } from '../../ui/palette.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { patternFill } from '../../ui/patternFill.ts';
@@ -15,14 +15,14 @@ export interface PhaseAxis {
 const BAR_PX = 10;
 
 /** Draws a phase's bar at its position on the axis, over a bracket for its expected range. */
-export function drawPhase(surface: Surface, phase: AnatomyPhase, axis: PhaseAxis): void {
+export function drawPhase(surface: Surface, phase: FailoverPhase, axis: PhaseAxis): void {
   const { context: c, palette, width, height } = surface;
   const top = Math.round((height - BAR_PX) / 2);
   const px = (us: number): number => ((us - axis.fromUs) / axis.scaleUs) * width;
   c.fillStyle = palette.colour.line;
   c.fillRect(0, Math.round(height / 2), width, 1);
   if (phase.state === 'waiting' || phase.state === 'never') return;
-  drawPromise(
+  drawExpectedRange(
     surface,
     px(phase.startUs + phase.promisedMinUs),
     px(phase.startUs + phase.promisedMaxUs),
@@ -40,7 +40,7 @@ export function drawPhase(surface: Surface, phase: AnatomyPhase, axis: PhaseAxis
 /** Draws all phases in one bar, separated by hairlines. */
 export function drawTotal(
   surface: Surface,
-  phases: readonly AnatomyPhase[],
+  phases: readonly FailoverPhase[],
   axis: PhaseAxis,
 ): void {
   const { context: c, palette, width, height } = surface;
@@ -62,7 +62,7 @@ export function drawTotal(
 /**
  * Draws a bracket (`├──┤`) for the expected range, open on the left if the range starts at zero.
  */
-function drawPromise(
+function drawExpectedRange(
   { context: c, palette, width, height }: Surface,
   x0: number,
   x1: number,

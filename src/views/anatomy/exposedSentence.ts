@@ -6,8 +6,8 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ExposedMaster } from '../../protocol/Summary.ts';
 import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
-import { sayBeforehand } from '../sayCause.ts';
-import { sayWhy, type SayKey } from '../sayWhy.ts';
+import { preventionFor } from '../causeAdvice.ts';
+import { describeCause, type TranslateCause } from '../describeCause.ts';
 
 /** Maximum number of additional nodes that are listed by name. */
 const NAMED_MAX = 5;
@@ -17,7 +17,7 @@ export function exposedSentence(
   nameOf: (node: number) => string,
   t: T,
 ): string {
-  const say: SayKey = (key, params) => t(key, params);
+  const say: TranslateCause = (key, params) => t(key, params);
   const [first = -1, ...others] = masters;
   const age = formatDuration(Math.max(0, ageUs));
   const about = {
@@ -30,10 +30,10 @@ export function exposedSentence(
   const { stops } = CAUSE_ROWS[id];
   const isReplicas = stops === 'election' || stops === 'promotion';
   const key = isReplicas ? 'anatomy.exposedReplica' : 'anatomy.exposed';
-  const told = t(key, { ...about, reason: sayWhy(say, id, about) });
+  const told = t(key, { ...about, reason: describeCause(say, id, about) });
   const names = others.slice(0, NAMED_MAX).map(nameOf).join(', ');
   const more = others.length > NAMED_MAX ? `${names}, …` : names;
   const sentence =
     others.length === 0 ? told : t('anatomy.causeMore', { sentence: told, names: more });
-  return [sentence, sayBeforehand(say, id, about)].join(' ').trim();
+  return [sentence, preventionFor(say, id, about)].join(' ').trim();
 }

@@ -1,15 +1,15 @@
 /** Builds the sentence that explains why a failover happened or what it is waiting for. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import { shownMs } from '../../charts/anatomy/anatomyPhases.ts';
+import { shownMs } from '../../charts/anatomy/failoverPhases.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
-import { sayAdvice } from '../sayCause.ts';
-import { sayWhy, type CauseFacts } from '../sayWhy.ts';
+import { adviceFor } from '../causeAdvice.ts';
+import { describeCause, type CauseFacts } from '../describeCause.ts';
 import {
   faultKey,
   say,
-  sayFault,
+  describeFault,
   sayWith,
   type Params,
   type SentenceFacts,
@@ -79,12 +79,16 @@ function waitSentence(wait: FailoverWait, facts: Facts, shared: Params, t: T): s
 }
 
 function majorityMissing(id: CauseId, wait: FailoverWait, facts: Facts, t: T): string {
-  return sayWhy(sayWith(t), id, { ...causeFacts(wait, facts), have: wait.have, need: wait.need });
+  return describeCause(sayWith(t), id, {
+    ...causeFacts(wait, facts),
+    have: wait.have,
+    need: wait.need,
+  });
 }
 
 function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
   if (wait.denial === null || wait.have >= wait.need) return say(t, 'waitVotes', params);
-  const reason = sayWhy(sayWith(t), wait.denial, causeFacts(wait, facts));
+  const reason = describeCause(sayWith(t), wait.denial, causeFacts(wait, facts));
   return say(t, 'waitRefused', { ...params, denier: facts.nameOf(wait.denier), reason });
 }
 
@@ -92,13 +96,13 @@ function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): 
 function blockedSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
   if (wait.block === 'none') return say(t, 'whyNone', params);
   const about = causeFacts(wait, facts);
-  const reason = sayWhy(sayWith(t), wait.block, about);
+  const reason = describeCause(sayWith(t), wait.block, about);
   const told = [say(t, 'waitBlocked', { ...params, reason })];
   if (wait.trouble !== null) {
-    const trouble = sayWhy(sayWith(t), wait.trouble, about);
+    const trouble = describeCause(sayWith(t), wait.trouble, about);
     told.push(say(t, 'causeSync', { ...params, node: about.node, reason: trouble }));
   }
-  told.push(sayAdvice(sayWith(t), wait.block, about));
+  told.push(adviceFor(sayWith(t), wait.block, about));
   return told.join(' ').trim();
 }
 
@@ -115,7 +119,7 @@ function sharedParams({ failover, nameOf }: Facts, t: T): Params {
   const candidate = failover.waitingFor?.candidate ?? -1;
   return {
     master,
-    fault: sayFault({ failover, nameOf }, t),
+    fault: describeFault({ failover, nameOf }, t),
     winner: nameOf(failover.winner),
     candidate: candidate < 0 ? t('anatomy.aReplica') : nameOf(candidate),
     rank: Math.max(0, failover.rank),

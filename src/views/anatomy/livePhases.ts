@@ -1,27 +1,27 @@
 /** The phases of one failover as of the current frame, looked up in the summary by its key. */
 import {
-  anatomyPhases,
-  anatomyScaleUs,
-  promisedTotalUs,
+  failoverPhases,
+  phaseScaleUs,
+  expectedTotalUs,
   summedPhases,
-} from '../../charts/anatomy/anatomyPhases.ts';
-import type { AnatomyPhase } from '../../charts/anatomy/phase.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+} from '../../charts/anatomy/failoverPhases.ts';
+import type { FailoverPhase } from '../../charts/anatomy/phase.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import type { PhaseAxis } from './drawPhases.ts';
 
 export interface LivePhases {
-  readonly phases: readonly AnatomyPhase[];
+  readonly phases: readonly FailoverPhase[];
   readonly axis: PhaseAxis;
 }
 
 /** The key includes the master, because the failovers caused by one partition share an ID. */
-export function keyOf({ id, master }: FailoverAnatomy): string {
+export function keyOf({ id, master }: FailoverPhases): string {
   return `${id}/${master}`;
 }
 
-export function failoverById(id: string): FailoverAnatomy | undefined {
+export function failoverById(id: string): FailoverPhases | undefined {
   return runStore.getState().summary?.failovers.find((one) => keyOf(one) === id);
 }
 
@@ -29,8 +29,8 @@ export function livePhases(id: string): LivePhases {
   const failover = failoverById(id);
   if (failover === undefined) return { phases: [], axis: { fromUs: 0, scaleUs: 1 } };
   const hasClients = (runStore.getState().summary?.clients.clients ?? 0) > 0;
-  const phases = anatomyPhases(failover, runClock().nowUs, hasClients);
-  const scaleUs = anatomyScaleUs(summedPhases(phases), promisedTotalUs(failover)[1]);
+  const phases = failoverPhases(failover, runClock().nowUs, hasClients);
+  const scaleUs = phaseScaleUs(summedPhases(phases), expectedTotalUs(failover)[1]);
   const axis = { fromUs: failover.faultAtUs, scaleUs };
   return { phases, axis };
 }

@@ -1,7 +1,7 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const Anatomy = later(() => import('./Anatomy.tsx').then((part) => part.Anatomy));
+const Anatomy = lazyComponent(() => import('./Anatomy.tsx').then((part) => part.Anatomy));
 
 export const panel: Panel = {
   name: 'anatomy',

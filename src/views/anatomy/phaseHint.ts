@@ -1,9 +1,9 @@
 /** Explains where a phase starts and ends, and which current settings determine its duration. */
 import type { PhaseName } from '../../charts/anatomy/phase.ts';
 import type { T } from '../../i18n/useT.ts';
-import type { FailoverAnatomy, SentinelFailover } from '../../protocol/Summary.ts';
+import type { FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 
-export function phaseHint(failover: FailoverAnatomy, phase: PhaseName, t: T): string {
+export function phaseHint(failover: FailoverPhases, phase: PhaseName, t: T): string {
   if (failover.by === 'cluster') return phase in HINTS ? t(HINTS[phase as keyof typeof HINTS]) : '';
   return phase in OF_SENTINELS
     ? t(OF_SENTINELS[phase as keyof typeof OF_SENTINELS], settingsOf(failover))

@@ -1,9 +1,9 @@
 /** Shared building blocks of the failover sentences. */
 import type { T } from '../../i18n/useT.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
-import type { SayKey } from '../sayWhy.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import type { TranslateCause } from '../describeCause.ts';
 
-export interface SentenceFacts<Told extends FailoverAnatomy = FailoverAnatomy> {
+export interface SentenceFacts<Told extends FailoverPhases = FailoverPhases> {
   readonly failover: Told;
   readonly nameOf: (node: number) => string;
   readonly nowUs: number;
@@ -14,7 +14,10 @@ export interface SentenceFacts<Told extends FailoverAnatomy = FailoverAnatomy> {
 export type Params = Record<string, string | number>;
 
 /** Describes the master's fault in a separate sentence. */
-export function sayFault({ failover, nameOf }: Pick<SentenceFacts, 'failover' | 'nameOf'>, t: T) {
+export function describeFault(
+  { failover, nameOf }: Pick<SentenceFacts, 'failover' | 'nameOf'>,
+  t: T,
+) {
   const { faultKind, master, command } = failover;
   return say(t, faultKey(faultKind), { master: nameOf(master), command });
 }
@@ -44,6 +47,6 @@ export function say(t: T, key: string, params: Params): string {
   return (t as (key: string, params: Params) => string)(`anatomy.${key}`, params);
 }
 
-export function sayWith(t: T): SayKey {
+export function sayWith(t: T): TranslateCause {
   return (key, params) => t(key, params);
 }

@@ -5,10 +5,10 @@
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
-import { sayAdvice } from '../sayCause.ts';
-import { sayWhy } from '../sayWhy.ts';
-import { factsOfUnrest, factsOfWait } from '../factsOfWait.ts';
-import { say, sayFault, sayWith, type Params, type SentenceFacts } from './sentenceWords.ts';
+import { adviceFor } from '../causeAdvice.ts';
+import { describeCause } from '../describeCause.ts';
+import { factsOfNeedlessFailover, factsOfWait } from '../factsOfWait.ts';
+import { say, describeFault, sayWith, type Params, type SentenceFacts } from './sentenceWords.ts';
 import { recoveryUs } from '../../analysis/outcome.ts';
 
 type Facts = SentenceFacts<SentinelFailover>;
@@ -26,11 +26,11 @@ function wonSentence({ failover, hasClients, nameOf }: Facts, params: Params, t:
   const { isForced, reconfiguredAtUs, told, writeOkAtUs, unrest } = failover;
   const parts = [say(t, isForced ? 'sentinelOrdered' : 'sentinelWon', params)];
   if (unrest !== null) {
-    const about = factsOfUnrest(failover, nameOf);
-    const reason = sayWhy(sayWith(t), unrest, about);
+    const about = factsOfNeedlessFailover(failover, nameOf);
+    const reason = describeCause(sayWith(t), unrest, about);
     parts.push(
       say(t, 'sentinelUnrest', { ...params, reason }),
-      sayAdvice(sayWith(t), unrest, about),
+      adviceFor(sayWith(t), unrest, about),
     );
   }
   const isCut = failover.faultKind === 'fault.cut';
@@ -68,13 +68,13 @@ function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T)
   const words = sayWith(t);
   const about = factsOfWait(wait, failover, nameOf);
   const key = kind === 'retry' ? 'waitRetry' : 'waitBarred';
-  const parts = [say(t, key, { ...params, reason: sayWhy(words, block, about) })];
+  const parts = [say(t, key, { ...params, reason: describeCause(words, block, about) })];
   for (const { node, reason } of unfit) {
     const own = { ...about, node: nameOf(node) };
-    const told = sayWhy(words, reason, own);
-    parts.push(say(t, 'unfit', { node: own.node, reason: told }), sayAdvice(words, reason, own));
+    const told = describeCause(words, reason, own);
+    parts.push(say(t, 'unfit', { node: own.node, reason: told }), adviceFor(words, reason, own));
   }
-  parts.push(sayAdvice(words, block, about));
+  parts.push(adviceFor(words, block, about));
   const isLater = block === 'noGoodReplica' && untilUs > nowUs;
   if (isLater) parts.push(say(t, 'nextTry', params));
   return parts.filter((part) => part !== '').join(' ');
@@ -84,7 +84,7 @@ function sharedParams({ failover, nameOf }: Facts, t: T): Params {
   const { waitingFor, faultAtUs, odownAtUs, lastAbort } = failover;
   return {
     master: nameOf(failover.master),
-    fault: sayFault({ failover, nameOf }, t),
+    fault: describeFault({ failover, nameOf }, t),
     winner: nameOf(failover.winner),
     leader: nameOf(failover.leader),
     sentinel: nameOf(waitingFor?.sentinel ?? -1),

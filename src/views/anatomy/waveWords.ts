@@ -3,11 +3,11 @@
  * remain unreplaced.
  */
 import { isCounted } from '../../charts/crowd/isCounted.ts';
-import type { Standing } from '../../charts/crowd/Standing.ts';
-import type { Step, WaveFigures } from '../../charts/history/waveFigures.ts';
+import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
+import type { Step, WaveStats } from '../../charts/history/waveStats.ts';
 import { formatDuration, formatRange } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { firstNames } from '../crowd/firstNames.ts';
 import { PHASE_WORDS } from '../phaseWords.ts';
 
@@ -19,14 +19,14 @@ export interface WaveRow {
 }
 
 interface WaveFacts {
-  readonly standing: Pick<Standing, 'shards' | 'votersNeeded'>;
+  readonly standing: Pick<ClusterStatus, 'shards' | 'votersNeeded'>;
   /** cluster-node-timeout, or 0 if unknown. */
   readonly timeoutMs: number;
   /** Number of the wave's masters that will be replaced automatically. */
   readonly waiting: number;
 }
 
-export function waveRows(wave: WaveFigures, facts: WaveFacts, t: T): readonly WaveRow[] {
+export function waveRows(wave: WaveStats, facts: WaveFacts, t: T): readonly WaveRow[] {
   const { standing, timeoutMs, waiting } = facts;
   const all = wave.masters.length;
   const counted = ({ count }: Step): string => t('anatomy.waveCount', { count, all });
@@ -61,7 +61,7 @@ function tookWords({ leastUs, mostUs }: Step): string {
   return least === most ? `${most} s` : `${least}–${most} s`;
 }
 
-function paceWords(wave: WaveFigures, waiting: number, t: T): string {
+function paceWords(wave: WaveStats, waiting: number, t: T): string {
   const { perSecond, returned, replace, lastEndUs, atUs } = wave;
   if (waiting > 0 && perSecond > 0) {
     const rate = perSecond.toFixed(perSecond < 10 ? 1 : 0);
@@ -79,7 +79,7 @@ function paceWords(wave: WaveFigures, waiting: number, t: T): string {
  *
  * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover: `auth_retry_time`.
  */
-export function retryWords(failovers: readonly FailoverAnatomy[], nowUs: number, t: T): string {
+export function retryWords(failovers: readonly FailoverPhases[], nowUs: number, t: T): string {
   const againUs = failovers.flatMap((one) => {
     const hasLost = one.startedAtUs >= 0 && isCounted(one.startedAtUs, nowUs);
     if (one.by !== 'cluster' || one.outcome !== 'running' || !hasLost) return [];
@@ -92,7 +92,7 @@ export function retryWords(failovers: readonly FailoverAnatomy[], nowUs: number,
 }
 
 export function stayWords(
-  { shards }: Pick<Standing, 'shards'>,
+  { shards }: Pick<ClusterStatus, 'shards'>,
   nameOf: (node: number) => string,
   t: T,
 ): readonly { readonly names: string; readonly why: string }[] {

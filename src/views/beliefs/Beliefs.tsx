@@ -5,7 +5,7 @@ import { useNameOf } from '../../store/nodeNames.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { SaveChart } from '../SaveChart.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { BeliefLegend } from './BeliefLegend.tsx';
 import { BeliefMatrix } from './BeliefMatrix.tsx';
 import { beliefRows } from './beliefRows.ts';
@@ -18,7 +18,7 @@ import { Disputes } from './Disputes.tsx';
 export function Beliefs() {
   const t = useT();
   const isCluster = useRun(isClusterRun);
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   if (!isCluster) return <EmptyState>{t('inspector.noCluster')}</EmptyState>;
   return isCrowd ? <CrowdBeliefs /> : <PairByPair />;
 }

@@ -7,7 +7,7 @@ import { useFirstRows } from '../useFirstRows.tsx';
 import { CampArea } from '../crowd/beliefs/CampArea.tsx';
 import styles from '../crowd/beliefs/CrowdBeliefs.module.css';
 import { spoken, type Disagreement } from '../crowd/beliefs/disagreement.ts';
-import { sayStatement } from '../crowd/beliefs/sayStatement.ts';
+import { formatStatement } from '../crowd/beliefs/formatStatement.ts';
 
 const FIRST_ROWS = 8;
 
@@ -43,7 +43,7 @@ function Row({ now, node }: NodeProps) {
   const isSelected = useSelection((selection) => selection.node === node);
   const { crowd, beliefs } = now;
   const row = spoken(campOf(beliefs, crowd.cards.length, [node]), crowd);
-  const said = row.statements.map((one) => sayStatement(t, crowd, one));
+  const said = row.statements.map((one) => formatStatement(t, crowd, one));
   return (
     <li>
       <button type="button" aria-pressed={isSelected} onClick={() => selectNode(node)}>

@@ -3,7 +3,7 @@ import { selectEvent, selectNode } from '../../store/selection.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { traceStore } from '../../store/trace.ts';
 
-const JUDGEMENTS: ReadonlySet<string> = new Set([
+const BELIEF_EVENTS: ReadonlySet<string> = new Set([
   'node.pfail',
   'node.pfailCleared',
   'node.fail',
@@ -17,7 +17,7 @@ export function openBelief(observer: number, subject: number): void {
   const { list } = traceStore.getState();
   for (let at = list.firstIndexAt(runClock().nowUs + 1) - 1; at >= 0; at--) {
     const event = list.events[at];
-    if (event === undefined || event.node !== observer || !JUDGEMENTS.has(event.kind)) continue;
+    if (event === undefined || event.node !== observer || !BELIEF_EVENTS.has(event.kind)) continue;
     if (event.facts['subject'] === subject) return selectEvent(event.seq);
   }
 }

@@ -1,7 +1,7 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const Beliefs = later(() => import('./Beliefs.tsx').then((part) => part.Beliefs));
+const Beliefs = lazyComponent(() => import('./Beliefs.tsx').then((part) => part.Beliefs));
 
 export const panel: Panel = {
   name: 'beliefs',

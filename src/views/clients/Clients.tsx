@@ -4,17 +4,17 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { ClientChart } from './ClientChart.tsx';
 import type { ClientChartLine } from './ClientChart.tsx';
 import styles from './Clients.module.css';
 import { ClientField } from './clientSamples.ts';
 import { Comparison } from './Comparison.tsx';
-import { Conduct } from './Conduct.tsx';
+import { ClientBehaviour } from './ClientBehaviour.tsx';
 import { Counters } from './Counters.tsx';
 import { Ledger } from './Ledger.tsx';
 import { LossAnswer } from './LossAnswer.tsx';
-import { Programs } from './Programs.tsx';
+import { ExternalClients } from './ExternalClients.tsx';
 
 /**
  * Shows the workload's rates, latency and redirections, and the status of its acknowledged writes.
@@ -36,7 +36,7 @@ export function Clients() {
       <LossAnswer />
       <Comparison />
       <div className={styles.charts}>
-        <Programs />
+        <ExternalClients />
         {isLive ? (
           <p className={styles.running}>{t('clients.live')}</p>
         ) : (
@@ -51,13 +51,13 @@ export function Clients() {
 /** Rates and latencies of the simulated clients. */
 function Workload({ count }: { readonly count: number }) {
   const t = useT();
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   const charts = useMemo(() => chartLines(t), [t]);
   const rate = (value: number): string => t('clients.perSecond', { value: formatCount(value) });
   return (
     <>
       <p className={styles.running}>{t('clients.running', { count })}</p>
-      <Conduct />
+      <ClientBehaviour />
       {/* The charts are totals over hundreds of shards, so list the failing shards first. */}
       {isCrowd && <Counters />}
       <ClientChart

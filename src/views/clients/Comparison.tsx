@@ -1,5 +1,5 @@
-import { promisedTotalUs } from '../../charts/anatomy/anatomyPhases.ts';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { expectedTotalUs } from '../../charts/anatomy/failoverPhases.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration, formatRange } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import {
@@ -8,7 +8,7 @@ import {
   useComparison,
   type Comparison as Compared,
   type ComparedOutcome,
-  type Tried,
+  type ComparedRun,
 } from '../../store/story/alternatives.ts';
 import { useRun } from '../../store/run.ts';
 import styles from './Comparison.module.css';
@@ -53,7 +53,7 @@ function intoView(row: HTMLElement | null): void {
 
 interface RowProps {
   readonly comparison: Compared;
-  readonly one: Tried;
+  readonly one: ComparedRun;
   readonly at: number;
 }
 
@@ -91,7 +91,7 @@ function Row({ comparison, one, at }: RowProps) {
 function Numbers({
   outcome,
   first,
-}: Pick<Tried, 'outcome'> & { readonly first: Tried['outcome'] }) {
+}: Pick<ComparedRun, 'outcome'> & { readonly first: ComparedRun['outcome'] }) {
   const t = useT();
   if (outcome === null) return <td colSpan={5}>{t('clients.computing')}</td>;
   if (outcome === 'failed') return <td colSpan={5}>{t('clients.notComputed')}</td>;
@@ -99,12 +99,12 @@ function Numbers({
   const fewer = first === null || first === 'failed' ? 0 : first.acked - acked;
   return (
     <>
-      <td data-bad={lost > 0 || undefined}>{formatWhole(lost)}</td>
-      <td data-bad={atRisk > 0 || undefined}>{formatWhole(atRisk)}</td>
-      <td>{formatWhole(refused)}</td>
+      <td data-bad={lost > 0 || undefined}>{formatInteger(lost)}</td>
+      <td data-bad={atRisk > 0 || undefined}>{formatInteger(atRisk)}</td>
+      <td>{formatInteger(refused)}</td>
       <td>
-        {formatWhole(acked)}
-        {fewer > 0 && <small>{t('clients.fewer', { number: formatWhole(fewer) })}</small>}
+        {formatInteger(acked)}
+        {fewer > 0 && <small>{t('clients.fewer', { number: formatInteger(fewer) })}</small>}
       </td>
       <td>{longest === null ? '–' : <Wait {...longest} />}</td>
     </>
@@ -114,7 +114,7 @@ function Numbers({
 /** Shows the outage next to the range expected from this alternative's settings. */
 function Wait({ failover, outageUs }: NonNullable<ComparedOutcome['longest']>) {
   const t = useT();
-  const [minUs, maxUs] = promisedTotalUs(failover);
+  const [minUs, maxUs] = expectedTotalUs(failover);
   return (
     <>
       {formatDuration(outageUs)}

@@ -1,20 +1,22 @@
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import styles from './Counters.module.css';
 
-const CrowdOutcomes = later(() => import('./CrowdOutcomes.tsx').then((part) => part.CrowdOutcomes));
+const CrowdOutcomes = lazyComponent(() =>
+  import('./CrowdOutcomes.tsx').then((part) => part.CrowdOutcomes),
+);
 
 /** Shows totals since the start, and the result of each shard's last operation. */
 export function Counters() {
   const t = useT();
   const clients = useRun((run) => run.summary?.clients);
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   if (clients === undefined) return null;
   const rows = [
     [t('clients.countOk'), clients.ok],
@@ -31,7 +33,7 @@ export function Counters() {
           {rows.map(([word, value]) => (
             <div key={word} className={styles.row}>
               <dt>{word}</dt>
-              <dd>{formatWhole(value)}</dd>
+              <dd>{formatInteger(value)}</dd>
             </div>
           ))}
         </dl>

@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
+import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import { SiteTable } from '../crowd/SiteTable.tsx';
 
@@ -9,7 +9,7 @@ import { SiteTable } from '../crowd/SiteTable.tsx';
  */
 export function CrowdOutcomes({ shardOk }: { readonly shardOk: readonly number[] }) {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useStanding()];
+  const [crowd, standing] = [useCrowd(), useClusterStatus()];
   if (crowd === null || standing === null) return null;
   const masters = standing.shards.map(({ master }) => master);
   const withOutcome = (ok: number): readonly number[] =>

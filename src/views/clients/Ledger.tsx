@@ -1,5 +1,5 @@
-import { formatWhole } from '../../charts/formatQuantity.ts';
-import { sayCode, useT } from '../../i18n/useT.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
+import { translateCode, useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
 import { showLossOnLanes } from '../../store/showLoss.ts';
 import styles from './Ledger.module.css';
@@ -31,7 +31,7 @@ export function Ledger() {
               {word}
               <small>{hint}</small>
             </dt>
-            <dd>{formatWhole(value)}</dd>
+            <dd>{formatInteger(value)}</dd>
           </div>
         ))}
       </dl>
@@ -52,9 +52,9 @@ function Losses({ byReason }: { readonly byReason: Readonly<Record<string, numbe
       <ul className={styles.reasons}>
         {Object.entries(byReason).map(([reason, count]) => (
           <li key={reason} className={styles.reason}>
-            <strong>{formatWhole(count)}</strong>
-            {sayReason('loss', reason, reason)}
-            <small>{sayReason('how', reason, '')}</small>
+            <strong>{formatInteger(count)}</strong>
+            {describeReason('loss', reason, reason)}
+            <small>{describeReason('how', reason, '')}</small>
             <button type="button" className={styles.see} onClick={() => showLossOnLanes(reason)}>
               {t('clients.seeOnTimeline')}
             </button>
@@ -67,7 +67,7 @@ function Losses({ byReason }: { readonly byReason: Readonly<Record<string, numbe
 }
 
 /** @param part `loss` for the reason's name, `how` for its explanation */
-function sayReason(part: 'loss' | 'how', reason: string, fallback: string): string {
+function describeReason(part: 'loss' | 'how', reason: string, fallback: string): string {
   const key = `clients.${part}${reason.charAt(0).toUpperCase()}${reason.slice(1)}`;
-  return sayCode(key, {}, fallback);
+  return translateCode(key, {}, fallback);
 }

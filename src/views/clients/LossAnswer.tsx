@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
@@ -39,7 +39,7 @@ export function LossAnswer() {
       {others.map((sentence, at) => (
         <p key={at}>{sentence}</p>
       ))}
-      {rest > 0 && <p>{t('clients.answerRest', { writes: formatWhole(rest) })}</p>}
+      {rest > 0 && <p>{t('clients.answerRest', { writes: formatInteger(rest) })}</p>}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /** One sentence about a group of writes: which node acknowledged them and when, and why they are lost or at risk. */
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -15,7 +15,7 @@ export function lossSentence(
   t: T,
 ): string {
   const goneUs = goneAtUs(group, losses);
-  const accepted = sayAccepted(group, goneUs ?? Infinity, nameOf, t);
+  const accepted = describeAccepted(group, goneUs ?? Infinity, nameOf, t);
   const count = group.writes;
   if (group.reason === null)
     return t('clients.answerAtRisk', { accepted, count, why: sayRisk(group, nameOf, t) });
@@ -41,13 +41,13 @@ function goneAtUs(group: UnsafeGroup, losses: readonly TraceEvent[]): number | n
 }
 
 /** A change of role after the loss is left out, because it explains nothing. */
-function sayAccepted(group: UnsafeGroup, goneUs: number, nameOf: NameOf, t: T): string {
+function describeAccepted(group: UnsafeGroup, goneUs: number, nameOf: NameOf, t: T): string {
   const { node, writes, firstMs, lastMs, roleEnd } = group;
   const [from, to] = [formatClock(firstMs * 1_000), formatClock(lastMs * 1_000)];
   const accepted = t('clients.accepted', {
     node: nameOf(node),
     count: writes,
-    writes: formatWhole(writes),
+    writes: formatInteger(writes),
     span: from === to ? t('clients.spanAt', { from }) : t('clients.spanFromTo', { from, to }),
   });
   if (roleEnd === null || roleEnd.atMs * 1_000 > goneUs) return accepted;

@@ -1,8 +1,8 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 import { startClientSampling } from './clientSamples.ts';
 
-const Clients = later(() => import('./Clients.tsx').then((part) => part.Clients));
+const Clients = lazyComponent(() => import('./Clients.tsx').then((part) => part.Clients));
 
 export const panel: Panel = {
   name: 'clients',

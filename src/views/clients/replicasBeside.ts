@@ -1,6 +1,6 @@
 import { holdsData } from '../../protocol/deployment.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { TimedInput } from '../../protocol/WorldInput.ts';
  * keep acknowledging its writes.
  */
 export function replicasBeside(
-  failovers: readonly Pick<FailoverAnatomy, 'master' | 'faultKind' | 'faultAtUs'>[],
+  failovers: readonly Pick<FailoverPhases, 'master' | 'faultKind' | 'faultAtUs'>[],
   inputs: readonly TimedInput[],
   processes: readonly ProcessSetup[],
 ): number {

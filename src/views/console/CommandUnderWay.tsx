@@ -9,7 +9,7 @@ import { useLasts } from '../../ui/useLasts.ts';
 import styles from './CommandUnderWay.module.css';
 
 /** Delay before showing the waiting notice, because most replies arrive before it could be read. */
-const PATIENCE_MS = 1_000;
+const NOTICE_DELAY_MS = 1_000;
 
 const WORDS = {
   answer: 'console.unanswered',
@@ -25,7 +25,7 @@ export function CommandUnderWay() {
   const t = useT();
   const underWay = useConsole((log) => log.underWay);
   const isPlaying = useRun((run) => run.transport.playing);
-  const isLate = useLasts(underWay === 'answer', PATIENCE_MS);
+  const isLate = useLasts(underWay === 'answer', NOTICE_DELAY_MS);
   if (underWay === 'nothing') return null;
   if (!isPlaying)
     return (

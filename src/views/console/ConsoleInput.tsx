@@ -5,7 +5,7 @@ import { completionsOf, hintFor, type CommandHelp } from '../../store/console/co
 import { useConsole } from '../../store/console/consoleLog.ts';
 import { interruptConsole } from '../../store/console/interruptConsole.ts';
 import { askHost } from '../../store/link/link.ts';
-import { openConsoleLine, type LineRefusal } from '../../store/console/openConsoleLine.ts';
+import { submitConsoleLine, type LineRefusal } from '../../store/console/submitConsoleLine.ts';
 import { useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { toBytes } from '../../formats/toBytes.ts';
@@ -29,7 +29,7 @@ export function ConsoleInput() {
   const prompt = `${card?.ip ?? '?'}:${card?.port ?? '?'}> `;
 
   async function onEnter(): Promise<void> {
-    const refused = await openConsoleLine(line, prompt);
+    const refused = await submitConsoleLine(line, prompt);
     setRefusal(refused);
     if (refused !== 'tooLong') setLine('');
   }

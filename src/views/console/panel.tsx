@@ -1,7 +1,9 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const ConsoleView = later(() => import('./ConsoleView.tsx').then((part) => part.ConsoleView));
+const ConsoleView = lazyComponent(() =>
+  import('./ConsoleView.tsx').then((part) => part.ConsoleView),
+);
 
 export const panel: Panel = {
   name: 'console',

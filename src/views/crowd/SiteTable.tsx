@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
-import type { Crowd, CrowdSite } from '../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster, SiteGroup } from '../../charts/crowd/groupCrowd.ts';
 import { useT } from '../../i18n/useT.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import styles from './Counts.module.css';
 import { siteName } from './siteName.ts';
 
 interface SiteTableProps {
-  readonly crowd: Crowd;
+  readonly crowd: LargeCluster;
   readonly caption: string;
   readonly columns: readonly string[];
   /** Returns one cell for each column. */
-  readonly cellsOf: (site: CrowdSite) => readonly ReactNode[];
+  readonly cellsOf: (site: SiteGroup) => readonly ReactNode[];
 }
 
 /** A table with a row per site, used where a small run has a row per shard. */

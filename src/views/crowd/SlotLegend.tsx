@@ -1,15 +1,15 @@
-import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import { mastersThat, slotShares } from '../../charts/crowd/slotShares.ts';
-import type { ShardStanding } from '../../charts/crowd/Standing.ts';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import type { ShardStatus } from '../../charts/crowd/ClusterStatus.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import styles from './SlotLegend.module.css';
 
 const KINDS = ['stuck', 'unowned', 'waits', 'refused'] as const;
 
 interface SlotLegendProps {
-  readonly crowd: Crowd;
-  readonly shards: readonly ShardStanding[];
+  readonly crowd: LargeCluster;
+  readonly shards: readonly ShardStatus[];
 }
 
 /**
@@ -25,7 +25,7 @@ export function SlotLegend({ crowd, shards }: SlotLegendProps) {
     <ul className={styles.legend} style={{ ['--hue' as string]: `var(--shard-${hue})` }}>
       {KINDS.filter((kind) => shares[kind] > 0).map((kind) => (
         <li key={kind} data-kind={kind}>
-          {t(`many.slots_${kind}`, { slots: formatWhole(shares[kind]) })}
+          {t(`many.slots_${kind}`, { slots: formatInteger(shares[kind]) })}
         </li>
       ))}
     </ul>

@@ -5,7 +5,7 @@ import { frames } from '../../store/link/link.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { traceStore } from '../../store/trace.ts';
-import { crowdNow, standingNow } from './crowdNow.ts';
+import { crowdNow, clusterStatusNow } from './crowdNow.ts';
 
 /** Time budget per frame for catching up on a long trace, so that no frame blocks on all of it. */
 const FEEDING_MS = 2;
@@ -24,7 +24,7 @@ export function emptyHistory(): CrowdHistory | null {
   const crowd = crowdNow();
   if (setup === null || summary === null || crowd === null) return null;
   if (traceStore.getState().list.droppedBefore === 0) return new CrowdHistory(setup, crowd);
-  const [fields, replaced] = [frames.latest?.nodes, standingNow()?.replaced];
+  const [fields, replaced] = [frames.latest?.nodes, clusterStatusNow()?.replaced];
   if (fields === undefined || replaced === undefined) return null;
   const resumed = new CrowdHistory(setup, crowd);
   resumed.resume({ atUs: runClock().nowUs, fields, cuts: summary.faults, replaced });

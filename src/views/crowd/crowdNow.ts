@@ -2,16 +2,16 @@
  * The open run's site grouping and status, computed once for all views and recomputed only after a
  * change.
  */
-import { groupCrowd, type Crowd } from '../../charts/crowd/groupCrowd.ts';
-import type { Standing } from '../../charts/crowd/Standing.ts';
-import { standingOf } from '../../charts/crowd/standingOf.ts';
+import { groupCrowd, type LargeCluster } from '../../charts/crowd/groupCrowd.ts';
+import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
+import { clusterStatusOf } from '../../charts/crowd/clusterStatusOf.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import { frames } from '../../store/link/link.ts';
 import { factsOfNow, useNodeFacts } from '../../store/nodeFacts.ts';
 import { runStore, useRun } from '../../store/run.ts';
 
 /** Returns a memoizer that keeps its last value while the keys are unchanged. */
-export function keeper<T>(): (keys: readonly unknown[], make: () => T) => T {
+export function memoizeLast<T>(): (keys: readonly unknown[], make: () => T) => T {
   let kept: { readonly keys: readonly unknown[]; readonly value: T } | null = null;
   return (keys, make) => {
     if (kept === null || kept.keys.some((key, at) => key !== keys[at]))
@@ -20,17 +20,17 @@ export function keeper<T>(): (keys: readonly unknown[], make: () => T) => T {
   };
 }
 
-const keepCrowd = keeper<Crowd>();
-const keepStanding = keeper<Standing>();
+const keepCrowd = memoizeLast<LargeCluster>();
+const keepStanding = memoizeLast<ClusterStatus>();
 
 /** Returns null if no run is open. */
-export function crowdNow(): Crowd | null {
+export function crowdNow(): LargeCluster | null {
   const { setup, summary } = runStore.getState();
   if (setup === null || summary === null) return null;
   return keepCrowd([setup, summary.nodes, summary.shards], () => groupCrowd(setup, summary));
 }
 
-export function useCrowd(): Crowd | null {
+export function useCrowd(): LargeCluster | null {
   return useRun(crowdNow);
 }
 
@@ -38,7 +38,7 @@ export function useCrowd(): Crowd | null {
  * Returns the status, refreshed with the node facts every tenth of a second, or null until this
  * run's first frame.
  */
-export function standingNow(): Standing | null {
+export function clusterStatusNow(): ClusterStatus | null {
   const { summary } = runStore.getState();
   const [crowd, fields] = [crowdNow(), frames.latest?.nodes];
   if (crowd === null || summary === null || fields === undefined) return null;
@@ -47,10 +47,10 @@ export function standingNow(): Standing | null {
   const isOpen = summary.failovers.some(({ outcome }) => outcome === 'running');
   const second = isOpen && Math.floor(summary.nowUs / 1_000_000);
   const keys = [crowd, summary.faults, summary.failovers, factsOfNow(), second];
-  return keepStanding(keys, () => standingOf(crowd, fields, summary));
+  return keepStanding(keys, () => clusterStatusOf(crowd, fields, summary));
 }
 
-export function useStanding(): Standing | null {
+export function useClusterStatus(): ClusterStatus | null {
   useNodeFacts();
-  return useRun(standingNow);
+  return useRun(clusterStatusNow);
 }

@@ -1,5 +1,5 @@
 import { tintOf } from '../../charts/crowd/groupCrowd.ts';
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import { shardMark, type ShardMark } from '../../charts/shardMark.ts';
 import { runStore } from '../../store/run.ts';
 import { crowdNow } from './crowdNow.ts';
@@ -9,7 +9,7 @@ import { crowdNow } from './crowdNow.ts';
  * the topology.
  */
 export function markOf(shard: number): ShardMark {
-  const crowd = isCrowd(runStore.getState().summary?.nodes.length ?? 0) ? crowdNow() : null;
+  const crowd = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0) ? crowdNow() : null;
   const first = crowd?.shards[shard]?.nodes[0];
   return shardMark(crowd === null || first === undefined ? shard : tintOf(crowd, first));
 }

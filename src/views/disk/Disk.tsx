@@ -8,7 +8,7 @@ import { runFault } from '../../store/runFault.ts';
 import { useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { bestSurvivor, spanOf, type Depth } from './depths.ts';
+import { bestSurvivor, spanOf, type Durability } from './depths.ts';
 import styles from './Disk.module.css';
 import { FileButtons } from './FileButtons.tsx';
 import { NodeDepth } from './NodeDepth.tsx';
@@ -52,7 +52,7 @@ export function Disk() {
   );
 }
 
-function saying({ afterKill, afterPowerCut }: Depth, name: string, t: T): string {
+function saying({ afterKill, afterPowerCut }: Durability, name: string, t: T): string {
   if (afterKill > 0) return t('disk.killTakes', { name, count: afterKill });
   return afterPowerCut > 0
     ? t('disk.cutTakes', { name, count: afterPowerCut })
@@ -81,7 +81,7 @@ function Axis({ spanS }: { readonly spanS: number }) {
 }
 
 interface OutlookProps {
-  readonly depths: readonly Depth[];
+  readonly depths: readonly Durability[];
   readonly nameOf: (node: number) => string;
 }
 

@@ -1,15 +1,15 @@
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import { shapeOf, useFactsOf } from '../../store/nodeFacts.ts';
 import { useRun } from '../../store/run.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../crowd/markOf.ts';
-import { placeOf, type Depth } from './depths.ts';
+import { axisPositionOf, type Durability } from './depths.ts';
 import styles from './Disk.module.css';
 
 interface NodeDepthProps {
-  readonly depth: Depth;
+  readonly depth: Durability;
   readonly nowUs: number;
   readonly spanS: number;
 }
@@ -25,7 +25,7 @@ export function NodeDepth({ depth, nowUs, spanS }: NodeDepthProps) {
   const isSelected = useSelection((selection) => selection.node === depth.node);
   if (card === undefined) return null;
   const { hue, pattern } = markOf(card.shard);
-  const place = (us: number): number => placeOf(us, nowUs, spanS);
+  const place = (us: number): number => axisPositionOf(us, nowUs, spanS);
   const executed = place(depth.executedUs);
   const durable = place(depth.durableUs);
   const how = (plain: string, dump: string): string => (depth.hasAof ? plain : dump);
@@ -106,7 +106,7 @@ function Left({ name, how, count }: LeftProps) {
   return (
     <span className={styles.left} data-lost={count > 0 || undefined}>
       <strong>{name}</strong> <small>{how}</small>
-      <b>{formatWhole(count)}</b>
+      <b>{formatInteger(count)}</b>
     </span>
   );
 }

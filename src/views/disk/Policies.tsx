@@ -1,11 +1,11 @@
 import { useT } from '../../i18n/useT.ts';
-import { typeAt } from '../../store/console/openConsoleLine.ts';
+import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { Button } from '../../ui/Button.tsx';
-import { POLICIES, type Depth } from './depths.ts';
+import { POLICIES, type Durability } from './depths.ts';
 import styles from './Disk.module.css';
 
 /** Sets how often these servers fsync their append-only files. The console shows the commands. */
-export function Policies({ depths }: { readonly depths: readonly Depth[] }) {
+export function Policies({ depths }: { readonly depths: readonly Durability[] }) {
   const t = useT();
   const [master] = depths;
   // Configure the master last, so that the console stays connected to it.

@@ -5,7 +5,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 export const POLICIES = ['always', 'everysec', 'no'] as const;
 export type Policy = (typeof POLICIES)[number];
 
-export interface Depth {
+export interface Durability {
   readonly node: NodeIndex;
   readonly hasAof: boolean;
   readonly executedUs: number;
@@ -18,7 +18,7 @@ export interface Depth {
   readonly syncsUs: readonly number[];
 }
 
-export function readDepth(row: readonly (string | number)[]): Depth {
+export function readDepth(row: readonly (string | number)[]): Durability {
   const at = (field: (typeof DEPTH_FIELDS)[number]): number =>
     Number(row[DEPTH_FIELDS.indexOf(field)]);
   return {
@@ -39,14 +39,14 @@ export function readDepth(row: readonly (string | number)[]): Depth {
 const SPANS_S = [3, 9, 30, 60] as const;
 
 /** Returns the shortest span that shows every node's durable position. */
-export function spanOf(depths: readonly Depth[], nowUs: number): number {
+export function spanOf(depths: readonly Durability[], nowUs: number): number {
   const oldestUs = Math.min(nowUs, ...depths.map(({ durableUs }) => durableUs));
   const neededS = (nowUs - oldestUs) / 1_000_000;
   return SPANS_S.find((span) => span > neededS) ?? 60;
 }
 
 /** Returns the position of a time on the axis, from 0 to 1. */
-export function placeOf(us: number, nowUs: number, spanS: number): number {
+export function axisPositionOf(us: number, nowUs: number, spanS: number): number {
   return Math.min(1, Math.max(0, 1 - (nowUs - us) / (spanS * 1_000_000)));
 }
 
@@ -54,8 +54,8 @@ export function placeOf(us: number, nowUs: number, spanS: number): number {
  * Returns the node that would lose the fewest acknowledged writes if all nodes lost power now. Ties
  * go to the master.
  */
-export function bestSurvivor(depths: readonly Depth[]): Depth | undefined {
-  return depths.reduce<Depth | undefined>(
+export function bestSurvivor(depths: readonly Durability[]): Durability | undefined {
+  return depths.reduce<Durability | undefined>(
     (best, depth) =>
       best === undefined || depth.afterPowerCut < best.afterPowerCut ? depth : best,
     undefined,

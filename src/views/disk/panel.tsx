@@ -1,7 +1,7 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const Disk = later(() => import('./Disk.tsx').then((part) => part.Disk));
+const Disk = lazyComponent(() => import('./Disk.tsx').then((part) => part.Disk));
 
 export const panel: Panel = {
   name: 'disk',

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react';
 import { askHost } from '../../store/link/link.ts';
-import { readDepth, type Depth } from './depths.ts';
+import { readDepth, type Durability } from './depths.ts';
 
 const PERIOD_MS = 100;
-const NOBODY: readonly Depth[] = [];
+const NO_NODES: readonly Durability[] = [];
 
 /**
  * Polls the durability of the node's master and its replicas ten times a second while the panel is
  * visible.
  */
-export function useDepths(node: number | null): readonly Depth[] {
-  const [seen, setSeen] = useState({ node, depths: NOBODY });
+export function useDepths(node: number | null): readonly Durability[] {
+  const [seen, setSeen] = useState({ node, depths: NO_NODES });
   useEffect(() => {
     if (node === null) return;
     let isStale = false;
@@ -31,5 +31,5 @@ export function useDepths(node: number | null): readonly Depth[] {
     };
   }, [node]);
   // Never return data for the previously selected node, because the buttons act on the nodes shown.
-  return node === seen.node ? seen.depths : NOBODY;
+  return node === seen.node ? seen.depths : NO_NODES;
 }

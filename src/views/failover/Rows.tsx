@@ -6,7 +6,7 @@ import { onTick } from '../../store/link/frameLoop.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { hueOfShard } from '../hueOf.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
-import { sayLength, type PhaseRow } from './phaseRows.ts';
+import { formatLength, type PhaseRow } from './phaseRows.ts';
 import styles from './Rows.module.css';
 import { knownUs } from './useTimeline.ts';
 
@@ -24,7 +24,7 @@ function period(fromUs: number, toUs: number): CSSProperties {
 export function Phase({ row, originUs }: { readonly row: PhaseRow; readonly originUs: number }) {
   const t = useT();
   const { name, state, startUs, endUs, title, explanation, side, isLongest } = row;
-  const running = (): string => sayLength({ startUs, endUs: knownUs() }, originUs);
+  const running = (): string => formatLength({ startUs, endUs: knownUs() }, originUs);
   return (
     <li className={styles.row} data-phase={name} data-state={state}>
       <span className={styles.title}>
@@ -33,7 +33,7 @@ export function Phase({ row, originUs }: { readonly row: PhaseRow; readonly orig
           {state === 'running' && <LiveText subscribe={onTick} everyMs={50} read={running} />}
           {state === 'blocked' && t('failover.isBlocked')}
           {(state === 'waiting' || state === 'skipped') && '–'}
-          {endUs >= 0 && sayLength(row, originUs)}
+          {endUs >= 0 && formatLength(row, originUs)}
         </span>
         {isLongest && <span className="visually-hidden"> {t('failover.longest')}</span>}
       </span>

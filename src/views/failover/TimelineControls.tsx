@@ -2,7 +2,7 @@ import { ChevronLeft, ChevronRight, Ellipsis } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import { setDockOpen, showSheetTab, useLayout } from '../../store/layout.ts';
 import { runStore } from '../../store/run.ts';
-import { goOnFromNow, isPast } from '../../store/time/toNow.ts';
+import { resumeFromNow, isPast } from '../../store/time/toNow.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -19,7 +19,7 @@ function choose(
   episode: string | null = null,
 ): void {
   chooseTimeline({ mode, episode, newestUs });
-  if (mode === 'live' && isPast(runStore.getState())) void goOnFromNow();
+  if (mode === 'live' && isPast(runStore.getState())) void resumeFromNow();
 }
 
 /** Chooses the stretch of time, steps through failovers, and leads to all lanes. */

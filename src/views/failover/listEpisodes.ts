@@ -6,7 +6,7 @@ import { manualEpisode } from '../../charts/failover/manualEpisode.ts';
 import { unmonitoredEpisodes } from '../../charts/failover/unmonitoredEpisodes.ts';
 import type { NodeLane } from '../../charts/timeline/TimelineModel.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
-import type { FailoverAnatomy, Handover, RunSummary } from '../../protocol/Summary.ts';
+import type { FailoverPhases, ManualFailover, RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface RunRecord {
@@ -29,7 +29,7 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
 
 /** The episode lasts as long as the outage, which goes on if the master serves reads but still rejects writes. */
 function episodeOf(
-  failover: FailoverAnatomy,
+  failover: FailoverPhases,
   { summary, eventAt }: Omit<RunRecord, 'lanes'>,
   outages: readonly Outage[],
 ): Episode {
@@ -50,7 +50,7 @@ function episodeOf(
 }
 
 /** CLUSTER FAILOVER FORCE or TAKEOVER can end a failover that began with a fault. */
-function isPartOf({ master, orderedAtUs }: Handover, failover: FailoverAnatomy): boolean {
+function isPartOf({ master, orderedAtUs }: ManualFailover, failover: FailoverPhases): boolean {
   const { outcome, faultAtUs, wonAtUs } = failover;
   const wasOpen = outcome === 'won' ? wonAtUs >= orderedAtUs : failover.waitingFor !== null;
   return failover.master === master && faultAtUs <= orderedAtUs && wasOpen;

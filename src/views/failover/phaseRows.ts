@@ -1,5 +1,5 @@
 /** The rows and axis marks of a framed episode. */
-import { shownMs } from '../../charts/anatomy/anatomyPhases.ts';
+import { shownMs } from '../../charts/anatomy/failoverPhases.ts';
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { formatDuration, groupDigits } from '../../charts/time/formatTime.ts';
 import type { AxisTick } from '../../charts/time/placeTicks.ts';
@@ -60,7 +60,7 @@ function sideOf(before: number, after: number): PhaseRow['side'] {
 }
 
 /** Whole milliseconds from the episode's start, so that the phases add up to the total. */
-export function sayLength(
+export function formatLength(
   phase: Pick<EpisodePhase, 'startUs' | 'endUs'>,
   originUs: number,
 ): string {

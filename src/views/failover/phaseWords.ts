@@ -1,9 +1,9 @@
 /** The name of each phase of an episode, and the sentence that explains it on the chart. */
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import type { T } from '../../i18n/useT.ts';
-import type { ClusterFailover, FailoverAnatomy, SentinelFailover } from '../../protocol/Summary.ts';
+import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { PHASE_WORDS } from '../phaseWords.ts';
-import { sayObstacle, sayTimeout } from '../failoverWords.ts';
+import { describeObstacle, sayTimeout } from '../failoverWords.ts';
 
 type NameOf = (node: number) => string;
 
@@ -21,7 +21,7 @@ export function phaseName(t: T, { name }: EpisodePhase, { source }: Episode): st
     : t(PHASE_WORDS[name]);
 }
 
-export function timeoutOf(failover: FailoverAnatomy) {
+export function timeoutOf(failover: FailoverPhases) {
   const { by } = failover;
   const timeout = sayTimeout(by === 'cluster' ? failover.nodeTimeoutMs : failover.downAfterMs);
   return { setting: SETTINGS[by], timeout, usual: sayTimeout(DEFAULT_TIMEOUTS_MS[by]) };
@@ -114,13 +114,13 @@ function explainSentinels(
   }
 }
 
-function sayBlock(t: T, failover: FailoverAnatomy, nameOf: NameOf): string {
+function sayBlock(t: T, failover: FailoverPhases, nameOf: NameOf): string {
   const { waitingFor } = failover;
   const about = { master: nameOf(failover.master), have: waitingFor?.have, need: waitingFor?.need };
   const kind = waitingFor?.kind;
   const isPlain =
     kind === 'noMajority' || kind === 'apart' || kind === 'noReplica' || kind === 'alone';
   if (isPlain) return t(`failover.block_${kind}`, about);
-  const reason = sayObstacle(failover, nameOf);
+  const reason = describeObstacle(failover, nameOf);
   return waitingFor?.block === 'noGoodReplica' ? t('failover.block_unfit', { reason }) : reason;
 }

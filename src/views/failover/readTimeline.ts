@@ -1,6 +1,6 @@
 /** Gathers everything that the failover timeline shows. */
 import { outageDuringUs } from '../../analysis/outcome.ts';
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import { episodeKey, type Episode } from '../../charts/failover/Episode.ts';
 import { frameEpisode, leadingEpisode } from '../../charts/failover/frameEpisode.ts';
 import type { AxisTick } from '../../charts/time/placeTicks.ts';
@@ -38,7 +38,7 @@ export interface TimelineData {
   readonly requests: readonly LaneRow[];
 }
 
-export interface TimelineWishes {
+export interface TimelineOptions {
   readonly t: T;
   readonly choice: TimelineChoice;
   readonly isNarrow: boolean;
@@ -49,11 +49,11 @@ export interface TimelineWishes {
 const MARKS_MAX = 12;
 const followed = new FollowedModel();
 
-export function readTimeline(summary: RunSummary, wishes: TimelineWishes): TimelineData | null {
+export function readTimeline(summary: RunSummary, wishes: TimelineOptions): TimelineData | null {
   const { t, isNarrow, cursorUs } = wishes;
   const episodes = listEpisodes({
     summary,
-    lanes: () => (isCrowd(summary.nodes.length) ? [] : (followed.read(0)?.lanes ?? [])),
+    lanes: () => (isLargeCluster(summary.nodes.length) ? [] : (followed.read(0)?.lanes ?? [])),
     eventAt: (seq) => traceStore.getState().list.bySeq(seq),
   });
   const newestUs = episodes.at(-1)?.startUs ?? -1;

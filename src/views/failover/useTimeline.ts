@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
-import { placeOf } from '../../store/time/slowMotion.ts';
+import { branchKeyOf } from '../../store/time/slowMotion.ts';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { useSummarized } from '../useSummarized.ts';
 import { readTimeline, type TimelineData } from './readTimeline.ts';
@@ -33,7 +33,7 @@ export function useTimeline(isInLesson: boolean): TimelineData | null {
 }
 
 function latestSummary(summary: RunSummary, forgetsFuture: boolean): RunSummary {
-  const place = placeOf(runStore.getState());
+  const place = branchKeyOf(runStore.getState());
   if (forgetsFuture || latest?.place !== place || summary.nowUs >= latest.summary.nowUs)
     latest = { place, summary };
   return latest.summary;

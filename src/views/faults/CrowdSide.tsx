@@ -3,12 +3,12 @@
  * nodes by name.
  */
 import { useState } from 'react';
-import { nodesCalled } from '../../charts/crowd/findNodes.ts';
+import { resolveNodeList } from '../../charts/crowd/findNodes.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { crowdNow, useCrowd } from '../crowd/crowdNow.ts';
-import { siteOfGroup } from '../crowd/saySite.ts';
+import { siteOfGroup } from '../crowd/describeSite.ts';
 import { siteName } from '../crowd/siteName.ts';
 import styles from './PartitionDialog.module.css';
 
@@ -32,11 +32,11 @@ export function CrowdSide({ onChange }: { readonly onChange: (side: Set<number>)
   if (crowd === null) return null;
   const sites = crowd.by === 'none' ? [] : crowd.sites;
   const parts = [
-    { name: t('crowd.theSelection', { names: sayEnd(t, group) }), nodes: group },
+    { name: t('crowd.theSelection', { names: describeSide(t, group) }), nodes: group },
     ...sites.map((site) => ({ name: siteName(t, crowd, site), nodes: site.nodes })),
   ];
   const read = ({ ticked, names }: Choice) => {
-    const { nodes, unknown } = nodesCalled(crowd.cards, names);
+    const { nodes, unknown } = resolveNodeList(crowd.cards, names);
     return {
       unknown,
       side: new Set([...ticked.flatMap((at) => parts[at]?.nodes ?? []), ...nodes]),
@@ -85,7 +85,7 @@ export function CrowdSide({ onChange }: { readonly onChange: (side: Set<number>)
 }
 
 /** Describes a group of nodes in a large cluster by its site, a few names or a count. */
-export function sayEnd(t: T, group: readonly number[]): string {
+export function describeSide(t: T, group: readonly number[]): string {
   const crowd = crowdNow();
   const site = crowd && siteOfGroup(crowd, group);
   if (crowd !== null && site !== null) return siteName(t, crowd, site);

@@ -2,18 +2,23 @@
 import { byShard } from '../../charts/byShard.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
-import { decideFault, FAULT_ACTIONS, isWorthShowing, OFFERS } from '../../store/faultActions.ts';
-import { openDialog, setDrawingWall, showCentreTab } from '../../store/layout.ts';
+import {
+  decideFault,
+  FAULT_ACTIONS,
+  isWorthShowing,
+  FAULT_ACTION_SPECS,
+} from '../../store/faultActions.ts';
+import { openDialog, setDrawingPartition, showCentreTab } from '../../store/layout.ts';
 import { roleOf, useNodeFacts } from '../../store/nodeFacts.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { faultContext, planFault, runFault } from '../../store/runFault.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { DropHead, DropItem, DropRule } from '../../ui/DropMenu.tsx';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { FAULT_ICONS } from './faultIcons.tsx';
 
-const SiteItems = later(() => import('./SiteItems.tsx').then((part) => part.SiteItems));
+const SiteItems = lazyComponent(() => import('./SiteItems.tsx').then((part) => part.SiteItems));
 
 /** Maximum number of nodes in the menu. Other nodes are selected in the topology. */
 const LISTED_MAX = 9;
@@ -44,7 +49,7 @@ export function KillItems() {
           key={node}
           leadsTo="main"
           note={t(`stage.${roleOf(facts[node] ?? null)}`)}
-          {...(selected.includes(node) && { keys: OFFERS.kill.keys })}
+          {...(selected.includes(node) && { keys: FAULT_ACTION_SPECS.kill.keys })}
           onSelect={() => {
             selectNode(node);
             void runFault('kill', [node]);
@@ -64,7 +69,7 @@ export function PartitionItems() {
   const group = useSelection((selection) => selection.group);
   const draw = (): void => {
     showCentreTab('overview');
-    setDrawingWall(true);
+    setDrawingPartition(true);
   };
   return (
     <>
@@ -109,10 +114,10 @@ function FaultItem({ action, title }: { readonly action: FaultAction; readonly t
   const t = useT();
   const group = useSelection((selection) => selection.group);
   const plan = planFault(action, group);
-  const Icon = FAULT_ICONS[OFFERS[action].icon];
+  const Icon = FAULT_ICONS[FAULT_ACTION_SPECS[action].icon];
   return (
     <DropItem
-      keys={OFFERS[action].keys}
+      keys={FAULT_ACTION_SPECS[action].keys}
       leadsTo="main"
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
       onSelect={() => void runFault(action, group)}

@@ -1,18 +1,20 @@
 import { ChevronDown, CircleX, HeartPulse, SquareSplitHorizontal } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import { OFFERS } from '../../store/faultActions.ts';
+import { FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
 import { useRun } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropMenu, DropRule } from '../../ui/DropMenu.tsx';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { KillItems, MoreItems, PartitionItems } from './FaultItems.tsx';
 import styles from './FaultPalette.module.css';
 
-const LinkPalette = later(() => import('./LinkPalette.tsx').then((part) => part.LinkPalette));
+const LinkPalette = lazyComponent(() =>
+  import('./LinkPalette.tsx').then((part) => part.LinkPalette),
+);
 
 const SIZE = 16;
 
@@ -58,7 +60,10 @@ function NodePalette() {
         </DropMenu>
       )}
       {canHeal && !isNarrow && (
-        <Button aria-keyshortcuts={OFFERS.heal.keys} onClick={() => void runFault('heal')}>
+        <Button
+          aria-keyshortcuts={FAULT_ACTION_SPECS.heal.keys}
+          onClick={() => void runFault('heal')}
+        >
           <HeartPulse size={SIZE} aria-hidden />
           {t('fault.name_heal')}
         </Button>

@@ -8,8 +8,8 @@ import { useRun } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
-import { CrowdSide, sayEnd } from './CrowdSide.tsx';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { CrowdSide, describeSide } from './CrowdSide.tsx';
 import styles from './PartitionDialog.module.css';
 
 /**
@@ -40,7 +40,7 @@ function PartitionForm() {
   const [isOneWay, setOneWay] = useState(false);
   const [hasClients, setClients] = useState(false);
   const canCut = side.size > 0 && side.size < cards.length;
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
 
   function toggle(node: number): void {
     const next = new Set(side);
@@ -122,9 +122,9 @@ function FaultList() {
 function FaultRow({ fault }: { readonly fault: LinkFault }) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   const say = (group: readonly number[]) =>
-    isCrowd ? sayEnd(t, group) : group.map((node) => cards[node]?.name).join(', ');
+    isCrowd ? describeSide(t, group) : group.map((node) => cards[node]?.name).join(', ');
   const sides = { from: say(fault.from), to: say(fault.to) };
   const word =
     fault.kind === 'slow'

@@ -1,5 +1,5 @@
 import { useT, type T } from '../../i18n/useT.ts';
-import { FAULT_ACTIONS, FAULT_KEYS, OFFERS } from '../../store/faultActions.ts';
+import { FAULT_ACTIONS, FAULT_KEYS, FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
 import { Kbd } from '../../ui/Kbd.tsx';
 import type { KeyGroup, Panel } from '../Panel.ts';
 import styles from './HelpDialog.module.css';
@@ -67,7 +67,7 @@ function pageKeys(t: T, panels: readonly Panel[]): Rows {
 
 function faultKeys(t: T): Rows {
   return FAULT_KEYS.map((keys) => {
-    const sharing = FAULT_ACTIONS.filter((action) => OFFERS[action].keys === keys);
+    const sharing = FAULT_ACTIONS.filter((action) => FAULT_ACTION_SPECS[action].keys === keys);
     return [keys, sharing.map((action) => t(`fault.name_${action}`)).join(' / ')];
   });
 }

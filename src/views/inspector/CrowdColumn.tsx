@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import { slotShares } from '../../charts/crowd/slotShares.ts';
-import { NodeMark, type Standing } from '../../charts/crowd/Standing.ts';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { NodeMark, type ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { groupDigits } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import { WhoSuspectsWhom } from '../crowd/beliefs/WhoSuspectsWhom.tsx';
-import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
+import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
 import { SlotLegend } from '../crowd/SlotLegend.tsx';
 import styles from './CrowdColumn.module.css';
 import { drawShares, sharesBySite } from './drawShares.ts';
@@ -24,7 +24,7 @@ import { useInspect } from './useInspect.ts';
  */
 export function CrowdColumn() {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useStanding()];
+  const [crowd, standing] = [useCrowd(), useClusterStatus()];
   if (crowd === null || standing === null || !crowd.isCluster)
     return <EmptyState>{t('inspector.empty')}</EmptyState>;
   const asked = standing.marks.findIndex((mark) => RUNNING.includes(mark));
@@ -47,12 +47,18 @@ export function CrowdColumn() {
 
 const RUNNING: readonly number[] = [NodeMark.serves, NodeMark.refuses, NodeMark.copy];
 
-function Shares({ crowd, standing }: { readonly crowd: Crowd; readonly standing: Standing }) {
+function Shares({
+  crowd,
+  standing,
+}: {
+  readonly crowd: LargeCluster;
+  readonly standing: ClusterStatus;
+}) {
   const t = useT();
   const shares = slotShares(standing.shards);
   const runs = useMemo(() => sharesBySite(crowd, standing.shards), [crowd, standing]);
   const stamp = useMemo(() => JSON.stringify(runs), [runs]);
-  const figures = { slots: formatWhole(shares.served), all: formatWhole(SLOT_COUNT) };
+  const figures = { slots: formatInteger(shares.served), all: formatInteger(SLOT_COUNT) };
   return (
     <>
       <h3 className={styles.title} title={t('inspector.sharesHint')}>

@@ -1,7 +1,7 @@
 import { Eye, EyeOff, SquareTerminal } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel, holdsData } from '../../protocol/deployment.ts';
-import { EVERYONE, lookThrough, useLayout } from '../../store/layout.ts';
+import { ACTUAL_STATE, showViewOf, useLayout } from '../../store/layout.ts';
 import { roleOf, shapeOf, useFactsOf } from '../../store/nodeFacts.ts';
 import { openConsole } from '../../store/console/openConsole.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
@@ -55,7 +55,7 @@ export function InspectorHead({
           label={t(isEye ? 'inspector.lookNormally' : 'inspector.lookThrough')}
           icon={isEye ? <EyeOff size={16} /> : <Eye size={16} />}
           pressed={isEye}
-          onClick={() => lookThrough(isEye ? EVERYONE : node)}
+          onClick={() => showViewOf(isEye ? ACTUAL_STATE : node)}
         />
       )}
     </header>

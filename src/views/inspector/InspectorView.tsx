@@ -10,9 +10,9 @@ import {
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { TabPanes } from '../../ui/TabPanes.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { ConfigTab } from './ConfigTab.tsx';
 import { InspectorHead } from './InspectorHead.tsx';
 import styles from './InspectorView.module.css';
@@ -23,7 +23,9 @@ import { SentinelBeliefs } from './SentinelBeliefs.tsx';
 import { StreamsTab } from './streams/StreamsTab.tsx';
 import { TextTab } from './TextTab.tsx';
 
-const CrowdColumn = later(() => import('./CrowdColumn.tsx').then((part) => part.CrowdColumn));
+const CrowdColumn = lazyComponent(() =>
+  import('./CrowdColumn.tsx').then((part) => part.CrowdColumn),
+);
 
 /**
  * Shows the selected node's state and its view of other nodes, using the node's own output where it
@@ -37,7 +39,7 @@ export function InspectorView() {
   const isWatcher = useRun((run) => isSentinel(run.summary?.nodes[node ?? -1]));
   const groupSize = useSelection((selection) => selection.group.length);
   const exists = useRun((run) => node !== null && run.summary?.nodes[node] !== undefined);
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   if (node === null || !exists)
     return isCrowd ? <CrowdColumn /> : <EmptyState>{t('inspector.empty')}</EmptyState>;
   const tabs = INSPECTOR_TABS.filter((name) => {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatBytes, formatShare, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatPercent, formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { BigKey, TopKeys } from '../../protocol/TopKeys.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
@@ -34,7 +34,7 @@ function Hottest({ commands, hottest }: TopKeys) {
           key={at}
           name={key}
           note={slot < 0 ? '' : t('inspector.inSlot', { slot })}
-          figure={formatShare(own / commands)}
+          figure={formatPercent(own / commands)}
           share={own / commands}
         />
       ))}
@@ -46,7 +46,7 @@ function Biggest({ count, biggest }: TopKeys) {
   const t = useT();
   const title = <Term word={t('inspector.biggest')} meaning={t('inspector.hintBiggest')} />;
   return (
-    <Ranking title={title} note={t('inspector.ofKeys', { count, keys: formatWhole(count) })}>
+    <Ranking title={title} note={t('inspector.ofKeys', { count, keys: formatInteger(count) })}>
       {biggest.map((big, at) => (
         <Row
           key={at}
@@ -61,7 +61,7 @@ function Biggest({ count, biggest }: TopKeys) {
 }
 
 function kindOf({ db, type, elements }: BigKey): string {
-  const kind = elements === 0 ? type : `${type} × ${formatWhole(elements)}`;
+  const kind = elements === 0 ? type : `${type} × ${formatInteger(elements)}`;
   return db === 0 ? kind : `db ${db} · ${kind}`;
 }
 

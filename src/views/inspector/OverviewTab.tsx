@@ -1,9 +1,9 @@
 import { Copy } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
-import { sayCode, useT } from '../../i18n/useT.ts';
+import { translateCode, useT } from '../../i18n/useT.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { ElectionPhase, NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { showInspectorTab, type InspectorTab } from '../../store/layout.ts';
@@ -32,7 +32,7 @@ export function OverviewTab({ node }: { readonly node: number }) {
     <div className={styles.facts}>
       {isGone && <p className={styles.note}>{t('inspector.downNote')}</p>}
       {isGone && <Crashed node={node} />}
-      <InForce node={node} />
+      <ActiveFaults node={node} />
       {facts?.isSentinel && !isGone && <SentinelOverview node={node} />}
       <dl>
         <Identity node={node} />
@@ -61,7 +61,7 @@ function Crashed({ node }: { readonly node: number }) {
 /**
  * Lists the active faults on the node's machine, using the text of the events that started them.
  */
-function InForce({ node }: { readonly node: number }) {
+function ActiveFaults({ node }: { readonly node: number }) {
   const name = useNameOf()(node);
   const all = useRun((run) => run.summary?.nodeFaults) ?? [];
   return all
@@ -70,7 +70,7 @@ function InForce({ node }: { readonly node: number }) {
       const key = `fault.event_${FAULT_ROWS[type].trace.slice('fault.'.length)}`;
       return (
         <p key={type} className={styles.note}>
-          {sayCode(key, { node: name, amount: formatDelta(amount) }, '')}
+          {translateCode(key, { node: name, amount: formatDelta(amount) }, '')}
         </p>
       );
     });
@@ -120,7 +120,7 @@ function Data({ node }: { readonly node: number }) {
         name={t('inspector.offset')}
         hint={t('inspector.hintOffset')}
         field={NodeField.replOffset}
-        say={formatWhole}
+        say={formatInteger}
       />
       {!isMaster && <Lag node={node} />}
       <Keys node={node} />
@@ -147,7 +147,7 @@ function InCluster({ node }: { readonly node: number }) {
     <>
       {facts.isMaster && (
         <FactRow name={t('inspector.slots')} hint={t('inspector.hintSlots')}>
-          {isTakenOver ? t('inspector.takenOver') : formatWhole(facts.slots)}
+          {isTakenOver ? t('inspector.takenOver') : formatInteger(facts.slots)}
         </FactRow>
       )}
       <FactRow name={t('inspector.cluster')} hint={t('inspector.hintCluster')}>
@@ -244,7 +244,7 @@ function Live({ node, name, hint, field, say }: LiveProps) {
 
 function Keys({ node }: { readonly node: number }) {
   const t = useT();
-  const count = (): string => formatWhole(read(node, NodeField.keys));
+  const count = (): string => formatInteger(read(node, NodeField.keys));
   return (
     <FactRow name={t('inspector.keys')}>
       {(['streams', 'keys'] as const).map((tab) => (

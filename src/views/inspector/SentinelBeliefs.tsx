@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { ReplicaView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -54,7 +54,7 @@ function Beliefs({ view }: { readonly view: SentinelView }) {
         <FactRow name="quorum" hint={t('sentinels.hintQuorum')}>
           {t('sentinels.quorumOf', { quorum, known })}
         </FactRow>
-        <FactRow name="down-after-milliseconds">{formatWhole(view.downAfterMs)}</FactRow>
+        <FactRow name="down-after-milliseconds">{formatInteger(view.downAfterMs)}</FactRow>
         <FactRow name="failover-timeout" hint={t('sentinels.hintTimeout')}>
           {formatDuration(view.failoverTimeoutMs * 1_000)}
         </FactRow>
@@ -93,7 +93,7 @@ function Replica({ name, replica, children }: ReplicaProps) {
       </span>
       <small>
         {t('sentinels.priority', { count: priority })},{' '}
-        {t('sentinels.byte', { offset: formatWhole(offset) })}
+        {t('sentinels.byte', { offset: formatInteger(offset) })}
       </small>
     </li>
   );

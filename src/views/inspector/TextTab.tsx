@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { InspectTopic } from '../../protocol/messages.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
@@ -29,7 +29,7 @@ export function TextTab({ node, topic, title }: TextTabProps) {
   return (
     <>
       {isGone && <p className={styles.note}>{t('inspector.fileNote')}</p>}
-      {topic === 'clusterNodes' && isCrowd(lines.length) ? (
+      {topic === 'clusterNodes' && isLargeCluster(lines.length) ? (
         <ManyNodes lines={lines} title={title} />
       ) : (
         <pre className={styles.text} aria-label={title}>

@@ -3,14 +3,14 @@
  * by status.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
-import type { ShardStanding } from '../../charts/crowd/Standing.ts';
+import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
+import type { ShardStatus } from '../../charts/crowd/ClusterStatus.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { standingFill } from '../crowd/standingFill.ts';
+import { statusFill } from '../crowd/statusFill.ts';
 
 export interface ShareRun {
   readonly home: number;
-  readonly standing: ShardStanding['standing'];
+  readonly standing: ShardStatus['standing'];
   slots: number;
 }
 
@@ -22,10 +22,10 @@ const LINES = 32;
  * merged.
  */
 export function sharesBySite(
-  { cards, homeOf }: Crowd,
-  shards: readonly ShardStanding[],
+  { cards, homeOf }: LargeCluster,
+  shards: readonly ShardStatus[],
 ): readonly ShareRun[] {
-  const placeOf = ({ master }: ShardStanding): number =>
+  const placeOf = ({ master }: ShardStatus): number =>
     (homeOf[master] ?? 0) * cards.length + (cards[master]?.shard ?? 0);
   const runs: ShareRun[] = [];
   for (const { master, standing, slots } of shards.toSorted((a, b) => placeOf(a) - placeOf(b))) {
@@ -36,7 +36,7 @@ export function sharesBySite(
   return runs;
 }
 
-export function drawShares(surface: Surface, crowd: Crowd, runs: readonly ShareRun[]): void {
+export function drawShares(surface: Surface, crowd: LargeCluster, runs: readonly ShareRun[]): void {
   const { context: c, palette, width, height } = surface;
   const perLine = SLOT_COUNT / LINES;
   const xOf = (slot: number): number => Math.round((slot / perLine) * width);
@@ -45,7 +45,7 @@ export function drawShares(surface: Surface, crowd: Crowd, runs: readonly ShareR
   c.fillRect(0, 0, width, height);
   let from = 0;
   for (const { home, standing, slots } of runs) {
-    c.fillStyle = standingFill(surface, crowd.sites[home]?.mark, standing);
+    c.fillStyle = statusFill(surface, crowd.sites[home]?.mark, standing);
     for (const end = from + slots; from < end;) {
       const [line, column] = [Math.floor(from / perLine), from % perLine];
       const count = Math.min(end - from, perLine - column);

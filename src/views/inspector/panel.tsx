@@ -1,7 +1,9 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const InspectorView = later(() => import('./InspectorView.tsx').then((part) => part.InspectorView));
+const InspectorView = lazyComponent(() =>
+  import('./InspectorView.tsx').then((part) => part.InspectorView),
+);
 
 export const panel: Panel = {
   name: 'inspector',

@@ -1,20 +1,20 @@
 import { useT } from '../../i18n/useT.ts';
-import type { Act, Bet } from '../../formats/lessons/Lesson.ts';
+import type { LessonAction, Prediction } from '../../formats/lessons/Lesson.ts';
 import {
-  betBefore,
+  predictionBefore,
   isAsked,
   isQuestionOpen,
   offersChoice,
   ownAnswer,
   type LessonState,
 } from '../../lessons/LessonState.ts';
-import { chooseOption, doAct } from '../../store/lesson/playLesson.ts';
+import { chooseOption, performLessonAction } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Extras } from './Extras.tsx';
 import styles from './LessonBar.module.css';
 import { Reached, Task } from './Task.tsx';
-import { Truth } from './Truth.tsx';
-import { useSaid } from '../useSaid.ts';
+import { PredictionResult } from './PredictionResult.tsx';
+import { useLocalized } from '../useLocalized.ts';
 
 /**
  * The area below the step's text: a prediction question, the available actions, or the result of an
@@ -30,14 +30,14 @@ export function Asked({ state }: { readonly state: LessonState }) {
   return (
     <div className={styles.asked}>
       <Reached state={state} />
-      {step?.reveals === true ? <Truth state={state} /> : <Remembered state={state} />}
+      {step?.reveals === true ? <PredictionResult state={state} /> : <Remembered state={state} />}
       <Extras state={state} />
     </div>
   );
 }
 
-function Question({ bet }: { readonly bet: Bet }) {
-  const say = useSaid();
+function Question({ bet }: { readonly bet: Prediction }) {
+  const say = useLocalized();
   return (
     <fieldset className={styles.asked}>
       <legend className={styles.question}>{say(bet.asks)}</legend>
@@ -50,12 +50,16 @@ function Question({ bet }: { readonly bet: Bet }) {
   );
 }
 
-function Choice({ acts }: { readonly acts: readonly Act[] }) {
-  const say = useSaid();
+function Choice({ acts }: { readonly acts: readonly LessonAction[] }) {
+  const say = useLocalized();
   return (
     <div className={styles.asked}>
       {acts.map((act) => (
-        <Button key={act.says.en} className={styles.option} onClick={() => void doAct(act)}>
+        <Button
+          key={act.says.en}
+          className={styles.option}
+          onClick={() => void performLessonAction(act)}
+        >
           {say(act.says)}
         </Button>
       ))}
@@ -66,9 +70,9 @@ function Choice({ acts }: { readonly acts: readonly Act[] }) {
 /** Shows the learner's answer while the prediction is unresolved, and the attempts so far. */
 function Remembered({ state }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const { tries, lesson, at } = state;
-  const asked = betBefore(lesson, at);
+  const asked = predictionBefore(lesson, at);
   const isUndecided = !lesson.steps.slice(asked, at).some(({ reveals }) => reveals === true);
   const own = ownAnswer(state);
   if (own !== undefined && isUndecided)

@@ -1,19 +1,19 @@
 import { useT } from '../../i18n/useT.ts';
 import { hasFailed, isAtEnd } from '../../lessons/LessonState.ts';
-import { lookBack } from '../../lessons/secondRound.ts';
+import { reviewPredictions } from '../../lessons/secondRound.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
-import { useSaid } from '../useSaid.ts';
+import { useLocalized } from '../useLocalized.ts';
 import styles from './SideCard.module.css';
 
 /** The end-of-lesson card: the learner's predictions next to the results, and the takeaway. */
 export function EndCard() {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const state = useLesson(({ state: now, own }) => (own === null ? now : null));
   // The takeaway would spoil a puzzle that is not solved yet.
   if (state === null || !isAtEnd(state) || hasFailed(state)) return null;
   const { knows } = state.lesson;
-  const answers = lookBack(state);
+  const answers = reviewPredictions(state);
   if (knows === undefined && answers.length === 0) return null;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll

@@ -3,7 +3,7 @@ import { useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { writeLessonAddress } from '../../store/lesson/lessonAddress.ts';
 import styles from './Invitation.module.css';
-import { isOnlyHere } from './isOnlyHere.ts';
+import { isLoopbackHost } from './isLoopbackHost.ts';
 import { QrCode } from './QrCode.tsx';
 
 /**
@@ -17,7 +17,7 @@ export function Invitation() {
   const link = useLesson(({ state }) => (state === null ? null : writeLessonAddress(state)));
   if (!isRoom || link === null) return null;
   if (isBrought) return <p className={styles.invitation}>{t('lesson.qrBrought')}</p>;
-  if (isOnlyHere(location.hostname))
+  if (isLoopbackHost(location.hostname))
     return <p className={styles.invitation}>{t('lesson.qrOnlyHere')}</p>;
   const address = `${location.origin}${location.pathname}#${link}`;
   return (

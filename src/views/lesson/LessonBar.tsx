@@ -1,10 +1,10 @@
 import { ChevronLeft, CircleHelp, LayoutGrid, Presentation, X } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import { useT, type T } from '../../i18n/useT.ts';
-import { placeOf } from '../../lessons/courses.ts';
-import type { Said } from '../../formats/lessons/Lesson.ts';
-import { truthOf, type LessonState } from '../../lessons/LessonState.ts';
-import { sayStep } from '../../lessons/sayStep.ts';
+import { coursePositionOf } from '../../lessons/courses.ts';
+import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
+import { correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
+import { formatStep } from '../../lessons/formatStep.ts';
 import {
   canOpenStart,
   openDialog,
@@ -20,7 +20,7 @@ import { Asked } from './Asked.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
-import { sayFigure, useLanguage, useSaid } from '../useSaid.ts';
+import { sayFigure, useLanguage, useLocalized } from '../useLocalized.ts';
 
 /**
  * Shows the step's text, what the learner is asked to do, and one button that always continues.
@@ -56,7 +56,7 @@ export function LessonBar({ story }: { readonly story: ReactNode }) {
  */
 function Coming() {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const coming = useLesson((lesson) => lesson.coming);
   return (
     <section className={styles.bar} aria-busy aria-label={t('lesson.label')}>
@@ -76,10 +76,10 @@ function Coming() {
 
 function Head({ state }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const { lesson, at } = state;
-  const place = placeOf(lesson);
+  const place = coursePositionOf(lesson);
   return (
     <header className={styles.head}>
       {place !== null && (
@@ -173,10 +173,10 @@ function Sentence({ state }: { readonly state: LessonState }) {
   );
 }
 
-function told({ lesson, at, facts, isElse }: LessonState, language: keyof Said): string {
+function told({ lesson, at, facts, isElse }: LessonState, language: keyof LocalizedText): string {
   const step = lesson.steps[at];
   const said = isElse ? (step?.orElse ?? step?.says) : step?.says;
-  return said === undefined ? '' : sayStep(said, language, facts, sayFigure);
+  return said === undefined ? '' : formatStep(said, language, facts, sayFigure);
 }
 
 /**
@@ -188,5 +188,7 @@ function noteOf(state: LessonState, t: T): string | null {
   if (phase === 'missed') return t(first === null ? 'lesson.missed' : 'lesson.differs');
   if (first === null) return null;
   if (phase === 'moving') return t('lesson.repeats');
-  return truthOf(state, first) === truthOf(state, facts) ? null : t('lesson.differs');
+  return correctOptionOf(state, first) === correctOptionOf(state, facts)
+    ? null
+    : t('lesson.differs');
 }

@@ -1,11 +1,11 @@
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import { useT } from '../../i18n/useT.ts';
 import { lessonAfter } from '../../lessons/courses.ts';
 import {
   hasFailed,
   isAsked,
   isAtEnd,
-  needsBet,
+  needsPrediction,
   puzzleOf,
   type LessonState,
 } from '../../lessons/LessonState.ts';
@@ -17,7 +17,7 @@ import { useIsWorking } from '../../store/lesson/working.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './LessonBar.module.css';
-import { useSaid } from '../useSaid.ts';
+import { useLocalized } from '../useLocalized.ts';
 
 /** The primary button, which performs the next action. */
 export function MainButton({ state }: { readonly state: LessonState }) {
@@ -25,7 +25,7 @@ export function MainButton({ state }: { readonly state: LessonState }) {
   const isAway = useLesson(({ own }) => own === 'aside') || phase === 'missed';
   const hasEnded = isAtEnd(state);
   // A small run finishes before a progress label could be read.
-  const isSlow = useIsWorking() && isCrowd(state.facts.summary.nodes.length);
+  const isSlow = useIsWorking() && isLargeCluster(state.facts.summary.nodes.length);
   return (
     <div className={styles.main}>
       {isAway && <ToLesson at={at} />}
@@ -43,23 +43,23 @@ interface OnwardsProps {
 
 function Onwards({ state, isWorking }: OnwardsProps) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const isTouched = useLesson(({ own }) => own !== null);
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const { acts = [], task } = state.lesson.steps[state.at] ?? {};
   const isToFind = acts.length > 1 || task !== undefined;
   const [act] = acts;
-  const isToAct = isAsked(state) && !needsBet(state) && act !== undefined && !isTouched;
+  const isToAct = isAsked(state) && !needsPrediction(state) && act !== undefined && !isTouched;
   const isAway = state.first !== null;
   const onwards = isAway ? 'lesson.toFirst' : isTouched ? 'lesson.goOn' : 'lesson.next';
-  const word = needsBet(state)
+  const word = needsPrediction(state)
     ? t(isPresenting ? 'lesson.handsUp' : 'lesson.unsure')
     : isToAct
       ? isToFind
         ? t('lesson.showMe')
         : say(act.says)
       : t(state.phase === 'moving' ? 'lesson.skip' : onwards);
-  const isQuiet = needsBet(state) || state.phase === 'moving' || (isToAct && isToFind);
+  const isQuiet = needsPrediction(state) || state.phase === 'moving' || (isToAct && isToFind);
   return (
     <Button
       look={isQuiet || isWorking ? 'plain' : 'strong'}
@@ -89,7 +89,7 @@ function ToLesson({ at }: { readonly at: number }) {
  */
 function AtTheEnd({ state }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const { lesson } = state;
   const isFailed = hasFailed(state);
   const asks = canAskAgain(state);

@@ -1,24 +1,24 @@
 import { useT } from '../../i18n/useT.ts';
 import type { Option } from '../../formats/lessons/Lesson.ts';
-import { canRepeat, truthOf, type LessonState } from '../../lessons/LessonState.ts';
+import { canRepeat, correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
 import { OTHER_SEEDS, seedAfter, type OtherRun } from '../../lessons/otherSeeds.ts';
-import { spreadIn } from '../../lessons/sayStep.ts';
+import { spreadIn } from '../../lessons/formatStep.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { useOtherRuns } from '../../store/lesson/otherRuns.ts';
 import { repeatStep } from '../../store/lesson/playLesson.ts';
-import { sayFigure, useSaid } from '../useSaid.ts';
+import { sayFigure, useLocalized } from '../useLocalized.ts';
 import styles from './OtherRuns.module.css';
 
 /** One dot for each of twenty other seeds, filled if its run had the same result as the first. A click plays that run. */
 export function OtherRuns() {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const state = useLesson((lesson) => lesson.state);
   const { runs, error } = useOtherRuns();
   if (state === null || runs === null) return null;
-  const usual = truthOf(state, state.first ?? state.facts);
+  const usual = correctOptionOf(state, state.first ?? state.facts);
   const truthIn = ({ facts }: OtherRun): Option | undefined =>
-    facts ? truthOf(state, facts) : undefined;
+    facts ? correctOptionOf(state, facts) : undefined;
   const wordsFor = (truth: Option | undefined): string =>
     truth ? say(truth.says) : t('lesson.otherwise');
   const counts = [...new Set([usual, ...runs.map(truthIn)])].map((truth) => {

@@ -3,12 +3,12 @@ import { useLesson } from '../../store/lesson/lesson.ts';
 import { goToStep } from '../../store/lesson/playLesson.ts';
 import { claimsOf, useVerdicts } from './tallyVerdicts.ts';
 import styles from './Tally.module.css';
-import { useSaid } from '../useSaid.ts';
+import { useLocalized } from '../useLocalized.ts';
 
 /** In a lesson that tests many claims, shows which have been disproved so far and which hold. */
 export function Tally() {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const state = useLesson((lesson) => lesson.state);
   const verdicts = useVerdicts();
   const claims = state === null ? [] : claimsOf(state.lesson);

@@ -3,13 +3,13 @@ import { useState, type KeyboardEvent } from 'react';
 import { splitCommandLine } from '../../formats/faults/commandLine.ts';
 import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { Said } from '../../formats/lessons/Lesson.ts';
+import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import { useConsole } from '../../store/console/consoleLog.ts';
-import { typeAt } from '../../store/console/openConsoleLine.ts';
+import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { layoutStore } from '../../store/layout.ts';
 import { goBack, goOn } from '../../store/lesson/playLesson.ts';
-import { useSaid } from '../useSaid.ts';
+import { useLocalized } from '../useLocalized.ts';
 import { commandAfterType } from './commandAfterType.ts';
 import styles from './LessonBar.module.css';
 
@@ -24,9 +24,15 @@ function onClickerKey(event: KeyboardEvent<HTMLElement>): void {
  * A task: an input for a command, the goal to reach, and the node's reply to a command that did not
  * reach it.
  */
-export function Task({ state, goal }: { readonly state: LessonState; readonly goal: Said }) {
+export function Task({
+  state,
+  goal,
+}: {
+  readonly state: LessonState;
+  readonly goal: LocalizedText;
+}) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const [line, setLine] = useState('');
   const [hasTried, setTried] = useState(false);
   const [intended, setIntended] = useState<string | null>(null);
@@ -88,7 +94,7 @@ function takeKeys(field: HTMLInputElement | null): void {
 /** Shows the previous step's goal with a tick. */
 export function Reached({ state: { lesson, at, isElse } }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const goal = lesson.steps[at - 1]?.task;
   if (goal === undefined || isElse) return null;
   return (

@@ -6,7 +6,7 @@ import { canRepeat, failedOverSince, isQuestionOpen } from '../../lessons/Lesson
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import {
   chooseOption,
-  doAct,
+  performLessonAction,
   goBack,
   goOn,
   repeatStep,
@@ -73,5 +73,5 @@ function choose(place: number): void {
   const act = step.acts?.[place];
   if (isQuestionOpen(state)) {
     if (step.bet?.options[place] !== undefined) void chooseOption(place);
-  } else if (act !== undefined) void doAct(act);
+  } else if (act !== undefined) void performLessonAction(act);
 }

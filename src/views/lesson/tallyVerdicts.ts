@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
-import { betBefore, truthOf, type LessonState } from '../../lessons/LessonState.ts';
+import { predictionBefore, correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 
 type Verdict = 'true' | 'false';
@@ -22,8 +22,8 @@ export function claimsOf({ steps }: Lesson): readonly number[] {
 export function withVerdict(known: Verdicts, state: LessonState): Verdicts {
   const { lesson, at, facts, phase, first } = state;
   if (phase !== 'told' || first !== null || lesson.steps[at]?.reveals !== true) return known;
-  const place = betBefore(lesson, at);
-  const truth = truthOf(state, facts);
+  const place = predictionBefore(lesson, at);
+  const truth = correctOptionOf(state, facts);
   if (truth === undefined || !claimsOf(lesson).includes(place)) return known;
   const isTrue = truth === lesson.steps[place]?.bet?.options[0];
   return { ...known, [place]: isTrue ? 'true' : 'false' };

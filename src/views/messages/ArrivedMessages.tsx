@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react';
-import { eventAtMoment } from '../../charts/timeline/eventAtMoment.ts';
+import { eventAtTime } from '../../charts/timeline/eventAtTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useRun } from '../../store/run.ts';
@@ -32,7 +32,7 @@ export function ArrivedMessages({ words }: { readonly words: MessageWords }) {
   const messages = usePicked(useMemo(() => pickMessages(filter), [filter]));
   const events = useMemo(() => messages.map((message) => message.event), [messages]);
   const chosen = useSelection((selection) => selection.event);
-  const newestAt = useRun(({ transport }) => eventAtMoment(events, transport.nowUs));
+  const newestAt = useRun(({ transport }) => eventAtTime(events, transport.nowUs));
   const rowPx = useMedia('(max-width: 600px)') ? TWO_LINES_PX : ROW_PX;
   const box = useRef<HTMLDivElement>(null);
   const rows = useWindowedRows(box, messages.length, rowPx);

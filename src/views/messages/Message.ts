@@ -11,13 +11,13 @@ export interface Message {
   readonly kind: number;
   /** The node whose failure the message reports, or -1. */
   readonly about: number;
-  readonly says: Says;
+  readonly says: MessageContent;
   /** The event that the message caused, or null if it has not arrived yet. */
   readonly event: TraceEvent | null;
 }
 
 /** A message's decoded fields, tagged with the code of the text that displays them. */
-export type Says =
+export type MessageContent =
   | { readonly code: 'onWay'; readonly bytes: number; readonly progress: number }
   | { readonly code: 'report'; readonly reports: number; readonly needed: number }
   | { readonly code: 'fail' | 'refused' }

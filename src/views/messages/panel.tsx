@@ -1,9 +1,9 @@
 import { showCentreTab } from '../../store/layout.ts';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 import { filterMessages, MESSAGE_GROUPS } from './messageFilter.ts';
 
-const Messages = later(() => import('./Messages.tsx').then((part) => part.Messages));
+const Messages = lazyComponent(() => import('./Messages.tsx').then((part) => part.Messages));
 
 export const panel: Panel = {
   name: 'messages',

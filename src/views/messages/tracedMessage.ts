@@ -5,7 +5,7 @@
  */
 import { CLIENT_END, PacketKind } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import type { Message, Says } from './Message.ts';
+import type { Message, MessageContent } from './Message.ts';
 
 /**
  * Returns the message that caused this event, or null if there was none or an endpoint is unknown.
@@ -13,7 +13,7 @@ import type { Message, Says } from './Message.ts';
 export function tracedMessage(event: TraceEvent): Message | null {
   const { node, facts } = event;
   const fact = (name: string): number => Number(facts[name] ?? -1);
-  const between = (from: number, to: number, kind: number, says: Says): Message | null =>
+  const between = (from: number, to: number, kind: number, says: MessageContent): Message | null =>
     from < 0 || to < 0 ? null : { from, to, kind, about: fact('subject'), says, event };
   switch (event.kind) {
     case 'node.reported': {

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
-import { formatBytes, formatShare, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatPercent, formatInteger } from '../../charts/formatQuantity.ts';
 import { unreachable } from '../../base/assert.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { PacketKind } from '../../protocol/Frame.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { packetName } from '../packetWords.ts';
-import type { Message, Says } from './Message.ts';
+import type { Message, MessageContent } from './Message.ts';
 
 export interface MessageWords {
   readonly nameOf: (end: number) => string;
@@ -38,18 +38,18 @@ export function useMessageWords(): MessageWords {
   }, [names, t]);
 }
 
-function wordSays(t: T, says: Says): string {
+function wordSays(t: T, says: MessageContent): string {
   switch (says.code) {
     case 'onWay':
       return t('messages.says_onWay', {
         bytes: formatBytes(says.bytes),
-        percent: formatShare(says.progress),
+        percent: formatPercent(says.progress),
       });
     case 'continue':
       return t('messages.says_continue', { bytes: formatBytes(says.bytes) });
     case 'psync':
     case 'fullresync':
-      return t(`messages.says_${says.code}`, { offset: formatWhole(says.offset) });
+      return t(`messages.says_${says.code}`, { offset: formatInteger(says.offset) });
     case 'fail':
     case 'refused':
       return t(`messages.says_${says.code}`);

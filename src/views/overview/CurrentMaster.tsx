@@ -1,6 +1,6 @@
-import { heirOf, isMasterUp, isOut } from '../../analysis/story/storyNodes.ts';
+import { syncedReplicaOf, isMasterUp, isOut } from '../../analysis/story/storyNodes.ts';
 import { useT, type T } from '../../i18n/useT.ts';
-import { typeAt } from '../../store/console/openConsoleLine.ts';
+import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { useNodeFacts, type NodeFacts } from '../../store/nodeFacts.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
@@ -20,7 +20,7 @@ export function CurrentMaster() {
   const hasMaster = (shard: number | undefined): boolean =>
     nodes.some((one, node) => isMasterUp(one) && cards[node]?.shard === shard);
   const failed = nodes.findIndex((one, node) => one.isMaster && !hasMaster(cards[node]?.shard));
-  const heir = failed < 0 ? -1 : heirOf(nodes, failed);
+  const heir = failed < 0 ? -1 : syncedReplicaOf(nodes, failed);
   const urgency = (node: number): number =>
     node === failed ? 3 : node === heir ? 2 : Number(nodes[node]?.isMaster);
   const shown = [...nodes.keys()]

@@ -2,13 +2,13 @@ import { useIsNarrow } from '../../ui/useMedia.ts';
 import { FaultPalette } from '../faults/FaultPalette.tsx';
 import { Topology } from '../stage/Topology.tsx';
 import { TopologyKey } from '../stage/TopologyKey.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { StateCharts } from './charts.ts';
 import styles from './Overview.module.css';
 
 /** The default view: the topology with its faults and its key, beside slot ownership and replication lag. */
 export function Overview() {
-  const [isNarrow, isCrowd] = [useIsNarrow(), useIsCrowd()];
+  const [isNarrow, isCrowd] = [useIsNarrow(), useIsLargeCluster()];
   return (
     <div className={styles.overview}>
       <div className={styles.left}>

@@ -8,14 +8,14 @@ import { runClock } from '../../store/time/runClock.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { useSize } from '../../ui/useSize.ts';
 import { shownLag } from '../lagSamples.ts';
-import { sayBytes } from '../sayBytes.ts';
+import { describeBytes } from '../describeBytes.ts';
 import { TimeAxis } from '../TimeAxis.tsx';
 import { useSummarized } from '../useSummarized.ts';
 import { Chart } from '../Chart.tsx';
 import { hueOfShard } from '../hueOf.ts';
 import { lagSamplesOf, readLag, type ShownRow } from './readLag.ts';
 import styles from './ReplicationLag.module.css';
-import { LAG_SPAN_US, LAG_STEP_US } from '../../protocol/LagMoment.ts';
+import { LAG_SPAN_US, LAG_STEP_US } from '../../protocol/LagSnapshot.ts';
 import { frames } from '../../store/link/link.ts';
 
 const PATHS: readonly (keyof LagPaths)[] = ['fullSync', 'area', 'line', 'gap', 'breaks'];
@@ -33,7 +33,7 @@ export function ReplicationLag() {
   const scale = useCallback(() => secondsAgo(t), [t]);
   const readNote = (): string =>
     t(omitted > 0 ? 'overview.lagWorst' : 'overview.lagNote', {
-      peak: sayBytes(t, peak.current),
+      peak: describeBytes(t, peak.current),
       all: rows.length + omitted,
       shown: rows.length,
     });
@@ -75,7 +75,7 @@ function secondsAgo(t: T) {
 }
 
 function sayLag(t: T, { state, replica }: ShownRow): string {
-  if (state === 'connected') return sayBytes(t, shownLag(replica));
+  if (state === 'connected') return describeBytes(t, shownLag(replica));
   if (state !== 'fullSync') return t(`overview.link_${state}`);
   const followers = runStore.getState().summary?.streams.flatMap(({ replicas }) => replicas);
   const { bytes = 0, receivedBytes = 0 } =

@@ -2,7 +2,7 @@ import { useT, type T } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useSummarized } from '../useSummarized.ts';
 import { Chart } from '../Chart.tsx';
-import { readOpinions, type Opinion, type OpinionState } from './readOpinions.ts';
+import { readOpinions, type SentinelReport, type OpinionState } from './readOpinions.ts';
 import { RoleCards, type RoleCard } from './RoleCards.tsx';
 
 type NameOf = (node: number) => string;
@@ -49,7 +49,11 @@ function titleOf(count: number, state: OpinionState) {
     : 'overview.says';
 }
 
-function cardOf(t: T, { sentinels, master, state, isOutdated }: Opinion, nameOf: NameOf): RoleCard {
+function cardOf(
+  t: T,
+  { sentinels, master, state, isOutdated }: SentinelReport,
+  nameOf: NameOf,
+): RoleCard {
   const isStale = isOutdated && LOOKS[state] === 'master';
   return {
     title: t(titleOf(sentinels.length, state), {

@@ -7,7 +7,7 @@ import {
 } from '../../charts/slots/slotSegments.ts';
 import type { T } from '../../i18n/useT.ts';
 import { firstNames } from '../crowd/firstNames.ts';
-import { saySlots } from '../slotWords.ts';
+import { describeSlots } from '../slotWords.ts';
 
 type NameOf = (node: number) => string;
 
@@ -37,7 +37,7 @@ export function findingsOf(
     const nodes = new Set(
       group.flatMap(({ owner, rival }) => (rival < 0 ? owner : [rival, owner])),
     );
-    const about = { slots: saySlots(t, group), names: firstNames(t, [...nodes], nameOf) };
+    const about = { slots: describeSlots(t, group), names: firstNames(t, [...nodes], nameOf) };
     return [{ tone, text: t(`overview.finding_${tone}`, about) }];
   });
   const found = [...troubles, ...sayMoved(t, segments, nameOf)];
@@ -49,7 +49,7 @@ function sayMoved(t: T, segments: readonly SlotSegment[], nameOf: NameOf): reado
   if (moved.length === 0) return [];
   const namesOf = (side: 'previous' | 'owner'): string =>
     firstNames(t, [...new Set(moved.map((one) => one[side]))], nameOf);
-  const about = { slots: saySlots(t, moved), from: namesOf('previous'), to: namesOf('owner') };
+  const about = { slots: describeSlots(t, moved), from: namesOf('previous'), to: namesOf('owner') };
   return [{ tone: 'moved', text: t('overview.finding_moved', about) }];
 }
 

@@ -12,7 +12,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import { frames } from '../../store/link/link.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
 import { lagSeries } from '../lagSamples.ts';
-import { LAG_SPAN_US, LagField } from '../../protocol/LagMoment.ts';
+import { LAG_SPAN_US, LagField } from '../../protocol/LagSnapshot.ts';
 
 export interface ShownRow extends Omit<LagRow, 'lagUs'> {
   readonly letter: string;

@@ -19,7 +19,7 @@ const STATES = [
 ] as const;
 export type OpinionState = (typeof STATES)[number];
 
-export interface Opinion {
+export interface SentinelReport {
   /** Many Sentinels that say the same are one opinion. */
   readonly sentinels: readonly number[];
   /** The node to which they send clients; -1 = none. */
@@ -32,7 +32,7 @@ export interface Opinion {
 export interface Opinions {
   /** The Sentinels' name for the master. */
   readonly name: string;
-  readonly all: readonly Opinion[];
+  readonly all: readonly SentinelReport[];
 }
 
 const SINGLE_OPINIONS_MAX = 4;
@@ -45,7 +45,7 @@ export function readOpinions(summary: RunSummary, nodes: readonly NodeFacts[]): 
   );
   const views = running.filter(({ name }) => name === worst?.name);
   const [newest] = views.toSorted((a, b) => b.configEpoch - a.configEpoch);
-  const single = summary.nodes.filter(isSentinel).map(({ index }): Opinion => {
+  const single = summary.nodes.filter(isSentinel).map(({ index }): SentinelReport => {
     const view = views.find(({ node }) => node === index);
     return {
       sentinels: [index],
@@ -71,8 +71,8 @@ function stateOf(view: SentinelView, nodes: readonly NodeFacts[]): OpinionState 
   return isOut(nodes[address]?.state ?? 0) ? 'silent' : 'up';
 }
 
-function grouped(opinions: readonly Opinion[]): readonly Opinion[] {
-  const groups = new Map<string, Opinion>();
+function grouped(opinions: readonly SentinelReport[]): readonly SentinelReport[] {
+  const groups = new Map<string, SentinelReport>();
   for (const opinion of opinions) {
     const key = `${opinion.master}/${opinion.state}`;
     const sentinels = [...(groups.get(key)?.sentinels ?? []), ...opinion.sentinels];

@@ -1,32 +1,32 @@
 import { useT, type T } from '../../i18n/useT.ts';
-import { WATCHED_US, type Diagnosis, type Trial } from '../../protocol/Diagnosis.ts';
+import { OBSERVATION_US, type Diagnosis, type RemedyResult } from '../../protocol/Diagnosis.ts';
 import { nameOf } from '../../store/nodeNames.ts';
-import { sayOutcome, sayRemedy } from '../diagnosisWords.ts';
+import { describeOutcome, sayRemedy } from '../diagnosisWords.ts';
 import { RemedyButton } from '../RemedyButton.tsx';
-import { TriedRows, type TriedRow } from '../TriedRows.tsx';
+import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
 
 /** Lists the tested remedies: those that helped, with their cost, and those that did not. */
 export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const t = useT();
   const { trials } = diagnosis;
   return (
-    <TriedRows
+    <WhatIfRows
       rows={trials.filter(({ helps }) => helps).map((trial) => helpfulRow(trial, t))}
       noRows={t('proof.nothingHelps')}
       rest={trials.filter(({ helps }) => !helps).map((trial) => uselessRow(trial, t))}
       restTitle={t('proof.useless')}
-      watchedUs={WATCHED_US}
+      watchedUs={OBSERVATION_US}
       progress={diagnosis}
     />
   );
 }
 
-function helpfulRow(trial: Trial, t: T): TriedRow {
+function helpfulRow(trial: RemedyResult, t: T): WhatIfRow {
   const { remedy, costs, atRisk } = trial;
   return {
     name: sayRemedy(remedy, nameOf, t),
     future: trial,
-    outcome: sayOutcome(trial, t),
+    outcome: describeOutcome(trial, t),
     isBad: costs + atRisk > 0,
     action: remedy.kind !== 'wait' && (
       <RemedyButton trial={trial}>
@@ -36,7 +36,7 @@ function helpfulRow(trial: Trial, t: T): TriedRow {
   };
 }
 
-function uselessRow(trial: Trial, t: T): TriedRow {
+function uselessRow(trial: RemedyResult, t: T): WhatIfRow {
   const { remedy, costs, endangers, servedAfterUs, refusal } = trial;
   const left = t(servedAfterUs < 0 ? 'proof.notServed' : 'proof.noHelp');
   const harms = [

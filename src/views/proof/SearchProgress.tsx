@@ -5,8 +5,8 @@ import { ENDED, ProcessState } from '../../protocol/Frame.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
-import { sayNodes } from '../diagnosisWords.ts';
-import { TriedNote, TriedTitle } from '../TriedColumn.tsx';
+import { describeNodes } from '../diagnosisWords.ts';
+import { TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
 
 /** Shows the partial findings and the current step while the what-if simulations are running. */
 export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis }) {
@@ -14,7 +14,7 @@ export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis })
   const facts = useNodeFacts();
   const faults = useRun((run) => run.summary?.faults.length ?? 0);
   const namesIn = (states: readonly unknown[]): string =>
-    sayNodes(
+    describeNodes(
       facts.flatMap(({ state }, node) => (states.includes(state) ? [node] : [])),
       nameOf,
       t,

@@ -1,8 +1,10 @@
 import { isLasting } from '../../analysis/story/findings.ts';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const Proof = later(() => import('./Proof.tsx').then((part) => part.Proof));
+const DiagnosisView = lazyComponent(() =>
+  import('./DiagnosisView.tsx').then((part) => part.DiagnosisView),
+);
 
 export const panel: Panel = {
   name: 'proof',
@@ -10,5 +12,5 @@ export const panel: Panel = {
   place: { at: 'cover' },
   isFor: ({ diagnosis }) => isLasting(diagnosis),
   hasControls: true,
-  render: () => <Proof />,
+  render: () => <DiagnosisView />,
 };

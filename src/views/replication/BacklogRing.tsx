@@ -1,4 +1,4 @@
-import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import {
   placeOnRing,
   ringPath,
@@ -6,7 +6,7 @@ import {
   type Ring,
 } from '../../charts/replication/placeOnRing.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { FollowerView, StreamView } from '../../protocol/replication/StreamView.ts';
+import type { StreamReplicaView, StreamView } from '../../protocol/replication/StreamView.ts';
 import { selectNode } from '../../store/selection.ts';
 import styles from './BacklogRing.module.css';
 
@@ -38,7 +38,7 @@ export function BacklogRing({ stream, nameOf }: BacklogRingProps) {
   return (
     <figure
       className={styles.figure}
-      aria-label={t('replication.ring', { size, newest: formatWhole(newestByte) })}
+      aria-label={t('replication.ring', { size, newest: formatInteger(newestByte) })}
     >
       <svg className={styles.ring} viewBox={`0 ${MARGIN} ${SIZE} ${SIZE - 2 * MARGIN}`} aria-hidden>
         <circle cx={RING.centre} cy={RING.centre} r={RING.radius} className={styles.free} />
@@ -97,7 +97,7 @@ export function BacklogRing({ stream, nameOf }: BacklogRingProps) {
  * Returns a replica's position: the next byte to send or, during a full sync, the offset that it
  * requested or 0.
  */
-function nextByteOf({ sentByte, verdict }: FollowerView): number {
+function nextByteOf({ sentByte, verdict }: StreamReplicaView): number {
   if (sentByte >= 0) return sentByte + 1;
   return verdict?.fullReason === 'beforeBacklog' ? verdict.askedByte : 0;
 }

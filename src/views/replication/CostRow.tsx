@@ -1,4 +1,4 @@
-import type { CostRow as Row } from '../../charts/replication/copyCost.ts';
+import type { CostRow as Row } from '../../charts/replication/fullSyncCost.ts';
 import styles from './FullSyncBar.module.css';
 
 interface CostRowProps {

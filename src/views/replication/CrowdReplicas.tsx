@@ -1,11 +1,15 @@
 import { CrowdNodes } from '../../charts/crowd/CrowdNodes.ts';
-import { BEHIND_US, COPY_STATES, crowdCopies } from '../../charts/replication/crowdCopies.ts';
+import {
+  BEHIND_US,
+  REPLICA_STATES,
+  groupReplicas,
+} from '../../charts/replication/groupReplicas.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import { frames } from '../../store/link/link.ts';
 import { useRun } from '../../store/run.ts';
-import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
+import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import { SiteTable } from '../crowd/SiteTable.tsx';
 
@@ -20,12 +24,12 @@ const AGAIN_US = 250_000;
  */
 export function CrowdReplicas() {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useStanding()];
+  const [crowd, standing] = [useCrowd(), useClusterStatus()];
   useRun(({ transport }) => Math.floor(transport.nowUs / AGAIN_US));
   const fields = frames.latest?.nodes;
   if (crowd === null || standing === null || fields === undefined) return null;
   const nodes = new CrowdNodes(fields, crowd.cards.length);
-  const { replicas, alone } = crowdCopies(nodes, standing);
+  const { replicas, alone } = groupReplicas(nodes, standing);
   const lagOf = (node: number): string => formatDuration(nodes.read(node, NodeField.lagUs));
   const seconds = BEHIND_US / 1_000_000;
   return (
@@ -33,9 +37,9 @@ export function CrowdReplicas() {
       <SiteTable
         crowd={crowd}
         caption={t('replication.bySite')}
-        columns={COPY_STATES.map((state) => t(`replication.copy_${state}`, { seconds }))}
+        columns={REPLICA_STATES.map((state) => t(`replication.copy_${state}`, { seconds }))}
         cellsOf={({ index }) =>
-          COPY_STATES.map(
+          REPLICA_STATES.map(
             (state) => replicas[state].filter((node) => crowd.siteOf[node] === index).length,
           )
         }

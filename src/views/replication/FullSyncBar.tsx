@@ -1,10 +1,10 @@
 import { useSyncExternalStore } from 'react';
-import { copyCost } from '../../charts/replication/copyCost.ts';
-import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
+import { fullSyncCost } from '../../charts/replication/fullSyncCost.ts';
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import type {
-  FollowerView,
+  StreamReplicaView,
   FullSyncView,
   StreamView,
 } from '../../protocol/replication/StreamView.ts';
@@ -15,7 +15,7 @@ import styles from './FullSyncBar.module.css';
 
 interface FullSyncBarProps {
   readonly sync: FullSyncView;
-  readonly follower: FollowerView;
+  readonly follower: StreamReplicaView;
   readonly stream: StreamView;
   readonly name: string;
   readonly master: string;
@@ -26,7 +26,7 @@ export function FullSyncBar({ sync, follower, stream, name, master }: FullSyncBa
   const t = useT();
   const nowUs = useRun((run) => run.summary?.nowUs ?? 0);
   const seconds = useSyncExternalStore(onClientSeconds, knownSeconds);
-  const { phases, ticks, answers, waits } = copyCost(sync, nowUs, seconds);
+  const { phases, ticks, answers, waits } = fullSyncCost(sync, nowUs, seconds);
   const cost = {
     master,
     name,
@@ -73,8 +73,8 @@ export function FullSyncBar({ sync, follower, stream, name, master }: FullSyncBa
             name={t('replication.costAnswers')}
             row={answers}
             words={beside(
-              formatWhole(answers.worst),
-              answers.before === null ? undefined : formatWhole(answers.before.value),
+              formatInteger(answers.worst),
+              answers.before === null ? undefined : formatInteger(answers.before.value),
             )}
           />
         )}

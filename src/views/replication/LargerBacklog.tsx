@@ -1,6 +1,6 @@
 import { formatBytes } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { FollowerView } from '../../protocol/replication/StreamView.ts';
+import type { StreamReplicaView } from '../../protocol/replication/StreamView.ts';
 import { compareWith, isSameSetup, reopen, useComparison } from '../../store/story/alternatives.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -10,7 +10,7 @@ import styles from './StreamSection.module.css';
 const DIRECTIVE = 'repl-backlog-size';
 
 interface LargerBacklogProps {
-  readonly follower: FollowerView;
+  readonly follower: StreamReplicaView;
   readonly name: string;
 }
 
@@ -49,7 +49,7 @@ export function LargerBacklog({ follower: { node, verdict }, name }: LargerBackl
 }
 
 /** Returns from a run with a different backlog to the original run. */
-export function FormerBacklog() {
+export function OriginalBacklog() {
   const t = useT();
   const open = useRun((run) => run.setup);
   const comparison = useComparison();

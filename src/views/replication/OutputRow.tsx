@@ -1,10 +1,10 @@
 import { formatBytes } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { FollowerView } from '../../protocol/replication/StreamView.ts';
+import type { StreamReplicaView } from '../../protocol/replication/StreamView.ts';
 import styles from './StreamSection.module.css';
 
 interface OutputRowProps {
-  readonly follower: FollowerView;
+  readonly follower: StreamReplicaView;
   /** The output buffer limit, or 0 for no limit. */
   readonly maxBytes: number;
   readonly name: string;

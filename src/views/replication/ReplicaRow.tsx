@@ -1,5 +1,5 @@
 import { CircleX, Link2, Link2Off, LoaderCircle } from 'lucide-react';
-import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { ENDED, NodeField, ProcessState, ReplLink } from '../../protocol/Frame.ts';
@@ -59,7 +59,7 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
           <>
             <td>{master ?? '–'}</td>
             <td className={styles.number}>
-              <LiveText subscribe={onTick} read={() => say(NodeField.replOffset, formatWhole)} />
+              <LiveText subscribe={onTick} read={() => say(NodeField.replOffset, formatInteger)} />
             </td>
             <td className={styles.chart}>{chart}</td>
           </>

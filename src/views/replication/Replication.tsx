@@ -1,9 +1,9 @@
 import { useRef } from 'react';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { chartSpanUs } from '../../charts/series/layoutSeries.ts';
 import { useT } from '../../i18n/useT.ts';
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
-import type { ShardCard } from '../../protocol/Summary.ts';
+import type { ShardSummary } from '../../protocol/Summary.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
@@ -11,19 +11,21 @@ import type { NodeFacts } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
 import { markOf } from '../crowd/markOf.ts';
 import { SaveChart } from '../SaveChart.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { lagRows } from './lagRows.ts';
 import { ReplicaRow } from './ReplicaRow.tsx';
 import styles from './Replication.module.css';
 import { StreamSection } from './StreamSection.tsx';
 
-const CrowdReplicas = later(() => import('./CrowdReplicas.tsx').then((part) => part.CrowdReplicas));
+const CrowdReplicas = lazyComponent(() =>
+  import('./CrowdReplicas.tsx').then((part) => part.CrowdReplicas),
+);
 
 /**
  * The replication lag of every replica, followed by the details of one master's replication stream. A large run shows
@@ -35,7 +37,7 @@ export function Replication() {
   const shards = useRun((run) => run.summary?.shards) ?? [];
   const selected = useSelection((selection) => selection.node ?? -1);
   const isCluster = useRun(isClusterRun);
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   const hasReplicas = facts.some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
   if (facts.length === 0) return <EmptyState>{t('replication.waiting')}</EmptyState>;
   if (!hasReplicas) return <EmptyState>{t('replication.empty')}</EmptyState>;
@@ -100,7 +102,7 @@ function ShardTable({ groups }: { readonly groups: readonly ReplicaGroup[] }) {
 }
 
 interface ReplicaGroup {
-  readonly shard: ShardCard;
+  readonly shard: ShardSummary;
   readonly masters: readonly number[];
   readonly replicas: readonly number[];
 }
@@ -118,7 +120,7 @@ function ShardRows({ group, isNarrow }: ShardRowsProps) {
   const offsetOf = (node: number): string => {
     const offset = frames.latest?.nodes[node * NodeField.size + NodeField.replOffset] ?? 0;
     const master = names?.[node]?.name ?? '–';
-    return t('replication.masterOffset', { master, offset: formatWhole(offset) });
+    return t('replication.masterOffset', { master, offset: formatInteger(offset) });
   };
   return (
     <tbody>
@@ -153,7 +155,7 @@ function ShardRows({ group, isNarrow }: ShardRowsProps) {
  * Groups a shard's nodes by the role that each reports. A dead master does not count as a master.
  */
 function groupReplicas(
-  shard: ShardCard,
+  shard: ShardSummary,
   facts: readonly NodeFacts[],
   isCluster: boolean,
 ): ReplicaGroup {

@@ -1,16 +1,16 @@
 import { useEffect, useRef } from 'react';
 import { atLastPsync } from '../../charts/replication/atLastPsync.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { FollowerView, FullSyncView } from '../../protocol/replication/StreamView.ts';
-import type { ShardCard } from '../../protocol/Summary.ts';
-import { want } from '../../store/link/wants.ts';
+import type { StreamReplicaView, FullSyncView } from '../../protocol/replication/StreamView.ts';
+import type { ShardSummary } from '../../protocol/Summary.ts';
+import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { SaveChart } from '../SaveChart.tsx';
 import { chooseStream } from './chooseStream.ts';
 import { FullSyncBar } from './FullSyncBar.tsx';
-import { FormerBacklog, LargerBacklog } from './LargerBacklog.tsx';
+import { OriginalBacklog, LargerBacklog } from './LargerBacklog.tsx';
 import { OutputRow } from './OutputRow.tsx';
 import { RingMoments } from './RingMoments.tsx';
 import styles from './StreamSection.module.css';
@@ -18,7 +18,7 @@ import { verdictWords } from './verdictWords.ts';
 
 interface StreamSectionProps {
   /** The shard whose stream is shown. If absent, any shard's stream may be shown. */
-  readonly shard?: ShardCard;
+  readonly shard?: ShardSummary;
 }
 
 /** One master's replication stream: its backlog with each replica's offset, and the result of each replica's last PSYNC. */
@@ -29,7 +29,7 @@ export function StreamSection({ shard }: StreamSectionProps) {
   const nowUs = useRun((run) => run.summary?.nowUs ?? 0);
   const selected = useSelection((selection) => selection.node);
   const chart = useRef<HTMLElement>(null);
-  useEffect(() => shard && want({ streamsOf: shard.index }), [shard]);
+  useEffect(() => shard && subscribeToSections({ streamsOf: shard.index }), [shard]);
   const offered = streams?.filter(({ master }) => shard?.nodes.includes(master) ?? true) ?? [];
   const stream = chooseStream(offered, selected);
   if (stream === undefined) return null;
@@ -67,7 +67,7 @@ export function StreamSection({ shard }: StreamSectionProps) {
         {judged.map((follower) => (
           <LargerBacklog key={follower.node} follower={follower} name={nameOf(follower.node)} />
         ))}
-        <FormerBacklog />
+        <OriginalBacklog />
         {stream.replicas.map((follower) => (
           <OutputRow
             key={follower.node}
@@ -80,7 +80,7 @@ export function StreamSection({ shard }: StreamSectionProps) {
       {latestSyncs(stream.replicas).map(
         (follower) =>
           follower.sync !== null &&
-          isTold(follower.sync, nowUs) && (
+          isSyncShown(follower.sync, nowUs) && (
             <FullSyncBar
               key={follower.node}
               sync={follower.sync}
@@ -96,15 +96,15 @@ export function StreamSection({ shard }: StreamSectionProps) {
 }
 
 /** Returns the latest full sync first, followed by earlier ones that are still running. */
-function latestSyncs(replicas: readonly FollowerView[]): readonly FollowerView[] {
+function latestSyncs(replicas: readonly StreamReplicaView[]): readonly StreamReplicaView[] {
   return replicas
     .toSorted((a, b) => (b.sync?.askedAtUs ?? 0) - (a.sync?.askedAtUs ?? 0))
     .filter(({ sync }, at) => at === 0 || (sync !== null && sync.onlineAtUs < 0));
 }
 
 /** A finished full sync stays on screen for this long. */
-const TOLD_US = 20_000_000;
+const SHOWN_US = 20_000_000;
 
-function isTold({ onlineAtUs }: FullSyncView, nowUs: number): boolean {
-  return onlineAtUs < 0 || nowUs - onlineAtUs < TOLD_US;
+function isSyncShown({ onlineAtUs }: FullSyncView, nowUs: number): boolean {
+  return onlineAtUs < 0 || nowUs - onlineAtUs < SHOWN_US;
 }

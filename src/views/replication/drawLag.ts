@@ -10,7 +10,7 @@ import {
 import type { RingSeries } from '../../charts/series/RingSeries.ts';
 import { drawLineChart } from '../../ui/drawLineChart.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { LagField } from '../../protocol/LagMoment.ts';
+import { LagField } from '../../protocol/LagSnapshot.ts';
 
 export interface LagChart {
   readonly series: RingSeries;

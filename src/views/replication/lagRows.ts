@@ -2,7 +2,7 @@ import type { Rows } from '../../base/csv.ts';
 import { seriesRows } from '../../charts/series/seriesRows.ts';
 import { runStore } from '../../store/run.ts';
 import { lagSeries } from '../lagSamples.ts';
-import { LagField } from '../../protocol/LagMoment.ts';
+import { LagField } from '../../protocol/LagSnapshot.ts';
 
 /** Exports each replica's lag over its chart's time range as rows. */
 export function lagRows(): Rows {

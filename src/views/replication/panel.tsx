@@ -1,8 +1,10 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 import { startLagSampling } from '../lagSamples.ts';
 
-const Replication = later(() => import('./Replication.tsx').then((part) => part.Replication));
+const Replication = lazyComponent(() =>
+  import('./Replication.tsx').then((part) => part.Replication),
+);
 
 export const panel: Panel = {
   name: 'replication',

@@ -1,5 +1,5 @@
 /** Says when a replica sent PSYNC, and why it got a partial resync or a full sync. */
-import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
@@ -12,10 +12,10 @@ export function verdictWords(verdict: SyncVerdict, replica: string, master: stri
     at: formatClock(verdict.atUs),
     replica,
     master,
-    asked: formatWhole(askedByte),
-    first: formatWhole(firstByte),
-    newest: formatWhole(newestByte),
-    second: formatWhole(secondOffset),
+    asked: formatInteger(askedByte),
+    first: formatInteger(firstByte),
+    newest: formatInteger(newestByte),
+    second: formatInteger(secondOffset),
     missed: formatBytes(newestByte + 1 - askedByte),
     gone: formatBytes(firstByte - askedByte),
     askedId: `${verdict.askedId.slice(0, ID_LENGTH)}…`,

@@ -1,4 +1,4 @@
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { MetricName } from '../../formats/questions/metrics.ts';
 import { isAnswered, type Experiment } from '../../analysis/experiments/Experiment.ts';
@@ -6,12 +6,12 @@ import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import { runCount } from '../../formats/questions/Question.ts';
 import { useManyRuns } from '../../store/runs/manyRuns.ts';
 import styles from './Answer.module.css';
-import { FigureChart } from './FigureChart.tsx';
-import { FigureTable } from './FigureTable.tsx';
+import { MetricChart } from './MetricChart.tsx';
+import { MetricTable } from './MetricTable.tsx';
 import { MoreSeeds } from './MoreSeeds.tsx';
-import { sayAnswer, sayWarnings } from './sayAnswer.ts';
-import { sayBasis, sayUnwritten } from './sayBasis.ts';
-import { captionOf } from './sayQuestion.ts';
+import { describeAnswer, describeWarnings } from './describeAnswer.ts';
+import { describeBasis, describeUnwritten } from './describeBasis.ts';
+import { captionOf } from './describeQuestion.ts';
 import { WorstList } from './WorstList.tsx';
 
 /**
@@ -24,7 +24,7 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
   const isChanged = useManyRuns(({ question }) => question !== inquiry.many.question);
   const isPlaying = useManyRuns((state) => state.isPlaying);
   const { many, search } = inquiry;
-  const [verdict, ...reasons] = sayAnswer(t, inquiry);
+  const [verdict, ...reasons] = describeAnswer(t, inquiry);
   const runs = runCount(many.question);
   const caption = captionOf(t, many.question);
   const charts = chartsOf(many);
@@ -40,7 +40,7 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
         >
           {verdict !== undefined && many.done < runs && (
             <span className={styles.soFar}>
-              {t('runs.soFar', { done: formatWhole(many.done), runs: formatWhole(runs) })}{' '}
+              {t('runs.soFar', { done: formatInteger(many.done), runs: formatInteger(runs) })}{' '}
             </span>
           )}
           <b>{verdict ?? t('runs.starting')}</b>
@@ -54,9 +54,9 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
       )}
       <MoreSeeds inquiry={inquiry} />
       <p className={styles.basis} data-testid="basis">
-        {sayBasis(t, many.question).join(' ')}
+        {describeBasis(t, many.question).join(' ')}
       </p>
-      {sayWarnings(t, many).map((warning, index) => (
+      {describeWarnings(t, many).map((warning, index) => (
         <p key={index} className={styles.note}>
           {warning}
         </p>
@@ -65,7 +65,7 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
         <>
           <div className={styles.charts}>
             {charts.map(([inCase, figure]) => (
-              <FigureChart
+              <MetricChart
                 key={`${inCase} ${figure}`}
                 many={many}
                 inCase={inCase}
@@ -75,9 +75,9 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
             ))}
           </div>
           <p className={styles.legend}>{t('runs.legend')}</p>
-          <FigureTable many={many} />
+          <MetricTable many={many} />
           {charts.every(([, figure]) => figure !== 'unwritten') && (
-            <p className={styles.legend}>{sayUnwritten(t, many)}</p>
+            <p className={styles.legend}>{describeUnwritten(t, many)}</p>
           )}
         </>
       )}

@@ -11,7 +11,7 @@ import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
-import { sayCase } from './sayQuestion.ts';
+import { describeCase } from './describeQuestion.ts';
 
 const EXAMPLES = [
   '0 kill A',
@@ -52,10 +52,10 @@ export function CaseFields({ question }: FieldsProps) {
               aria-expanded={index === open}
               onClick={() => setChosen(index === open ? -1 : index)}
             >
-              {sayCase(t, one, question, deployed)}
+              {describeCase(t, one, question, deployed)}
             </button>
             <Remove
-              name={sayCase(t, one, question, deployed)}
+              name={describeCase(t, one, question, deployed)}
               onClick={() => editQuestion(withoutCase(question, index))}
             />
           </div>
@@ -110,7 +110,7 @@ function UsualItems({
   const t = useT();
   return defaultCases(deployed).map((one) => (
     <DropItem key={one.faults.join()} onSelect={() => onAdd(one)}>
-      {sayCase(t, one, question, deployed)}
+      {describeCase(t, one, question, deployed)}
     </DropItem>
   ));
 }

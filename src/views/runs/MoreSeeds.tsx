@@ -1,5 +1,5 @@
 import { isAnswered, type Experiment } from '../../analysis/experiments/Experiment.ts';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { runCount } from '../../formats/questions/Question.ts';
 import { useT } from '../../i18n/useT.ts';
 import { playFullSeeds, useManyRuns } from '../../store/runs/manyRuns.ts';
@@ -21,7 +21,7 @@ export function MoreSeeds({ inquiry }: { readonly inquiry: Experiment }) {
   return (
     <p className={styles.more} data-no-picture>
       <Button onClick={playFullSeeds}>{t('runs.moreSeeds', { seeds: fullSeeds })}</Button>
-      {t('runs.moreSeedsCost', { runs: formatWhole(runs), time })}
+      {t('runs.moreSeedsCost', { runs: formatInteger(runs), time })}
     </p>
   );
 }

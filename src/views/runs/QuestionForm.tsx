@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import { planExperiment, isAnswered } from '../../analysis/experiments/Experiment.ts';
 import { runCount, SEED_MAX, SEEDS_MAX, type Question } from '../../formats/questions/Question.ts';
@@ -19,10 +19,10 @@ import { Button } from '../../ui/Button.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
 import { CaseFields } from './CaseFields.tsx';
 import { ChoiceFields } from './ChoiceFields.tsx';
-import { DemandFields } from './DemandFields.tsx';
+import { RequirementFields } from './RequirementFields.tsx';
 import { NumberInput, Part, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
-import { sayError } from './sayRun.ts';
+import { sayError } from './describeRun.ts';
 import { SiteFields } from './SiteFields.tsx';
 
 const USUAL_SEEDS = [20, 100, 1_000];
@@ -47,7 +47,7 @@ export function QuestionForm({ question }: FieldsProps) {
             <CaseFields question={question} />
             <SiteFields question={question} />
             <SeedFields question={question} />
-            <DemandFields question={question} />
+            <RequirementFields question={question} />
           </>
         )}
       </div>
@@ -148,7 +148,7 @@ function RunButton({ question }: FieldsProps) {
   const problem = refusal ?? error;
   const isEmpty = runs === 0 && question.worst === 0;
   const whyNot = refusal ? sayError(refusal, question) : isEmpty ? t('runs.nothingHappens') : null;
-  const begin = runs === 0 ? t('runs.runSearch') : t('runs.run', { runs: formatWhole(runs) });
+  const begin = runs === 0 ? t('runs.runSearch') : t('runs.run', { runs: formatInteger(runs) });
   const all = inquiry === null ? 0 : runCount(inquiry.many.question);
   const done = inquiry?.many.done ?? 0;
   return (

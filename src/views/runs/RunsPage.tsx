@@ -1,12 +1,12 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { chooseRunFile } from '../../files/openJson.ts';
 import { linkOfQuestion, saveQuestionFile } from '../../files/sharedQuestions.ts';
 import { useT } from '../../i18n/useT.ts';
 import { runsPlayed } from '../../analysis/experiments/Experiment.ts';
 import type { Question } from '../../formats/questions/Question.ts';
-import { inquiryRows } from '../../analysis/experiments/runRows.ts';
-import { order } from '../../store/actions.ts';
+import { experimentRows } from '../../analysis/experiments/runRows.ts';
+import { requestOrNotify } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
@@ -17,7 +17,7 @@ import { SaveChart } from '../SaveChart.tsx';
 import { Answer } from './Answer.tsx';
 import { QuestionForm } from './QuestionForm.tsx';
 import styles from './Runs.module.css';
-import { captionOf, sayDeployment } from './sayQuestion.ts';
+import { captionOf, describeDeployment } from './describeQuestion.ts';
 import { Topics } from './Topics.tsx';
 
 /** The Many runs page: the question on the left and its results on the right. */
@@ -34,10 +34,10 @@ function OpenPage({ question }: { readonly question: Question }) {
   const t = useT();
   const inquiry = useManyRuns((state) => state.inquiry);
   const answer = useRef<HTMLDivElement>(null);
-  useStillRun();
+  usePausedRun();
   const bar = (
     <>
-      <span className={styles.deployment}>{sayDeployment(t, question)}</span>
+      <span className={styles.deployment}>{describeDeployment(t, question)}</span>
       <Played />
       <Button onClick={() => void copyLink(question, t('runs.linkTooLong'))}>
         {t('runs.copyLink')}
@@ -49,7 +49,7 @@ function OpenPage({ question }: { readonly question: Question }) {
           name="many-runs"
           title={t('runs.answer')}
           chart={answer}
-          rows={() => inquiryRows(inquiry)}
+          rows={() => experimentRows(inquiry)}
           caption={captionOf(t, inquiry.many.question)}
         />
       )}
@@ -76,18 +76,18 @@ function OpenPage({ question }: { readonly question: Question }) {
  * Pauses the open run while it is hidden, so that it does not slow down the other runs and stays
  * where the user left it.
  */
-function useStillRun(): void {
+function usePausedRun(): void {
   const isPlaying = useRun((run) => run.transport.playing);
   const wasStopped = useRef(false);
   useEffect(() => {
     if (!isPlaying) return;
     wasStopped.current = true;
-    void order('transport.pause', null);
+    void requestOrNotify('transport.pause', null);
   }, [isPlaying]);
   useEffect(() => {
     const stopped = wasStopped;
     return () => {
-      if (stopped.current) void order('transport.play', null);
+      if (stopped.current) void requestOrNotify('transport.play', null);
     };
   }, []);
 }
@@ -98,7 +98,9 @@ function Played() {
   const seconds = useManyRuns(({ elapsedMs }) => Math.round(elapsedMs / 1_000));
   return (
     runs > 0 && (
-      <span className={styles.quiet}>{t('runs.played', { runs: formatWhole(runs), seconds })}</span>
+      <span className={styles.quiet}>
+        {t('runs.played', { runs: formatInteger(runs), seconds })}
+      </span>
     )
   );
 }

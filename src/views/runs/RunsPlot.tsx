@@ -7,10 +7,10 @@ import {
   type DotsFrame,
 } from '../../charts/dots/layoutDots.ts';
 import { useT } from '../../i18n/useT.ts';
-import { METRICS, spreadOf, type MetricName } from '../../formats/questions/metrics.ts';
+import { METRICS, distributionOf, type MetricName } from '../../formats/questions/metrics.ts';
 import type { PlayedRun } from '../../analysis/experiments/ManyRuns.ts';
 import styles from './Answer.module.css';
-import { sayRun } from './sayRun.ts';
+import { describeRun } from './describeRun.ts';
 
 interface RunsPlotProps {
   readonly label: string;
@@ -35,7 +35,7 @@ export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }:
   const values = runs.map(({ figures }) => METRICS[figure].of(figures));
   const isBar = METRICS[figure].unit === 'runs';
   const dots = isBar ? [] : layoutDots(values, frame);
-  const { median, some } = spreadOf(values);
+  const { median, some } = distributionOf(values);
   const at = runs.findIndex(({ seed }) => seed === picked?.seed);
   const pick = (index: number): void => {
     const run = runs[Math.max(0, Math.min(runs.length - 1, index))];
@@ -68,7 +68,7 @@ export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }:
       aria-valuenow={Math.max(1, at + 1)}
       aria-valuetext={
         picked
-          ? `${t('runs.runSeed', { seed: picked.seed })}: ${sayRun(t, picked.figures)}`
+          ? `${t('runs.runSeed', { seed: picked.seed })}: ${describeRun(t, picked.figures)}`
           : undefined
       }
       onClick={onClick}

@@ -13,8 +13,14 @@ import { editQuestion, openWholeRun, playQuestion } from '../../store/runs/manyR
 import { Button } from '../../ui/Button.tsx';
 import { SaveChart } from '../SaveChart.tsx';
 import styles from './Answer.module.css';
-import { captionOf, sayChoice, sayRow, saySpread, saySpreadInline } from './sayQuestion.ts';
-import { sayReason } from './sayRun.ts';
+import {
+  captionOf,
+  sayChoice,
+  sayRow,
+  formatDistribution,
+  formatDistributionInline,
+} from './describeQuestion.ts';
+import { describeLossReason } from './describeRun.ts';
 
 interface WorstListProps {
   readonly search: WorstSearch;
@@ -58,7 +64,7 @@ export function WorstList({ search, question }: WorstListProps) {
           return (
             <li key={index}>
               <Loss name={row} losses={finding} top={top} />
-              <span className={styles.quiet}>{sayReason(finding.middle.figures)}</span>
+              <span className={styles.quiet}>{describeLossReason(finding.middle.figures)}</span>
               <span className={styles.buttons} data-no-picture>
                 <Button
                   aria-label={t('runs.worstOpenRow', { row })}
@@ -102,13 +108,13 @@ function Loss({
   readonly top: number;
 }) {
   const t = useT();
-  const [median, range] = saySpread(t, 'lost', lost);
+  const [median, range] = formatDistribution(t, 'lost', lost);
   return (
     <>
       <span>
         {name}
         {atRisk.most > 0 &&
-          ` · ${t('runs.worstAtRisk', { atRisk: saySpreadInline(t, 'atRisk', atRisk) })}`}
+          ` · ${t('runs.worstAtRisk', { atRisk: formatDistributionInline(t, 'atRisk', atRisk) })}`}
       </span>
       <div className={styles.bar}>
         <i style={{ width: `${(100 * lost.median) / top}%` }} />

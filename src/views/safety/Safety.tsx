@@ -1,33 +1,33 @@
 import { useT, type T } from '../../i18n/useT.ts';
-import type { Risk, Survey } from '../../protocol/Survey.ts';
+import type { DomainFailureResult, ResilienceReport } from '../../protocol/ResilienceReport.ts';
 import { giveTogether } from '../../store/actions.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { sayRisk, sayRow, sayVerdict } from '../surveyWords.ts';
-import { TriedColumn, TriedNote } from '../TriedColumn.tsx';
-import { TriedRows, type TriedRow } from '../TriedRows.tsx';
+import { sayRisk, describeRow, describeVerdict } from '../surveyWords.ts';
+import { WhatIfColumn, TriedNote } from '../WhatIfColumn.tsx';
+import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
 
 /** Shows the effect of losing each node, machine and site, worst first. */
 export function Safety() {
   const t = useT();
   const survey = useRun((run) => run.survey);
   if (survey === null) return null;
-  const sentence = survey === 'asked' ? t('safety.trying') : sayVerdict(survey, nameOf, t);
+  const sentence = survey === 'asked' ? t('safety.trying') : describeVerdict(survey, nameOf, t);
   return (
-    <TriedColumn title={t('safety.tab')} sentence={sentence}>
+    <WhatIfColumn title={t('safety.tab')} sentence={sentence}>
       {survey !== 'asked' && survey.isServed && <Losses survey={survey} />}
-    </TriedColumn>
+    </WhatIfColumn>
   );
 }
 
-function Losses({ survey }: { readonly survey: Survey }) {
+function Losses({ survey }: { readonly survey: ResilienceReport }) {
   const t = useT();
   const { risks, watchedUs } = survey;
   return (
     <>
       <TriedNote>{t('safety.once')}</TriedNote>
-      <TriedRows
+      <WhatIfRows
         rows={risks.filter(isFelt).map((risk) => feltRow(risk, t))}
         rest={risks.filter((risk) => !isFelt(risk)).map((risk) => harmlessRow(risk, t))}
         restTitle={t('safety.harmless')}
@@ -38,17 +38,17 @@ function Losses({ survey }: { readonly survey: Survey }) {
   );
 }
 
-function isFelt({ outages, costs, endangers }: Risk): boolean {
+function isFelt({ outages, costs, endangers }: DomainFailureResult): boolean {
   return outages.length > 0 || costs + endangers > 0;
 }
 
-function harmlessRow(risk: Risk, t: T): TriedRow {
-  return { name: sayRow(risk.place, nameOf, t), future: risk, outcome: t('safety.served') };
+function harmlessRow(risk: DomainFailureResult, t: T): WhatIfRow {
+  return { name: describeRow(risk.place, nameOf, t), future: risk, outcome: t('safety.served') };
 }
 
-function feltRow(risk: Risk, t: T): TriedRow {
+function feltRow(risk: DomainFailureResult, t: T): WhatIfRow {
   return {
-    name: sayRow(risk.place, nameOf, t),
+    name: describeRow(risk.place, nameOf, t),
     future: risk,
     outcome: sayRisk(risk, t),
     isBad: risk.unserved > 0,

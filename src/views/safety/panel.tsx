@@ -1,8 +1,8 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 import { showSafety } from '../../store/story/showSafety.ts';
 
-const Safety = later(() => import('./Safety.tsx').then((part) => part.Safety));
+const Safety = lazyComponent(() => import('./Safety.tsx').then((part) => part.Safety));
 
 export const panel: Panel = {
   name: 'safety',

@@ -4,7 +4,7 @@ import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { useFirstRows } from '../useFirstRows.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import styles from './Comparison.module.css';
 
 const NONE: readonly SentinelView[] = [];
@@ -17,7 +17,7 @@ export function Comparison() {
   const t = useT();
   const nameOf = useNameOf();
   const all = useRun((run) => run.summary?.sentinels) ?? NONE;
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   const selected = useSelection((selection) => selection.node ?? -1);
   const cards = useRun((run) => run.summary?.nodes);
   const isChosen = ({ master }: SentinelView): boolean =>

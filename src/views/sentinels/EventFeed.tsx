@@ -1,6 +1,6 @@
 import { memo, useEffect, useMemo, useRef } from 'react';
 import { formatClock } from '../../charts/time/formatTime.ts';
-import { eventAtMoment } from '../../charts/timeline/eventAtMoment.ts';
+import { eventAtTime } from '../../charts/timeline/eventAtTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { EVENT_WORDS } from '../../i18n/sentinel/eventWords.table.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
@@ -26,7 +26,7 @@ export function EventFeed({ sentinel }: { readonly sentinel: number | null }) {
   const nameOf = useNameOf();
   const told = usePicked(useMemo(() => toldBy(sentinel), [sentinel]));
   const events = useMemo(() => told.slice(-EVENTS_MAX), [told]);
-  const newestAt = useRun(({ transport }) => eventAtMoment(events, transport.nowUs));
+  const newestAt = useRun(({ transport }) => eventAtTime(events, transport.nowUs));
   const chosen = useSelection((selection) => selection.event);
   const now = useRef<HTMLLIElement>(null);
   const isFollowed = useIsSeen(now);

@@ -1,8 +1,8 @@
 import { isSentinel } from '../../protocol/deployment.ts';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const Sentinels = later(() => import('./Sentinels.tsx').then((part) => part.Sentinels));
+const Sentinels = lazyComponent(() => import('./Sentinels.tsx').then((part) => part.Sentinels));
 
 export const panel: Panel = {
   name: 'sentinels',

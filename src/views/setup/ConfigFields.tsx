@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import { giveTyped } from '../../files/givenTexts.ts';
+import { importFieldText } from '../../files/importedTexts.ts';
 import { differencesOf, type NamedConf } from '../../formats/texts/gather.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { NumberField } from '../../ui/NumberField.tsx';
@@ -33,7 +33,7 @@ export function ConfigFields({ mode, config, confs, onChange }: AllConfigProps) 
         spellCheck={false}
         aria-label={t('setup.conf')}
         placeholder={t('setup.conf')}
-        onChange={(event) => void giveTyped('settings', event.target.value)}
+        onChange={(event) => void importFieldText('settings', event.target.value)}
       />
       <output className={styles.taken}>
         {confs.map(({ source, conf }) => (

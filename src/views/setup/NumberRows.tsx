@@ -1,4 +1,4 @@
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { isNumberIn } from '../../ui/isNumberIn.ts';
 import { NumberField } from '../../ui/NumberField.tsx';
@@ -41,5 +41,5 @@ function noteOn({ name, min, max }: NumberRow, form: SetupForm, t: T): string {
   const { needed, spare } = votesOf(form);
   if (name === 'sentinels' && isNumberIn(form.numbers.sentinels, min, max))
     return t('setup.votes', { needed, count: spare });
-  return DIRECTIVES[name] ?? t('setup.range', { min, max: formatWhole(max) });
+  return DIRECTIVES[name] ?? t('setup.range', { min, max: formatInteger(max) });
 }

@@ -2,7 +2,7 @@ import { useRef, type ChangeEvent } from 'react';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { dropFiles } from '../../files/droppedFile.ts';
-import { giveTyped } from '../../files/givenTexts.ts';
+import { importFieldText } from '../../files/importedTexts.ts';
 import type { parseReplay, ParsedReplay, ReplayProblem } from '../../formats/replay/parseReplay.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './ReplayField.module.css';
@@ -38,7 +38,7 @@ export function ReplayField({ parsed, hasReplay, isCluster, onRemove }: ReplayFi
         spellCheck={false}
         aria-label={t('setup.replayPaste')}
         placeholder={'SET user:1 hello\n1339518083.107412 [0 127.0.0.1:60866] "get" "user:1"'}
-        onChange={(event) => void giveTyped('traffic', event.target.value)}
+        onChange={(event) => void importFieldText('traffic', event.target.value)}
       />
       <div className={styles.row}>
         {/* The native button is labelled in the browser's language, not the page's. */}

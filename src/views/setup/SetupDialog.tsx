@@ -4,7 +4,7 @@ import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { openRun } from '../../store/actions.ts';
 import { countSetup } from '../../formats/setup/countSetup.ts';
-import { forgetGathered, keepGathered, useGathered } from '../../files/givenTexts.ts';
+import { forgetGathered, keepGathered, useGathered } from '../../files/importedTexts.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { parseReplay } from '../../formats/replay/parseReplay.ts';
 import { useRun } from '../../store/run.ts';

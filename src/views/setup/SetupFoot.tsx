@@ -1,4 +1,4 @@
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { holdsData } from '../../protocol/deployment.ts';
@@ -72,7 +72,7 @@ export function SetupFoot(props: FootProps) {
 }
 
 /** Redis's default. */
-const PATIENT = { 'cluster-node-timeout': '15000' };
+const DEFAULT_TIMEOUT = { 'cluster-node-timeout': '15000' };
 
 function Warnings({
   form,
@@ -86,7 +86,7 @@ function Warnings({
         <p key={warning} className={styles.warning}>
           {t(`setup.${warning}`)}{' '}
           {warning === 'warnGossip' && (
-            <Button onClick={() => onChange({ config: { ...form.config, ...PATIENT } })}>
+            <Button onClick={() => onChange({ config: { ...form.config, ...DEFAULT_TIMEOUT } })}>
               {t('setup.takeDefault')}
             </Button>
           )}
@@ -94,7 +94,7 @@ function Warnings({
       ))}
       {isRight && form.isCold && canSettle(form) && isColdSlow(form) && (
         <p className={styles.warning}>
-          {t('setup.warnCold', { links: formatWhole(linksOf(form)) })}
+          {t('setup.warnCold', { links: formatInteger(linksOf(form)) })}
         </p>
       )}
     </>

@@ -1,6 +1,6 @@
 import { useT, type T } from '../../i18n/useT.ts';
 import { CLIENT_LIBRARIES, type MachineName } from '../../protocol/RunSetup.ts';
-import { takeBack } from '../../files/givenTexts.ts';
+import { discardImported } from '../../files/importedTexts.ts';
 import type { parseReplay } from '../../formats/replay/parseReplay.ts';
 import type { Gathered } from '../../formats/texts/gather.ts';
 import { Fold } from '../../ui/Fold.tsx';
@@ -10,11 +10,11 @@ import { TIMEOUT_ROW } from './configRows.ts';
 import { ReplayField } from './ReplayField.tsx';
 import { ModeChoice } from './ModeChoice.tsx';
 import { NumberRows } from './NumberRows.tsx';
-import { Sayings } from './Sayings.tsx';
+import { TextFeedbackList } from './TextFeedbackList.tsx';
 import styles from './SetupDialog.module.css';
 import { canSettle, configOf, rowsOf, type SetupForm } from './setupForm.ts';
 import { NETWORK_ROWS, START_ROWS, WORKLOAD_ROWS } from './setupRows.ts';
-import { OwnCluster, WatchedFile } from './WatchedFile.tsx';
+import { OwnCluster, SentinelConfSummary } from './WatchedFile.tsx';
 
 const MACHINES: readonly MachineName[] = ['typical', 'recorded', 'contended', 'free'];
 
@@ -42,17 +42,17 @@ export function SetupParts(props: SetupPartsProps) {
   const setConfig = (config: SetupForm['config']) => onChange({ config });
   return (
     <>
-      <Sayings sayings={gathered.sayings} />
+      <TextFeedbackList sayings={gathered.sayings} />
       <ModeChoice form={form} onChange={(chosen) => onChange({ mode: chosen })} />
       {gathered.watched && (mode === 'sentinel' || form.file === null) && (
-        <WatchedFile
+        <SentinelConfSummary
           form={form}
           conf={gathered.watched.conf}
-          onRemove={() => takeBack('watched')}
+          onRemove={() => discardImported('watched')}
         />
       )}
       {form.nodes && mode === 'cluster' && (
-        <OwnCluster nodes={form.nodes} onRemove={() => takeBack('nodes')} />
+        <OwnCluster nodes={form.nodes} onRemove={() => discardImported('nodes')} />
       )}
       <NumberRows rows={rowsOf(form)} form={form} onChange={onChange} />
       {mode === 'cluster' && (
@@ -96,7 +96,7 @@ export function SetupParts(props: SetupPartsProps) {
           hasReplay={form.replay !== null}
           isCluster={mode === 'cluster'}
           onRemove={() => {
-            takeBack('traffic');
+            discardImported('traffic');
             onReplay(null, false);
           }}
         />

@@ -17,7 +17,7 @@ interface WatchedFileProps {
  * Shows an imported sentinel.conf: what its Sentinels will monitor in the run, and how each line
  * was treated.
  */
-export function WatchedFile({ form, conf, onRemove }: WatchedFileProps) {
+export function SentinelConfSummary({ form, conf, onRemove }: WatchedFileProps) {
   const t = useT();
   const { file } = form;
   const places = new Map(file === null ? [] : runOfFile(setupOf(form), file).places);

@@ -11,7 +11,7 @@ import {
 } from '../../protocol/RunSetup.ts';
 import type { CountedSetup, SentinelCounts, TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
-import { USUAL_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
+import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
 import { inSites, siteCount } from '../../store/sites.ts';
 import type { NodeLine } from '../../formats/texts/clusterNodes/NodeLine.ts';
 import { runOfNodes, type RunOfNodes } from '../../formats/texts/clusterNodes/runOfNodes.ts';
@@ -50,14 +50,14 @@ export interface SetupForm {
 /**
  * The counts that the form shows when the user switches to a different mode from the open run's.
  */
-const USUAL_SENTINELS: SentinelCounts = {
+const DEFAULT_SENTINELS: SentinelCounts = {
   count: 3,
   quorum: 2,
   downAfterMs: 2_000,
   knowReplicas: true,
 };
-const USUAL = { masters: 3, replicas: 1, copies: 2 } as const;
-const USUAL_TIMEOUT = { 'cluster-node-timeout': '2000' } as const;
+const DEFAULT_COUNTS = { masters: 3, replicas: 1, copies: 2 } as const;
+const DEFAULT_TIMEOUT = { 'cluster-node-timeout': '2000' } as const;
 /** Redis's defaults. */
 export const DOWN_AFTER_MS = 30_000;
 export const FAILOVER_TIMEOUT_MS = 180_000;
@@ -68,7 +68,7 @@ export function formOf(setup: CountedSetup): SetupForm {
   return {
     mode,
     hasShards: mode !== 'cluster' && topology.masters > 1,
-    knowReplicas: (topology.sentinels ?? USUAL_SENTINELS).knowReplicas === true,
+    knowReplicas: (topology.sentinels ?? DEFAULT_SENTINELS).knowReplicas === true,
     file: null,
     nodes: null,
     sites: network.sites ?? null,
@@ -81,7 +81,7 @@ export function formOf(setup: CountedSetup): SetupForm {
       bandwidth: String(Math.round(network.bandwidthBps / 1_000_000)),
       clientLatency: String(network.clientLatencyUs / 1_000),
       sites: String(siteCount(network.sites ?? null)),
-      siteLatency: String((network.sites?.latencyUs ?? USUAL_SITE_LATENCY_US) / 500),
+      siteLatency: String((network.sites?.latencyUs ?? DEFAULT_SITE_LATENCY_US) / 500),
       clients: String(workload.clients),
       rate: String(workload.ratePerSecond),
       keySpace: String(workload.keySpace),
@@ -91,7 +91,7 @@ export function formOf(setup: CountedSetup): SetupForm {
       timeout: String(workload.timeoutMs ?? 0),
       wait: String(workload.waitMs ?? 0),
     },
-    config: { ...REDIS_DEFAULTS, ...(mode === 'cluster' ? {} : USUAL_TIMEOUT), ...setup.config },
+    config: { ...REDIS_DEFAULTS, ...(mode === 'cluster' ? {} : DEFAULT_TIMEOUT), ...setup.config },
     isStrangers: topology.start === 'strangers',
     isCold: setup.settled === undefined,
     machine: setup.machine,
@@ -108,12 +108,12 @@ function modeOf({ mode, sentinels }: TopologySetup): Mode {
 }
 
 function numbersOf(topology: TopologySetup, mode: Mode) {
-  const { masters, replicasPerMaster, emptyNodes, sentinels = USUAL_SENTINELS } = topology;
+  const { masters, replicasPerMaster, emptyNodes, sentinels = DEFAULT_SENTINELS } = topology;
   const isCluster = mode === 'cluster';
   return {
-    masters: String(isCluster || masters > 1 ? masters : USUAL.masters),
-    replicas: String(isCluster ? replicasPerMaster : USUAL.replicas),
-    copies: String(isCluster ? USUAL.copies : replicasPerMaster),
+    masters: String(isCluster || masters > 1 ? masters : DEFAULT_COUNTS.masters),
+    replicas: String(isCluster ? replicasPerMaster : DEFAULT_COUNTS.replicas),
+    copies: String(isCluster ? DEFAULT_COUNTS.copies : replicasPerMaster),
     emptyNodes: String(emptyNodes),
     sentinels: String(sentinels.count),
     quorum: String(sentinels.quorum),

@@ -2,7 +2,7 @@
  * Finds a form's errors and the limitations of its deployment, which are both shown before the run
  * starts.
  */
-import { drownsInGossip } from '../../base/drownsInGossip.ts';
+import { hasExcessiveGossip } from '../../base/hasExcessiveGossip.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import { isNumberIn } from '../../ui/isNumberIn.ts';
 import { configRows, type Directive } from './configRows.ts';
@@ -69,9 +69,9 @@ export function warningsOf(form: SetupForm): readonly SetupWarning[] {
   return warnings.filter(([, isSo]) => isSo).map(([warning]) => warning);
 }
 
-type Judged = readonly (readonly [SetupWarning, boolean])[];
+type WarningChecks = readonly (readonly [SetupWarning, boolean])[];
 
-function clusterWarnings(form: SetupForm): Judged {
+function clusterWarnings(form: SetupForm): WarningChecks {
   const { numbers, config } = form;
   const timeoutMs = Number(config['cluster-node-timeout']);
   const masters = Number(numbers.masters);
@@ -79,7 +79,7 @@ function clusterWarnings(form: SetupForm): Judged {
     ['warnOne', masters === 1],
     ['warnTwo', masters === 2],
     ['warnSmallTimeout', timeoutMs < 500],
-    ['warnGossip', drownsInGossip(clusterSize(form), timeoutMs)],
+    ['warnGossip', hasExcessiveGossip(clusterSize(form), timeoutMs)],
   ];
 }
 
@@ -87,7 +87,7 @@ function clusterWarnings(form: SetupForm): Judged {
  * An election needs a majority of all known Sentinels. The quorum only decides that the master is
  * down.
  */
-function sentinelWarnings({ numbers }: SetupForm): Judged {
+function sentinelWarnings({ numbers }: SetupForm): WarningChecks {
   const count = Number(numbers.sentinels);
   const quorum = Number(numbers.quorum);
   return [

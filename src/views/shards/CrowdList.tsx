@@ -2,9 +2,16 @@ import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { SENTINELS_MAX } from '../../protocol/limits.ts';
-import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
+import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
 import styles from './CrowdList.module.css';
-import { Candidates, LastReplaced, NeedsYou, Out, SelectedShard, Sites } from './CrowdSections.tsx';
+import {
+  Candidates,
+  LastReplaced,
+  NeedsAttention,
+  Out,
+  SelectedShard,
+  Sites,
+} from './CrowdSections.tsx';
 import { Found } from './Found.tsx';
 import { AddServer, ClusterLine, Sentinels } from './ShardsView.tsx';
 import list from './ShardsView.module.css';
@@ -12,7 +19,7 @@ import list from './ShardsView.module.css';
 /** The node list of a large run: a search field, and a few rows of each kind of abnormal node. */
 export function CrowdList() {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useStanding()];
+  const [crowd, standing] = [useCrowd(), useClusterStatus()];
   const [text, setText] = useState('');
   if (crowd === null || standing === null) return null;
   const sentinels = crowd.cards.filter(isSentinel).map(({ index }) => index);
@@ -37,7 +44,7 @@ export function CrowdList() {
         }}
       />
       {text.trim() !== '' && <Found crowd={crowd} text={text} />}
-      <NeedsYou {...now} />
+      <NeedsAttention {...now} />
       {crowd.by !== 'none' && <Sites {...now} />}
       <Candidates {...now} />
       <LastReplaced {...now} />

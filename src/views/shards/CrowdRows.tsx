@@ -1,6 +1,6 @@
 /** The sections and rows of a large cluster's node list. */
 import type { ReactNode } from 'react';
-import { tintOf, type Crowd } from '../../charts/crowd/groupCrowd.ts';
+import { tintOf, type LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel, nameAt } from '../../protocol/deployment.ts';
@@ -33,7 +33,7 @@ export function Section({ title, count = 0, tone, children }: SectionProps) {
 }
 
 interface NodesProps {
-  readonly crowd: Crowd;
+  readonly crowd: LargeCluster;
   readonly nodes: readonly number[];
   readonly noteOf: (node: number) => ReactNode;
   readonly tone?: Tone;
@@ -64,7 +64,7 @@ export function NodeRows({ crowd, nodes, noteOf, tone, rowsMax = ROWS_MAX }: Nod
 }
 
 interface RowProps {
-  readonly crowd: Crowd;
+  readonly crowd: LargeCluster;
   readonly node: number;
   readonly children: ReactNode;
 }

@@ -1,8 +1,8 @@
 /** The sections of a large cluster's node list. Empty sections are omitted. */
 import { nodesMarked } from '../../charts/crowd/exceptions.ts';
-import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import { membersOf } from '../../charts/crowd/lensLayout.ts';
-import { NodeMark, type Standing } from '../../charts/crowd/Standing.ts';
+import { NodeMark, type ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
 import { useT } from '../../i18n/useT.ts';
 import { ElectionPhase, ProcessState } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -12,7 +12,7 @@ import { runStore, useRun } from '../../store/run.ts';
 import { selectGroup, useSelection } from '../../store/selection.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { saySiteTrouble, siteOfGroup } from '../crowd/saySite.ts';
+import { describeSiteTrouble, siteOfGroup } from '../crowd/describeSite.ts';
 import { siteName } from '../crowd/siteName.ts';
 import { usePicked } from '../usePicked.ts';
 import styles from './CrowdList.module.css';
@@ -21,12 +21,12 @@ import { liveFact, stateText } from './ShardsView.tsx';
 import list from './ShardsView.module.css';
 
 interface Now {
-  readonly crowd: Crowd;
-  readonly standing: Standing;
+  readonly crowd: LargeCluster;
+  readonly standing: ClusterStatus;
 }
 
 /** Always shown, because it is also useful to know that nothing needs attention. */
-export function NeedsYou({ crowd, standing }: Now) {
+export function NeedsAttention({ crowd, standing }: Now) {
   const t = useT();
   const reasons = new Map(
     standing.shards.flatMap(({ master, reason }) => (reason === null ? [] : [[master, reason]])),
@@ -65,7 +65,7 @@ export function Sites({ crowd, standing }: Now) {
     <Section title={t(crowd.by === 'site' ? 'crowd.sites' : 'crowd.subnets')}>
       <ul>
         {crowd.sites.map((site) => {
-          const trouble = saySiteTrouble(t, site, standing);
+          const trouble = describeSiteTrouble(t, site, standing);
           return (
             <li key={site.index}>
               <button

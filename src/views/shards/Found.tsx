@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react';
 import { findNodes, slotIn } from '../../charts/crowd/findNodes.ts';
-import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
-import { want } from '../../store/link/wants.ts';
+import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import styles from './CrowdList.module.css';
 import { NodeRows, Section } from './CrowdRows.tsx';
 
 const ROWS_MAX = 8;
 
 /** Lists the nodes that match a search. */
-export function Found({ crowd, text }: { readonly crowd: Crowd; readonly text: string }) {
+export function Found({ crowd, text }: { readonly crowd: LargeCluster; readonly text: string }) {
   const t = useT();
   const slot = crowd.isCluster ? slotIn(text) : -1;
   const owner = useOwner(slot);
@@ -36,7 +36,7 @@ export function Found({ crowd, text }: { readonly crowd: Crowd; readonly text: s
 function useOwner(slot: number): number {
   const [known, setKnown] = useState({ slot: -1, owner: -1 });
   const isSlot = slot >= 0;
-  useEffect(() => (isSlot ? want({ slots: true }) : undefined), [isSlot]);
+  useEffect(() => (isSlot ? subscribeToSections({ slots: true }) : undefined), [isSlot]);
   useEffect(() => {
     let last = -1;
     return onFrame((frame) => {

@@ -1,10 +1,10 @@
 import { Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { formatCount, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatCount, formatInteger } from '../../charts/formatQuantity.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import { useT } from '../../i18n/useT.ts';
 import { FrameHeader, NodeField, NodeRole, ProcessState, ReplLink } from '../../protocol/Frame.ts';
-import type { ShardCard } from '../../protocol/Summary.ts';
+import type { ShardSummary } from '../../protocol/Summary.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { addSentinel, addServer } from '../../store/addServer.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
@@ -25,7 +25,7 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import { scrollInto } from '../../ui/scrollInto.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import styles from './ShardsView.module.css';
-import { sayBytes } from '../sayBytes.ts';
+import { describeBytes } from '../describeBytes.ts';
 import { shownLag } from '../lagSamples.ts';
 
 /**
@@ -66,7 +66,9 @@ export function ClusterLine() {
         everyMs={500}
         read={() =>
           t('shards.messages', {
-            count: formatWhole(frames.latest?.header[FrameHeader.messagesPerSecond] ?? 0) as never,
+            count: formatInteger(
+              frames.latest?.header[FrameHeader.messagesPerSecond] ?? 0,
+            ) as never,
           })
         }
       />
@@ -107,7 +109,7 @@ function Add({ label, why, onAdd }: AddProps) {
   );
 }
 
-function ShardRow({ shard }: { readonly shard: ShardCard }) {
+function ShardRow({ shard }: { readonly shard: ShardSummary }) {
   const t = useT();
   const facts = useNodeFacts();
   const isOk = useRun((run) => run.summary?.clients.shardOk[shard.index] ?? -1);
@@ -272,7 +274,7 @@ export function liveFact(t: ReturnType<typeof useT>, node: number): string {
   if (link !== ReplLink.connected) return t('shards.noLink');
   return shownLag(node) === 0
     ? t('stage.upToDate')
-    : t('shards.lag', { bytes: sayBytes(t, shownLag(node)) });
+    : t('shards.lag', { bytes: describeBytes(t, shownLag(node)) });
 }
 
 export function stateText(t: ReturnType<typeof useT>, state: number): string {

@@ -1,9 +1,9 @@
 import type { Panel } from '../Panel.ts';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { BySize } from '../BySize.tsx';
 import { ShardsView } from './ShardsView.tsx';
 
-const CrowdList = later(() => import('./CrowdList.tsx').then((part) => part.CrowdList));
+const CrowdList = lazyComponent(() => import('./CrowdList.tsx').then((part) => part.CrowdList));
 
 export const panel: Panel = {
   name: 'shards',

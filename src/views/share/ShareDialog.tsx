@@ -9,10 +9,10 @@ import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 import styles from './ShareDialog.module.css';
 import {
-  letGo,
-  momentOf,
+  resumeAfterSharing,
+  startTimeOf,
   shareFrom,
-  standStill,
+  pauseForSharing,
   STARTS,
   type Shared,
   type Start,
@@ -45,11 +45,11 @@ function ShareBody() {
   const [title, setTitle] = useState('');
   const [nowUs, setNowUs] = useState(0);
   useEffect(() => {
-    void standStill().then((standsUs) => {
+    void pauseForSharing().then((standsUs) => {
       setNowUs(standsUs);
-      setStart(momentOf('fault', standsUs) === null ? 'now' : 'fault');
+      setStart(startTimeOf('fault', standsUs) === null ? 'now' : 'fault');
     });
-    return letGo;
+    return resumeAfterSharing;
   }, []);
   useEffect(() => {
     if (start === null) return;
@@ -104,7 +104,7 @@ function Starts({ start, onChange, nowUs }: StartsProps) {
             type="radio"
             name="share-start"
             checked={start === one}
-            disabled={momentOf(one, nowUs) === null}
+            disabled={startTimeOf(one, nowUs) === null}
             onChange={() => onChange(one)}
           />
           {t(`share.start_${one}`)}

@@ -4,7 +4,7 @@
  */
 import type { RequestError } from '../../protocol/messages.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import { order } from '../../store/actions.ts';
+import { requestOrNotify } from '../../store/actions.ts';
 import { askHost } from '../../store/link/link.ts';
 import { oneAtATime } from '../../store/oneAtATime.ts';
 import { runStore } from '../../store/run.ts';
@@ -26,14 +26,14 @@ export interface Shared {
 const BEFORE_US = 1_000_000;
 
 /** Returns the opening time for the first fault so far, or null if there has been none. */
-export function faultMoment(events: readonly TraceEvent[], nowUs: number): number | null {
+export function firstFaultUs(events: readonly TraceEvent[], nowUs: number): number | null {
   const fault = events.find(({ kind, atUs }) => kind.startsWith('fault.') && atUs <= nowUs);
   return fault === undefined ? null : Math.max(0, fault.atUs - BEFORE_US);
 }
 
 /** @returns null if the run has no such starting point */
-export function momentOf(start: Start, nowUs: number): number | null {
-  if (start === 'fault') return faultMoment(traceStore.getState().list.events, nowUs);
+export function startTimeOf(start: Start, nowUs: number): number | null {
+  if (start === 'fault') return firstFaultUs(traceStore.getState().list.events, nowUs);
   return start === 'now' ? nowUs : 0;
 }
 
@@ -54,7 +54,7 @@ const openRun = (): number => runStore.getState().generation;
  *
  * @returns the exact time, which the page's clock may not show yet
  */
-export function standStill(): Promise<number> {
+export function pauseForSharing(): Promise<number> {
   holders++;
   if (runStore.getState().transport.playing) interrupted = openRun();
   return inTurn(async () => {
@@ -65,12 +65,12 @@ export function standStill(): Promise<number> {
 }
 
 /** Resumes the run if it was playing, unless it has been paused for sharing again. */
-export function letGo(): void {
+export function resumeAfterSharing(): void {
   holders--;
   void inTurn(async () => {
     if (holders > 0 || interrupted !== openRun()) return;
     interrupted = 0;
-    await order('transport.play', null);
+    await requestOrNotify('transport.play', null);
   });
 }
 
@@ -87,7 +87,7 @@ export function shareFrom(
   return inTurn(async () => {
     if (!isWanted()) return null;
     const run = openRun();
-    const atUs = momentOf(start, nowUs) ?? nowUs;
+    const atUs = startTimeOf(start, nowUs) ?? nowUs;
     if (atUs !== nowUs) await askHost('transport.seek', { atUs });
     const [link, hash] = await Promise.all([askHost('run.link', null), askHost('run.hash', null)]);
     if (atUs !== nowUs && run === openRun()) await askHost('transport.seek', { atUs: nowUs });

@@ -1,4 +1,4 @@
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { NodeSummary } from '../../protocol/Summary.ts';
 import { markOf } from '../crowd/markOf.ts';
 import styles from './AskPicture.module.css';
 
@@ -23,7 +23,7 @@ const AIR = 5;
 const BEND = 12;
 
 /** A diagram of a client's ASK redirection, numbered like the messages beside it. */
-export function AskPicture({ at, to }: { readonly at: NodeCard; readonly to: NodeCard }) {
+export function AskPicture({ at, to }: { readonly at: NodeSummary; readonly to: NodeSummary }) {
   return (
     <svg className={styles.picture} viewBox="0 0 168 104" aria-hidden>
       <defs>
@@ -52,7 +52,7 @@ export function AskPicture({ at, to }: { readonly at: NodeCard; readonly to: Nod
   );
 }
 
-function Node({ card, disc: { x, y } }: { readonly card: NodeCard; readonly disc: Disc }) {
+function Node({ card, disc: { x, y } }: { readonly card: NodeSummary; readonly disc: Disc }) {
   return (
     <g style={{ ['--hue' as string]: `var(--shard-${markOf(card.shard).hue})` }}>
       <circle cx={x} cy={y} r={RADIUS} className={styles.node} />

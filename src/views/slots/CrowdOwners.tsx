@@ -1,8 +1,8 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { mastersThat, slotShares, unevenShards } from '../../charts/crowd/slotShares.ts';
-import { formatShare, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatPercent, formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
-import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
+import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import { SiteTable } from '../crowd/SiteTable.tsx';
 import { SlotLegend } from '../crowd/SlotLegend.tsx';
@@ -13,12 +13,12 @@ import { SlotLegend } from '../crowd/SlotLegend.tsx';
  */
 export function CrowdOwners() {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useStanding()];
+  const [crowd, standing] = [useCrowd(), useClusterStatus()];
   if (crowd === null || standing === null) return null;
   const { shards } = standing;
   const { usual, uneven } = unevenShards(shards);
   const slotsOf = (node: number): string =>
-    formatWhole(shards.find(({ master }) => master === node)?.slots ?? 0);
+    formatInteger(shards.find(({ master }) => master === node)?.slots ?? 0);
   return (
     <>
       <SiteTable
@@ -29,7 +29,7 @@ export function CrowdOwners() {
           const here = shards.filter(({ master }) => crowd.siteOf[master] === index);
           const { served } = slotShares(here);
           const masters = mastersThat('served', here).length;
-          return [masters, formatWhole(served), formatShare(served / SLOT_COUNT)];
+          return [masters, formatInteger(served), formatPercent(served / SLOT_COUNT)];
         }}
       />
       <p>{t('slots.stripes')}</p>

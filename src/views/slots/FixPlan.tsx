@@ -10,7 +10,7 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './FixPlan.module.css';
 import { fixSteps, type FixStep } from './fixSteps.ts';
 import { KeyRow } from './KeyRow.tsx';
-import { useForesight } from './useForesight.ts';
+import { useDryRun } from './useDryRun.ts';
 
 /** For a slot that is stuck in migration, shows what clients experience and what `fix` would do. */
 export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: number }) {
@@ -20,7 +20,7 @@ export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: 
   const known = nodes?.find(({ index }) => isRunningMaster(facts[index]));
   const argv = known === undefined ? [] : fixLine(known);
   const stamp = open.sides.map(({ node, keyCount }) => `${node}:${keyCount}`).join();
-  const foresight = useForesight(argv.join(' '), `${open.slot} ${stamp}`);
+  const foresight = useDryRun(argv.join(' '), `${open.slot} ${stamp}`);
   return (
     <>
       <Meanwhile open={open} />

@@ -1,4 +1,4 @@
-import { formatBytes, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { jobOf } from '../../store/console/backgroundJob.ts';
@@ -39,7 +39,7 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
         )}
         <span className={styles.note}>{t('slots.notMoved')}</span>
       </div>
-      <Price plan={plan} />
+      <MigrationCost plan={plan} />
       <div className={styles.actions}>
         <Button look="strong" whyNot={whyNot} onClick={() => void carryOut(plan)}>
           {t('slots.move', { count })}
@@ -56,7 +56,7 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
 }
 
 /** Shows the cost from a dry run, which is exact as long as nothing else changes. */
-function Price({ plan: { foresight, count } }: { readonly plan: Plan }) {
+function MigrationCost({ plan: { foresight, count } }: { readonly plan: Plan }) {
   const t = useT();
   if (count === 0 && foresight !== null) return null;
   if (foresight === null) return <p className={styles.trying}>{t('slots.trying')}</p>;
@@ -72,7 +72,7 @@ function Price({ plan: { foresight, count } }: { readonly plan: Plan }) {
       <dd>
         {t('slots.keysAndBytes', {
           count: keys,
-          keys: formatWhole(keys),
+          keys: formatInteger(keys),
           bytes: formatBytes(bytes),
         })}
       </dd>
@@ -85,7 +85,7 @@ function Price({ plan: { foresight, count } }: { readonly plan: Plan }) {
           : t('slots.redirected', {
               ...answers,
               count: answers.errors,
-              ok: formatWhole(answers.ok),
+              ok: formatInteger(answers.ok),
             })}
       </dd>
     </dl>

@@ -1,6 +1,6 @@
 import { Pause, Play, Skull, StepForward } from 'lucide-react';
 import { countTransfers } from '../../charts/slots/movePlan.ts';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { OperatorView } from '../../protocol/SlotMigration.ts';
@@ -32,7 +32,9 @@ export function MoveProgress({ operator }: { readonly operator: OperatorView }) 
             max={total}
             aria-label={t('slots.progress')}
           />
-          <span>{t('slots.doneOf', { done: formatWhole(done), total: formatWhole(total) })}</span>
+          <span>
+            {t('slots.doneOf', { done: formatInteger(done), total: formatInteger(total) })}
+          </span>
         </>
       )}
       <span className={styles.time}>{useTimeText(t, operator, total)}</span>

@@ -1,5 +1,5 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { formatShare, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatPercent, formatInteger } from '../../charts/formatQuantity.ts';
 import { slotChanges } from '../../charts/slots/movePlan.ts';
 import { rangeText } from '../../charts/slots/slotRanges.ts';
 import type { SlotOwner } from '../../charts/slots/slotRanges.ts';
@@ -9,7 +9,7 @@ import { selectNode, useSelection } from '../../store/selection.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../crowd/markOf.ts';
 import { useFirstRows } from '../useFirstRows.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import styles from './OwnerTable.module.css';
 import { useSlotTables } from './slotTable.ts';
 import type { Plan } from './usePlan.ts';
@@ -30,7 +30,7 @@ export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
   const newcomers = [...(changes?.keys() ?? [])]
     .filter((node) => !owners.some(({ owner }) => owner === node))
     .map((owner) => ({ owner, count: 0, runs: [] }));
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   const chosen = useSelection(({ node }) => nodes?.[node ?? -1]?.shard);
   // In a large cluster, list only the owners that the plan affects, or else the selected shard.
   const isListed = (one: SlotOwner): boolean =>
@@ -100,16 +100,16 @@ function OwnerRow({ owner: { owner, count, runs }, change }: OwnerRowProps) {
           </button>
         )}
       </th>
-      <td className={styles.number}>{formatWhole(count)}</td>
+      <td className={styles.number}>{formatInteger(count)}</td>
       {change === null ? (
         <Ranges count={count} runs={runs} />
       ) : (
         <>
           <td className={styles.number}>
-            <strong>{formatWhole(count + change)}</strong>
+            <strong>{formatInteger(count + change)}</strong>
           </td>
           <td className={styles.number}>
-            {change > 0 ? `+${change}` : change < 0 && formatWhole(change)}
+            {change > 0 ? `+${change}` : change < 0 && formatInteger(change)}
           </td>
         </>
       )}
@@ -122,7 +122,7 @@ function Ranges({ count, runs }: Pick<SlotOwner, 'count' | 'runs'>) {
   const more = runs.length - RANGES_MAX;
   return (
     <>
-      <td className={styles.number}>{formatShare(count / SLOT_COUNT)}</td>
+      <td className={styles.number}>{formatPercent(count / SLOT_COUNT)}</td>
       <td className={styles.ranges}>
         {runs.slice(0, RANGES_MAX).map(rangeText).join(' ')}
         {more > 0 && ` ${t('slots.moreRanges', { count: more })}`}

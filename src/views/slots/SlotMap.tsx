@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import { moveSlot } from '../../charts/slots/slotGrid.ts';
 import { rangeText } from '../../charts/slots/slotRanges.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -12,7 +12,7 @@ import { selectionStore, selectSlot, useSelection } from '../../store/selection.
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { crowdNow, keeper, standingNow } from '../crowd/crowdNow.ts';
+import { crowdNow, memoizeLast, clusterStatusNow } from '../crowd/crowdNow.ts';
 import { carryOut } from './carryOut.ts';
 import { crowdPaint, outlinedOwners } from './crowdPaint.ts';
 import { drawMoves, type MoveMarks } from './drawMoves.ts';
@@ -137,7 +137,7 @@ function drawTable(surface: Surface, nameOf: (owner: number) => string): void {
   const nodes = runStore.getState().summary?.nodes ?? [];
   const shardOf = (node: number): number => nodes[node]?.shard ?? -1;
   if (now === null) return;
-  const [crowd, standing] = isCrowd(nodes.length) ? [crowdNow(), standingNow()] : [];
+  const [crowd, standing] = isLargeCluster(nodes.length) ? [crowdNow(), clusterStatusNow()] : [];
   const chosen = crowd?.shards[shardOf(selectionStore.getState().node ?? -1)];
   drawSlots(surface, {
     runs: now.runs,
@@ -149,11 +149,13 @@ function drawTable(surface: Surface, nameOf: (owner: number) => string): void {
   });
 }
 
-const keepMarks = keeper<string>();
+const keepMarks = memoizeLast<string>();
 
 /** A large cluster's map also depends on the owners' status and the selected shard. */
 function crowdStamp(): string {
-  const standing = isCrowd(runStore.getState().summary?.nodes.length ?? 0) ? standingNow() : null;
+  const standing = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0)
+    ? clusterStatusNow()
+    : null;
   if (standing === null) return '';
   const marks = keepMarks([standing], () => standing.shards.map((shard) => shard.standing).join());
   return `${selectionStore.getState().node}/${marks}`;

@@ -3,8 +3,8 @@ import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { later } from '../../ui/later.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { lazyComponent } from '../../ui/lazy.tsx';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { KeyCalculator } from './KeyCalculator.tsx';
 import { MovePlan } from './MovePlan.tsx';
 import { OpenSlotView } from './OpenSlotView.tsx';
@@ -17,7 +17,9 @@ import { forgetTables, sampleSlots, useSlotTables } from './slotTable.ts';
 import { useMoves } from './useMoves.ts';
 import { usePlan } from './usePlan.ts';
 
-const CrowdOwners = later(() => import('./CrowdOwners.tsx').then((part) => part.CrowdOwners));
+const CrowdOwners = lazyComponent(() =>
+  import('./CrowdOwners.tsx').then((part) => part.CrowdOwners),
+);
 
 /**
  * Shows the owner of each of the 16384 slots, from any node's point of view, and which slot a key
@@ -48,7 +50,7 @@ function Body() {
   const plan = usePlan();
   const moves = useMoves();
   const chart = useRef<HTMLDivElement>(null);
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   const { shown } = moves;
   return (
     <div ref={chart} className={styles.body}>

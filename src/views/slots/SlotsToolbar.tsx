@@ -3,7 +3,7 @@ import type { RefObject } from 'react';
 import { countTransfers, transfersAfter } from '../../charts/slots/movePlan.ts';
 import { useT } from '../../i18n/useT.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
-import { lookThrough, useLayout } from '../../store/layout.ts';
+import { showViewOf, useLayout } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { isRunningMaster, useNodeFacts } from '../../store/nodeFacts.ts';
@@ -54,13 +54,13 @@ export function SlotsToolbar({ moves, chart }: ToolbarProps) {
 }
 
 /** How long a finished job that left no slot open is still reported, in µs. */
-const NEWS_US = 20_000_000;
+const RECENT_US = 20_000_000;
 
 /** Reports a migration that was started but not finished. */
 function Left({ moves: { open, operator } }: { readonly moves: Moves }) {
   const t = useT();
   const isNews = useRun(
-    ({ summary }) => (summary?.nowUs ?? 0) - (operator?.endedAtUs ?? 0) < NEWS_US,
+    ({ summary }) => (summary?.nowUs ?? 0) - (operator?.endedAtUs ?? 0) < RECENT_US,
   );
   const total = countTransfers(operator?.transfers ?? []);
   const way = useWay(operator);
@@ -113,7 +113,7 @@ function SeenBy() {
         cards={nodes ?? []}
         node={seenBy}
         none={t('slots.everyone')}
-        onChoose={lookThrough}
+        onChoose={showViewOf}
       />
     </label>
   );

@@ -2,15 +2,19 @@
  * Colours a large cluster's slot map by each shard's original site and status, as in the other
  * views.
  */
-import { tintOf, type Crowd } from '../../charts/crowd/groupCrowd.ts';
+import { tintOf, type LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import { mastersThat } from '../../charts/crowd/slotShares.ts';
-import { NodeMark, type ShardStanding, type Standing } from '../../charts/crowd/Standing.ts';
+import {
+  NodeMark,
+  type ShardStatus,
+  type ClusterStatus,
+} from '../../charts/crowd/ClusterStatus.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import { GRID_SIDE } from '../../charts/slots/slotGrid.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { standingFill, type Fill } from '../crowd/standingFill.ts';
+import { statusFill, type Fill } from '../crowd/statusFill.ts';
 
-const STANDINGS: Readonly<Record<number, ShardStanding['standing']>> = {
+const STANDINGS: Readonly<Record<number, ShardStatus['standing']>> = {
   [NodeMark.serves]: 'served',
   [NodeMark.refuses]: 'refused',
   [NodeMark.stuck]: 'stuck',
@@ -27,17 +31,17 @@ const OUTLINED_MAX = 12;
 /** From one node's point of view, an owner may be a replaced master, which is also drawn pale. */
 export function crowdPaint(
   surface: Surface,
-  crowd: Crowd,
-  { marks, shards }: Standing,
+  crowd: LargeCluster,
+  { marks, shards }: ClusterStatus,
 ): (owner: number) => Fill {
   return (owner) => {
     const mark = shardMark(tintOf(crowd, owner));
     const pattern = shards.length > PATTERNED_MAX ? 'solid' : mark.pattern;
-    return standingFill(surface, { ...mark, pattern }, STANDINGS[marks[owner] ?? -1] ?? 'waits');
+    return statusFill(surface, { ...mark, pattern }, STANDINGS[marks[owner] ?? -1] ?? 'waits');
   };
 }
 
-export function outlinedOwners({ shards }: Standing): readonly number[] {
+export function outlinedOwners({ shards }: ClusterStatus): readonly number[] {
   return (['stuck', 'waits'] as const)
     .map((standing) => mastersThat(standing, shards))
     .flatMap((masters) => (masters.length > OUTLINED_MAX ? [] : masters));

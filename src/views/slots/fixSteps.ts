@@ -2,7 +2,7 @@
  * The steps by which `redis-cli --cluster fix` would repair one open slot, derived from its dry-run
  * output and the slot's resulting owner.
  */
-import type { Foresight } from '../../protocol/messages.ts';
+import type { DryRunResult } from '../../protocol/messages.ts';
 import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 
 export type FixStep =
@@ -23,7 +23,7 @@ export interface Fix {
   readonly after: readonly SlotSide[];
 }
 
-export function fixSteps(open: OpenSlot, { text, slots }: Foresight): Fix {
+export function fixSteps(open: OpenSlot, { text, slots }: DryRunResult): Fix {
   const after = slots.find(({ slot }) => slot === open.slot)?.sides ?? [];
   const [, rest = ''] = text.split(`>>> Fixing open slot ${open.slot}\n`);
   const [told = ''] = rest.split('>>> Fixing open slot ');

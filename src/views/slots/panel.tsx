@@ -1,7 +1,7 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const Slots = later(() => import('./Slots.tsx').then((part) => part.Slots));
+const Slots = lazyComponent(() => import('./Slots.tsx').then((part) => part.Slots));
 
 export const panel: Panel = {
   name: 'slots',

@@ -1,6 +1,6 @@
 import { transfersAfter } from '../../charts/slots/movePlan.ts';
 import { countSlots, joinSpans, type SlotSpan } from '../../charts/slots/slotSpans.ts';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { MoveMarks } from './drawMoves.ts';
@@ -25,7 +25,7 @@ export function useMarks(plan: Plan | null, moves: Moves): MoveMarks {
     label:
       plan === null || plan.count === 0
         ? waiting
-        : t('slots.chosen', { count: plan.count, slots: formatWhole(plan.count) }),
+        : t('slots.chosen', { count: plan.count, slots: formatInteger(plan.count) }),
     open: open.map(({ slot }) => slot),
     shown: open.some(({ slot }) => slot === shown?.slot) ? (shown?.slot ?? null) : null,
     isLeftOpen: !isAtWork,

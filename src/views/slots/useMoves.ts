@@ -16,11 +16,11 @@ export interface Moves {
 const CHANGE_MS = 500;
 /** Most slots are empty, so a slot with keys is shown for longer. */
 const FULL_MS = 1_200;
-const NOBODY: readonly never[] = [];
+const NONE: readonly never[] = [];
 
 export function useMoves(): Moves {
-  const operators = useRun((run) => run.summary?.operators) ?? NOBODY;
-  const open = useRun((run) => run.summary?.openSlots) ?? NOBODY;
+  const operators = useRun((run) => run.summary?.operators) ?? NONE;
+  const open = useRun((run) => run.summary?.openSlots) ?? NONE;
   const selected = useSelection((selection) => selection.slot);
   const operator = operators.at(-1) ?? null;
   const isAtWork = operator !== null && operator.state !== 'ended';

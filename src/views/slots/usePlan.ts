@@ -1,13 +1,13 @@
 import { areLowest, countTransfers, planTransfers } from '../../charts/slots/movePlan.ts';
-import type { Foresight } from '../../protocol/messages.ts';
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { DryRunResult } from '../../protocol/messages.ts';
+import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { isRunningMaster, useNodeFacts, type NodeFacts } from '../../store/nodeFacts.ts';
 import { moveSlotsLine, rebalanceLine, reshardLine } from '../../store/console/operatorLines.ts';
 import { useRun } from '../../store/run.ts';
 import { useSlotChoice, type SlotChoice } from './slotChoice.ts';
 import { useSlotTables, type SlotTable } from './slotTable.ts';
-import { useForesight } from './useForesight.ts';
+import { useDryRun } from './useDryRun.ts';
 
 /** The planned slot migration and its predicted outcome. */
 export interface Plan {
@@ -21,7 +21,7 @@ export interface Plan {
   readonly argv: readonly string[];
   /** Whether a single `redis-cli --cluster` command performs the migration. */
   readonly isOneLine: boolean;
-  readonly foresight: Foresight | 'unknown' | null;
+  readonly foresight: DryRunResult | 'unknown' | null;
 }
 
 /** Returns null while nothing is selected. */
@@ -31,7 +31,7 @@ export function usePlan(): Plan | null {
   const cards = useRun((run) => run.summary?.nodes);
   const facts = useNodeFacts();
   const draft = cards === undefined || table === null ? null : draftOf(choice, table, cards, facts);
-  const foresight = useForesight(draft?.argv.join(' ') ?? '');
+  const foresight = useDryRun(draft?.argv.join(' ') ?? '');
   if (draft === null) return null;
   const { isEven } = choice;
   const foreseen = foresight === null || foresight === 'unknown' ? [] : foresight.transfers;
@@ -44,7 +44,7 @@ type Draft = Omit<Plan, 'foresight' | 'count' | 'isEven'>;
 function draftOf(
   { spans, target: wanted, isEven }: SlotChoice,
   table: SlotTable,
-  cards: readonly NodeCard[],
+  cards: readonly NodeSummary[],
   facts: readonly NodeFacts[],
 ): Draft | null {
   const masters = [...facts.keys()].filter((node) => isRunningMaster(facts[node]));
@@ -55,7 +55,7 @@ function draftOf(
   const target =
     wanted !== null && masters.includes(wanted)
       ? wanted
-      : poorest(masters, facts, table, spans[0]?.from ?? 0);
+      : masterWithFewestSlots(masters, facts, table, spans[0]?.from ?? 0);
   const transfers = planTransfers(table.runs, spans, target);
   const source = cards[transfers[0]?.source ?? -1];
   const owner = cards[target];
@@ -69,7 +69,7 @@ function draftOf(
 }
 
 /** Returns the master with the fewest slots, excluding the owner of the first selected slot. */
-function poorest(
+function masterWithFewestSlots(
   masters: readonly number[],
   facts: readonly NodeFacts[],
   { owners }: SlotTable,

@@ -16,7 +16,7 @@ export function useSlotPointer(onHover: (slot: number | null) => void) {
   const isDragging = useRef(false);
   return {
     onPointerDown(event: PointerEvent<HTMLDivElement>): void {
-      const { slot, box, x, y } = placeOf(event);
+      const { slot, box, x, y } = pointerPositionOf(event);
       if (slot < 0 || event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
       isDragging.current = true;
@@ -27,7 +27,7 @@ export function useSlotPointer(onHover: (slot: number | null) => void) {
       else beginSpan(slot, event.ctrlKey || event.metaKey);
     },
     onPointerMove(event: PointerEvent<HTMLDivElement>): void {
-      const { slot, nearest } = placeOf(event);
+      const { slot, nearest } = pointerPositionOf(event);
       onHover(slot < 0 ? null : slot);
       if (!isDragging.current) return;
       extendSpan(nearest, nearest);
@@ -43,7 +43,7 @@ export function useSlotPointer(onHover: (slot: number | null) => void) {
   };
 }
 
-interface Place {
+interface PointerPosition {
   readonly box: MapBox;
   /** Coordinates within the map, in px. */
   readonly x: number;
@@ -54,7 +54,11 @@ interface Place {
   readonly nearest: number;
 }
 
-function placeOf({ currentTarget, clientX, clientY }: PointerEvent<HTMLDivElement>): Place {
+function pointerPositionOf({
+  currentTarget,
+  clientX,
+  clientY,
+}: PointerEvent<HTMLDivElement>): PointerPosition {
   const rect = currentTarget.getBoundingClientRect();
   const box = mapBox(rect.width, rect.height);
   const side = box.cellPx * GRID_SIDE;

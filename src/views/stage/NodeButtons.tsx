@@ -1,5 +1,5 @@
 import { useRef, type KeyboardEvent } from 'react';
-import { ringWidth, type NodePlace, type StageLayout } from '../../charts/stage/stageLayout.ts';
+import { ringWidth, type NodePosition, type StageLayout } from '../../charts/stage/stageLayout.ts';
 import { neighbour, type Direction } from '../../charts/stage/stagePick.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
@@ -50,7 +50,7 @@ export function NodeButtons({ layout }: { readonly layout: StageLayout }) {
 }
 
 interface NodeButtonProps {
-  readonly place: NodePlace;
+  readonly place: NodePosition;
   readonly isCurrent: boolean;
   /** Announced after the node's description. */
   readonly note?: string;

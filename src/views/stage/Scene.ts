@@ -2,9 +2,9 @@
 import type { Box } from '../../charts/stage/freeSpot.ts';
 import type { IsSlow } from '../../charts/stage/slowLinks.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
-import type { Wall } from '../../charts/stage/stageWalls.ts';
+import type { PartitionLine } from '../../charts/stage/partitionLines.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
-import type { BeatName } from '../../lessons/beats.ts';
+import type { SlowSegmentName } from '../../lessons/slowSegments.ts';
 import { NodeField, type FrameView } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
@@ -13,9 +13,9 @@ import type { Palette } from '../../ui/palette.ts';
 import type { StageMotion } from './StageMotion.ts';
 import type { StageWords } from './stageWords.ts';
 
-export interface DrawnWall {
+export interface DrawnPartition {
   readonly fault: LinkFault;
-  readonly wall: Wall;
+  readonly wall: PartitionLine;
 }
 
 /** A line of text below a disc. */
@@ -48,7 +48,7 @@ export interface Scene {
    * arrives.
    */
   readonly slotsSeen: Float64Array | null;
-  readonly walls: readonly DrawnWall[];
+  readonly walls: readonly DrawnPartition[];
   readonly hoveredFault: number | null;
   /** The line or lasso being drawn. */
   readonly stroke: { readonly kind: 'wall' | 'lasso'; readonly points: readonly Point[] } | null;
@@ -63,7 +63,7 @@ export interface Scene {
   readonly hasSinglePackets: boolean;
   readonly isSlow: IsSlow;
   /** The current slow-motion segment, or null at normal speed. */
-  readonly beat: BeatName | null;
+  readonly beat: SlowSegmentName | null;
   readonly isMotionReduced: boolean;
   /** The boxes of the fixed labels drawn so far, which message labels avoid. */
   readonly written: Box[];
@@ -79,7 +79,7 @@ export function shardOf(scene: Scene, node: number): number {
 }
 
 /** Segments in which nodes agree and vote without involving clients. */
-const NODES_ALONE: ReadonlySet<BeatName | null> = new Set([
+const NODES_ALONE: ReadonlySet<SlowSegmentName | null> = new Set([
   'agree',
   'delay',
   'vote',

@@ -11,11 +11,11 @@ import {
   isWorthShowing,
   LINK_ACTIONS,
   linkFault,
-  OFFERS,
+  FAULT_ACTION_SPECS,
 } from '../../store/faultActions.ts';
-import { handOverOf } from '../../store/story/handOver.ts';
-import { typeAt } from '../../store/console/openConsoleLine.ts';
-import { lookThrough } from '../../store/layout.ts';
+import { manualFailoverOf } from '../../store/story/manualFailover.ts';
+import { typeAt } from '../../store/console/submitConsoleLine.ts';
+import { showViewOf } from '../../store/layout.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { openConsole } from '../../store/console/openConsole.ts';
 import { removalOf } from '../../store/removeNode.ts';
@@ -113,7 +113,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
         </PointItem>
       )}
       {group.length === 1 && isCluster && (
-        <PointItem onSelect={() => lookThrough(first)}>{t('inspector.lookThrough')}</PointItem>
+        <PointItem onSelect={() => showViewOf(first)}>{t('inspector.lookThrough')}</PointItem>
       )}
     </>
   );
@@ -126,7 +126,7 @@ function HandOverItem({ node }: { readonly node: number }) {
   const facts = useNodeFacts();
   if (summary === null) return null;
   const { nodes, sentinels } = summary;
-  const change = handOverOf(node, facts, { isCluster, sentinels });
+  const change = manualFailoverOf(node, facts, { isCluster, sentinels });
   if (change === null) return null;
   const master = nameAt(nodes, change.master);
   const words = facts[node]?.isSentinel === true ? 'stage.replaceMaster' : 'stage.takeOver';
@@ -156,7 +156,7 @@ function FaultItem({ action }: { readonly action: FaultAction }) {
   const plan = planFault(action);
   return (
     <PointItem
-      keys={OFFERS[action].keys}
+      keys={FAULT_ACTION_SPECS[action].keys}
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
       onSelect={() => void runFault(action)}
     >

@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { forRoom, WORD_SCALES } from '../../charts/stage/forRoom.ts';
-import { layoutWatched } from '../../charts/stage/watchedLayout.ts';
+import { forPresentation, TEXT_SCALES } from '../../charts/stage/forPresentation.ts';
+import { layoutWithSentinels } from '../../charts/stage/sentinelLayout.ts';
 import type { StageShard } from '../../charts/stage/stageLayout.ts';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useRun, type RunState } from '../../store/run.ts';
-import { want } from '../../store/link/wants.ts';
+import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import { useSize } from '../../ui/useSize.ts';
 import { NextPacket } from './NextPacket.tsx';
 import { NodeButtons } from './NodeButtons.tsx';
@@ -32,13 +32,13 @@ export function StageView() {
   const isRoom = useLayout((state) => state.isPresenting);
   const isLesson = useLesson(isLessonOpen);
   const layout = useMemo(() => {
-    const usual = layoutWatched(...parseShape(shape), width, height);
-    if (isRoom) return forRoom(usual);
-    return isLesson && width > PHONE_PX ? forRoom(usual, WORD_SCALES.lesson) : usual;
+    const usual = layoutWithSentinels(...parseShape(shape), width, height);
+    if (isRoom) return forPresentation(usual);
+    return isLesson && width > PHONE_PX ? forPresentation(usual, TEXT_SCALES.lesson) : usual;
   }, [shape, width, height, isRoom, isLesson]);
   // From one node's point of view, the slot arcs come from that node's slot table.
   const isEye = useLayout((state) => state.seenBy >= 0);
-  useEffect(() => want({ beliefs: true, packets: true, slots: isEye }), [isEye]);
+  useEffect(() => subscribeToSections({ beliefs: true, packets: true, slots: isEye }), [isEye]);
   const pen = useStageCanvas(canvas, layout);
   const pointer = useStagePointer(pen, layout);
 

@@ -1,8 +1,10 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { BySize } from '../BySize.tsx';
 import { StageView } from './StageView.tsx';
 
-const CrowdStage = later(() => import('./crowd/CrowdStage.tsx').then((part) => part.CrowdStage));
+const CrowdStage = lazyComponent(() =>
+  import('./crowd/CrowdStage.tsx').then((part) => part.CrowdStage),
+);
 
 /** The drawing of the nodes and their links. It fills its parent. */
 export function Topology() {

@@ -1,6 +1,6 @@
 import type { T } from '../../i18n/useT.ts';
 import { ProcessState, ReplLink } from '../../protocol/Frame.ts';
-import type { NodeCard } from '../../protocol/Summary.ts';
+import type { NodeSummary } from '../../protocol/Summary.ts';
 import { isClusterRun, runStore } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
 import { opinionOf } from '../../store/story/sentinelOpinion.ts';
@@ -10,7 +10,7 @@ export function describeNode(
   t: T,
   index: number,
   fact: NodeFacts | null,
-  cards: readonly NodeCard[],
+  cards: readonly NodeSummary[],
 ): string {
   const name = cards[index]?.name ?? String(index);
   if (!fact) return name;

@@ -7,7 +7,7 @@ import { pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { NodeField, NodeRole, PacketField, PacketKind } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { routeOf } from './drawPackets.ts';
-import { colourOfKind, isHollow, tracePacket } from './packetLook.ts';
+import { colourOfKind, isHollow, tracePacket } from './packetStyle.ts';
 import { field, type Scene } from './Scene.ts';
 
 const SCALE = 2.2;

@@ -9,7 +9,7 @@ import {
   TICKS_MAX,
   type BeliefTick,
 } from '../../charts/stage/beliefRing.ts';
-import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import { Belief, ENDED, NodeField } from '../../protocol/Frame.ts';
 import { field, type Scene } from './Scene.ts';
 
@@ -28,7 +28,7 @@ export function drawBeliefs(scene: Scene): void {
   }
 }
 
-export function drawRing(scene: Scene, place: NodePlace, beliefs: Beliefs): void {
+export function drawRing(scene: Scene, place: NodePosition, beliefs: Beliefs): void {
   const { context: c, nodeCount, palette } = scene;
   const { index, x, y, radius } = place;
   const isFull = nodeCount <= TICKS_MAX || scene.selected.has(index) || scene.hovered === index;
@@ -61,7 +61,7 @@ const BELIEFS_DRAWN = [
 
 function drawTicks(
   scene: Scene,
-  { x, y, radius }: NodePlace,
+  { x, y, radius }: NodePosition,
   ticks: readonly BeliefTick[],
   belief: number,
   span: number,

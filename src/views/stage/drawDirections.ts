@@ -7,7 +7,7 @@ import type { Point } from '../../charts/stage/stagePick.ts';
 import { layoutRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { CLIENT_END } from '../../protocol/Frame.ts';
 import { drawWords } from './drawWords.ts';
-import { cross } from './packetLook.ts';
+import { cross } from './packetStyle.ts';
 import { clientsAlpha, type Label, type Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
 

@@ -3,7 +3,7 @@
  * notch.
  */
 import { electionGauge } from '../../charts/stage/electionGauge.ts';
-import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import { ElectionPhase, FrameHeader, NodeField } from '../../protocol/Frame.ts';
 import { drawGauge } from './drawGauge.ts';
 import { field, type Scene } from './Scene.ts';
@@ -16,7 +16,7 @@ export function drawElection(scene: Scene): void {
   }
 }
 
-function drawHand(scene: Scene, { index, x, y, radius }: NodePlace): void {
+function drawHand(scene: Scene, { index, x, y, radius }: NodePosition): void {
   const { context: c, palette } = scene;
   const nowUs = scene.frame.header[FrameHeader.nowUs] ?? 0;
   const fromUs = field(scene, index, NodeField.electionScheduledAtUs);
@@ -45,7 +45,7 @@ function drawHand(scene: Scene, { index, x, y, radius }: NodePlace): void {
  * Draws a ring between the disc and the peer-state ring, with a segment for every voting master,
  * dead or alive.
  */
-function drawVotes(scene: Scene, { index, x, y, radius }: NodePlace): void {
+function drawVotes(scene: Scene, { index, x, y, radius }: NodePosition): void {
   const place = {
     x,
     y,

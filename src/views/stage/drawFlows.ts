@@ -9,7 +9,7 @@
 import { layoutRoute, pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { CLIENT_END, FlowField, PacketKind } from '../../protocol/Frame.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
-import { colourOfKind } from './packetLook.ts';
+import { colourOfKind } from './packetStyle.ts';
 import { clientsAlpha, type Scene } from './Scene.ts';
 
 /** With more flows than this, only the lines are drawn. */

@@ -1,14 +1,14 @@
 /** Draws vote gauges. See `voteGauge.ts` for the meaning of their segments. */
 import type { VoteGauge, Segment } from '../../charts/stage/voteGauge.ts';
 import type { ColourName } from '../../ui/palette.ts';
-import { cross } from './packetLook.ts';
+import { cross } from './packetStyle.ts';
 import type { Scene } from './Scene.ts';
 
 /** With more voters than this, proportional arcs replace the individual segments. */
 const SEGMENTS_MAX = 24;
 const TOP = -Math.PI / 2;
 
-export interface GaugePlace {
+export interface GaugeGeometry {
   readonly x: number;
   readonly y: number;
   /** Radius of the ring's centre line. */
@@ -21,7 +21,7 @@ type GaugeScene = Pick<Scene, 'context' | 'palette'>;
 
 export function drawGauge(
   scene: GaugeScene,
-  place: GaugePlace,
+  place: GaugeGeometry,
   gauge: VoteGauge,
   colour: ColourName,
 ): void {
@@ -44,7 +44,7 @@ export function notchAngle({ segments, needed }: VoteGauge): number {
 
 function drawSegment(
   { context: c, palette }: GaugeScene,
-  { x, y, reach, width }: GaugePlace,
+  { x, y, reach, width }: GaugeGeometry,
   segment: Segment,
   colour: ColourName,
   [from, to]: readonly [number, number],
@@ -62,7 +62,7 @@ function drawSegment(
 
 function drawCross(
   { context: c, palette }: GaugeScene,
-  { x, y, reach, width }: GaugePlace,
+  { x, y, reach, width }: GaugeGeometry,
   angle: number,
 ): void {
   const [atX, atY] = [x + reach * Math.cos(angle), y + reach * Math.sin(angle)];
@@ -76,7 +76,7 @@ function drawCross(
 
 function drawNotch(
   { context: c, palette }: GaugeScene,
-  { x, y, reach, width }: GaugePlace,
+  { x, y, reach, width }: GaugeGeometry,
   angle: number,
 ): void {
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];

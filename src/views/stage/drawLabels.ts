@@ -2,7 +2,7 @@
  * Draws each node's name in its disc, and its role and state below. The layout reserves the space.
  */
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import {
   Belief,
   ElectionPhase,
@@ -15,12 +15,12 @@ import {
 } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { drawWords } from './drawWords.ts';
-import { beliefOf, dimming, isSeenByOther } from './eyes.ts';
+import { beliefOf, dimming, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
 import { shownLag } from '../lagSamples.ts';
-import { sayBytes } from '../sayBytes.ts';
-import { saySlots } from '../slotWords.ts';
+import { describeBytes } from '../describeBytes.ts';
+import { describeSlots } from '../slotWords.ts';
 import { withRole } from './withRole.ts';
 
 export function drawLabels(scene: Scene): void {
@@ -36,7 +36,7 @@ export function drawLabels(scene: Scene): void {
   scene.context.globalAlpha = 1;
 }
 
-function drawName(scene: Scene, { index, x, y, radius }: NodePlace): void {
+function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
   const { context: c, palette, motion, layout } = scene;
   const name = nameAt(scene.summary.nodes, index);
   const state = field(scene, index, NodeField.state);
@@ -93,7 +93,7 @@ function drawFlag(scene: Scene, name: string, x: number, y: number): void {
   c.fillText(name, x, y + 0.5);
 }
 
-function drawFacts(scene: Scene, place: NodePlace, labels: readonly Label[]): void {
+function drawFacts(scene: Scene, place: NodePosition, labels: readonly Label[]): void {
   const { index, y, radius } = place;
   const isNamed = isCovered(scene, index) && !isSeenByOther(scene, index);
   const name = nameAt(scene.summary.nodes, index);
@@ -139,7 +139,7 @@ function factsOf(scene: Scene, index: number): Label {
     );
     const slots = read(NodeField.slots);
     const text = owned?.length
-      ? saySlots(words.say, owned)
+      ? describeSlots(words.say, owned)
       : slots > 0
         ? words.slots(slots)
         : words.noSlots;
@@ -159,7 +159,10 @@ function factsOf(scene: Scene, index: number): Label {
   if (link !== ReplLink.connected)
     return { text: words.noLink, short: words.say('shards.noLink'), tone: 'suspect' };
   const lag = shownLag(index);
-  return { text: lag === 0 ? words.upToDate : words.lag(sayBytes(words.say, lag)), tone: 'ink-2' };
+  return {
+    text: lag === 0 ? words.upToDate : words.lag(describeBytes(words.say, lag)),
+    tone: 'ink-2',
+  };
 }
 
 /**

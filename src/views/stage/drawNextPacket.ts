@@ -8,7 +8,7 @@ import { PacketField } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { routeOf } from './drawPackets.ts';
 import { nextPacketAt } from './nextPacketAt.ts';
-import { colourOfKind, isHollow, tracePacket } from './packetLook.ts';
+import { colourOfKind, isHollow, tracePacket } from './packetStyle.ts';
 import type { Scene } from './Scene.ts';
 
 const SCALE = 1.7;

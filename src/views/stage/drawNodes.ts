@@ -1,17 +1,17 @@
 /** Draws discs, rings, slot arcs and process state symbols. No state is shown by colour alone. */
 import { shardMark } from '../../charts/shardMark.ts';
-import { ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { patternFill } from '../../ui/patternFill.ts';
-import { dimming, isSeenByOther } from './eyes.ts';
+import { dimming, isSeenByOther } from './pointOfView.ts';
 import { field, shardOf, type Scene } from './Scene.ts';
 
 export function drawNodes(scene: Scene): void {
   for (const place of scene.layout.places) drawNode(scene, place);
 }
 
-function drawNode(scene: Scene, place: NodePlace): void {
+function drawNode(scene: Scene, place: NodePosition): void {
   const { context: c, palette, motion } = scene;
   const { index, radius } = place;
   const isOther = isSeenByOther(scene, index);
@@ -32,7 +32,7 @@ function drawNode(scene: Scene, place: NodePlace): void {
   c.globalAlpha = 1;
 }
 
-function drawSelection(scene: Scene, { index, x, y, radius }: NodePlace): void {
+function drawSelection(scene: Scene, { index, x, y, radius }: NodePosition): void {
   const isSelected = scene.selected.has(index);
   if (!isSelected && scene.hovered !== index) return;
   const { context: c, palette } = scene;
@@ -50,7 +50,7 @@ function drawSelection(scene: Scene, { index, x, y, radius }: NodePlace): void {
 }
 
 /** A running master is a solid disc in its shard's hue and pattern. */
-function fillMaster(scene: Scene, { index, x, y }: NodePlace, hue: string, r: number): void {
+function fillMaster(scene: Scene, { index, x, y }: NodePosition, hue: string, r: number): void {
   const fill = scene.motion.fill[index] ?? 0;
   if (fill <= 0.01) return;
   const { context: c, palette } = scene;
@@ -75,7 +75,7 @@ function hueOf(scene: Scene, index: number): string {
 }
 
 /** Servers are round. A Sentinel, which has no data, is a square within the same circle. */
-function outlineOf(scene: Scene, { index, x, y }: NodePlace, r: number): void {
+function outlineOf(scene: Scene, { index, x, y }: NodePosition, r: number): void {
   const { context: c } = scene;
   const half = r * 0.72;
   if (isSentinel(scene.summary.nodes[index]))
@@ -83,7 +83,13 @@ function outlineOf(scene: Scene, { index, x, y }: NodePlace, r: number): void {
   else c.arc(x, y, r, 0, Math.PI * 2);
 }
 
-function drawOutline(scene: Scene, place: NodePlace, hue: string, r: number, state: number): void {
+function drawOutline(
+  scene: Scene,
+  place: NodePosition,
+  hue: string,
+  r: number,
+  state: number,
+): void {
   const { context: c, palette } = scene;
   const isDown = ENDED.includes(state);
   c.beginPath();
@@ -103,7 +109,7 @@ function drawOutline(scene: Scene, place: NodePlace, hue: string, r: number, sta
  */
 function drawSlotArc(
   scene: Scene,
-  { index, x, y, radius }: NodePlace,
+  { index, x, y, radius }: NodePosition,
   hue: string,
   r: number,
 ): void {
@@ -118,7 +124,7 @@ function drawSlotArc(
   c.stroke();
 }
 
-function drawStateMark(scene: Scene, { x, y }: NodePlace, state: number, r: number): void {
+function drawStateMark(scene: Scene, { x, y }: NodePosition, state: number, r: number): void {
   const { context: c, palette } = scene;
   const s = r * 0.62;
   c.lineWidth = Math.max(1.5, Math.min(3.5, r * 0.11));

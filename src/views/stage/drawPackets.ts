@@ -3,7 +3,7 @@
  */
 import { layoutRoute, pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { PacketField, PacketKind } from '../../protocol/Frame.ts';
-import { colourOfKind, isHollow, tracePacket } from './packetLook.ts';
+import { colourOfKind, isHollow, tracePacket } from './packetStyle.ts';
 import type { Scene } from './Scene.ts';
 
 const KINDS = 16;

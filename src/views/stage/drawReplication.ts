@@ -2,9 +2,9 @@
  * Draws the link between a replica and its master. The line has a narrow channel that fills in
  * proportion to the replication lag; an unbroken thin line means that the replica is in sync.
  */
-import { placeOf, ringWidth } from '../../charts/stage/stageLayout.ts';
+import { positionOf, ringWidth } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../protocol/Frame.ts';
-import { dimming } from './eyes.ts';
+import { dimming } from './pointOfView.ts';
 import { field, type Scene } from './Scene.ts';
 import { shownLag } from '../lagSamples.ts';
 
@@ -22,8 +22,8 @@ export function drawReplication(scene: Scene): void {
 }
 
 function drawTie(scene: Scene, replica: number, master: number): void {
-  const a = placeOf(scene.layout, master);
-  const b = placeOf(scene.layout, replica);
+  const a = positionOf(scene.layout, master);
+  const b = positionOf(scene.layout, replica);
   if (!a || !b) return;
   const { context: c, palette } = scene;
   const length = Math.hypot(b.x - a.x, b.y - a.y);

@@ -3,12 +3,12 @@
  * leader election around the candidate Sentinel. Dashed lines lead to masters that do not reply.
  */
 import { majorityGauge, quorumGauge } from '../../charts/stage/sentinelWatch.ts';
-import { placeOf, ringWidth, type NodePlace } from '../../charts/stage/stageLayout.ts';
+import { positionOf, ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import type { VoteGauge } from '../../charts/stage/voteGauge.ts';
 import { FrameHeader } from '../../protocol/Frame.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { drawRing } from './drawBeliefs.ts';
-import { drawGauge, notchAngle, type GaugePlace } from './drawGauge.ts';
+import { drawGauge, notchAngle, type GaugeGeometry } from './drawGauge.ts';
 import type { Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
 
@@ -27,10 +27,10 @@ export function silenceOf({ frame }: Scene, { silentSinceUs }: SentinelView): nu
  * Draws a line beneath the discs from each Sentinel to a master that does not reply. It turns amber
  * at SDOWN.
  */
-export function drawVainQuestions(scene: Scene): void {
+export function drawUnansweredPings(scene: Scene): void {
   const { context: c, palette, layout } = scene;
   for (const view of watchOf(scene)?.worries ?? []) {
-    const [from, to] = [placeOf(layout, view.node), placeOf(layout, view.master)];
+    const [from, to] = [positionOf(layout, view.node), positionOf(layout, view.master)];
     if (!from || !to || (!view.isSdown && silenceOf(scene, view) === 0)) continue;
     const length = Math.hypot(to.x - from.x, to.y - from.y);
     const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
@@ -47,7 +47,7 @@ export function drawVainQuestions(scene: Scene): void {
 }
 
 /** Returns a radius just outside the rings and gauge. */
-function outside({ radius }: NodePlace): number {
+function outside({ radius }: NodePosition): number {
   return radius + ringWidth(radius) + 6;
 }
 
@@ -56,13 +56,13 @@ export function drawSentinels(scene: Scene): void {
   if (watch === null) return;
   const isGone = goneIn(scene);
   for (const view of watch.worries) {
-    const place = placeOf(scene.layout, view.node);
+    const place = positionOf(scene.layout, view.node);
     if (!place || isGone(view.node)) continue;
     drawRing(scene, place, watch.beliefs);
     if (view.step === 'wait_start') drawMajority(scene, place, view, majorityGauge(view, isGone));
   }
   for (const view of watch.accused) {
-    const place = placeOf(scene.layout, view.master);
+    const place = positionOf(scene.layout, view.master);
     if (place) drawQuorum(scene, place, view, quorumGauge(view, isGone));
   }
 }
@@ -70,7 +70,7 @@ export function drawSentinels(scene: Scene): void {
 /** Draws the election gauge between the Sentinel's square and its peer-state ring. */
 function drawMajority(
   scene: Scene,
-  { x, y, radius }: NodePlace,
+  { x, y, radius }: NodePosition,
   { known, votesNeeded }: SentinelView,
   gauge: VoteGauge,
 ): void {
@@ -89,7 +89,7 @@ function drawMajority(
 
 function drawQuorum(
   scene: Scene,
-  { x, y, radius }: NodePlace,
+  { x, y, radius }: NodePosition,
   { quorum }: SentinelView,
   gauge: VoteGauge,
 ): void {
@@ -106,7 +106,7 @@ function drawQuorum(
 /** Labels the notch. */
 function drawNotchWord(
   { context: c, palette, layout }: Scene,
-  { x, y, reach, width }: GaugePlace,
+  { x, y, reach, width }: GaugeGeometry,
   gauge: VoteGauge,
   text: string,
 ): void {

@@ -2,50 +2,50 @@
  * The topology's drawing code for faults, failovers and Sentinels, which the first paint does not
  * need.
  */
-import { distanceToWall, layoutWall } from '../../charts/stage/stageWalls.ts';
+import { distanceToPartitionLine, layoutPartitionLine } from '../../charts/stage/partitionLines.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
-import type { BeatName } from '../../lessons/beats.ts';
+import type { SlowSegmentName } from '../../lessons/slowSegments.ts';
 import { runStore } from '../../store/run.ts';
-import { currentBeat, slowMotionStore } from '../../store/time/slowMotion.ts';
-import { doubtLabels } from './doubtLabels.ts';
+import { currentSegment, slowMotionStore } from '../../store/time/slowMotion.ts';
+import { suspectLabels } from './suspectLabels.ts';
 import { drawBeatWords, drawMessages } from './drawBeat.ts';
 import { drawDirections, drawDirectionWords, isSwinging } from './drawDirections.ts';
 import { drawElection } from './drawElection.ts';
 import { drawGates } from './drawGates.ts';
 import { drawNextPacket } from './drawNextPacket.ts';
-import { drawSentinels, drawVainQuestions } from './drawSentinels.ts';
-import { drawHandles, drawStroke, drawWalls, HANDLE_RADIUS } from './drawWalls.ts';
-import { drawWallPreview } from './drawWallPreview.ts';
-import type { DrawnWall, Scene } from './Scene.ts';
+import { drawSentinels, drawUnansweredPings } from './drawSentinels.ts';
+import { drawHandles, drawStroke, drawPartitions, HANDLE_RADIUS } from './drawPartitions.ts';
+import { drawPartitionPreview } from './drawPartitionPreview.ts';
+import type { DrawnPartition, Scene } from './Scene.ts';
 import { voteLabels } from './voteLabels.ts';
 import { watchLabels, type Labels } from './watchLabels.ts';
 
-export { lostBehindWall } from './drawWallPreview.ts';
+export { nodesBeyondPartition } from './drawPartitionPreview.ts';
 export { drawMessages, isSwinging };
 
 export function drawBeneathAll(scene: Scene): void {
-  drawWalls(scene);
+  drawPartitions(scene);
   drawGates(scene);
 }
 
 /** Returns the current slow-motion segment. */
-export function beatNow(): BeatName | null {
-  const beat = currentBeat(slowMotionStore.getState(), runStore.getState());
+export function beatNow(): SlowSegmentName | null {
+  const beat = currentSegment(slowMotionStore.getState(), runStore.getState());
   return beat === null || beat.name === 'real' ? null : beat.name;
 }
 
 /** Returns the labels that replace the nodes' default labels. */
 export function labelsNow(scene: Scene): Labels {
   return scene.isCluster
-    ? new Map([...doubtLabels(scene), ...voteLabels(scene)])
+    ? new Map([...suspectLabels(scene), ...voteLabels(scene)])
     : watchLabels(scene);
 }
 
 /** Drawn above the flows and beneath the discs. */
 export function drawBeneathNodes(scene: Scene): void {
-  drawVainQuestions(scene);
+  drawUnansweredPings(scene);
   drawDirections(scene);
 }
 
@@ -60,29 +60,32 @@ export function drawAboveAll(scene: Scene): void {
   if (scene.beat === null) drawNextPacket(scene);
   drawBeatWords(scene);
   drawStroke(scene);
-  drawWallPreview(scene);
+  drawPartitionPreview(scene);
 }
 
 let wallsKey: readonly unknown[] = [];
-let wallsMade: readonly DrawnWall[] = [];
+let wallsMade: readonly DrawnPartition[] = [];
 
 /** Cached, because partition lines change only with the faults and the layout. */
-export function wallsOf(layout: StageLayout, faults: readonly LinkFault[]): readonly DrawnWall[] {
+export function wallsOf(
+  layout: StageLayout,
+  faults: readonly LinkFault[],
+): readonly DrawnPartition[] {
   if (wallsKey[0] === layout && wallsKey[1] === faults) return wallsMade;
   wallsKey = [layout, faults];
   wallsMade = faults.flatMap((fault) => {
-    const wall = layoutWall(layout, fault.from, fault.to);
+    const wall = layoutPartitionLine(layout, fault.from, fault.to);
     return wall ? [{ fault, wall }] : [];
   });
   return wallsMade;
 }
 
 /** Returns the ID of the fault whose line or handle is under a point. */
-export function faultAt(walls: readonly DrawnWall[], at: Point): number | null {
+export function faultAt(walls: readonly DrawnPartition[], at: Point): number | null {
   const found = walls.find(
     ({ wall }) =>
       Math.hypot(wall.handle.x - at.x, wall.handle.y - at.y) <= HANDLE_RADIUS + 3 ||
-      distanceToWall(wall, at) < 7,
+      distanceToPartitionLine(wall, at) < 7,
   );
   return found?.fault.id ?? null;
 }

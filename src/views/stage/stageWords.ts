@@ -48,8 +48,8 @@ export function stageWords(t: T): StageWords {
     stranger: t('stage.stranger'),
     seenUp: t('stage.seenUp'),
     syncing: t('stage.syncing'),
-    keys: kept((count) => t('shards.keys', { count })),
-    slots: kept((count) => t('stage.slots', { count })),
+    keys: memoizeByCount((count) => t('shards.keys', { count })),
+    slots: memoizeByCount((count) => t('stage.slots', { count })),
     lag: (bytes) => t('stage.lag', { bytes }),
     upToDate: t('stage.upToDate'),
     asksNow: t('stage.asksNow'),
@@ -65,7 +65,7 @@ export function stageWords(t: T): StageWords {
 /**
  * Memoizes a formatter, because plural rules are slow and every frame asks for the same few counts.
  */
-function kept(say: (count: number) => string): (count: number) => string {
+function memoizeByCount(say: (count: number) => string): (count: number) => string {
   const said = new Map<number, string>();
   return (count) => {
     const text = said.get(count) ?? say(count);

@@ -15,7 +15,7 @@ import { fitCanvas } from '../../ui/fitCanvas.ts';
 import { painters } from '../../ui/painters.ts';
 import { onPaletteChange, palette } from '../../ui/palette.ts';
 import { drawStage } from './drawStage.ts';
-import { countSlots, isSeenByOther } from './eyes.ts';
+import { countSlots, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { field, type Scene } from './Scene.ts';
 import { StageMotion } from './StageMotion.ts';
@@ -156,7 +156,7 @@ function readState(
     isCluster: isClusterRun(runStore.getState()),
     selected,
     link,
-    lost: later?.lostBehindWall(layout, stroke, selected) ?? NOBODY,
+    lost: later?.nodesBeyondPartition(layout, stroke, selected) ?? NOBODY,
     hovered: hoverNode,
     seenBy,
     slotsSeen: hasView && frame.slots.length > 0 ? countSlots(frame.slots, nodeCount) : null,

@@ -11,7 +11,7 @@ import {
 import { PacketField } from '../../protocol/Frame.ts';
 import { giveInput, giveTogether } from '../../store/actions.ts';
 import { linkFault } from '../../store/faultActions.ts';
-import { layoutStore, setDrawingWall } from '../../store/layout.ts';
+import { layoutStore, setDrawingPartition } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
 import {
   hoverNode,
@@ -202,7 +202,7 @@ function selectClicked(node: number, isAdding: boolean): void {
 function raiseWall(layout: StageLayout, stroke: readonly Point[]): void {
   const { left, right } = sidesOfStroke(layout.places, stroke);
   if (left.length === 0 || right.length === 0) return notify('wallSeparatesNobody');
-  setDrawingWall(false);
+  setDrawingPartition(false);
   const [from, to] = left.length <= right.length ? [left, right] : [right, left];
   void giveInput(linkFault('isolate', from, to));
 }

@@ -1,9 +1,9 @@
 /** The topology's data about Sentinels, computed once per summary. */
 import {
-  accusations,
+  sdownViews,
   directionsOf,
   sentinelBeliefs,
-  worriesOf,
+  mostUrgentView,
   type Direction,
   type IsGone,
 } from '../../charts/stage/sentinelWatch.ts';
@@ -31,9 +31,9 @@ export function watchOf({ summary, nodeCount }: Scene): Watch | null {
   const { sentinels } = summary;
   if (sentinels.length === 0) return null;
   const made = known.get(summary) ?? {
-    accused: accusations(sentinels),
+    accused: sdownViews(sentinels),
     worries: [...new Set(sentinels.map(({ node }) => node))].flatMap(
-      (node) => worriesOf(sentinels, node) ?? [],
+      (node) => mostUrgentView(sentinels, node) ?? [],
     ),
     directions: directionsOf(sentinels),
     beliefs: sentinelBeliefs(sentinels, nodeCount),

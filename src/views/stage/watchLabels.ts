@@ -4,7 +4,7 @@
  */
 import { canReach } from '../../charts/stage/voteGauge.ts';
 import { majorityGauge } from '../../charts/stage/sentinelWatch.ts';
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { ReplicaView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -32,7 +32,7 @@ export function watchLabels(scene: Scene): Labels {
     const { replicas, promoted } = leader ?? view;
     for (const replica of replicas)
       if (promoted < 0 || promoted === replica.node)
-        labels.set(replica.node, [prospects(scene, promoted, replica)]);
+        labels.set(replica.node, [eligibilityLabel(scene, promoted, replica)]);
   }
   return labels;
 }
@@ -91,13 +91,13 @@ function verdict(scene: Scene, view: SentinelView): readonly Label[] {
 }
 
 /** Labels a replica with whether it is eligible for promotion, and how it ranks. */
-function prospects(scene: Scene, promoted: number, replica: ReplicaView): Label {
+function eligibilityLabel(scene: Scene, promoted: number, replica: ReplicaView): Label {
   const { say } = scene.words;
   if (replica.node === promoted)
     return { text: say('sentinels.chosen'), tone: 'vote', isStrong: true };
   if (replica.unfit !== null)
     return { text: say(`sentinels.unfit_${replica.unfit}`), tone: 'suspect' };
-  const offset = say('sentinels.byte', { offset: formatWhole(replica.offset) });
+  const offset = say('sentinels.byte', { offset: formatInteger(replica.offset) });
   const priority = say('sentinels.priority', { count: replica.priority });
   return { text: `${offset} · ${priority}`, short: offset, tone: 'ink-2' };
 }

@@ -1,7 +1,7 @@
 /** Prefixes a node's state label with its role. */
 import { nameAt } from '../../protocol/deployment.ts';
 import { ENDED, NodeField, NodeRole } from '../../protocol/Frame.ts';
-import { isSeenByOther } from './eyes.ts';
+import { isSeenByOther } from './pointOfView.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 
 /** If there is only one line and both do not fit, a problem takes priority over the role. */

@@ -6,7 +6,7 @@ import { LESSON_SEED } from '../../store/lesson/lesson.ts';
 import { lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
 import { openAddress } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
-import { useSaid } from '../useSaid.ts';
+import { useLocalized } from '../useLocalized.ts';
 import { leaveFor } from './leaveFor.ts';
 import styles from './StartSheet.module.css';
 
@@ -27,7 +27,7 @@ function nextOf(lessons: readonly Lesson[], { done, begun }: LessonProgress): Le
 /** Lists each course with its progress and its lessons. */
 export function Courses() {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const progress = lessonProgress();
   const next = nextOf(LESSONS, progress);
   const done = LESSONS.filter(({ name }) => progress.done.includes(name)).length;
@@ -68,7 +68,7 @@ interface CourseCardProps {
 
 function CourseCard({ course: { title, lessons }, progress }: CourseCardProps) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const isDone = ({ name }: Lesson): boolean => progress.done.includes(name);
   return (
     <li className={styles.course}>
@@ -120,7 +120,7 @@ interface FoundLesson {
 /** Lists matching lessons by title only, because a matching sentence might reveal the answer. */
 export function FoundLessons({ found }: { readonly found: readonly FoundLesson[] }) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const progress = lessonProgress();
   if (found.length === 0) return null;
   return (

@@ -1,4 +1,4 @@
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import type { MiniatureOutcome } from '../../protocol/Miniature.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -22,7 +22,7 @@ export function Outcome({ outcome, errors = [] }: OutcomeProps) {
     fullCopies,
     slotsMoved,
   } = outcome;
-  const counted = (count: number) => ({ count, many: formatWhole(count) });
+  const counted = (count: number) => ({ count, many: formatInteger(count) });
   const unsafe = [
     ...(lost > 0 ? [t('start.lost', counted(lost))] : []),
     ...(atRisk > 0 ? [t('start.atRisk', counted(atRisk))] : []),

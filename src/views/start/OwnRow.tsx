@@ -5,7 +5,7 @@ import { isolate } from '../../base/isolate.ts';
 import type { Miniature } from '../../protocol/Miniature.ts';
 import { useT } from '../../i18n/useT.ts';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
-import { TimePicture } from './Pictures.tsx';
+import { TimelineThumbnail } from './Pictures.tsx';
 import styles from './StartSheet.module.css';
 
 interface OwnRowProps {
@@ -45,7 +45,7 @@ export function OwnRow({
   return (
     <li className={styles.row}>
       <button id={`${id}open`} type="button" className={styles.ownRun} data-walk onClick={onOpen}>
-        {miniature && <TimePicture miniature={miniature} isSmall />}
+        {miniature && <TimelineThumbnail miniature={miniature} isSmall />}
         <span>
           <b>{isolate(title)}</b>
           <span className={styles.caption}>{children}</span>

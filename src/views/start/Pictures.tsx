@@ -17,7 +17,7 @@ function placed(from: number, to = from, shard = 0): CSSProperties {
   return { left: percent(from), width: percent(to - from), ['--hue' as string]: hue };
 }
 
-interface TimePictureProps {
+interface TimelineThumbnailProps {
   readonly miniature: Miniature;
   /** Omits the node names. */
   readonly isSmall?: boolean;
@@ -27,7 +27,7 @@ interface TimePictureProps {
  * A thumbnail of the timeline: which node was master, when clients were served, and when writes
  * were lost.
  */
-export function TimePicture({ miniature, isSmall = false }: TimePictureProps) {
+export function TimelineThumbnail({ miniature, isSmall = false }: TimelineThumbnailProps) {
   const { lanes, servedFrom, failing, disturbed, losses } = miniature;
   return (
     <span className={styles.time} data-small={isSmall || undefined} aria-hidden>
@@ -69,7 +69,7 @@ const ROWS_MAX = 3;
 const COLUMNS_MAX = 50;
 
 /** A thumbnail of the deployment: each master with its replicas, and the Sentinels. */
-export function NodesPicture({ nodes }: { readonly nodes: readonly ProcessSetup[] }) {
+export function NodesThumbnail({ nodes }: { readonly nodes: readonly ProcessSetup[] }) {
   const shards = [...new Set(nodes.map(({ shard }) => shard))].slice(0, COLUMNS_MAX);
   const isDense = shards.length > ROWS_MAX;
   const size = isDense ? Math.max(4, Math.min(13, Math.floor(160 / shards.length))) : 18;

@@ -1,16 +1,16 @@
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { Button } from '../../ui/Button.tsx';
-import { useSaid } from '../useSaid.ts';
+import { useLocalized } from '../useLocalized.ts';
 import { leaveFor } from './leaveFor.ts';
-import { RUN_KINDS, type OfferedRun, type RunKind } from './OfferedRun.ts';
+import { RUN_KINDS, type BuiltInRun, type RunKind } from './BuiltInRun.ts';
 import { Outcome } from './Outcome.tsx';
-import { Legend, NodesPicture, TimePicture } from './Pictures.tsx';
+import { Legend, NodesThumbnail, TimelineThumbnail } from './Pictures.tsx';
 import styles from './StartSheet.module.css';
 import { openDialog } from '../../store/layout.ts';
 
 interface RunsProps {
-  readonly runs: readonly OfferedRun[];
+  readonly runs: readonly BuiltInRun[];
   /** Whether the runs are search results, which may be of any kind. */
   readonly isSearching: boolean;
 }
@@ -55,9 +55,9 @@ export function Runs({ runs, isSearching }: RunsProps) {
  * Only the first card is a tab stop, followed by the user's own runs. The arrow keys reach the
  * other cards.
  */
-function RunCard({ run, isFirst }: { readonly run: OfferedRun; readonly isFirst: boolean }) {
+function RunCard({ run, isFirst }: { readonly run: BuiltInRun; readonly isFirst: boolean }) {
   const t = useT();
-  const say = useSaid();
+  const say = useLocalized();
   const { title, about, picture, nodes, open } = run;
   return (
     <li>
@@ -69,7 +69,11 @@ function RunCard({ run, isFirst }: { readonly run: OfferedRun; readonly isFirst:
         data-walk
         onClick={() => void leaveFor(open)}
       >
-        {picture ? <TimePicture miniature={picture.miniature} /> : <NodesPicture nodes={nodes} />}
+        {picture ? (
+          <TimelineThumbnail miniature={picture.miniature} />
+        ) : (
+          <NodesThumbnail nodes={nodes} />
+        )}
         <b>{title}</b>
         <span className={styles.caption}>
           {picture ? (

@@ -2,19 +2,19 @@ import { Search } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES } from '../../lessons/courses.ts';
-import { changeKept, followOtherTabs } from '../../store/kept/keptRuns.ts';
+import { changeSavedRuns, followOtherTabs } from '../../store/kept/savedRuns.ts';
 import { layoutStore, openDialog, openStart, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { runStore } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import { Sheet } from '../../ui/Sheet.tsx';
-import { Bring, Decide, takeIfLong } from './Bring.tsx';
+import { ImportSection, Decide, takeIfLong } from './ImportSection.tsx';
 import { Courses, FoundLessons } from './Courses.tsx';
 import { findableLesson, findableRun } from './findable.ts';
 import { Grip } from './Grip.tsx';
-import { keepOpenRun } from './keepOpenRun.ts';
-import type { OfferedRun } from './OfferedRun.ts';
+import { saveOpenRun } from './saveOpenRun.ts';
+import type { BuiltInRun } from './BuiltInRun.ts';
 import { Runs } from './Runs.tsx';
 import { search } from './search.ts';
 import styles from './StartSheet.module.css';
@@ -23,7 +23,7 @@ import { useYours, Yours } from './Yours.tsx';
 
 interface StartSheetProps {
   /** Called again when the language changes. */
-  readonly offered: () => readonly OfferedRun[];
+  readonly offered: () => readonly BuiltInRun[];
   readonly isNarrow: boolean;
 }
 
@@ -101,7 +101,7 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
             <Yours runs={found.yours} isSearching={isSearching} isWhole={isNarrow} />
           )}
           {(hasSide || shows('bring', found.isBring)) && (
-            <Bring isFound={isSearching && found.isBring} />
+            <ImportSection isFound={isSearching && found.isBring} />
           )}
           {(hasSide || shows('scenarios', found.isDecide)) && (
             <Decide isFound={isSearching && found.isDecide} />
@@ -131,7 +131,7 @@ function usePart(isNarrow: boolean): readonly [Part, (part: Part) => void] {
 function useVisit(): void {
   useEffect(followOtherTabs, []);
   useEffect(() => {
-    void keepOpenRun().then(() => changeKept());
+    void saveOpenRun().then(() => changeSavedRuns());
     return runStore.subscribe(({ generation }, former) => {
       if (generation !== former.generation && layoutStore.getState().dialog === 'start') close();
     });

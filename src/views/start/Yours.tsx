@@ -3,19 +3,19 @@ import { formatClock } from '../../charts/time/formatTime.ts';
 import { download } from '../../files/download.ts';
 import { openRunFile, saveRunFile } from '../../files/sharedRuns.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { KeptRun } from '../../store/kept/KeptRun.ts';
-import { deleteKept, fileOfKept, renameKept, useKept } from '../../store/kept/keptRuns.ts';
+import type { SavedRun } from '../../store/kept/SavedRun.ts';
+import { deleteKept, fileOfSavedRun, renameKept, useKept } from '../../store/kept/savedRuns.ts';
 import { openDialog } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useRun } from '../../store/run.ts';
 import { useSettings } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
-import { sayScenario } from '../sayScenario.ts';
-import { keyOfOpenRun, miniatureOfOpenRun, nameOpenRun } from './keepOpenRun.ts';
+import { scenarioTitle } from '../scenarioTitle.ts';
+import { keyOfOpenRun, miniatureOfOpenRun, nameOpenRun } from './saveOpenRun.ts';
 import { leaveFor } from './leaveFor.ts';
 import { Outcome } from './Outcome.tsx';
 import { OwnRow } from './OwnRow.tsx';
-import { sayWhen } from './sayWhen.ts';
+import { formatWhen } from './formatWhen.ts';
 import { search } from './search.ts';
 import styles from './StartSheet.module.css';
 
@@ -25,25 +25,25 @@ import styles from './StartSheet.module.css';
  */
 const SHOWN_AT_FIRST = 3;
 
-function titleOf({ name, scenario }: KeptRun): string {
-  return name || sayScenario(scenario);
+function titleOf({ name, scenario }: SavedRun): string {
+  return name || scenarioTitle(scenario);
 }
 
 /** Returns the saved runs that match a query by name, date or data loss. */
-export function useYours(query: string): readonly KeptRun[] {
+export function useYours(query: string): readonly SavedRun[] {
   const t = useT();
   const runs = useKept((kept) => kept.runs);
   const language = useSettings((settings) => settings.language);
   const [nowMs] = useState(Date.now);
   return search(query, runs, (run) => ({
     title: titleOf(run),
-    topic: `${sayWhen(run.keptAtMs, nowMs, language)} ${t('start.yoursWords')}`,
+    topic: `${formatWhen(run.keptAtMs, nowMs, language)} ${t('start.yoursWords')}`,
     text: (run.miniature?.outcome.lost ?? 0) > 0 ? 'lost writes' : '',
   }));
 }
 
 interface YoursProps {
-  readonly runs: readonly KeptRun[];
+  readonly runs: readonly SavedRun[];
   readonly isSearching: boolean;
   /** Whether there is space to show all runs. */
   readonly isWhole: boolean;
@@ -95,7 +95,7 @@ export function Yours({ runs, isSearching, isWhole }: YoursProps) {
   );
 }
 
-function OpenRow({ kept }: { readonly kept: KeptRun | undefined }) {
+function OpenRow({ kept }: { readonly kept: SavedRun | undefined }) {
   const t = useT();
   const scenario = useRun((run) => run.setup?.scenario ?? '');
   const second = useRun((run) => Math.floor(run.transport.nowUs / 1_000_000));
@@ -104,7 +104,7 @@ function OpenRow({ kept }: { readonly kept: KeptRun | undefined }) {
   if (miniature === null) return null;
   return (
     <OwnRow
-      title={kept ? titleOf(kept) : sayScenario(scenario)}
+      title={kept ? titleOf(kept) : scenarioTitle(scenario)}
       name={kept?.name ?? ''}
       miniature={miniature}
       onOpen={() => openDialog(null)}
@@ -117,18 +117,18 @@ function OpenRow({ kept }: { readonly kept: KeptRun | undefined }) {
   );
 }
 
-function KeptRow({ run }: { readonly run: KeptRun }) {
+function KeptRow({ run }: { readonly run: SavedRun }) {
   const t = useT();
   const language = useSettings((settings) => settings.language);
   const [nowMs] = useState(Date.now);
   const fileName = `slotscope-${run.name || run.scenario}.json`;
   const open = async (): Promise<void> => {
     // Read this run before saving the open one, which may evict it.
-    const text = await fileOfKept(run);
+    const text = await fileOfSavedRun(run);
     if (text !== null) await leaveFor(() => openRunFile(new File([text], fileName)));
   };
   const save = async (): Promise<void> => {
-    const text = await fileOfKept(run);
+    const text = await fileOfSavedRun(run);
     if (text !== null) download(new Blob([text], { type: 'application/json' }), fileName);
   };
   return (
@@ -141,7 +141,7 @@ function KeptRow({ run }: { readonly run: KeptRun }) {
       onSave={() => void save()}
       onDelete={() => void deleteKept(run)}
     >
-      {run.keptAtMs > 0 && `${sayWhen(run.keptAtMs, nowMs, language)} · `}
+      {run.keptAtMs > 0 && `${formatWhen(run.keptAtMs, nowMs, language)} · `}
       {run.miniature ? <Outcome outcome={run.miniature.outcome} /> : t('start.noPreview')}
     </OwnRow>
   );

@@ -2,10 +2,10 @@
  * Extracts the search text of lessons and runs from their data, so that new ones need no keyword
  * list.
  */
-import { sayCode } from '../../i18n/useT.ts';
+import { translateCode } from '../../i18n/useT.ts';
 import { translate } from '../../i18n/translate.ts';
 import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
-import type { OfferedRun } from './OfferedRun.ts';
+import type { BuiltInRun } from './BuiltInRun.ts';
 import type { Findable } from './search.ts';
 
 export function findableLesson(lesson: Lesson, course: Course): Findable {
@@ -19,7 +19,7 @@ export function findableLesson(lesson: Lesson, course: Course): Findable {
   };
 }
 
-export function findableRun({ name, title, group, about, picture, runs }: OfferedRun): Findable {
+export function findableRun({ name, title, group, about, picture, runs }: BuiltInRun): Findable {
   const inEnglish = translate('en', `topbar.scenario_${name}`, {}) ?? '';
   const isOnLoss = (picture?.miniature.outcome.lost ?? 0) > 0;
   const errors = picture?.errors.join(' ') ?? '';
@@ -27,7 +27,7 @@ export function findableRun({ name, title, group, about, picture, runs }: Offere
   return {
     title: `${title} ${inEnglish}`,
     topic: `${wordsIn(about)} ${errors} ${isOnLoss ? LOST_WRITES : ''}`,
-    text: `${sayCode(`topbar.group_${group}`, {}, '')} ${hasFailover ? 'failover' : ''} ${wordsIn(runs)}`,
+    text: `${translateCode(`topbar.group_${group}`, {}, '')} ${hasFailover ? 'failover' : ''} ${wordsIn(runs)}`,
   };
 }
 

@@ -1,8 +1,8 @@
 import { openDialog } from '../../store/layout.ts';
-import { keepOpenRun } from './keepOpenRun.ts';
+import { saveOpenRun } from './saveOpenRun.ts';
 
 /** Maximum time to wait for unresponsive storage before opening the user's choice. */
-const KEEPING_MS_MAX = 1_000;
+const SAVE_TIMEOUT_MS = 1_000;
 
 /** Closes the sheet, saves the open run, and opens something else. */
 export async function leaveFor(open: () => Promise<unknown>): Promise<void> {
@@ -10,8 +10,8 @@ export async function leaveFor(open: () => Promise<unknown>): Promise<void> {
   // If the button that opened the sheet kept the focus, Space would reopen it.
   document.getElementById('main')?.focus();
   await Promise.race([
-    keepOpenRun(),
-    new Promise((resolve) => setTimeout(resolve, KEEPING_MS_MAX)),
+    saveOpenRun(),
+    new Promise((resolve) => setTimeout(resolve, SAVE_TIMEOUT_MS)),
   ]);
   await open();
 }

@@ -1,20 +1,20 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import { tellCrowd, type CrowdDeed } from '../../charts/crowd/crowdStory.ts';
+import { describeMassFailure, type RecoveryAction } from '../../charts/crowd/crowdStory.ts';
 import { useT } from '../../i18n/useT.ts';
 import { frames } from '../../store/link/link.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun, type RunState } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { needsRemedy } from '../../analysis/story/findings.ts';
-import type { Offer } from '../../analysis/story/offers.ts';
+import type { Suggestion } from '../../analysis/story/suggestions.ts';
 import { hasUnservedKeys } from '../../analysis/story/service.ts';
 import type { StoryNode } from '../../analysis/story/storyNodes.ts';
 import { Button } from '../../ui/Button.tsx';
-import { useCrowd, useStanding } from '../crowd/crowdNow.ts';
-import { sayCrowdDeed, sayCrowdStory } from '../crowd/sayCrowdStory.ts';
-import { OfferButton, useAim } from './OfferButton.tsx';
-import { Proven } from './Proven.tsx';
-import { faultsGiven } from './useStory.ts';
+import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
+import { formatRecoveryAction, formatMassFailure } from '../crowd/formatMassFailure.ts';
+import { SuggestionButton, useAim } from './SuggestionButton.tsx';
+import { DiagnosedHeadline } from './DiagnosedHeadline.tsx';
+import { faultsApplied } from './useStory.ts';
 import { Headline } from './Headline.tsx';
 
 /**
@@ -23,15 +23,15 @@ import { Headline } from './Headline.tsx';
  */
 export function CrowdSentence({ children }: { readonly children: ReactNode }) {
   const t = useT();
-  const [crowd, standing, fields] = [useCrowd(), useStanding(), frames.latest?.nodes];
+  const [crowd, standing, fields] = [useCrowd(), useClusterStatus(), frames.latest?.nodes];
   const nodes = useNodeFacts();
-  const hasOtherNews = useRun((run) => hasNews(run, nodes));
-  const story = crowd && standing && fields ? tellCrowd(crowd, standing, fields) : null;
+  const hasOtherNews = useRun((run) => hasOngoingEvent(run, nodes));
+  const story = crowd && standing && fields ? describeMassFailure(crowd, standing, fields) : null;
   if (crowd === null || story === null || (story.kind === 'back' && hasOtherNews)) return children;
   const deed = story.kind === 'back' ? null : story.deed;
   return (
     <Told
-      text={sayCrowdStory(t, crowd, story)}
+      text={formatMassFailure(t, crowd, story)}
       // Counts change ten times a second, so screen readers are told only about phase changes.
       turn={
         story.kind === 'back'
@@ -39,13 +39,13 @@ export function CrowdSentence({ children }: { readonly children: ReactNode }) {
           : [story.nodes, story.stuck.length, story.waiting > 0].join()
       }
       deed={deed}
-      label={deed === null ? '' : sayCrowdDeed(t, crowd, deed)}
+      label={deed === null ? '' : formatRecoveryAction(t, crowd, deed)}
     />
   );
 }
 
 /** Whether something current is more important than the aftermath of the failure. */
-function hasNews(run: RunState, nodes: readonly StoryNode[]): boolean {
+function hasOngoingEvent(run: RunState, nodes: readonly StoryNode[]): boolean {
   const { summary } = run;
   if (summary === null) return false;
   const { causes, faults, failovers, operators, openSlots } = summary;
@@ -58,7 +58,7 @@ function hasNews(run: RunState, nodes: readonly StoryNode[]): boolean {
 }
 
 /** Whether the diagnosis has found a remedy that helps. */
-function hasCure({ diagnosis }: RunState): boolean {
+function hasRemedy({ diagnosis }: RunState): boolean {
   const [best] = diagnosis?.isComplete === true ? diagnosis.trials : [];
   return needsRemedy(diagnosis) && best?.helps === true && best.remedy.kind !== 'wait';
 }
@@ -83,24 +83,24 @@ function useSpoken(text: string, turn: string): string {
 interface ToldProps {
   readonly text: string;
   readonly turn: string;
-  readonly deed: CrowdDeed | null;
+  readonly deed: RecoveryAction | null;
   readonly label: string;
 }
 
 function Told({ text, turn, deed: wanted, label }: ToldProps) {
   const spoken = useSpoken(text, turn);
-  const isCured = useRun(hasCure);
+  const isCured = useRun(hasRemedy);
   // A script or link has more inputs scheduled, so suggest nothing that could interfere with them.
-  const deed = useRun((run) => faultsGiven(run).hasMore) || isCured ? null : wanted;
-  const offers: Offer[] = [];
+  const deed = useRun((run) => faultsApplied(run).hasMore) || isCured ? null : wanted;
+  const offers: Suggestion[] = [];
   const isOfMany = deed !== null && deed.nodes.length > 1;
   if (deed !== null && !isOfMany) offers.push({ deed: deed.action, node: deed.nodes[0] ?? -1 });
   useAim(offers);
-  if (isCured) return <Proven told={text} offers={offers} />;
+  if (isCured) return <DiagnosedHeadline told={text} offers={offers} />;
   return (
     <Headline text={text} spoken={spoken}>
       {offers.map((offer) => (
-        <OfferButton key={offer.deed} offer={offer} />
+        <SuggestionButton key={offer.deed} offer={offer} />
       ))}
       {isOfMany && (
         <Button

@@ -1,6 +1,6 @@
 import { Check, CircleAlert, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { formatCount, formatWhole } from '../../charts/formatQuantity.ts';
+import { formatCount, formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
@@ -42,7 +42,7 @@ function Writes() {
       <button type="button" data-testid="ledger" data-tone={tone} onClick={() => showLoss()}>
         <Icon size={SIZE} aria-hidden />
         <span data-testid="lost" aria-live="polite">
-          {t('story.writesLost', { count: lost, many: formatWhole(lost) })}
+          {t('story.writesLost', { count: lost, many: formatInteger(lost) })}
         </span>{' '}
         {isAtRisk && <b data-testid="at-risk">{live('atRisk', 'story.atRisk')}</b>}
         {tone === 'safe' && <span className={styles.count}>{live('acked', 'story.acked')}</span>}

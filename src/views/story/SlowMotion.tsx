@@ -3,9 +3,9 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
 import {
-  endBeats,
+  endSlowMotion,
   isReplaying,
-  nextBeat,
+  nextSegment,
   useSlowMotion,
   watchForFailovers,
 } from '../../store/time/slowMotion.ts';
@@ -31,8 +31,8 @@ export function SlowMotion() {
   return (
     <>
       <Ruler />
-      {!isReal && <Button onClick={() => void endBeats()}>{t('story.realSpeed')}</Button>}
-      <Button look="strong" onClick={() => void nextBeat()}>
+      {!isReal && <Button onClick={() => void endSlowMotion()}>{t('story.realSpeed')}</Button>}
+      <Button look="strong" onClick={() => void nextSegment()}>
         {t('story.next')}
         <Kbd keys="PgDn" />
       </Button>
@@ -61,7 +61,7 @@ function listenForNext(): () => void {
   const onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'PageDown' || event.defaultPrevented) return;
     event.preventDefault();
-    void nextBeat();
+    void nextSegment();
   };
   addEventListener('keydown', onKey);
   return () => removeEventListener('keydown', onKey);

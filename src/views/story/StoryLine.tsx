@@ -1,35 +1,41 @@
 import { Play } from 'lucide-react';
-import { sayCode, useT } from '../../i18n/useT.ts';
+import { translateCode, useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { togglePlaying } from '../../store/actions.ts';
-import { EVERYONE, lookThrough, setDrawingWall, useLayout } from '../../store/layout.ts';
+import { ACTUAL_STATE, showViewOf, setDrawingPartition, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import { isToldByTrials, needsRemedy, warningOf } from '../../analysis/story/findings.ts';
+import { isHeadlineFromDiagnosis, needsRemedy, warningOf } from '../../analysis/story/findings.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import { useLasts } from '../../ui/useLasts.ts';
 import { BySize } from '../BySize.tsx';
-import { OfferButton, useAim } from './OfferButton.tsx';
+import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import styles from './StoryLine.module.css';
-import { sayStory } from './storyWords.ts';
+import { formatStory } from './storyWords.ts';
 import { useStory, type PageStory } from './useStory.ts';
 import { Headline } from './Headline.tsx';
 import { replayFailover } from '../../store/time/replayFailover.ts';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { CAST } from './cast.ts';
 
-const LearnOffer = later(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
-const Proven = later(() => import('./Proven.tsx').then((part) => part.Proven));
-const Why = later(() => import('./Proven.tsx').then((part) => part.Why));
-const Price = later(() => import('./Proven.tsx').then((part) => part.Price));
-const Warning = later(() => import('./Warning.tsx').then((part) => part.Warning));
-const CrowdSentence = later(() => import('./CrowdSentence.tsx').then((part) => part.CrowdSentence));
-const SlowMotion = later(() => import('./SlowMotion.tsx').then((part) => part.SlowMotion));
-const SlowMotionWatch = later(() =>
+const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
+const DiagnosedHeadline = lazyComponent(() =>
+  import('./DiagnosedHeadline.tsx').then((part) => part.DiagnosedHeadline),
+);
+const Why = lazyComponent(() => import('./DiagnosedHeadline.tsx').then((part) => part.Why));
+const SuggestionWarning = lazyComponent(() =>
+  import('./DiagnosedHeadline.tsx').then((part) => part.SuggestionWarning),
+);
+const Warning = lazyComponent(() => import('./Warning.tsx').then((part) => part.Warning));
+const CrowdSentence = lazyComponent(() =>
+  import('./CrowdSentence.tsx').then((part) => part.CrowdSentence),
+);
+const SlowMotion = lazyComponent(() => import('./SlowMotion.tsx').then((part) => part.SlowMotion));
+const SlowMotionWatch = lazyComponent(() =>
   import('./SlowMotion.tsx').then((part) => part.SlowMotionWatch),
 );
 
@@ -51,11 +57,11 @@ export function StoryLine() {
     >
       {isDrawingWall && (
         <Headline text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
-          <Button onClick={() => setDrawingWall(false)}>{t('story.cancel')}</Button>
+          <Button onClick={() => setDrawingPartition(false)}>{t('story.cancel')}</Button>
         </Headline>
       )}
-      {!isDrawingWall && seenBy !== EVERYONE && <Eyes node={seenBy} />}
-      {!isDrawingWall && seenBy === EVERYONE && (
+      {!isDrawingWall && seenBy !== ACTUAL_STATE && <Eyes node={seenBy} />}
+      {!isDrawingWall && seenBy === ACTUAL_STATE && (
         <BySize
           few={<StorySentence />}
           crowd={
@@ -75,7 +81,7 @@ function Eyes({ node }: { readonly node: number }) {
   const name = useNameOf()(node);
   return (
     <Headline text={t('stage.seenBy', { name })}>
-      <Button onClick={() => lookThrough(EVERYONE)}>{t('inspector.lookNormally')}</Button>
+      <Button onClick={() => showViewOf(ACTUAL_STATE)}>{t('inspector.lookNormally')}</Button>
     </Headline>
   );
 }
@@ -87,35 +93,35 @@ function StorySentence() {
     useRun((run) => run.setup?.scenario === 'three') && story.isUntouched && story.code === null;
   const isLeft = useLeftLesson();
   const intro = useIntro(story);
-  const text = intro ?? sayStory(story, CAST);
+  const text = intro ?? formatStory(story, CAST);
   const offers = isSlow ? [] : story.offers.filter(({ deed }) => deed !== 'why');
-  const isProven = useRun(({ diagnosis }) => isToldByTrials(diagnosis, story.code));
+  const isProven = useRun(({ diagnosis }) => isHeadlineFromDiagnosis(diagnosis, story.code));
   const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
   const isWarned = useRun(({ survey }) => warningOf(survey) !== null) && intro !== null;
   useAim(isWarned || isAcute ? [] : offers);
   if (isWarned) return <Warning />;
   if (isAcute)
     return (
-      <Proven told={isProven ? null : text} offers={offers}>
+      <DiagnosedHeadline told={isProven ? null : text} offers={offers}>
         {isLeft && <LearnOffer />}
-      </Proven>
+      </DiagnosedHeadline>
     );
   return (
-    <Headline text={text} note={!isSlow && <Price offers={offers} />}>
+    <Headline text={text} note={!isSlow && <SuggestionWarning offers={offers} />}>
       {!isSlow && <Why />}
       {(isFirst || isLeft) && <LearnOffer />}
       {!isSlow && story.failover?.outcome === 'won' && <Replay failover={story.failover} />}
       {offers.map((offer) => (
-        <OfferButton key={`${offer.deed}/${offer.node}`} offer={offer} />
+        <SuggestionButton key={`${offer.deed}/${offer.node}`} offer={offer} />
       ))}
-      {offers.length === 0 && !isSlow && <GoOn />}
+      {offers.length === 0 && !isSlow && <ContinueButton />}
       {isSlow && <SlowMotion />}
     </Headline>
   );
 }
 
 /** A button that replays the failover at real speed, which shows which phases really took long. */
-function Replay({ failover }: { readonly failover: FailoverAnatomy }) {
+function Replay({ failover }: { readonly failover: FailoverPhases }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   const isInLesson = useLesson(isLessonOpen);
@@ -148,7 +154,7 @@ const STILL_MS = 400;
  * A Continue button, shown because nothing that the headline describes progresses while the run is
  * paused.
  */
-function GoOn() {
+function ContinueButton() {
   const t = useT();
   const isStill = useRun(({ isLive, transport }) => !isLive && !transport.playing);
   if (!useLasts(isStill, STILL_MS)) return null;
@@ -170,5 +176,5 @@ function useIntro({ isUntouched, code }: PageStory): string | null {
   if (!isUntouched || code !== null) return null;
   if (isLive) return t('story.introLive');
   const alone = isWatched ? 'story.introWatched' : 'story.introAlone';
-  return sayCode(`story.intro_${scenario}`, {}, t(isCluster ? 'story.intro' : alone));
+  return translateCode(`story.intro_${scenario}`, {}, t(isCluster ? 'story.intro' : alone));
 }

@@ -5,7 +5,7 @@ import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { warningOf } from '../../analysis/story/findings.ts';
 import { Button } from '../../ui/Button.tsx';
-import { sayLoss, sayWarning } from '../surveyWords.ts';
+import { describeLoss, describeWarning } from '../surveyWords.ts';
 import { Headline } from './Headline.tsx';
 
 /**
@@ -18,10 +18,10 @@ export function Warning() {
   const risk = warningOf(survey);
   if (risk === null || survey === null || survey === 'asked') return null;
   return (
-    <Headline text={sayWarning(risk, survey.masters, nameOf, t)}>
+    <Headline text={describeWarning(risk, survey.masters, nameOf, t)}>
       <Button onClick={() => coverSide('safety')}>{t('safety.all')}</Button>
       <Button look="danger" onClick={() => void giveTogether(risk.inputs)}>
-        {sayLoss(risk.place, nameOf, t)}
+        {describeLoss(risk.place, nameOf, t)}
       </Button>
     </Headline>
   );

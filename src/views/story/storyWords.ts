@@ -1,14 +1,14 @@
 /** Turns a story's codes and numbers into a sentence and button labels. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import { sayCode, type T } from '../../i18n/useT.ts';
-import type { StandingCause } from '../../protocol/Summary.ts';
-import { sayWhy, type SayKey } from '../sayWhy.ts';
-import type { Offer } from '../../analysis/story/offers.ts';
+import { translateCode, type T } from '../../i18n/useT.ts';
+import type { ActiveCause } from '../../protocol/Summary.ts';
+import { describeCause, type TranslateCause } from '../describeCause.ts';
+import type { Suggestion } from '../../analysis/story/suggestions.ts';
 import type { Story } from '../../analysis/story/story.ts';
 import { factsOfCause } from '../factsOfCause.ts';
 import { clusterWords, watchWords } from '../failoverWords.ts';
 import type { SlotRange } from '../../protocol/SlotOwnership.ts';
-import { saySlots } from '../slotWords.ts';
+import { describeSlots } from '../slotWords.ts';
 import { firstWriteAtUs } from '../../analysis/outcome.ts';
 
 export interface Cast {
@@ -27,34 +27,37 @@ export interface Cast {
  */
 const UNREPLACED: ReadonlySet<Story['code']> = new Set(['serverDown', 'copiedDown', 'emptyHeir']);
 
-export function sayStory(story: Story, cast: Cast): string {
-  const told = sayTopic(story, cast);
-  if (story.isNobodyServing) return told + sayCode('story.meanwhile', {}, '');
-  return story.isPartlyUnserved ? told + sayCode('story.meanwhileUnserved', {}, '') : told;
+export function formatStory(story: Story, cast: Cast): string {
+  const told = formatTopic(story, cast);
+  if (story.isNobodyServing) return told + translateCode('story.meanwhile', {}, '');
+  return story.isPartlyUnserved ? told + translateCode('story.meanwhileUnserved', {}, '') : told;
 }
 
-function sayTopic(story: Story, { nameOf, slotsOf, successorOf, isReadOnly }: Cast): string {
+function formatTopic(story: Story, { nameOf, slotsOf, successorOf, isReadOnly }: Cast): string {
   const { code, failover, node, fault, cause, move, merger } = story;
   if (code === null) return '';
   if (cause !== null && failover === null) return sayStanding(cause, nameOf, `story.${code}`);
   if (move !== null) {
     const ends = { source: nameOf(move.source), target: nameOf(move.target) };
-    return sayCode(`story.${code}`, { ...ends, slot: move.slot }, '');
+    return translateCode(`story.${code}`, { ...ends, slot: move.slot }, '');
   }
   if (merger !== null) {
-    const sides = { from: sayGroup(merger.losers, nameOf), to: sayGroup(merger.winners, nameOf) };
-    return sayCode(`story.${code}`, sides, '');
+    const sides = {
+      from: formatGroup(merger.losers, nameOf),
+      to: formatGroup(merger.winners, nameOf),
+    };
+    return translateCode(`story.${code}`, sides, '');
   }
   const successor = UNREPLACED.has(code) ? (successorOf?.(node) ?? -1) : -1;
   if (successor >= 0)
-    return sayCode(
+    return translateCode(
       'story.promotedManually',
       { master: nameOf(node), winner: nameOf(successor) },
       '',
     );
   if (failover === null) {
-    const sides = { from: sayGroup(fault?.from, nameOf), to: sayGroup(fault?.to, nameOf) };
-    return sayCode(`story.${code}`, { master: nameOf(node), ...sides }, '');
+    const sides = { from: formatGroup(fault?.from, nameOf), to: formatGroup(fault?.to, nameOf) };
+    return translateCode(`story.${code}`, { master: nameOf(node), ...sides }, '');
   }
   const { master, winner, command } = failover;
   const params = {
@@ -63,13 +66,15 @@ function sayTopic(story: Story, { nameOf, slotsOf, successorOf, isReadOnly }: Ca
     command,
     outage: formatDuration(story.outageUs ?? 0),
     ...(failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf)),
-    ...(cause === null ? {} : { reason: sayWhy(say, cause.id, factsOfCause(cause, nameOf)) }),
+    ...(cause === null
+      ? {}
+      : { reason: describeCause(say, cause.id, factsOfCause(cause, nameOf)) }),
   };
   const slots = slotsOf?.(winner) ?? [];
   const key = variantOf(story, slots.length > 0, isReadOnly?.() === true) ?? code;
-  const t: T = (word, given = {}) => sayCode(word, given, '');
+  const t: T = (word, given = {}) => translateCode(word, given, '');
   const first = formatDuration(firstWriteAtUs(failover) - failover.faultAtUs);
-  return sayCode(`story.${key}`, { ...params, first, slots: saySlots(t, slots) }, '');
+  return translateCode(`story.${key}`, { ...params, first, slots: describeSlots(t, slots) }, '');
 }
 
 /** Returns a more specific variant of a story's sentence if more is known. */
@@ -86,18 +91,18 @@ function variantOf(
   return hasSlots ? 'replacedSlots' : null;
 }
 
-const say: SayKey = (key, params) => sayCode(key, params, '');
+const say: TranslateCause = (key, params) => translateCode(key, params, '');
 
-function sayStanding(cause: StandingCause, nameOf: Cast['nameOf'], key: string): string {
+function sayStanding(cause: ActiveCause, nameOf: Cast['nameOf'], key: string): string {
   const about = factsOfCause(cause, nameOf);
-  const reason = sayWhy(say, cause.id, about);
-  return sayCode(key, { ...about, count: cause.nodes.length, reason }, '');
+  const reason = describeCause(say, cause.id, about);
+  return translateCode(key, { ...about, count: cause.nodes.length, reason }, '');
 }
 
 /** Returns the names of a few nodes, or their count. */
-function sayGroup(group: readonly number[] = [], nameOf: Cast['nameOf']): string {
+function formatGroup(group: readonly number[] = [], nameOf: Cast['nameOf']): string {
   if (group.length <= 3) return group.map(nameOf).join(', ');
-  return sayCode('story.nodes', { count: group.length }, '');
+  return translateCode('story.nodes', { count: group.length }, '');
 }
 
 const OFFERS = {
@@ -114,6 +119,11 @@ const OFFERS = {
   why: 'story.offerWhy',
 } as const;
 
-export function sayOffer({ deed, node }: Offer, lost: number, cast: Cast, t: T): string {
+export function formatSuggestion(
+  { deed, node }: Suggestion,
+  lost: number,
+  cast: Cast,
+  t: T,
+): string {
   return t(OFFERS[deed], { name: cast.nameOf(node), count: lost });
 }

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { topologyOf } from '../../formats/setup/countSetup.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
-import { tellMove } from '../../analysis/story/moveStory.ts';
+import { migrationTopic } from '../../analysis/story/moveStory.ts';
 import { pickInputs } from '../../store/pickInputs.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { areClientsFailing } from '../../analysis/story/service.ts';
-import { NO_STORY, tellStory, type Story } from '../../analysis/story/story.ts';
+import { NO_STORY, chooseStory, type Story } from '../../analysis/story/story.ts';
 import type { StoryFacts } from '../../analysis/story/StoryFacts.ts';
 import { isBreaking, troubleIn } from '../../analysis/story/troubleIn.ts';
 import { firstWriteAtUs, outageDuringUs } from '../../analysis/outcome.ts';
@@ -27,11 +27,11 @@ export function useStory(): PageStory {
     const run = runStore.getState();
     if (stage === '' || run.summary === null) return NOTHING_TOLD;
     const { summary } = run;
-    const { given, hasMore } = faultsGiven(run);
+    const { given, hasMore } = faultsApplied(run);
     const trouble = troubleIn(given, summary);
     const facts = { summary, nodes, selected, isCluster: isClusterRun(run) };
-    const strangers = strangersOf(run);
-    const story = tellStory({ ...facts, strangers, isScripted: hasMore, ...trouble });
+    const strangers = formingStateOf(run);
+    const story = chooseStory({ ...facts, strangers, isScripted: hasMore, ...trouble });
     return { ...story, isUntouched: !trouble.wasBroken };
   }, [nodes, selected, stage]);
 }
@@ -42,7 +42,7 @@ const NOTHING_TOLD: PageStory = { ...NO_STORY, isUntouched: false };
 const topologies = new WeakMap<object, ReturnType<typeof topologyOf>>();
 
 /** In a live world, the external clients are responsible for joining empty nodes. */
-function strangersOf({ setup, isLive, branches, transport }: RunState): StoryFacts['strangers'] {
+function formingStateOf({ setup, isLive, branches, transport }: RunState): StoryFacts['strangers'] {
   if (isLive || setup === null) return null;
   const topology = topologies.get(setup) ?? topologyOf(setup);
   topologies.set(setup, topology);
@@ -62,14 +62,14 @@ function strangersOf({ setup, isLive, branches, transport }: RunState): StoryFac
 function stageOf(run: RunState): string {
   const { summary, generation } = run;
   if (summary === null) return '';
-  const { given, hasMore } = faultsGiven(run);
+  const { given, hasMore } = faultsApplied(run);
   const failovers = summary.failovers.map((failover) => {
     const { id, outcome, waitingFor } = failover;
     const outageUs = outageDuringUs(summary, failover);
     return [id, outcome, firstWriteAtUs(failover), outageUs, waitStage(waitingFor)].join();
   });
   const causes = summary.causes.map((cause) => Object.values(cause).join());
-  const move = tellMove(summary.operators, summary.openSlots);
+  const move = migrationTopic(summary.operators, summary.openSlots);
   // Leave out the current slot, which changes every few milliseconds.
   const moves =
     move &&
@@ -79,7 +79,7 @@ function stageOf(run: RunState): string {
       move.move.target,
       move.code === 'leftOpen' && move.move.slot,
     ].join();
-  const haveMet = strangersOf(run)?.haveMet;
+  const haveMet = formingStateOf(run)?.haveMet;
   const mergers = summary.mergers.map(({ atUs, losers }) => [atUs, losers.length].join());
   const isRefused = areClientsFailing(summary.clients);
   const counts = [
@@ -97,7 +97,7 @@ function stageOf(run: RunState): string {
  * Returns a key for the parts of a wait that the story shows, excluding the clock and the
  * once-a-second replies.
  */
-function waitStage(waitingFor: FailoverAnatomy['waitingFor']): string {
+function waitStage(waitingFor: FailoverPhases['waitingFor']): string {
   if (waitingFor === null) return '';
   const { kind, candidate, have, need, block } = waitingFor;
   const own =
@@ -111,7 +111,7 @@ const NO_INPUTS: readonly TimedInput[] = [];
 const faultsAmong = pickInputs(isBreaking);
 
 /** Returns the faults so far on this branch, and whether a script or link has more scheduled. */
-export function faultsGiven({ branches, transport }: RunState): {
+export function faultsApplied({ branches, transport }: RunState): {
   readonly given: readonly WorldInput['type'][];
   readonly hasMore: boolean;
 } {

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { formatClock, formatDelta } from '../../charts/time/formatTime.ts';
-import { eventAtMoment } from '../../charts/timeline/eventAtMoment.ts';
+import { eventAtTime } from '../../charts/timeline/eventAtTime.ts';
 import { eventSeverity } from '../../charts/timeline/eventSeverity.ts';
 import { indexOfSeq } from '../../charts/timeline/traceChain.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -13,7 +13,7 @@ import { useMedia } from '../../ui/useMedia.ts';
 import styles from './EventList.module.css';
 import { chooseEvent, seekToChosen } from './followCauses.ts';
 import { originMoment } from './origin.ts';
-import { bringIntoSight, useFollowedRow } from '../../ui/useFollowedRow.ts';
+import { scrollRowIntoView, useFollowedRow } from '../../ui/useFollowedRow.ts';
 import { useWindowedRows } from '../../ui/useWindowedRows.ts';
 import { useListedEvents } from './useListedEvents.ts';
 import type { RunWords } from './useRunWords.ts';
@@ -38,10 +38,10 @@ export function EventList({ words }: { readonly words: RunWords }) {
   const box = useRef<HTMLDivElement>(null);
   const rows = useWindowedRows(box, events.length, rowPx);
   const chosenAt = chosen === null ? -1 : indexOfSeq(events, chosen);
-  const newestAt = useRun(({ transport }) => eventAtMoment(events, transport.nowUs));
+  const newestAt = useRun(({ transport }) => eventAtTime(events, transport.nowUs));
   useFollowedRow(box, chosenAt < 0 ? newestAt : -1, rowPx, epoch);
   useEffect(() => {
-    if (chosenAt >= 0) bringIntoSight(box.current, chosenAt * rowPx, rowPx);
+    if (chosenAt >= 0) scrollRowIntoView(box.current, chosenAt * rowPx, rowPx);
   }, [chosenAt, rowPx]);
   const originUs = originMoment();
   return (

@@ -1,7 +1,7 @@
 import { ChevronsRight } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
-import { goOnFromNow, isPast } from '../../store/time/toNow.ts';
+import { resumeFromNow, isPast } from '../../store/time/toNow.ts';
 import { Button } from '../../ui/Button.tsx';
 import { setFollowing, useCamera } from './camera.ts';
 import styles from './FollowButton.module.css';
@@ -32,5 +32,5 @@ export function FollowButton() {
 
 export function followNow(): void {
   setFollowing(true);
-  void goOnFromNow();
+  void resumeFromNow();
 }

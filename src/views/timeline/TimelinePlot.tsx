@@ -11,7 +11,7 @@ import { traceStore } from '../../store/trace.ts';
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { cameraStore, clampScroll, currentView, revealChain } from './camera.ts';
 import { crowdPart, fetchCrowdPart } from './crowdPart.ts';
 import { drawCursor } from './drawCursor.ts';
@@ -41,7 +41,7 @@ export function TimelinePlot({ words, box }: PlotProps) {
   const gestures = useTimelineGestures(box);
   useSpokenCursor(slider);
   useRevealedEvent();
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   useEffect(() => {
     if (isCrowd) void fetchCrowdPart();
   }, [isCrowd]);

@@ -16,7 +16,7 @@ import { useSelection } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { SaveChart } from '../SaveChart.tsx';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { showStretch, zoomAtCursor } from './camera.ts';
 import { eventRows } from './eventRows.ts';
 import { fitLastFailover } from './fitFailover.ts';
@@ -36,7 +36,7 @@ interface ToolbarProps {
 
 export function TimelineToolbar({ words, isListing, onList, chart }: ToolbarProps) {
   const t = useT();
-  const isCrowd = useIsCrowd();
+  const isCrowd = useIsLargeCluster();
   const hasFailover = useRun((run) => (run.summary?.failovers.length ?? 0) > 0);
   const chosen = useSelection((selection) => selection.event);
   const { events } = traceStore.getState().list;

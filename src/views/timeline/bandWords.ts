@@ -1,5 +1,5 @@
 /** Describes a large cluster's timeline bands at a given time. */
-import { formatWhole } from '../../charts/formatQuantity.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { countAt, stuckAt, type CrowdHistory } from '../../charts/history/CrowdHistory.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { T } from '../../i18n/useT.ts';
@@ -31,7 +31,7 @@ export function bandCount({ history, atUs }: BandMoment, band: number): number {
 }
 
 /** Describes anything abnormal in a band, or returns an empty list. */
-export function bandNews(moment: BandMoment, band: number): readonly string[] {
+export function bandAnomalies(moment: BandMoment, band: number): readonly string[] {
   const { history, atUs, t } = moment;
   const said = (key: Parameters<T>[0], count: number, site = ''): readonly string[] =>
     count === 0 ? [] : [t(key, { count, site })];
@@ -71,7 +71,7 @@ export function stuckWords({ history, atUs, t }: BandMoment): string {
   if (stuck === null) return '';
   const { cards, isCluster } = history.crowd;
   const names = firstNames(t, stuck.masters, (node) => nameAt(cards, node));
-  return isCluster ? t('timeline.bandStuck', { names, slots: formatWhole(stuck.slots) }) : names;
+  return isCluster ? t('timeline.bandStuck', { names, slots: formatInteger(stuck.slots) }) : names;
 }
 
 /** Returns a band's full description for the tooltip. */
@@ -82,7 +82,7 @@ export function describeBand(moment: BandMoment, band: number): readonly string[
   const stuck = isSite ? '' : stuckWords(moment);
   return [
     t(isSite ? 'timeline.bandServes' : 'timeline.bandMasterless', facts),
-    ...bandNews(moment, band),
+    ...bandAnomalies(moment, band),
     ...(stuck === '' ? [] : [t('timeline.bandNobody', { stuck })]),
   ];
 }

@@ -1,13 +1,13 @@
 /** The timeline's camera: its time range, its scroll position, and whether it follows playback. */
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import {
   FOLLOWED_SPAN_US,
   fitView,
   followView,
   panView,
-  revealMoment,
+  revealTime,
   spanAtSpeed,
   zoomView,
 } from '../../charts/time/TimeView.ts';
@@ -55,7 +55,7 @@ runStore.subscribe((run, former) => {
  * its last election.
  */
 function widening({ setup }: Pick<RunState, 'setup'>): number {
-  return isCrowd(setup?.processes.length ?? 0) ? CROWD_WIDENING : 1;
+  return isLargeCluster(setup?.processes.length ?? 0) ? CROWD_WIDENING : 1;
 }
 
 futureStore.subscribe(({ shown }, former) => {
@@ -132,7 +132,7 @@ export function centreOn(atUs: number): void {
 
 export function reveal(atUs: number): void {
   const view = currentView();
-  const moved = revealMoment(view, atUs, bounds());
+  const moved = revealTime(view, atUs, bounds());
   if (moved !== view) cameraStore.setState({ view: moved, isFollowing: false });
 }
 

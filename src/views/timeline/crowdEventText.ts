@@ -2,13 +2,13 @@
  * Describes a large cluster's events: partition sides by site, simultaneous actions as one, and
  * aggregates of events from many nodes.
  */
-import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import type { EventSum } from '../../charts/history/EventSums.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import { sayCode, type T } from '../../i18n/useT.ts';
+import { translateCode, type T } from '../../i18n/useT.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TraceList } from '../../store/trace.ts';
-import { sayGroup, sayNodes } from '../crowd/sayGroup.ts';
+import { describeGroup, describeNodes } from '../crowd/describeGroup.ts';
 
 /** Event kinds that have an aggregate sentence. Other kinds show their first event and a count. */
 const SUMS: Readonly<Partial<Record<TraceKind, Parameters<T>[0]>>> = {
@@ -38,20 +38,20 @@ const LASTS_MIN_US = 100_000;
 /** @param text the description of the first event */
 export function sumText(
   t: T,
-  crowd: Crowd,
+  crowd: LargeCluster,
   first: TraceEvent,
   sum: EventSum,
   text: string,
 ): string {
   if (sum.count === 1) return text;
-  if (first.kind.startsWith('fault.')) return deedOf(t, crowd, first, [...sum.nodes]);
+  if (first.kind.startsWith('fault.')) return actionOf(t, crowd, first, [...sum.nodes]);
   const key = sum.nodes.size > 1 ? SUMS[first.kind] : undefined;
   const sentence =
     key === undefined
       ? t('timeline.sumAlike', { sentence: text, count: sum.count - 1 })
       : t(key, {
-          nodes: sayNodes(t, crowd, [...sum.nodes]),
-          subjects: sayGroup(t, crowd, sum.subjects),
+          nodes: describeNodes(t, crowd, [...sum.nodes]),
+          subjects: describeGroup(t, crowd, sum.subjects),
           state: first.facts['state'],
         });
   const lastsUs = sum.lastUs - first.atUs;
@@ -60,19 +60,29 @@ export function sumText(
 }
 
 /** Labels all actions at the time of this fault, such as `cut Site 3, kill IQ`. */
-export function deedsLabel(t: T, crowd: Crowd, list: TraceList, { atUs }: TraceEvent): string {
+export function actionsLabel(
+  t: T,
+  crowd: LargeCluster,
+  list: TraceList,
+  { atUs }: TraceEvent,
+): string {
   const moment = list.events.slice(list.firstIndexAt(atUs), list.firstIndexAt(atUs + 1));
   const faults = moment.filter(({ kind }) => kind.startsWith('fault.'));
   const deeds = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
     const alike = faults.filter((fault) => fault.kind === kind);
-    return deedOf(t, crowd, { kind }, alike.flatMap(concerned));
+    return actionOf(t, crowd, { kind }, alike.flatMap(concerned));
   });
   return deeds.join(', ');
 }
 
-function deedOf(t: T, crowd: Crowd, { kind }: { kind: string }, nodes: readonly number[]): string {
+function actionOf(
+  t: T,
+  crowd: LargeCluster,
+  { kind }: { kind: string },
+  nodes: readonly number[],
+): string {
   const key = `fault.mark_${kind.slice('fault.'.length)}`;
-  return sayCode(key, { node: sayGroup(t, crowd, nodes) }, kind).trim();
+  return translateCode(key, { node: describeGroup(t, crowd, nodes) }, kind).trim();
 }
 
 /** Returns a fault's target nodes. For a link fault, that is the smaller side. */

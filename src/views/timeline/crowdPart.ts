@@ -1,15 +1,15 @@
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
-import { laterPart } from '../../ui/later.tsx';
+import { lazyPart } from '../../ui/lazy.tsx';
 
-const part = laterPart(() => import('./crowdTimeline.ts').then((all) => all.crowdTimeline));
+const part = lazyPart(() => import('./crowdTimeline.ts').then((all) => all.crowdTimeline));
 
 /**
  * Returns the timeline's large-cluster code, which is loaded on demand. Null for a small run or
  * until it has loaded.
  */
 export function crowdPart({ nodeCount }: Pick<TimelineModel, 'nodeCount'>) {
-  return isCrowd(nodeCount) ? part.now() : null;
+  return isLargeCluster(nodeCount) ? part.now() : null;
 }
 
 export const fetchCrowdPart = part.fetch;

@@ -7,7 +7,7 @@ import type { Row, TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { withAlpha } from '../../ui/withAlpha.ts';
-import { bandCount, bandName, bandNews, stuckWords, type BandMoment } from './bandWords.ts';
+import { bandCount, bandName, bandAnomalies, stuckWords, type BandMoment } from './bandWords.ts';
 
 export type WordSpace = Pick<TimelineSpace, 'view' | 'rows' | 'headUs'>;
 
@@ -51,7 +51,7 @@ export function drawBandWords(plot: Surface, moment: BandMoment, space: WordSpac
   c.textBaseline = 'middle';
   c.textAlign = 'left';
   for (const [band, row] of bandsOf(rows).entries()) {
-    const news = bandNews(shown, band).join(', ');
+    const news = bandAnomalies(shown, band).join(', ');
     const stuck = row === rows.crowd?.masterless ? stuckWords(shown) : '';
     const words = [
       { text: stuck, font: `600 11px ${palette.sans}`, ink: palette.colour.failed },

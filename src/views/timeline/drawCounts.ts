@@ -9,7 +9,7 @@ import type { Row } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { standingFill, type Fill } from '../crowd/standingFill.ts';
+import { statusFill, type Fill } from '../crowd/statusFill.ts';
 
 interface Layer {
   readonly track: SpanTrack;
@@ -29,8 +29,8 @@ export function drawCounts(plot: Surface, history: CrowdHistory, space: Timeline
   const bands = space.rows.crowd;
   if (bands === undefined) return;
   const { crowd, most, sites, waiting } = history;
-  const fill = (home: number, standing: Parameters<typeof standingFill>[2]): Fill =>
-    standingFill(plot, crowd.sites[home]?.mark, standing);
+  const fill = (home: number, standing: Parameters<typeof statusFill>[2]): Fill =>
+    statusFill(plot, crowd.sites[home]?.mark, standing);
   for (const [site, { served, refusing, unaware }] of sites.entries()) {
     const homes = [...served.entries()].toSorted(([a], [b]) => +(b === site) - +(a === site));
     const layers = [

@@ -5,7 +5,7 @@ import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
 import type { FaultTrace } from '../../protocol/faults/faults.table.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
-import { sayWhy } from '../sayWhy.ts';
+import { describeCause } from '../describeCause.ts';
 import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../../protocol/Trace.ts';
 
 type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
@@ -76,7 +76,7 @@ export function eventText(
     if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
     if (fact === 'lastsUs') params['amount'] = formatDuration(Number(value));
   }
-  if (event.kind === 'sentinel.event') params['words'] = toldWords(event, params, t);
+  if (event.kind === 'sentinel.event') params['words'] = sentinelEventText(event, params, t);
   if (BY_CAUSE.has(event.kind)) params['reason'] = reasonOf(event, params, t);
   if (typeof event.facts['shard'] === 'number') params['shard'] = letterOf(event.facts['shard']);
   if (event.kind === 'cluster.state') {
@@ -120,7 +120,7 @@ export function eventText(
  */
 const ABOUT_MASTER = 4;
 
-function toldWords({ facts }: TraceEvent, params: Params, t: T): string {
+function sentinelEventText({ facts }: TraceEvent, params: Params, t: T): string {
   const rest = String(facts['text']).split(' ').slice(ABOUT_MASTER).join(' ');
   return say(t, `timeline.${facts['event'] as SentinelEvent}`, { ...params, rest });
 }
@@ -129,7 +129,10 @@ function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
   const age = formatDuration(Number(facts['ageMs'] ?? 0) * 1_000);
   const about = { node: String(params['node']), master: String(params['master']), age };
   const keys = Number(facts['keys'] ?? 0);
-  return sayWhy((key, named) => t(key, named), facts['reason'] as CauseId, { ...about, keys });
+  return describeCause((key, named) => t(key, named), facts['reason'] as CauseId, {
+    ...about,
+    keys,
+  });
 }
 
 /** Returns the short label of a fault's mark, such as `kill B` or `cut A, A/1`. */

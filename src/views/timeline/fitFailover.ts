@@ -1,5 +1,5 @@
 /** Fits the view to a failover, from its fault to its last measured phase. */
-import type { FailoverAnatomy } from '../../protocol/Summary.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { currentFailover } from '../../analysis/story/currentFailover.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
@@ -10,14 +10,14 @@ export function fitLastFailover(): void {
   if (current !== null) fitFailover(current);
 }
 
-function fitFailover(failover: FailoverAnatomy): void {
+function fitFailover(failover: FailoverPhases): void {
   const { faultAtUs, wonAtUs, writeOkAtUs } = failover;
   const last = Math.max(faultAtUs, wonAtUs, writeOkAtUs, ...momentsOf(failover));
   const end = failover.outcome === 'running' ? Math.max(last, runClock().nowUs) : last;
   showStretch(faultAtUs, Math.max(end, faultAtUs + 1_000_000));
 }
 
-function momentsOf(failover: FailoverAnatomy): readonly number[] {
+function momentsOf(failover: FailoverPhases): readonly number[] {
   if (failover.by === 'sentinels')
     return [failover.sdownAtUs, failover.odownAtUs, failover.switchedAtUs];
   const { firstPfailAtUs, failAtUs, startedAtUs, spreadAtUs } = failover;

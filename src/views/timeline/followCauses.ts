@@ -1,5 +1,5 @@
 /** The `[` and `]` keys, which move from the selected event to its cause or its effect. */
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import { subjectOf } from '../../charts/history/EventSums.ts';
 import { indexAtTime, nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts';
@@ -15,7 +15,7 @@ export function chooseEvent(event: TraceEvent): void {
   selectEvent(event.seq);
   // A large cluster has lanes for only one shard, so select the event's subject rather than one of
   // hundreds of observers.
-  const isOfMany = isCrowd(runStore.getState().summary?.nodes.length ?? 0);
+  const isOfMany = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0);
   const node = isOfMany && subjectOf(event) >= 0 ? subjectOf(event) : event.node;
   if (node >= 0) selectNode(node);
   reveal(event.atUs);

@@ -1,7 +1,7 @@
-import { later } from '../../ui/later.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../Panel.ts';
 
-const Timeline = later(() => import('./Timeline.tsx').then((part) => part.Timeline));
+const Timeline = lazyComponent(() => import('./Timeline.tsx').then((part) => part.Timeline));
 
 export const panel: Panel = {
   name: 'timeline',

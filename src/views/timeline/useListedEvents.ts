@@ -4,7 +4,7 @@ import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts'
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useTrace } from '../../store/trace.ts';
 import { useCrowd } from '../crowd/crowdNow.ts';
-import { useIsCrowd } from '../useIsCrowd.ts';
+import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { usePicked } from '../usePicked.ts';
 import type { RunWords } from './useRunWords.ts';
 
@@ -18,7 +18,7 @@ interface ListedEvents {
  */
 export function useListedEvents(filter: string, hasQuiet: boolean, words: RunWords): ListedEvents {
   const wanted = filter.trim().toLowerCase();
-  const isSummed = useIsCrowd() && wanted === '';
+  const isSummed = useIsLargeCluster() && wanted === '';
   const siteOf = useCrowd()?.siteOf;
   const epoch = useTrace((trace) => trace.epoch);
   const { sums, pick, said } = useMemo(() => {

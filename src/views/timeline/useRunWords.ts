@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { Crowd } from '../../charts/crowd/groupCrowd.ts';
-import { isCrowd } from '../../charts/crowd/isCrowd.ts';
+import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
+import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import type { EventSum } from '../../charts/history/EventSums.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -9,8 +9,8 @@ import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { traceStore } from '../../store/trace.ts';
 import { crowdNow } from '../crowd/crowdNow.ts';
-import { sayGroup } from '../crowd/sayGroup.ts';
-import { deedsLabel, sumText } from './crowdEventText.ts';
+import { describeGroup } from '../crowd/describeGroup.ts';
+import { actionsLabel, sumText } from './crowdEventText.ts';
 import type { TimelineWords } from './drawTimeline.ts';
 import { eventText, faultLabel } from './eventText.ts';
 
@@ -29,15 +29,15 @@ export function useRunWords(): RunWords {
   const letters = useRun((run) => run.summary?.shards.map((one) => one.letter).join('\n') ?? '');
   const nodes = useRun((run) => run.summary?.nodes.length ?? 0);
   const sentinels = useRun((run) => run.summary?.nodes.filter(isSentinel).length ?? 0);
-  const crowd = useRun(() => (isCrowd(nodes) ? crowdNow() : null));
+  const crowd = useRun(() => (isLargeCluster(nodes) ? crowdNow() : null));
   return useMemo(() => {
     const letterList = letters.split('\n');
     const letterOf = (shard: number): string => letterList[shard] ?? '–';
     const bySeq = (seq: number): TraceEvent | undefined => traceStore.getState().list.bySeq(seq);
-    const sayMany = crowd && ((group: readonly number[]) => sayGroup(t, crowd, group));
+    const sayMany = crowd && ((group: readonly number[]) => describeGroup(t, crowd, group));
     const sentenceOf = (event: TraceEvent): string =>
       eventText(event, nameOf, letterOf, t, sayMany ?? undefined);
-    const deedsOf = crowd && deedLabels(t, crowd);
+    const deedsOf = crowd && actionLabels(t, crowd);
     return {
       nameOf,
       textOf: (event) => withAlike(sentenceOf(event), event, t),
@@ -71,13 +71,13 @@ function withAlike(sentence: string, { alike = [] }: TraceEvent, t: T): string {
  * Labels are drawn on every frame and each is built from hundreds of events, so they are cached
  * until more actions occur at that time.
  */
-function deedLabels(t: T, crowd: Crowd): (fault: TraceEvent) => string {
+function actionLabels(t: T, crowd: LargeCluster): (fault: TraceEvent) => string {
   const known = new WeakMap<TraceEvent, { readonly end: number; readonly label: string }>();
   return (fault) => {
     const { list } = traceStore.getState();
     const end = list.firstIndexAt(fault.atUs + 1);
     const kept = known.get(fault);
-    const label = kept?.end === end ? kept.label : deedsLabel(t, crowd, list, fault);
+    const label = kept?.end === end ? kept.label : actionsLabel(t, crowd, list, fault);
     known.set(fault, { end, label });
     return label;
   };

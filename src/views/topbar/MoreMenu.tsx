@@ -54,7 +54,7 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
       <DropItem
         note={seed}
         leadsTo="main"
-        onSelect={() => setup && void openRun({ ...setup, seed: drawSeed() })}
+        onSelect={() => setup && void openRun({ ...setup, seed: randomSeed() })}
       >
         <span title={t('topbar.seedWhy')}>{t('topbar.newSeed')}</span>
       </DropItem>
@@ -85,7 +85,7 @@ function SettingItems() {
 /**
  * Returns a random seed that is short enough to say aloud. The engine accepts any 32-bit number.
  */
-function drawSeed(): number {
+function randomSeed(): number {
   return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
 }
 

@@ -3,17 +3,17 @@ import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 
-interface Said {
+interface LocalizedText {
   readonly en: string;
   readonly zh: string;
 }
 
 export interface OfferedScenario {
   readonly name: string;
-  readonly about?: Said;
-  readonly setting?: Said;
+  readonly about?: LocalizedText;
+  readonly setting?: LocalizedText;
   readonly choices: readonly {
-    readonly label?: Said;
+    readonly label?: LocalizedText;
     readonly setup: CountedSetup | RunSetup;
     readonly inputs: readonly TimedInput[];
   }[];

@@ -4,7 +4,7 @@ import { useRun } from '../../store/run.ts';
 import { useSettings } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
 import type { OfferedGroup, OfferedScenario } from './Offered.ts';
-import { scenarioOf } from '../sayScenario.ts';
+import { scenarioOf } from '../scenarioTitle.ts';
 import styles from './ScenarioLine.module.css';
 
 /** Describes the open scenario, with a switch for the setting that decides its outcome. */

@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import { openDialog, openStart, useLayout, type StartPart } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { sayScenario } from '../sayScenario.ts';
+import { scenarioTitle } from '../scenarioTitle.ts';
 import styles from './TopBar.module.css';
 
 /**
@@ -12,7 +12,7 @@ import styles from './TopBar.module.css';
  */
 export function StartButtons() {
   const t = useT();
-  const name = sayScenario(useRun((run) => run.setup?.scenario ?? ''));
+  const name = scenarioTitle(useRun((run) => run.setup?.scenario ?? ''));
   const isLive = useRun((run) => run.isLive);
   const shown = useLayout(({ dialog, startPart }) => (dialog === 'start' ? startPart : null));
   const toggles = (part: StartPart) => ({

@@ -4,7 +4,7 @@ import { togglePlaying } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
 import { UNTIL, runUntilNext } from '../../store/time/runUntilNext.ts';
 import { STEP_KEYS, STEP_UNITS, step, stepBy, useStepUnit } from '../../store/time/step.ts';
-import { goOnFromNow, isPast } from '../../store/time/toNow.ts';
+import { resumeFromNow, isPast } from '../../store/time/toNow.ts';
 import {
   isArmed,
   setSlowing,
@@ -70,7 +70,7 @@ export function StepItems({ hasBack = false }: { readonly hasBack?: boolean }) {
   return (
     <>
       {hasBack && <DropItem onSelect={() => step(true)}>{t('topbar.stepBack')}</DropItem>}
-      {hasBack && <DropItem onSelect={() => void goOnFromNow()}>{t('topbar.toNow')}</DropItem>}
+      {hasBack && <DropItem onSelect={() => void resumeFromNow()}>{t('topbar.toNow')}</DropItem>}
       <DropHead>{t('topbar.stepBy')}</DropHead>
       {STEP_UNITS.map((name) => (
         <DropItem

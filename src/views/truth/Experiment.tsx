@@ -3,16 +3,16 @@ import { useT } from '../../i18n/useT.ts';
 import type { ComparedExperiment } from '../../protocol/Comparison.ts';
 import { SaveChart } from '../SaveChart.tsx';
 import { dotRows } from './comparison.ts';
-import { FigureRow } from './FigureRow.tsx';
-import styles from './Truth.module.css';
-import { sayScenario, saySettings } from './truthWords.ts';
+import { MetricRow } from './MetricRow.tsx';
+import styles from './FidelityReport.module.css';
+import { describeExperiment, saySettings } from './truthWords.ts';
 
 /** Shows one experiment: its description, and a row for each metric. */
 export function Experiment({ experiment }: { readonly experiment: ComparedExperiment }) {
   const t = useT();
   const chart = useRef<HTMLDivElement>(null);
   const { file, scenario, recordedRuns, figures } = experiment;
-  const title = sayScenario(scenario);
+  const title = describeExperiment(scenario);
   const told = [saySettings(experiment), t('truth.runs', { count: recordedRuns })];
   return (
     <div ref={chart} className={styles.experiment}>
@@ -30,7 +30,7 @@ export function Experiment({ experiment }: { readonly experiment: ComparedExperi
       </div>
       <ul>
         {figures.map((figure) => (
-          <FigureRow key={figure.name} figure={figure} />
+          <MetricRow key={figure.name} figure={figure} />
         ))}
       </ul>
     </div>

@@ -2,21 +2,25 @@
  * Formats experiments, metrics and values. The names come from the recordings, and a test checks
  * that each has a string.
  */
-import { formatWhole } from '../../charts/formatQuantity.ts';
-import { sayCode } from '../../i18n/useT.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
+import { translateCode } from '../../i18n/useT.ts';
 import type { ComparedExperiment } from '../../protocol/Comparison.ts';
 
-export function sayScenario(scenario: string): string {
-  return sayCode(`truth.scenario_${scenario}`, {}, scenario);
+export function describeExperiment(scenario: string): string {
+  return translateCode(`truth.scenario_${scenario}`, {}, scenario);
 }
 
-export function sayFigure(name: string): string {
-  return sayCode(`truth.figure_${name}`, {}, name);
+export function describeMetric(name: string): string {
+  return translateCode(`truth.figure_${name}`, {}, name);
 }
 
 export function saySettings({ settings }: ComparedExperiment): string {
   const said = Object.entries(settings).map(([name, value]) =>
-    sayCode(`truth.set_${name}_${value}`, {}, sayCode(`truth.set_${name}`, { value }, name)),
+    translateCode(
+      `truth.set_${name}_${value}`,
+      {},
+      translateCode(`truth.set_${name}`, { value }, name),
+    ),
   );
   return said.join(' · ');
 }
@@ -31,6 +35,7 @@ export function unitOf(figure: string): 'ms' | '' {
 
 export function sayValue(figure: string, value: number): string {
   const size = Math.abs(value);
-  const digits = size >= 100 ? formatWhole(Math.round(size)) : String(Number(size.toPrecision(3)));
+  const digits =
+    size >= 100 ? formatInteger(Math.round(size)) : String(Number(size.toPrecision(3)));
   return `${value < 0 ? '−' : ''}${digits} ${unitOf(figure)}`.trim();
 }

@@ -4,12 +4,12 @@
  */
 import { expect, test } from 'vitest';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
-import { OFFERED } from '../../../src/scenarios/offered.ts';
+import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { helpful, last } from './diagnosed.ts';
 
-const SCENARIOS = OFFERED.filter(({ name }) => name === 'mishaps' || name === 'incidents').flatMap(
-  ({ scenarios }) => scenarios,
-);
+const SCENARIOS = SCENARIO_GROUPS.filter(
+  ({ name }) => name === 'mishaps' || name === 'incidents',
+).flatMap(({ scenarios }) => scenarios);
 
 const typed = (...words: readonly unknown[]) => ({
   kind: 'deed',

@@ -3,7 +3,7 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { PLAIN, SENTINELS, WATCHED } from '../../../src/scenarios/watched.ts';
+import { STANDALONE_SETUP, SENTINELS, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 
 export interface Incident {
   readonly setup: RunSetup;
@@ -39,16 +39,19 @@ export function watched(
   sentinels: Partial<typeof SENTINELS> = {},
   config: Readonly<Record<string, string>> = {},
 ): RunSetup {
-  const { topology } = WATCHED;
+  const { topology } = SENTINEL_SETUP;
   return expandSetup({
-    ...WATCHED,
+    ...SENTINEL_SETUP,
     topology: { ...topology, replicasPerMaster, sentinels: { ...SENTINELS, ...sentinels } },
-    config: { ...WATCHED.config, ...config },
+    config: { ...SENTINEL_SETUP.config, ...config },
   });
 }
 
 export function plain(replicasPerMaster: number): RunSetup {
-  return expandSetup({ ...PLAIN, topology: { ...PLAIN.topology, replicasPerMaster } });
+  return expandSetup({
+    ...STANDALONE_SETUP,
+    topology: { ...STANDALONE_SETUP.topology, replicasPerMaster },
+  });
 }
 
 export function incident(

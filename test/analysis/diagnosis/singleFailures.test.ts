@@ -4,20 +4,24 @@ import { analyzeSingleFailures } from '../../../src/analysis/diagnosis/singleFai
 import { finish } from '../../../src/analysis/Sandbox.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import { overSites } from '../../../src/formats/setup/sites.ts';
-import type { Survey } from '../../../src/protocol/Survey.ts';
+import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { MadeCrowd } from '../../support/MadeCrowd.ts';
 import { at, cluster, watched } from './incidents.ts';
 
-function surveyed(setup: RunSetup, second = 0, inputs: readonly TimedInput[] = []): Survey {
-  const told: Survey[] = [];
+function surveyed(
+  setup: RunSetup,
+  second = 0,
+  inputs: readonly TimedInput[] = [],
+): ResilienceReport {
+  const told: ResilienceReport[] = [];
   finish(
     analyzeSingleFailures(engineApi, { setup, inputs }, second * 1_000_000, (known) =>
       told.push(known),
     ),
   );
   expect(told.map(({ isComplete }) => isComplete).indexOf(true)).toBe(told.length - 1);
-  return told.at(-1) as Survey;
+  return told.at(-1) as ResilienceReport;
 }
 
 /** @param hosts the machine of each process */
@@ -79,7 +83,7 @@ test('a large cluster is observed until replicas that split the vote have retrie
   const made = new MadeCrowd({ masters: 31 }, 3).setup;
   const config = { ...made.config, 'cluster-node-timeout': '15000' };
   const run = { setup: { ...made, config, settled: true } as const, inputs: [] };
-  const told: Survey[] = [];
+  const told: ResilienceReport[] = [];
 
   const steps = analyzeSingleFailures(engineApi, run, 0, (known) => told.push(known));
   while (told.length === 0) steps.next();

@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { addWords, wordsIn } from '../../../src/i18n/translate.ts';
+import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 import { cleanRuns, valuesOf, type RecordedFile } from '../../../tools/fidelity/Recorded.ts';
-import { spreadOf } from '../../../src/formats/questions/metrics.ts';
+import { distributionOf } from '../../../src/formats/questions/metrics.ts';
 import {
   planExperiment,
   isAnswered,
   playExperiment,
 } from '../../../src/analysis/experiments/Experiment.ts';
 import { checkRequirements } from '../../../src/analysis/experiments/requirements.ts';
-import { recordedBeside } from '../../../src/analysis/experiments/recordedBeside.ts';
+import { comparableRecordings } from '../../../src/analysis/experiments/comparableRecordings.ts';
 import { RECORDED_OUTAGES } from '../../../src/analysis/experiments/recordedOutages.table.ts';
-import { inquiryRows, runRows } from '../../../src/analysis/experiments/runRows.ts';
+import { experimentRows, runRows } from '../../../src/analysis/experiments/runRows.ts';
 import { builtInQuestion } from '../../../src/analysis/experiments/builtInQuestions.ts';
 import type { Workers } from '../../../src/analysis/experiments/Workers.ts';
 import { english } from '../../../src/views/runs/english.ts';
-import { sayAnswer } from '../../../src/views/runs/sayAnswer.ts';
-import { saySpread } from '../../../src/views/runs/sayQuestion.ts';
+import { describeAnswer } from '../../../src/views/runs/describeAnswer.ts';
+import { formatDistribution } from '../../../src/views/runs/describeQuestion.ts';
 import {
   answered,
   caseOf,
@@ -27,8 +27,8 @@ import {
 } from '../../support/manyRuns.ts';
 
 function words() {
-  addWords('en', { runs: english });
-  return wordsIn('en');
+  addStrings('en', { runs: english });
+  return translatorFor('en');
 }
 
 const STOPPED = { ok: false, error: { code: 'stopped', text: '' } } as const;
@@ -52,7 +52,7 @@ test('the two-site timeout question picks a value and gives a reason against eac
 
   const inquiry = await answered({ ...question, cases: question.cases.slice(0, 2), seeds: 4 });
 
-  expect(sayAnswer(words(), inquiry)).toEqual([
+  expect(describeAnswer(words(), inquiry)).toEqual([
     'cluster-node-timeout 5000 meets every requirement in 4 runs of each case.',
     expect.stringMatching(
       /^cluster-node-timeout 2000: a healthy master is replaced in [1-4] of 4 runs when the sites are partitioned for 3 s\.$/,
@@ -105,10 +105,10 @@ test('a requirement is met when exactly its percentage of runs satisfies it', as
 });
 
 test('a loss in one run of 200 is outside the percentile range but is still reported', () => {
-  const spread = spreadOf(Array.from({ length: 200 }, (_, run) => (run === 7 ? 450 : 0)));
+  const spread = distributionOf(Array.from({ length: 200 }, (_, run) => (run === 7 ? 450 : 0)));
 
-  expect(saySpread(words(), 'lost', spread)).toEqual(['0', 'up to 450 in 1 of 200']);
-  expect(spreadOf([3, Infinity, 1, 2, Infinity])).toMatchObject({
+  expect(formatDistribution(words(), 'lost', spread)).toEqual(['0', 'up to 450 in 1 of 200']);
+  expect(distributionOf([3, Infinity, 1, 2, Infinity])).toMatchObject({
     low: 1,
     median: 3,
     high: Infinity,
@@ -126,10 +126,14 @@ test('the worst fault sequence is found, minimized and tested with remedies', as
   expect(new Set(findings?.flatMap(({ row }) => row.map(({ who }) => who)))).toEqual(
     new Set(['A']),
   );
-  expect(inquiryRows(inquiry)[1]?.slice(0, 3)).toEqual([findings?.[0]?.faults.join('; '), '', 9]);
+  expect(experimentRows(inquiry)[1]?.slice(0, 3)).toEqual([
+    findings?.[0]?.faults.join('; '),
+    '',
+    9,
+  ]);
   expect(cures[0]).toMatchObject({ settings: 'appendonly yes' });
   expect(cures[0]?.lost.median).toBeLessThan((findings?.[0]?.lost.median ?? 0) / 4);
-  expect(sayAnswer(words(), inquiry)).toEqual([
+  expect(describeAnswer(words(), inquiry)).toEqual([
     expect.stringMatching(
       /^Worst case found: .* A.* Median of 9 runs: \d+ writes lost, 0 at risk\.$/,
     ),
@@ -160,7 +164,7 @@ test.each([
     .choices;
   const recorded = Object.values(RECORDED_OUTAGES).find((one) => one.file === file)?.ms ?? [];
 
-  expect(choice && recordedBeside(choice.setup, choice.cases[0] ?? [])).toEqual(
+  expect(choice && comparableRecordings(choice.setup, choice.cases[0] ?? [])).toEqual(
     recorded.map((ms) => ms / 1_000),
   );
 });

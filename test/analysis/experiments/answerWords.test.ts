@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { assembleEngine } from '../../../src/engine/assemble.ts';
 import { readDirective } from '../../../src/engine/observers/readDirective.ts';
 import { kit } from '../../../src/engine/server/kit.ts';
-import { addWords, wordsIn } from '../../../src/i18n/translate.ts';
+import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 import { directivesOf } from '../../../src/formats/settings/directivesOf.ts';
 import { INITIAL_VALUES } from '../../../src/formats/settings/initialValues.table.ts';
 import { planExperiment } from '../../../src/analysis/experiments/Experiment.ts';
@@ -17,14 +17,14 @@ import { runStore } from '../../../src/store/run.ts';
 import { chooseSeeds, chooseTopic, manyRunsStore } from '../../../src/store/runs/manyRuns.ts';
 import { chinese } from '../../../src/views/runs/chinese.ts';
 import { english } from '../../../src/views/runs/english.ts';
-import { sayAnswer } from '../../../src/views/runs/sayAnswer.ts';
-import { sayBasis, sayUnwritten } from '../../../src/views/runs/sayBasis.ts';
-import { captionOf, sayRow } from '../../../src/views/runs/sayQuestion.ts';
+import { describeAnswer } from '../../../src/views/runs/describeAnswer.ts';
+import { describeBasis, describeUnwritten } from '../../../src/views/runs/describeBasis.ts';
+import { captionOf, sayRow } from '../../../src/views/runs/describeQuestion.ts';
 import { answered, questionOf, USUAL_CLUSTER, valueOf } from '../../support/manyRuns.ts';
 
 function words(language: 'en' | 'zh' = 'en') {
-  addWords(language, { runs: language === 'en' ? english : chinese });
-  return wordsIn(language);
+  addStrings(language, { runs: language === 'en' ? english : chinese });
+  return translatorFor(language);
 }
 
 const setupOf = (settings: string) => readSettings(USUAL_CLUSTER, settings).setup;
@@ -54,8 +54,10 @@ test.each(['en', 'zh'] as const)(
     const question = questionOf({ setup: setupOf('cluster-node-timeout 8000') });
     const filled = { ...question, given: 'keys 700; bandwidth 50' };
 
-    expect(sayBasis(t, question).join(' ')).toMatch(/300.*cluster-node-timeout 8000.*keys 100000/);
-    expect(sayBasis(t, filled).join(' ')).toMatch(/50 Mbit\/s.*700.*95/);
+    expect(describeBasis(t, question).join(' ')).toMatch(
+      /300.*cluster-node-timeout 8000.*keys 100000/,
+    );
+    expect(describeBasis(t, filled).join(' ')).toMatch(/50 Mbit\/s.*700.*95/);
     expect(captionOf(t, question)).toContain('cluster-node-timeout 8000');
     expect(captionOf(t, question)).toContain(t('runs.captionEmpty'));
     expect(captionOf(t, filled)).not.toContain(t('runs.captionEmpty'));
@@ -64,7 +66,7 @@ test.each(['en', 'zh'] as const)(
 
 test('failed writes are compared with expected writes if all choices expect the same number', () => {
   const noteOf = (...choices: string[]) =>
-    sayUnwritten(words(), valueOf(planExperiment(questionOf({ choices }))).many);
+    describeUnwritten(words(), valueOf(planExperiment(questionOf({ choices }))).many);
 
   expect(noteOf('', 'hz 20')).toContain('150 a second');
   expect(noteOf('', 'rate 20')).not.toContain('a second');
@@ -73,7 +75,7 @@ test('failed writes are compared with expected writes if all choices expect the 
 test('a headline names its metric, unit and choices, even for one run that never recovers', async () => {
   const inquiry = await answered({ given: 'rate 40', choices: ['replicas 0', ''] });
 
-  expect(sayAnswer(words(), inquiry)[0]).toMatch(
+  expect(describeAnswer(words(), inquiry)[0]).toMatch(
     /^Longest outage when a master is killed \(1 run\): no recovery with replicas 0; \d\.\d s with the current settings\.$/,
   );
 });
@@ -84,7 +86,7 @@ test.each([
 ] as const)('the headline for %s includes its metric', async (topic, choice, headline) => {
   const question = { ...builtInQuestion(topic, USUAL_CLUSTER, []), choices: [choice], seeds: 1 };
 
-  expect(sayAnswer(words(), await answered(question))[0]).toMatch(headline);
+  expect(describeAnswer(words(), await answered(question))[0]).toMatch(headline);
 });
 
 test.each(['en', 'zh'] as const)(

@@ -1,12 +1,12 @@
 /** A question passes only if its experiment ran and every acknowledged write is safe. */
 import { describe, expect, test } from 'vitest';
 import { conclusionOf } from '../../../src/analysis/experiments/Experiment.ts';
-import { inquiryRows } from '../../../src/analysis/experiments/runRows.ts';
+import { experimentRows } from '../../../src/analysis/experiments/runRows.ts';
 import { answerJson, answerText } from '../../../src/cli/try/answerText.ts';
 import type { Question } from '../../../src/formats/questions/Question.ts';
-import { addWords, wordsIn } from '../../../src/i18n/translate.ts';
+import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 import { chinese } from '../../../src/views/runs/chinese.ts';
-import { sayAnswer } from '../../../src/views/runs/sayAnswer.ts';
+import { describeAnswer } from '../../../src/views/runs/describeAnswer.ts';
 import { answered, caseOf } from '../../support/manyRuns.ts';
 
 const NO_LOSS = { figure: 'lost', atMost: 0, percent: 100, case: null } as const;
@@ -43,7 +43,7 @@ describe('missing writes', () => {
     const { conclusion, metrics, json, experiment } = await tried(given, faults, {
       must: [{ ...NO_LOSS, atMost: 1e6 }],
     });
-    const [head, row] = inquiryRows(experiment);
+    const [head, row] = experimentRows(experiment);
 
     expect(conclusion).toBe('notMet');
     expect(metrics.lost.most).toBe(0);
@@ -156,8 +156,8 @@ describe('a fault line without effect', () => {
 
   test('is reported without its password, in both languages', async () => {
     const { experiment } = await tried('', '0 A> AUTH hunter2');
-    addWords('zh', { runs: chinese });
-    const said = sayAnswer(wordsIn('zh'), experiment).join(' ');
+    addStrings('zh', { runs: chinese });
+    const said = describeAnswer(translatorFor('zh'), experiment).join(' ');
 
     expect(said).toMatch(/实验无效.*AUTH \*\*\*/);
     expect(said + answerText(experiment) + answerJson(experiment, false)).not.toContain('hunter2');

@@ -5,10 +5,10 @@ import {
   leavesSentinelLoginOpen,
   withSentinelLogin,
 } from '../../../src/analysis/experiments/withSentinelLogin.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 
 function watched(config: RunSetup['config']): RunSetup {
-  return expandSetup({ ...WATCHED, config: { ...WATCHED.config, ...config } });
+  return expandSetup({ ...SENTINEL_SETUP, config: { ...SENTINEL_SETUP.config, ...config } });
 }
 
 test.each([

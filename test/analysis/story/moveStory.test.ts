@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OpenSlot, OperatorView } from '../../../src/protocol/SlotMigration.ts';
-import { tellMove } from '../../../src/analysis/story/moveStory.ts';
+import { migrationTopic } from '../../../src/analysis/story/moveStory.ts';
 
 const PROGRAM: OperatorView = {
   console: 0,
@@ -25,19 +25,19 @@ const OPEN = {
 } as unknown as OpenSlot;
 
 test('reports the source and target of the next slot migration', () => {
-  expect(tellMove([PROGRAM], [OPEN])).toEqual({
+  expect(migrationTopic([PROGRAM], [OPEN])).toEqual({
     code: 'moving',
     move: { source: 2, target: 4, slot: 6_000 },
   });
-  expect(tellMove([{ ...PROGRAM, done: 20 }], [])).toBeNull();
+  expect(migrationTopic([{ ...PROGRAM, done: 20 }], [])).toBeNull();
 });
 
 test('reports the source and target of a slot that redis-cli left open', () => {
   const ended = { ...PROGRAM, state: 'ended' } as const;
 
-  expect(tellMove([ended], [OPEN])).toEqual({
+  expect(migrationTopic([ended], [OPEN])).toEqual({
     code: 'leftOpen',
     move: { source: 2, target: 4, slot: 6_003 },
   });
-  expect(tellMove([ended], [])).toBeNull();
+  expect(migrationTopic([ended], [])).toBeNull();
 });

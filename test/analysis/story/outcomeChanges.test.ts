@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunOutcome, SharedNote } from '../../../src/protocol/RunOutcome.ts';
-import { newsOf, outcomeChanges } from '../../../src/analysis/story/outcomeChanges.ts';
+import { replayDifferenceOf, outcomeChanges } from '../../../src/analysis/story/outcomeChanges.ts';
 
 const SEEN: RunOutcome = {
   masters: [
@@ -45,14 +45,14 @@ test('a run that ends without a master is reported as such', () => {
 });
 
 test('a different hash alone is not reported, but a different outcome is', () => {
-  expect(newsOf(NOTE, 2)).toBe('none');
-  expect(newsOf({ ...NOTE, found: { ...SEEN, lost: 1 } }, 1)).toBe('differs');
+  expect(replayDifferenceOf(NOTE, 2)).toBe('none');
+  expect(replayDifferenceOf({ ...NOTE, found: { ...SEEN, lost: 1 } }, 1)).toBe('differs');
 });
 
 test('a run without a recorded outcome may differ on another engine version, unless its state hash matches', () => {
   const old: SharedNote = { ...NOTE, told: null };
 
-  expect(newsOf(old, 2)).toBe('mayDiffer');
-  expect(newsOf(old, 1)).toBe('none');
-  expect(newsOf({ ...old, isSameState: true }, 2)).toBe('none');
+  expect(replayDifferenceOf(old, 2)).toBe('mayDiffer');
+  expect(replayDifferenceOf(old, 1)).toBe('none');
+  expect(replayDifferenceOf({ ...old, isSameState: true }, 2)).toBe('none');
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { SentinelFailover, SentinelWait } from '../../../src/protocol/Summary.ts';
-import { tellStory } from '../../../src/analysis/story/story.ts';
+import { chooseStory } from '../../../src/analysis/story/story.ts';
 import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 import { NO_SENTINEL_WAIT, recordedBySentinels } from '../../support/traceFixtures.ts';
@@ -22,7 +22,7 @@ function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): read
 function tell(all: readonly StoryNode[], failovers: readonly SentinelFailover[] = []) {
   const summary = { ...emptySummary, failovers };
   const past = { isScripted: false, wasBroken: true, wasCut: false, strangers: null };
-  return tellStory({ summary, nodes: all, selected: null, isCluster: false, ...past });
+  return chooseStory({ summary, nodes: all, selected: null, isCluster: false, ...past });
 }
 
 function waiting(wait: Partial<SentinelWait>): SentinelFailover {

@@ -4,15 +4,15 @@
  */
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
-import type { RunSummary, StandingCause } from '../../../src/protocol/Summary.ts';
-import { tellStory } from '../../../src/analysis/story/story.ts';
+import type { RunSummary, ActiveCause } from '../../../src/protocol/Summary.ts';
+import { chooseStory } from '../../../src/analysis/story/story.ts';
 import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 import { recordedAnatomy } from '../../support/traceFixtures.ts';
 
 const ALL = [0, 1, 2, 3, 4, 5];
 
-function cause(change: Partial<StandingCause>): StandingCause {
+function cause(change: Partial<ActiveCause>): ActiveCause {
   const facts = { master: -1, command: '', have: 0, need: 0, error: '', name: '' };
   return { id: 'notFollowing', stops: 'program', nodes: [0], ...facts, ...change };
 }
@@ -30,7 +30,7 @@ function nodes(change: Partial<StoryNode> = {}): readonly StoryNode[] {
 }
 
 function tell(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
-  return tellStory({
+  return chooseStory({
     summary: { ...emptySummary, ...summary },
     nodes: there,
     selected: null,

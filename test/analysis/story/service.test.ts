@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { tellStory } from '../../../src/analysis/story/story.ts';
+import { chooseStory } from '../../../src/analysis/story/story.ts';
 import type { StoryFacts } from '../../../src/analysis/story/StoryFacts.ts';
 import type { StoryCode } from '../../../src/analysis/story/StoryCode.ts';
 import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
@@ -28,7 +28,7 @@ function codeOf(
   summary: Partial<StoryFacts['summary']> = {},
   isCluster = true,
 ): StoryCode | null {
-  return tellStory({
+  return chooseStory({
     summary: { ...emptySummary, ...summary },
     nodes: NODES.map((node, at) => ({ ...node, ...changes[at] })),
     selected: null,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { ClusterFailover, FailoverWait } from '../../../src/protocol/Summary.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { tellStory } from '../../../src/analysis/story/story.ts';
+import { chooseStory } from '../../../src/analysis/story/story.ts';
 import type { StoryFacts } from '../../../src/analysis/story/StoryFacts.ts';
 import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
@@ -43,7 +43,7 @@ function tell(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
   };
   const { clients } = emptySummary;
   const past = { wasBroken: failovers.length > 0, wasCut: faults.length > 0 };
-  return tellStory({
+  return chooseStory({
     ...facts,
     ...past,
     ...rest,

@@ -6,17 +6,17 @@ import { describe, expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type {
   ClusterFailover,
-  FailoverAnatomy,
+  FailoverPhases,
   FailoverWait,
   RunSummary,
   SentinelWait,
-  StandingCause,
+  ActiveCause,
 } from '../../../src/protocol/Summary.ts';
 import type { OpenSlot, OperatorView } from '../../../src/protocol/SlotMigration.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { currentFailover } from '../../../src/analysis/story/currentFailover.ts';
-import { tellMove } from '../../../src/analysis/story/moveStory.ts';
-import { tellStory } from '../../../src/analysis/story/story.ts';
+import { migrationTopic } from '../../../src/analysis/story/moveStory.ts';
+import { chooseStory } from '../../../src/analysis/story/story.ts';
 import type { StoryFacts } from '../../../src/analysis/story/StoryFacts.ts';
 import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
@@ -51,7 +51,7 @@ function tell(
   summary: Partial<RunSummary> = {},
   facts: Partial<StoryFacts> = {},
 ) {
-  return tellStory({
+  return chooseStory({
     summary: { ...emptySummary, ...summary },
     nodes: all,
     selected: null,
@@ -74,8 +74,8 @@ function waiting(kind: FailoverWait['kind'], change: Partial<ClusterFailover> = 
   return won({ outcome: 'running', winner: -1, wonAtUs: -1, ...change, waitingFor });
 }
 
-function cause(id: string, stops: 'write' | 'sync', ...whom: readonly number[]): StandingCause {
-  return { id, stops, nodes: whom, master: -1, command: '', have: 1, need: 2 } as StandingCause;
+function cause(id: string, stops: 'write' | 'sync', ...whom: readonly number[]): ActiveCause {
+  return { id, stops, nodes: whom, master: -1, command: '', have: 1, need: 2 } as ActiveCause;
 }
 
 function link(kind: LinkFault['kind'], sinceUs: number): LinkFault {
@@ -95,7 +95,7 @@ describe('with two faults', () => {
 
   test('a failed replica is reported unless its own master rejects writes', () => {
     const all = nodes({ [A1]: DEAD });
-    const codeWith = (one: StandingCause) => tell(all, { causes: [one] }).code;
+    const codeWith = (one: ActiveCause) => tell(all, { causes: [one] }).code;
 
     expect(codeWith(cause('tooFewReplicas', 'write', C))).toBe('replicaDown');
     expect(codeWith(cause('masterFull', 'sync', A))).toBe('replicaDown');
@@ -200,7 +200,7 @@ describe('with several Sentinels', () => {
       isClusterOk: false,
       ...changes[node],
     }));
-  const told = (all: readonly StoryNode[], failovers: readonly FailoverAnatomy[] = []) =>
+  const told = (all: readonly StoryNode[], failovers: readonly FailoverPhases[] = []) =>
     tell(all, { failovers }, { isCluster: false });
   const stuck = (wait: Partial<SentinelWait>, change = {}) =>
     recordedBySentinels({
@@ -247,12 +247,12 @@ describe('with two migrations', () => {
     }) as unknown as OperatorView;
 
   test('the later job is reported, at its current slot', () => {
-    expect(tellMove([program(A, 2), program(B, 4)], [])?.move).toEqual({
+    expect(migrationTopic([program(A, 2), program(B, 4)], [])?.move).toEqual({
       source: B,
       target: D,
       slot: 24,
     });
-    expect(tellMove([program(A, 13)], [])?.move).toEqual({ source: C, target: D, slot: 703 });
+    expect(migrationTopic([program(A, 13)], [])?.move).toEqual({ source: C, target: D, slot: 703 });
   });
 
   test("the side that knows its peer determines a slot's target", () => {
@@ -261,6 +261,6 @@ describe('with two migrations', () => {
       { node: B, state: 'importing', other: A },
     ];
     const open = [{ slot: 77, sides }] as unknown as readonly OpenSlot[];
-    expect(tellMove([], open)?.move).toEqual({ source: A, target: B, slot: 77 });
+    expect(migrationTopic([], open)?.move).toEqual({ source: A, target: B, slot: 77 });
   });
 });

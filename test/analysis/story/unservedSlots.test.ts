@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { Scene } from '../../../tools/sentences/Scene.ts';
 import { judge } from '../../../tools/sentences/judges.ts';
-import { sayStory } from '../../../src/views/story/storyWords.ts';
+import { formatStory } from '../../../src/views/story/storyWords.ts';
 import { startWords } from '../../support/startWords.ts';
 import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
 
@@ -24,7 +24,7 @@ function sceneOf({ world, sink }: WatchedRun): Scene {
 }
 
 function sentenceOf(scene: Scene): string {
-  return sayStory(scene.story, { nameOf: (node) => scene.nameOf(node) });
+  return formatStory(scene.story, { nameOf: (node) => scene.nameOf(node) });
 }
 
 /** The status line, after checking that slots are not served and that its claim is true. */

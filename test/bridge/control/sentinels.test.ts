@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { answerOrder, type ControlSession } from '../../../src/bridge/control/answerOrder.ts';
+import {
+  runControlCommand,
+  type ControlSession,
+} from '../../../src/bridge/control/runControlCommand.ts';
 import { contextOf } from '../../support/controlContext.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 
@@ -21,7 +24,7 @@ function watched(config: Readonly<Record<string, string>> = {}, masters = 1) {
     config: { 'repl-diskless-sync-delay': '0', ...config },
   });
   const context = contextOf(bench.world);
-  const order = (line: string): unknown => answerOrder(context, SESSION, line.split(' '));
+  const order = (line: string): unknown => runControlCommand(context, SESSION, line.split(' '));
   const textOf = (line: string): string => (order(line) as { text: string }).text;
   return {
     bench,

@@ -1,6 +1,9 @@
 /** The words of the control port that tests use, in virtual time. */
 import { describe, expect, test } from 'vitest';
-import { answerOrder, type ControlSession } from '../../../src/bridge/control/answerOrder.ts';
+import {
+  runControlCommand,
+  type ControlSession,
+} from '../../../src/bridge/control/runControlCommand.ts';
 import type { LostWrite, Status } from '../../../src/bridge/library/slotscope.d.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { LiveOptions } from '../../../src/host/live/liveSetup.ts';
@@ -27,7 +30,7 @@ function controlled(options: Partial<LiveOptions> = {}) {
   const bench = new LiveBench(options);
   bench.world.nameWrites();
   const context = contextOf(bench.world);
-  const order = (line: string): unknown => answerOrder(context, SESSION, line.split(' '));
+  const order = (line: string): unknown => runControlCommand(context, SESSION, line.split(' '));
   const json = (line: string): unknown => JSON.parse(order(`JSON ${line}`) as string);
   const lost = () =>
     (json('LOST') as LostWrite[]).map((one) => [one.command.join(' '), one.reason]);

@@ -1,7 +1,7 @@
 /** The standard and the deprecated names of the library. */
 import { expect, onTestFinished, test } from 'vitest';
 import { startServer } from '../../../src/bridge/library/index.ts';
-import { diskWords } from '../../../src/bridge/library/words.ts';
+import { diskWords } from '../../../src/bridge/library/commandArguments.ts';
 
 test('control() and order() run a control command', async () => {
   const world = await startServer();

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { expect, test } from 'vitest';
 import type { WebSocket } from 'ws';
-import { Doors } from '../../../src/bridge/Doors.ts';
+import { Listeners } from '../../../src/bridge/Listeners.ts';
 import { PageSocket } from '../../../src/bridge/ui/PageSocket.ts';
 import { Starts } from '../../../src/bridge/Starts.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
@@ -22,7 +22,7 @@ test('a page that looks back can be brought to the present, where it can act', (
   const { world } = new LiveBench({ masters: 2 }, { hasHistory: true });
   const starts = new Starts(
     (work) => work(world),
-    new Doors(
+    new Listeners(
       '127.0.0.1',
       [],
       () => {},

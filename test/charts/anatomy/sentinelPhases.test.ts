@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
-  anatomyPhases,
-  promisedTotalUs,
+  failoverPhases,
+  expectedTotalUs,
   summedPhases,
   wholeEndUs,
-} from '../../../src/charts/anatomy/anatomyPhases.ts';
+} from '../../../src/charts/anatomy/failoverPhases.ts';
 import {
   KILLED_AT_US,
   NO_SENTINEL_WAIT,
@@ -23,7 +23,7 @@ const UNREACHED = {
 
 describe('the phases of a failover by Sentinels', () => {
   test('match the recording, each within its expected range', () => {
-    const phases = anatomyPhases(recordedBySentinels(), later);
+    const phases = failoverPhases(recordedBySentinels(), later);
 
     expect(phases.map((one) => [one.name, Math.round((one.endUs - one.startUs) / 1_000)])).toEqual([
       ['detect', 5_069],
@@ -41,7 +41,7 @@ describe('the phases of a failover by Sentinels', () => {
   });
 
   test('add up to the first write, while reconfiguration and propagation run in parallel', () => {
-    const phases = anatomyPhases(recordedBySentinels(), later);
+    const phases = failoverPhases(recordedBySentinels(), later);
 
     expect(summedPhases(phases).map(({ name }) => name)).not.toContain('reconfigure');
     expect(wholeEndUs(phases)).toBe(recordedBySentinels().writeOkAtUs);
@@ -50,7 +50,7 @@ describe('the phases of a failover by Sentinels', () => {
   test('return to the election after an aborted attempt', () => {
     const waitingFor = { ...NO_SENTINEL_WAIT, kind: 'retry', block: 'waitingRetry' } as const;
     const given = { ...UNREACHED, startedAtUs: -1, electedAtUs: -1, chosenAtUs: -1, aborts: 1 };
-    const phases = anatomyPhases(recordedBySentinels({ ...given, waitingFor }), later);
+    const phases = failoverPhases(recordedBySentinels({ ...given, waitingFor }), later);
 
     expect(phases.map(({ state }) => state).slice(0, 4)).toEqual([
       'done',
@@ -63,17 +63,17 @@ describe('the phases of a failover by Sentinels', () => {
 
   test('skip detection and agreement in a forced failover', () => {
     const unseen = { isForced: true, sdownAtUs: -1, odownAtUs: -1, startedAtUs: KILLED_AT_US };
-    const phases = anatomyPhases(recordedBySentinels(unseen), later);
+    const phases = failoverPhases(recordedBySentinels(unseen), later);
 
     expect(phases[0]).toMatchObject({ name: 'elect', state: 'done', startUs: KILLED_AT_US });
-    expect(promisedTotalUs(recordedBySentinels(unseen))[0]).toBe(0);
+    expect(expectedTotalUs(recordedBySentinels(unseen))[0]).toBe(0);
   });
 
   test('have an expected range that follows down-after-milliseconds', () => {
-    const [leastUs, mostUs] = promisedTotalUs(recordedBySentinels());
+    const [leastUs, mostUs] = expectedTotalUs(recordedBySentinels());
 
     expect(leastUs).toBe(5_000_000);
     expect(recordedBySentinels().wonAtUs - KILLED_AT_US).toBeLessThan(mostUs);
-    expect(promisedTotalUs(recordedBySentinels({ downAfterMs: 1_000 }))[0]).toBe(1_000_000);
+    expect(expectedTotalUs(recordedBySentinels({ downAfterMs: 1_000 }))[0]).toBe(1_000_000);
   });
 });

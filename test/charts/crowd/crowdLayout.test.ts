@@ -8,7 +8,7 @@ import {
   zoomMax,
 } from '../../../src/charts/crowd/camera.ts';
 import { layoutCrowd } from '../../../src/charts/crowd/crowdLayout.ts';
-import { layoutCrowdWalls } from '../../../src/charts/crowd/crowdWalls.ts';
+import { layoutLargePartitionLines } from '../../../src/charts/crowd/largePartitionLines.ts';
 import { sidesOfLine } from '../../../src/charts/stage/stagePick.ts';
 import { MadeCrowd } from '../../support/MadeCrowd.ts';
 
@@ -74,7 +74,7 @@ describe('the line of a partition', () => {
   const view = viewOf(layout, WHOLE);
   const wallsOf = (from: readonly number[]) => {
     const to = view.places.map(({ index }) => index).filter((node) => !from.includes(node));
-    return layoutCrowdWalls(thousand.crowd, view, { from, to });
+    return layoutLargePartitionLines(thousand.crowd, view, { from, to });
   };
 
   test('is drawn in each gutter beside a site', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findNodes, nodesCalled } from '../../../src/charts/crowd/findNodes.ts';
+import { findNodes, resolveNodeList } from '../../../src/charts/crowd/findNodes.ts';
 import { MadeCrowd } from '../../support/MadeCrowd.ts';
 
 const { nodes } = new MadeCrowd({ masters: 60, replicasPerMaster: 1 }).summary;
@@ -21,8 +21,8 @@ test('a full address matches its nodes, and a partial one matches all that conta
 });
 
 test('a list of names and addresses is parsed, and an unknown entry is reported', () => {
-  expect(nodesCalled(nodes, 'a, B/1 10.0.0.3')).toEqual({ nodes: [0, 61, 2], unknown: null });
-  expect(nodesCalled(nodes, 'A ZZ/9').unknown).toBe('ZZ/9');
+  expect(resolveNodeList(nodes, 'a, B/1 10.0.0.3')).toEqual({ nodes: [0, 61, 2], unknown: null });
+  expect(resolveNodeList(nodes, 'A ZZ/9').unknown).toBe('ZZ/9');
 });
 
 test('a number finds the owner of that slot, then the node with that port', () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { groupCrowd } from '../../../src/charts/crowd/groupCrowd.ts';
-import { isCrowd } from '../../../src/charts/crowd/isCrowd.ts';
+import { isLargeCluster } from '../../../src/charts/crowd/isLargeCluster.ts';
 import { MadeCrowd } from '../../support/MadeCrowd.ts';
 
 test('up to 60 nodes are shown one by one', () => {
-  expect([6, 60, 61, 1_000].map(isCrowd)).toEqual([false, false, true, true]);
+  expect([6, 60, 61, 1_000].map(isLargeCluster)).toEqual([false, false, true, true]);
 });
 
 test("a node is placed in its site and coloured by its shard's original site", () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { phaseBetween, type Episode } from '../../../src/charts/failover/Episode.ts';
 import { frameEpisode, leadingEpisode } from '../../../src/charts/failover/frameEpisode.ts';
 import { manualEpisode } from '../../../src/charts/failover/manualEpisode.ts';
-import type { Handover } from '../../../src/protocol/Summary.ts';
+import type { ManualFailover } from '../../../src/protocol/Summary.ts';
 
 const SECOND = 1_000_000;
 const BLOCKED = [{ name: 'agree', state: 'blocked', startUs: 12 * SECOND, endUs: -1 }] as const;
@@ -56,7 +56,7 @@ test("among the latest fault's episodes, a blocked one is shown first, then an o
   expect(leadingEpisode([earlier], 0)).toBeUndefined();
 });
 
-const PAUSED: Handover = {
+const PAUSED: ManualFailover = {
   how: 'default',
   master: 0,
   replica: 3,

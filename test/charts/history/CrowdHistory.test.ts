@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { groupCrowd } from '../../../src/charts/crowd/groupCrowd.ts';
 import { mastersThat } from '../../../src/charts/crowd/slotShares.ts';
-import { standingOf } from '../../../src/charts/crowd/standingOf.ts';
+import { clusterStatusOf } from '../../../src/charts/crowd/clusterStatusOf.ts';
 import { countAt, CrowdHistory, stuckAt } from '../../../src/charts/history/CrowdHistory.ts';
 import { stackCounts } from '../../../src/charts/history/stackCounts.ts';
-import { waveFigures } from '../../../src/charts/history/waveFigures.ts';
+import { waveStats } from '../../../src/charts/history/waveStats.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { readFrame } from '../../../src/protocol/Frame.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
@@ -46,7 +46,7 @@ describe('a site is partitioned, and a master whose replica is in it fails', () 
   });
 
   test('a wave of failovers reports its progress at each time', () => {
-    const at = (atUs: number) => waveFigures(history.losses.waves, atUs);
+    const at = (atUs: number) => waveStats(history.losses.waves, atUs);
 
     expect(at(9 * S)).toBeNull();
     expect(at(12 * S)).toMatchObject({ detect: { count: 0 }, replace: { count: 0 }, perSecond: 0 });
@@ -65,7 +65,7 @@ test('a failure after the last election starts a new wave, and a master that ret
   const run = TracedCrowd.cutAndKilled();
   run.add(50 * S, 'fault.pause', 'A').add(51 * S, 'fault.resume', 'A');
 
-  expect(waveFigures(run.history.losses.waves, 60 * S)).toMatchObject({
+  expect(waveStats(run.history.losses.waves, 60 * S)).toMatchObject({
     masters: [run.made.node('A')],
     returned: 1,
     replace: { count: 0 },
@@ -112,7 +112,7 @@ test("the history built from a run's trace matches its frames", () => {
     bench.get('transport.seek', { atUs: seconds * S });
     bench.wait(200);
     const { nodes } = readFrame(bench.events('frame').at(-1)?.buffer ?? new ArrayBuffer(0));
-    const { shards } = standingOf(crowd, nodes, bench.events('summary').at(-1) ?? summary);
+    const { shards } = clusterStatusOf(crowd, nodes, bench.events('summary').at(-1) ?? summary);
     const counts = (['served', 'waits'] as const).map((one) => mastersThat(one, shards).length);
     return { seconds, counts, stuck: mastersThat('stuck', shards) };
   });

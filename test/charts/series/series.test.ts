@@ -9,7 +9,7 @@ import {
   valueTicks,
 } from '../../../src/charts/series/layoutSeries.ts';
 import { RingSeries } from '../../../src/charts/series/RingSeries.ts';
-import { formatBytes, formatCount, formatShare } from '../../../src/charts/formatQuantity.ts';
+import { formatBytes, formatCount, formatPercent } from '../../../src/charts/formatQuantity.ts';
 
 const STEP_US = 100_000;
 
@@ -101,7 +101,7 @@ describe('quantities as text', () => {
   });
 
   test('a percentage never rounds a small value to 0 or a nearly full one to 100', () => {
-    expect([0, 0.0001, 1 / 3, 0.9999, 1].map(formatShare)).toEqual([
+    expect([0, 0.0001, 1 / 3, 0.9999, 1].map(formatPercent)).toEqual([
       '0 %',
       '< 0.1 %',
       '33.3 %',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { layoutStage, type NodePlace } from '../../../src/charts/stage/stageLayout.ts';
+import { layoutStage, type NodePosition } from '../../../src/charts/stage/stageLayout.ts';
 import { layoutRoute, pointOnRoute } from '../../../src/charts/stage/stageRoutes.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
 
@@ -11,7 +11,7 @@ const SIZES = [
 ] as const;
 
 /** The nodes whose discs a route crosses. */
-function crossed(places: readonly NodePlace[], route: ReturnType<typeof layoutRoute>) {
+function crossed(places: readonly NodePosition[], route: ReturnType<typeof layoutRoute>) {
   const point = { x: 0, y: 0 };
   const touched = new Set<number>();
   for (let share = 0; route && share <= 1; share += 0.01) {

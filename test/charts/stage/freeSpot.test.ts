@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { freeSpot, touch, type Box, type Words } from '../../../src/charts/stage/freeSpot.ts';
+import {
+  freeSpot,
+  touch,
+  type Box,
+  type MessageLabel,
+} from '../../../src/charts/stage/freeSpot.ts';
 import { layoutStage, ringWidth } from '../../../src/charts/stage/stageLayout.ts';
 import { layoutRoute } from '../../../src/charts/stage/stageRoutes.ts';
 
@@ -16,7 +21,7 @@ const captions: readonly Box[] = layout.places.map(({ x, y, radius }) => ({
   halfY: 9,
 }));
 
-function wordsOf(from: number, to: number, progress: number): Words {
+function wordsOf(from: number, to: number, progress: number): MessageLabel {
   const route = layoutRoute(layout, from, to);
   if (route === null) throw new Error('no way');
   const sides = [

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import {
-  accusations,
+  sdownViews,
   directionsOf,
   majorityGauge,
   quorumGauge,
   sentinelBeliefs,
-  worriesOf,
+  mostUrgentView,
 } from '../../../src/charts/stage/sentinelWatch.ts';
 import { Belief, BELIEF_MASK } from '../../../src/protocol/Frame.ts';
 import { peerView, sentinelView } from '../../support/sentinelView.ts';
@@ -40,7 +40,7 @@ test("a master's gauge shows the highest count among the Sentinels", () => {
     sentinelView({ node: S3, agreed: 2 }),
     sentinelView({ node: S3, master: 1 }),
   ];
-  expect(accusations(views).map(({ node }) => node)).toEqual([S2]);
+  expect(sdownViews(views).map(({ node }) => node)).toEqual([S2]);
 });
 
 test('a Sentinel with several masters shows the gauge of its latest failover, or else of the least healthy master', () => {
@@ -48,9 +48,9 @@ test('a Sentinel with several masters shows the gauge of its latest failover, or
   const down = sentinelView({ master: 1, isSdown: true });
   const first = sentinelView({ master: 2, step: 'wait_start', stepSinceUs: 10 });
   const second = sentinelView({ master: 6, step: 'wait_start', stepSinceUs: 20 });
-  expect(worriesOf([well, down], S1)).toBe(down);
-  expect(worriesOf([well, down, first, second], S1)).toBe(second);
-  expect(worriesOf([well], S2)).toBeUndefined();
+  expect(mostUrgentView([well, down], S1)).toBe(down);
+  expect(mostUrgentView([well, down, first, second], S1)).toBe(second);
+  expect(mostUrgentView([well], S2)).toBeUndefined();
 });
 
 test('when Sentinels disagree, the majority view comes first', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NodePlace } from '../../../src/charts/stage/stageLayout.ts';
+import type { NodePosition } from '../../../src/charts/stage/stageLayout.ts';
 import {
   insideLasso,
   neighbour,
@@ -9,7 +9,7 @@ import {
 } from '../../../src/charts/stage/stagePick.ts';
 
 /** Nodes 0 and 1 above nodes 2 and 3, in a square of 100 px. */
-const SQUARE: readonly NodePlace[] = [0, 1, 2, 3].map((index) => ({
+const SQUARE: readonly NodePosition[] = [0, 1, 2, 3].map((index) => ({
   index,
   shard: 0,
   x: (index % 2) * 100,

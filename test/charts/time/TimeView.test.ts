@@ -4,7 +4,7 @@ import {
   followView,
   panView,
   pxToTime,
-  revealMoment,
+  revealTime,
   SPAN_MIN_US,
   spanAtSpeed,
   spanUs,
@@ -54,8 +54,8 @@ describe('a time view', () => {
   });
 
   test('reveals a moment by moving as little as possible', () => {
-    expect(revealMoment(view, 15_000_000, bounds)).toBe(view);
-    expect(revealMoment(view, 25_000_000, bounds).toUs).toBe(26_000_000);
+    expect(revealTime(view, 15_000_000, bounds)).toBe(view);
+    expect(revealTime(view, 25_000_000, bounds).toUs).toBe(26_000_000);
   });
 
   test('fits an interval with a margin on both sides', () => {

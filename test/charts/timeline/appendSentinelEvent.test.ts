@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import type { SpanTrack } from '../../../src/charts/timeline/SpanTrack.ts';
 import { createTimelineModel, ElectionSpan } from '../../../src/charts/timeline/TimelineModel.ts';
-import type { NodeCard } from '../../../src/protocol/Summary.ts';
+import type { NodeSummary } from '../../../src/protocol/Summary.ts';
 import { TraceWriter } from '../../support/traceFixtures.ts';
 
 const NAMES = ['A', 'A/1', 'S1', 'S2'];
 const [A = 0, A1 = 1, S1 = 2, S2 = 3] = NAMES.keys();
-const nodes = NAMES.map((name, index): NodeCard => {
+const nodes = NAMES.map((name, index): NodeSummary => {
   const isSentinel = name.startsWith('S');
   const kind = isSentinel ? 'sentinel' : 'server';
   return { index, name, kind, id: '', ip: '', port: 0, shard: isSentinel ? -1 : 0 };

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
-import type { NodeCard } from '../../../src/protocol/Summary.ts';
+import type { NodeSummary } from '../../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 
-const card = (index: number, name: string, kind: NodeCard['kind']): NodeCard => ({
+const card = (index: number, name: string, kind: NodeSummary['kind']): NodeSummary => ({
   index,
   name,
   kind,

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { directiveRefusal } from '../../../src/engine/sentinel/directiveRefusal.ts';
+import { directiveError } from '../../../src/engine/sentinel/directiveError.ts';
 import { missingRedis } from '../RealServer.ts';
 import { RealSentinel } from './RealSentinel.ts';
 
@@ -95,7 +95,7 @@ function simulatedRefusal(line: string): string | null {
   const nameWords = /^monitor$/i.test(words[0] ?? '') ? 2 : Math.max(1, words.length - 1);
   const name = `sentinel ${words.slice(0, nameWords).join(' ')}`;
   const value = words.slice(nameWords).join(' ');
-  return directiveRefusal(name, value, { 'sentinel monitor m': '127.0.0.1 2 2' });
+  return directiveError(name, value, { 'sentinel monitor m': '127.0.0.1 2 2' });
 }
 
 test.each(LINES)(

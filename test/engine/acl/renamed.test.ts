@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { renameRefusal } from '../../../src/engine/server/renamed.ts';
+import { renameError } from '../../../src/engine/server/renamed.ts';
 import { oneServer } from '../../support/oneServer.ts';
 
 const config = { 'rename-command FLUSHALL': '""', 'rename-command config': 'CFG' };
@@ -55,6 +55,6 @@ describe('[AC22] a renamed command', () => {
     ['rename-command get', 'get', null],
     ['rename-command eval', '""', null],
   ])('%s %s: %s', (name, to, refusal) => {
-    expect(renameRefusal(name, to)).toBe(refusal);
+    expect(renameError(name, to)).toBe(refusal);
   });
 });

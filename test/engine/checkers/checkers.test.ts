@@ -2,7 +2,10 @@
  * Tests the invariant checkers: a healthy world passes, and each kind of corruption is detected.
  */
 import { describe, expect, test, vi } from 'vitest';
-import { judgeAlways, judgeAtRest } from '../../../src/engine/checkers/judge.ts';
+import {
+  checkInvariants,
+  checkConvergedInvariants,
+} from '../../../src/engine/checkers/invariants.ts';
 import { KeyField } from '../../../src/engine/ledger/LedgerKeys.ts';
 import { NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
 import { clusterOf, type ClusterState } from '../../../src/engine/cluster/ClusterState.ts';
@@ -28,13 +31,14 @@ function healthy(): World {
   return copyWorld(settled);
 }
 
-const found = (world: World): string[] => judgeAtRest(world).map(({ checker }) => checker);
+const found = (world: World): string[] =>
+  checkConvergedInvariants(world).map(({ checker }) => checker);
 
 test('a healthy world passes', () => {
   const world = healthy();
 
-  expect(judgeAtRest(world)).toEqual([]);
-  expect(judgeAlways(world)).toEqual([]);
+  expect(checkConvergedInvariants(world)).toEqual([]);
+  expect(checkInvariants(world)).toEqual([]);
 });
 
 describe('corruption is detected', () => {
@@ -49,7 +53,7 @@ describe('corruption is detected', () => {
     configEpoch[stride + b.myself] = configEpoch[a.myself] as number;
     for (let slot = first; slot <= last; slot++) b.owner[slot] = b.myself;
 
-    expect(judgeAlways(world).map(({ checker }) => checker)).toContain('slotOwners');
+    expect(checkInvariants(world).map(({ checker }) => checker)).toContain('slotOwners');
   });
 
   test('a view that differs', () => {
@@ -93,7 +97,7 @@ describe('corruption is detected', () => {
     const replica = world.servers.find((server) => server?.isReplica);
     if (replica) replica.replication.appliedOffset += 1000;
 
-    expect(judgeAlways(world).map(({ checker }) => checker)).toContain('histories');
+    expect(checkInvariants(world).map(({ checker }) => checker)).toContain('histories');
   });
 
   test('a write that is gone without reason', () => {
@@ -104,7 +108,7 @@ describe('corruption is detected', () => {
     for (const server of run.world.servers) server?.keyspace.databases[0]?.delete('key:3');
     run.quiet();
 
-    expect(judgeAtRest(run.world).map(({ checker }) => checker)).toContain('losses');
+    expect(checkConvergedInvariants(run.world).map(({ checker }) => checker)).toContain('losses');
   });
 
   test('a ledger that contradicts the data', () => {
@@ -163,7 +167,7 @@ test.each(Object.entries(DAMAGES))('corruption reported as "%s"', (words, damage
   const world = healthy();
   damage(world);
 
-  expect(judgeAtRest(world).map(({ detail }) => detail)).toContainEqual(
+  expect(checkConvergedInvariants(world).map(({ detail }) => detail)).toContainEqual(
     expect.stringContaining(words),
   );
 });
@@ -175,7 +179,7 @@ describe('states from which Redis cannot recover either are identified', () => {
     run.give({ type: 'node.restart', node: 1, files: 'lost' });
     run.run(10);
     run.quiet();
-    const findings = judgeAtRest(run.world);
+    const findings = checkConvergedInvariants(run.world);
 
     expect(findings.map(({ exception }) => exception)).toEqual(['stranger', 'addressTaken']);
   });
@@ -188,7 +192,7 @@ describe('states from which Redis cannot recover either are identified', () => {
     for (const node of [0, 1]) run.give({ type: 'node.restart', node, files: 'lost' });
     run.run(10);
     run.quiet();
-    const names = judgeAtRest(run.world).map(({ exception }) => exception);
+    const names = checkConvergedInvariants(run.world).map(({ exception }) => exception);
 
     expect(names).toContain('noMajority');
     expect(names).not.toContain(null);

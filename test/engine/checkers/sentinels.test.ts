@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { checkSentinels } from '../../../src/engine/checkers/sentinels.ts';
 import { createTraceSink, createWorld, runEvents, type World } from '../../../src/engine/index.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 
 /** A master, two replicas and three Sentinels that know each other. */
 function watched(): World {
-  const world = createWorld(expandSetup(WATCHED), createTraceSink());
+  const world = createWorld(expandSetup(SENTINEL_SETUP), createTraceSink());
   runEvents(world, 12_000_000, Infinity);
   return world;
 }

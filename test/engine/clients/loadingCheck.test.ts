@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import type { ClientLibrary } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { PLAIN, WATCHED } from '../../../src/scenarios/watched.ts';
+import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
 
 /** Loading takes about 3 s, and the server answers between keys meanwhile. */
@@ -40,9 +40,15 @@ const PASSWORD = { requirepass: 'pw', masterauth: 'pw' };
 
 describe('a master loads its data slowly', () => {
   test.each<[string, WatchedOptions]>([
-    ['alone', PLAIN],
-    ['with a password', { ...PLAIN, config: { ...PLAIN.config, ...PASSWORD } }],
-    ['behind Sentinels', { ...WATCHED, topology: { ...WATCHED.topology, sentinels: PATIENT } }],
+    ['alone', STANDALONE_SETUP],
+    [
+      'with a password',
+      { ...STANDALONE_SETUP, config: { ...STANDALONE_SETUP.config, ...PASSWORD } },
+    ],
+    [
+      'behind Sentinels',
+      { ...SENTINEL_SETUP, topology: { ...SENTINEL_SETUP.topology, sentinels: PATIENT } },
+    ],
   ])('%s: ioredis waits and no write fails', (_, deployment) => {
     const { failed, ok } = restartUnder('ioredis', deployment);
 
@@ -55,6 +61,6 @@ describe('a master loads its data slowly', () => {
   });
 
   test('a library without a ready check fails writes', () => {
-    expect(restartUnder('node-redis', PLAIN).failed).toBeGreaterThan(20);
+    expect(restartUnder('node-redis', STANDALONE_SETUP).failed).toBeGreaterThan(20);
   });
 });

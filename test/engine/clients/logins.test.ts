@@ -4,7 +4,7 @@ import { createTraceSink, createWorld, giveInput, runEvents } from '../../../src
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { CLIENT_LIBRARIES, type RunSetup } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { PLAIN, WATCHED } from '../../../src/scenarios/watched.ts';
+import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
 type Directives = Readonly<Record<string, string>>;
@@ -68,8 +68,8 @@ function withProtectedSentinels(setup: RunSetup): RunSetup {
 
 describe.each([
   ['a cluster', DEFAULT_SETUP],
-  ['Sentinels', WATCHED],
-  ['plain replication', PLAIN],
+  ['Sentinels', SENTINEL_SETUP],
+  ['plain replication', STANDALONE_SETUP],
 ])('[AC24] with %s, clients log in again after a restart of the master', (_, counted) => {
   const libraries = [undefined, ...CLIENT_LIBRARIES];
   const rows = libraries.flatMap((library) => [

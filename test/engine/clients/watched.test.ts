@@ -5,7 +5,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Database } from '../../../src/engine/keyspace/Database.ts';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
@@ -17,7 +17,7 @@ const FIRST_SENTINEL = SENTINELS[0];
 
 function watched(workload: Partial<WorkloadSetup> = {}): WatchedRun {
   return new WatchedRun({
-    topology: WATCHED.topology,
+    topology: SENTINEL_SETUP.topology,
     config: { 'cluster-enabled': 'no', save: '' },
     workload: loadOf(workload),
   });
@@ -115,7 +115,7 @@ describe('with Sentinels that monitor three masters', () => {
 
   function several(workload: Partial<WorkloadSetup> = {}): WatchedRun {
     return new WatchedRun({
-      topology: { ...WATCHED.topology, masters: MASTERS, replicasPerMaster: 1, sentinels },
+      topology: { ...SENTINEL_SETUP.topology, masters: MASTERS, replicasPerMaster: 1, sentinels },
       config: { 'cluster-enabled': 'no', save: '' },
       workload: loadOf({ clients: 6, ratePerSecond: 300, ...workload }),
     });

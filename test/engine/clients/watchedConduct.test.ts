@@ -6,7 +6,7 @@
  */
 import { describe, expect, test, vi } from 'vitest';
 import type { ClientLibrary } from '../../../src/protocol/RunSetup.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { medianOf, outageOf, type Outage, type Story } from '../../support/engine/outage.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -28,7 +28,7 @@ const FAILOVER: Story = [
 /** Runs one fault with three seeds. */
 function tried(library: ClientLibrary, story: Story): readonly Outage[] {
   return [1, 3, 7].map((seed) => {
-    const setup = { ...WATCHED, seed, config: { ...WATCHED.config, save: '' } };
+    const setup = { ...SENTINEL_SETUP, seed, config: { ...SENTINEL_SETUP.config, save: '' } };
     return outageOf(setup, { library }, 15 + seed / 10, story);
   });
 }

@@ -4,9 +4,9 @@ import {
   decideElection,
   handleReplicaFailover,
   getReplicaRank,
-  type ElectionFacts,
+  type ElectionInputs,
 } from '../../../src/engine/cluster/election.ts';
-import { logCantFailover } from '../../../src/engine/cluster/electionFacts.ts';
+import { logCantFailover } from '../../../src/engine/cluster/electionPreconditions.ts';
 import { processOf } from '../../../src/engine/cluster/BusTable.ts';
 import { healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 import { catchUp, cellOf, deliver, packet, queuedBy } from '../../support/clusterPackets.ts';
@@ -15,7 +15,7 @@ import { catchUp, cellOf, deliver, packet, queuedBy } from '../../support/cluste
  * The state of an eligible replica that scheduled an election at 10 000 ms. Each test overrides the
  * fields that it needs.
  */
-function facts(change: Partial<ElectionFacts>): ElectionFacts {
+function facts(change: Partial<ElectionInputs>): ElectionInputs {
   return {
     nowMs: 10_100,
     ageMs: 100,

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { giveBack, takeHeartbeat, takeNumbers } from '../../../src/engine/cluster/heartbeats.ts';
+import {
+  releaseHeartbeat,
+  takeHeartbeat,
+  takeNumbers,
+} from '../../../src/engine/cluster/heartbeats.ts';
 import { hashWorld } from '../../../src/engine/index.ts';
 import { healthyCluster } from '../../support/cluster.ts';
 import { packet } from '../../support/clusterPackets.ts';
@@ -22,10 +26,10 @@ test('only a heartbeat that was sent alone returns to the pool, with its entries
   drain();
   const entries = new Int32Array(6);
   const ping = packet(c, 'A', 'ping', { entries });
-  giveBack([ping, ping]);
-  giveBack([packet(c, 'A', 'fail', { entries: null })]);
+  releaseHeartbeat([ping, ping]);
+  releaseHeartbeat([packet(c, 'A', 'fail', { entries: null })]);
   expect(takeHeartbeat()).toBeUndefined();
-  giveBack([ping]);
+  releaseHeartbeat([ping]);
   expect(takeHeartbeat()?.[0]).toBe(ping);
   expect(ping.entries).toBe(entries);
 });

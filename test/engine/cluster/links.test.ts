@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { NOBODY, NEAR, Near, markPending } from '../../../src/engine/cluster/BusTable.ts';
+import { NO_COLUMN, NEAR, Near, markPending } from '../../../src/engine/cluster/BusTable.ts';
 import { freeOutLink, setNodeToInboundLink } from '../../../src/engine/cluster/links.ts';
 import { sendPing } from '../../../src/engine/cluster/send.ts';
 import { connect } from '../../../src/engine/network/connect.ts';
-import { SocketBit, SOCKET_WORDS, Word } from '../../../src/engine/network/Network.ts';
+import { SocketBit, SOCKET_FIELDS, SocketField } from '../../../src/engine/network/Network.ts';
 import { isOpen } from '../../../src/engine/network/sockets.ts';
 import { SocketRole } from '../../../src/engine/server/Extension.ts';
 import { healthyCluster, SEEDS, strangers, type TestCluster } from '../../support/cluster.ts';
@@ -58,7 +58,7 @@ test('[LK2] a second link from the same node replaces the first', () => {
 test("[LK3] only inbound links disable Nagle's algorithm", () => {
   const c = healthyCluster();
   const nagle = (socket: number): number =>
-    (c.world.net.words[socket * SOCKET_WORDS + Word.bits] as number) & SocketBit.nagle;
+    (c.world.net.words[socket * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.nagle;
   expect(nagle(outLink(c, 'A', 'B'))).toBe(SocketBit.nagle);
   expect(nagle(inLink(c, 'A', 'B'))).toBe(0);
 });
@@ -83,7 +83,7 @@ test.each(SEEDS)(
     // The new link is younger than the node timeout, so it is kept.
     c.run(200);
     const second = bus.outLink[cell];
-    expect(second).not.toBe(NOBODY);
+    expect(second).not.toBe(NO_COLUMN);
     c.run(3_500);
     expect(bus.outLink[cell]).toBe(second);
   },
@@ -94,7 +94,7 @@ test("[LK5] an iteration's messages are sent at its end, in one write per link",
   catchUp(c, 'A');
   const { words } = c.world.net;
   const written = (socket: number): number =>
-    words[socket * SOCKET_WORDS + Word.sentThisSecond] as number;
+    words[socket * SOCKET_FIELDS + SocketField.sentThisSecond] as number;
   const link = outLink(c, 'A', 'B');
   const before = written(link);
   sendPing(c.world, c.node('A').server, c.node('B').cluster.myself);
@@ -168,9 +168,9 @@ test('[LK10] DEBUG CLUSTERLINK KILL closes links, and their initiators reconnect
     catchUp(c, 'A');
     expect(kill(direction)).toEqual({ simple: 'OK' });
     expect(before.map((socket) => !isOpen(net, socket))).toEqual(closed);
-    expect(pair().map((socket) => socket === NOBODY)).toEqual(closed);
+    expect(pair().map((socket) => socket === NO_COLUMN)).toEqual(closed);
     c.run(1_000);
-    expect(pair().every((socket) => socket !== NOBODY && isOpen(net, socket))).toBe(true);
+    expect(pair().every((socket) => socket !== NO_COLUMN && isOpen(net, socket))).toBe(true);
   }
   expect(c.node('A').info()['cluster_state']).toBe('ok');
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { internAddress, type Address } from '../../../src/engine/cluster/addresses.ts';
-import { addressOf, NOBODY, NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
+import { addressOf, NO_COLUMN, NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
 import { freeOutLink } from '../../../src/engine/cluster/links.ts';
-import { believeAddress } from '../../../src/engine/cluster/nodeAddress.ts';
+import { recordAddress } from '../../../src/engine/cluster/nodeAddress.ts';
 import { buildHeartbeat } from '../../../src/engine/cluster/send.ts';
 import { healthyCluster, strangers, type TestCluster } from '../../support/cluster.ts';
 import type { TestNode } from '../../support/clusterNode.ts';
@@ -25,7 +25,7 @@ function believe(
   const column = columnOf(c.node(subject));
   const address = { ...addressOf(bus, server.process, column), ...change };
   const number = internAddress(bus.addresses, address);
-  believeAddress(c.world, server, column, number);
+  recordAddress(c.world, server, column, number);
   return number;
 }
 
@@ -83,7 +83,7 @@ test("[AD2] a PING updates its sender's address, the link to it, and replication
     `Address updated for node ${master.id}, now ${master.ip}:${master.port}`,
   );
   expect(replica.log().at(-1)).toBe('MASTER <-> REPLICA sync started');
-  expect(bus.outLink[cell]).toBe(NOBODY);
+  expect(bus.outLink[cell]).toBe(NO_COLUMN);
   c.run(300);
   expect(replica.lineOf(master)?.link).toBe('connected');
   expect(replica.cluster.unlinked).toBe(0);

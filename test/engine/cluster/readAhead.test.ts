@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { lastRead, readLink, readTick } from '../../../src/engine/cluster/readAhead.ts';
 import { CHUNK, NEAR } from '../../../src/engine/cluster/BusTable.ts';
 import { hashWorld } from '../../../src/engine/index.ts';
-import { SOCKET_TIMES, SOCKET_WORDS } from '../../../src/engine/network/Network.ts';
+import { SOCKET_TIMES, SOCKET_FIELDS } from '../../../src/engine/network/Network.ts';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 import { cellOf } from '../../support/clusterPackets.ts';
 
@@ -12,8 +12,8 @@ function linkOf(c: TestCluster, from: string, to: string): number {
 
 /** The state that a heartbeat from A to B touches: the link, A's view of B and B's view of A. */
 const TOUCHED: Record<string, (c: TestCluster) => [NumberTable, number]> = {
-  'our end of the link': (c) => [c.world.net.words, linkOf(c, 'A', 'B') * SOCKET_WORDS],
-  'its other end': (c) => [c.world.net.words, (linkOf(c, 'A', 'B') ^ 1) * SOCKET_WORDS],
+  'our end of the link': (c) => [c.world.net.words, linkOf(c, 'A', 'B') * SOCKET_FIELDS],
+  'its other end': (c) => [c.world.net.words, (linkOf(c, 'A', 'B') ^ 1) * SOCKET_FIELDS],
   'times of the link': (c) => [c.world.net.times, linkOf(c, 'A', 'B') * SOCKET_TIMES],
   ...Object.fromEntries(
     [

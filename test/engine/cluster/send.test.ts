@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { freeClusterLink } from '../../../src/engine/cluster/links.ts';
 import { flushOutbox, sendMessage } from '../../../src/engine/cluster/send.ts';
-import { SOCKET_WORDS, SocketBit, Word } from '../../../src/engine/network/Network.ts';
+import { SOCKET_FIELDS, SocketBit, SocketField } from '../../../src/engine/network/Network.ts';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 import { catchUp, cellOf, outboxOf, packet, queuedBy } from '../../support/clusterPackets.ts';
 
@@ -17,7 +17,7 @@ function writes(c: TestCluster): number[] {
 }
 
 function isOwed({ world: { net } }: TestCluster, link: number): boolean {
-  return ((net.words[link * SOCKET_WORDS + Word.bits] as number) & SocketBit.owed) !== 0;
+  return ((net.words[link * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.owed) !== 0;
 }
 
 test('messages for one link are one write, whatever is queued between them', () => {

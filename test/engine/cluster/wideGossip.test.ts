@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
 import { freshDict } from '../../../src/engine/cluster/dict.ts';
 import { gossipEntriesWanted } from '../../../src/engine/cluster/gossip.ts';
-import { believeTimes } from '../../../src/engine/cluster/processGossipSection.ts';
+import { applyPongTimes } from '../../../src/engine/cluster/processGossipSection.ts';
 import {
   ENTRY_COLUMN,
   GOSSIP_ENTRY_BYTES,
@@ -79,7 +79,7 @@ describe('gossip of a cluster of 40', () => {
         random.words.set(words);
         row.set(before);
         const [{ entries, entriesEnd }] = buildHeartbeat(c.world, c.node('A').server, 0, to);
-        believeTimes(bus, b.index, entries, entriesEnd, clockUs);
+        applyPongTimes(bus, b.index, entries, entriesEnd, clockUs);
         if (to >= 0) kept += entriesEnd / 2;
         return row.slice();
       });

@@ -1,6 +1,6 @@
 /** Tests how the checkers treat keys that are migrating between masters. */
 import { expect, test } from 'vitest';
-import { judgeAtRest, summarizeLedger } from '../../../src/engine/index.ts';
+import { checkConvergedInvariants, summarizeLedger } from '../../../src/engine/index.ts';
 import { checkStrayKeys } from '../../../src/engine/checkers/strayKeys.ts';
 import { idOf, runOperator } from '../../../tools/simulation/runOperator.ts';
 import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
@@ -34,7 +34,7 @@ test('all writes to keys that migrate and migrate back are safe', () => {
   c.run(20_000);
   const { acked, safe, lost, atRisk } = summarizeLedger(c.world);
 
-  expect(judgeAtRest(c.world)).toEqual([]);
+  expect(checkConvergedInvariants(c.world)).toEqual([]);
   expect(acked).toBeGreaterThan(1_000);
   expect(lost).toBe(0);
   expect(safe).toBe(acked);

@@ -1,7 +1,7 @@
 /** Checks the reason recorded for each acknowledged write that a Sentinel deployment loses. */
 import { expect, test } from 'vitest';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
@@ -19,7 +19,7 @@ const FAILOVER: WorldInput = {
 /** Applies the inputs at their times, with clients that keep their existing connections. */
 function lossesOf(story: readonly (readonly [second: number, input: WorldInput])[]): object {
   const run = new WatchedRun({
-    topology: WATCHED.topology,
+    topology: SENTINEL_SETUP.topology,
     config: { 'cluster-enabled': 'no', save: '' },
     workload: cleanWorkload({
       clients: 4,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { fillFrame, runEvents } from '../../../src/engine/index.ts';
 import { ballotKind } from '../../../src/engine/observers/ballots.ts';
 import { PacketField, PacketKind, readFrame } from '../../../src/protocol/Frame.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
 const MASTER = 0;
@@ -29,7 +29,10 @@ function flights({ world }: WatchedRun): readonly Flight[] {
 
 /** The packets of these kinds during the election, in the order in which they first appeared. */
 function ballotsAfterKill(kinds: readonly number[]): readonly string[] {
-  const run = new WatchedRun({ topology: WATCHED.topology, config: WATCHED.config }).to(14_000);
+  const run = new WatchedRun({
+    topology: SENTINEL_SETUP.topology,
+    config: SENTINEL_SETUP.config,
+  }).to(14_000);
   const seen = new Set<string>();
   run.kill(MASTER).to(15_900);
   for (let atUs = 15_900_000; atUs < 17_500_000; atUs += LOOK_US) {
@@ -55,9 +58,10 @@ test('a candidate asks the other two Sentinels, and each granted vote is shown',
 });
 
 test('a reply that repeats a vote from an earlier epoch is not a vote', () => {
-  const { world } = new WatchedRun({ topology: WATCHED.topology, config: WATCHED.config }).to(
-    4_000,
-  );
+  const { world } = new WatchedRun({
+    topology: SENTINEL_SETUP.topology,
+    config: SENTINEL_SETUP.config,
+  }).to(4_000);
   const state = world.servers[3]?.sentinel;
   if (state === undefined) throw new Error('it is a Sentinel');
   state.currentEpoch = 5;

@@ -3,7 +3,7 @@
  * advice must clear the warning.
  */
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { ForeseenCause } from '../../../src/protocol/causes/causes.table.ts';
+import type { PredictableCause } from '../../../src/protocol/causes/causes.table.ts';
 import { toldByPage } from '../../support/toldByPage.ts';
 import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
@@ -35,7 +35,7 @@ function typeAll(run: WatchedRun, nodes: readonly number[], line: string): Watch
 }
 
 interface Danger {
-  readonly id: ForeseenCause;
+  readonly id: PredictableCause;
   readonly says: string;
   readonly happen: () => WatchedRun;
   /** Follows the advice and waits for it to take effect. */

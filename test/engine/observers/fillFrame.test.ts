@@ -22,13 +22,13 @@ import {
   ReplLink,
   type FrameView,
 } from '../../../src/protocol/Frame.ts';
-import type { ViewWants } from '../../../src/protocol/messages.ts';
+import type { ViewSubscription } from '../../../src/protocol/messages.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-const ALL: ViewWants = { beliefs: true, slots: true, packets: true, seenBy: -1 };
+const ALL: ViewSubscription = { beliefs: true, slots: true, packets: true, seenBy: -1 };
 const CLOCK = { headUs: 9_000_000, pace: 2.5, behind: true, playing: false };
 
-function look(run: WatchedRun, wants: Partial<ViewWants> = {}): FrameView {
+function look(run: WatchedRun, wants: Partial<ViewSubscription> = {}): FrameView {
   const take = (byteLength: number): ArrayBuffer => new ArrayBuffer(byteLength + 100);
   return readFrame(fillFrame(run.world, { ...ALL, ...wants }, CLOCK, take));
 }

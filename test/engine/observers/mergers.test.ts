@@ -3,8 +3,8 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { startWords } from '../../support/startWords.ts';
-import { tellStory } from '../../../src/analysis/story/story.ts';
-import { sayStory } from '../../../src/views/story/storyWords.ts';
+import { chooseStory } from '../../../src/analysis/story/story.ts';
+import { formatStory } from '../../../src/views/story/storyWords.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -57,8 +57,8 @@ test('the page reports which cluster lost its slots to which, and why the writes
     isClusterOk: true,
   }));
   const past = { selected: null, isScripted: false, wasBroken: false, wasCut: false };
-  const story = tellStory({ summary, nodes, isCluster: true, strangers: null, ...past });
-  expect(sayStory(story, { nameOf: (node) => summary.nodes[node]?.name ?? '' })).toMatch(
+  const story = chooseStory({ summary, nodes, isCluster: true, strangers: null, ...past });
+  expect(formatStory(story, { nameOf: (node) => summary.nodes[node]?.name ?? '' })).toMatch(
     /^Two clusters were merged/,
   );
 });

@@ -1,7 +1,7 @@
 /** Tests how a Sentinel's view of the deployment is reported to the page. */
 import { expect, test } from 'vitest';
 import type { SentinelView } from '../../../src/protocol/sentinel/SentinelView.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
 const MASTER = 0;
@@ -12,7 +12,10 @@ function viewsAt(run: WatchedRun, ms: number): readonly SentinelView[] {
 }
 
 test('an unresponsive master is reported with the start time until it replies again', () => {
-  const run = new WatchedRun({ topology: WATCHED.topology, config: WATCHED.config }).to(KILLED_MS);
+  const run = new WatchedRun({
+    topology: SENTINEL_SETUP.topology,
+    config: SENTINEL_SETUP.config,
+  }).to(KILLED_MS);
   expect(run.summary.sentinels.map(({ silentSinceUs }) => silentSinceUs)).toEqual([-1, -1, -1]);
 
   const [silent] = viewsAt(run.kill(MASTER), KILLED_MS + 1_500);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { directiveRefusal } from '../../../src/engine/sentinel/directiveRefusal.ts';
+import { directiveError } from '../../../src/engine/sentinel/directiveError.ts';
 import { encodeReply } from '../../../src/engine/server/encodeReply.ts';
 import { Servers } from '../../support/replicationPair.ts';
 
@@ -40,8 +40,8 @@ test('COMMAND INFO tells the categories of SENTINEL', () => {
 });
 
 test('an old-format line without an ID is ignored', () => {
-  expect(directiveRefusal('sentinel known-sentinel nosuch 127.0.0.1', '5', {})).toBe(null);
-  expect(directiveRefusal('sentinel known-sentinel nosuch 127.0.0.1 5', 'x', {})).toBe(
+  expect(directiveError('sentinel known-sentinel nosuch 127.0.0.1', '5', {})).toBe(null);
+  expect(directiveError('sentinel known-sentinel nosuch 127.0.0.1 5', 'x', {})).toBe(
     'No such master with specified name.',
   );
 });

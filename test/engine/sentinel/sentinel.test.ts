@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { directiveRefusal } from '../../../src/engine/sentinel/directiveRefusal.ts';
+import { directiveError } from '../../../src/engine/sentinel/directiveError.ts';
 import { encodeReply } from '../../../src/engine/server/encodeReply.ts';
 import { Servers } from '../../support/replicationPair.ts';
 
@@ -378,6 +378,6 @@ describe('commands', () => {
     ['sentinel foo m', '1', 'Unrecognized sentinel configuration statement.'],
     ['sentinel myid', 'abc', 'Malformed Sentinel id in myid option.'],
   ])('[SC5] %s %s: %s', (name, value, reason) => {
-    expect(directiveRefusal(name, value, { 'sentinel monitor m': '10.0.0.1 7000 2' })).toBe(reason);
+    expect(directiveError(name, value, { 'sentinel monitor m': '10.0.0.1 7000 2' })).toBe(reason);
   });
 });

@@ -14,7 +14,7 @@ import {
   outcomeOf,
   runEvents,
   summarize,
-  weighWorld,
+  estimateWorldSize,
   type World,
 } from '../../../src/engine/index.ts';
 import { NodeField, NodeRole, ProcessState, readFrame } from '../../../src/protocol/Frame.ts';
@@ -156,7 +156,7 @@ describe('a Sentinel of a setup', () => {
       const before = hashWorld(world);
 
       expect(inspectNode(world, SENTINEL, topic).topic).toBe(topic);
-      expect(weighWorld(world).bytes).toBeGreaterThan(0);
+      expect(estimateWorldSize(world).bytes).toBeGreaterThan(0);
       expect(hashWorld(world)).toBe(before);
     },
   );

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { World } from '../../../src/engine/kernel/World.ts';
 import type { ServerStep } from '../../../src/engine/server/Extension.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
-import { stepRow, takeSteps } from '../../../src/engine/server/stepRow.ts';
+import { stepRow, runStepRow } from '../../../src/engine/server/stepRow.ts';
 
 const PLACES = 22;
 
@@ -16,7 +16,7 @@ function noting(count: number): { steps: ServerStep[]; taken: number[] } {
 test('[TB4] every step in a chain runs in order, however many there are', () => {
   for (let count = 0; count <= PLACES; count++) {
     const { steps, taken } = noting(count);
-    takeSteps(stepRow(steps), {} as World, {} as ServerState);
+    runStepRow(stepRow(steps), {} as World, {} as ServerState);
     expect(taken).toEqual(steps.map((_, at) => at));
   }
 });

@@ -1,7 +1,7 @@
 /** Lessons, questions and the control port read the same text as the same inputs. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { orderData } from '../../../src/bridge/control/answerOrder.ts';
+import { controlCommandData } from '../../../src/bridge/control/runControlCommand.ts';
 import { bytesOf } from '../../../src/bridge/control/bytes.ts';
 import type { ControlContext } from '../../../src/bridge/control/ControlContext.ts';
 import { PHRASES } from '../../../src/formats/faults/faultPhrases.ts';
@@ -30,7 +30,7 @@ async function atControlPort(text: string): Promise<readonly WorldInput[]> {
   };
   const world = Object.assign(Object.create(WORLD) as typeof WORLD, { give });
   const context: ControlContext = contextOf(world);
-  await orderData(context, text.split(' ').map(bytesOf));
+  await controlCommandData(context, text.split(' ').map(bytesOf));
   return inputs;
 }
 
@@ -242,7 +242,7 @@ describe('the control port', () => {
 
   test('changes nothing if a named node is in the wrong state, and skips such a node within a site', () => {
     const { world } = new LiveBench(CLUSTER);
-    const send = (text: string): unknown => orderData(contextOf(world), text.split(' '));
+    const send = (text: string): unknown => controlCommandData(contextOf(world), text.split(' '));
     const states = (): string =>
       world
         .nodes()

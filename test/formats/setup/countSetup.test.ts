@@ -3,7 +3,7 @@ import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { countSetup } from '../../../src/formats/setup/countSetup.ts';
 
 const standalone = {
@@ -14,10 +14,10 @@ const standalone = {
 };
 
 const timed: CountedSetup = {
-  ...WATCHED,
+  ...SENTINEL_SETUP,
   scenario: 'timed',
   topology: {
-    ...WATCHED.topology,
+    ...SENTINEL_SETUP.topology,
     masters: 2,
     sentinels: {
       count: 5,
@@ -30,7 +30,7 @@ const timed: CountedSetup = {
   },
 };
 
-test.each([...SCENARIOS, standalone, WATCHED, timed])(
+test.each([...SCENARIOS, standalone, SENTINEL_SETUP, timed])(
   '$scenario is counted as it was ordered',
   (setup) => {
     expect(countSetup(expandSetup(setup))).toEqual(setup);

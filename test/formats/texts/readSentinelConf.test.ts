@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { createTraceSink, createWorld, runEvents } from '../../../src/engine/index.ts';
 import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { InputText } from '../../../src/formats/texts/InputText.ts';
 import { readConf as readText } from '../../../src/formats/texts/readConf.ts';
 import { runOfFile } from '../../../src/formats/texts/sentinelConf/runOfFile.ts';
@@ -43,7 +43,7 @@ sentinel known-sentinel orders 192.168.1.7 26379 ${ID(3)}
 async function runOf(text: string) {
   const { sentinels } = await readConf(text);
   if (sentinels === null) throw new Error('this is no sentinel.conf');
-  return runOfFile(WATCHED, sentinels);
+  return runOfFile(SENTINEL_SETUP, sentinels);
 }
 
 test('masters, replicas and Sentinels of the file become nodes, and their addresses are told', async () => {

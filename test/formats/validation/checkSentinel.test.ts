@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
-import type { RefuseConfig } from '../../../src/protocol/Directives.ts';
+import type { DirectiveValidator } from '../../../src/protocol/Directives.ts';
 import type { ProcessSetup } from '../../../src/protocol/RunSetup.ts';
 import { WATCHED } from '../../support/watchedSetup.ts';
 
-const refuse: RefuseConfig = (...directive) => engineApi.look.refuseConfig(...directive);
+const refuse: DirectiveValidator = (...directive) => engineApi.look.refuseConfig(...directive);
 
 function changed(change: object): unknown {
   const sentinel = { ...(WATCHED.processes.at(-1) as ProcessSetup), ...change };

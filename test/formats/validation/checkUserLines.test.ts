@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
-import type { RefuseConfig } from '../../../src/protocol/Directives.ts';
+import type { DirectiveValidator } from '../../../src/protocol/Directives.ts';
 import { WATCHED } from '../../support/watchedSetup.ts';
 
-const refuse: RefuseConfig = (...directive) => engineApi.look.refuseConfig(...directive);
+const refuse: DirectiveValidator = (...directive) => engineApi.look.refuseConfig(...directive);
 
 test('a setup may have users, and commands under other names', () => {
   const config = { 'user app': 'on >pw +@read ~*', 'rename-command FLUSHALL': '' };

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { LookFailure } from '../../../src/host/guardLook.ts';
+import { ObserverError } from '../../../src/host/guardObservers.ts';
 import { LiveViewer } from '../../../src/host/live/LiveViewer.ts';
 import { FrameHeader } from '../../../src/protocol/Frame.ts';
-import type { Answer, RequestName, ToPage, WallEvents } from '../../../src/protocol/messages.ts';
+import type { Answer, RequestName, ToPage, HostEvents } from '../../../src/protocol/messages.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 
 const TURN_MS = 50;
@@ -62,9 +62,9 @@ class Page {
     this.viewer.turn();
   }
 
-  events<K extends keyof WallEvents>(name: K): WallEvents[K][] {
+  events<K extends keyof HostEvents>(name: K): HostEvents[K][] {
     return this.told.flatMap((one) =>
-      one.kind === 'event' && one.name === name ? [one.payload as WallEvents[K]] : [],
+      one.kind === 'event' && one.name === name ? [one.payload as HostEvents[K]] : [],
     );
   }
 }
@@ -165,7 +165,7 @@ test('what cannot be shown is told once, and the world goes on', () => {
   const page = new Page();
   const { publisher } = page.viewer;
   const failing = vi.spyOn(publisher, 'publish').mockImplementation(() => {
-    throw new LookFailure('frame: too deep');
+    throw new ObserverError('frame: too deep');
   });
   page.run(500);
   page.run(500);

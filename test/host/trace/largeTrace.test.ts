@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nodesOf } from '../../../src/base/nodesOf.ts';
 import { readTrace } from '../../../src/engine/observers/readTrace.ts';
-import { foldAlike } from '../../../src/host/trace/foldAlike.ts';
+import { groupSimilarEvents } from '../../../src/host/trace/groupSimilarEvents.ts';
 import { TraceFeed } from '../../../src/host/trace/TraceFeed.ts';
 import { TraceLog } from '../../../src/host/TraceLog.ts';
 import { isTrue } from '../../../src/analysis/claims/evaluateClaim.ts';
@@ -75,7 +75,9 @@ test('folding loses nobody, and leaves every belief as it ends', () => {
   fc.assert(
     fc.property(fc.array(row, { maxLength: 80, size: 'max' }), (rows) => {
       const log = logOf(rows);
-      expect(stories(foldAlike(log, 0, Infinity))).toEqual(stories(log.between(0, Infinity)));
+      expect(stories(groupSimilarEvents(log, 0, Infinity))).toEqual(
+        stories(log.between(0, Infinity)),
+      );
     }),
   );
 });
@@ -85,11 +87,16 @@ test('nothing is told more than half a second early', () => {
     many(10, (node) => suspects(node)),
     200_000,
   );
-  expect(foldAlike(log, 0, 10).map(nodesOf)).toEqual([[0, 1, 2], [3, 4, 5], [6, 7, 8], [9]]);
+  expect(groupSimilarEvents(log, 0, 10).map(nodesOf)).toEqual([
+    [0, 1, 2],
+    [3, 4, 5],
+    [6, 7, 8],
+    [9],
+  ]);
 });
 
 test('claims count and name the nodes that are folded in', () => {
-  const events = foldAlike(logOf(many(9, (node) => suspects(node))), 0, 9);
+  const events = groupSimilarEvents(logOf(many(9, (node) => suspects(node))), 0, 9);
   const nodes = many(9, suspects).map((_, node) => ({ name: `N${node}` }));
   const facts = { events, summary: { nodes } } as unknown as RunFacts;
 

@@ -8,7 +8,7 @@ import {
   startJob,
   stopProgram,
 } from '../../../src/store/console/backgroundJob.ts';
-import { consoleStore, setUnderWay } from '../../../src/store/console/consoleLog.ts';
+import { consoleStore, setPendingCommand } from '../../../src/store/console/consoleLog.ts';
 import { connectHost } from '../../../src/store/link/link.ts';
 import { runStore } from '../../../src/store/run.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
@@ -66,7 +66,7 @@ test('a job is stopped, resumed, answered and killed at its own console', async 
 });
 
 test('a typed job ends as with Ctrl-C and frees the console', async () => {
-  setUnderWay('program');
+  setPendingCommand('program');
   await killProgram({ ...JOB, console: 0 });
 
   expect(given()).toEqual([{ type: 'console.interrupt', console: 0 }]);

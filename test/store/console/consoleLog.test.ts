@@ -2,10 +2,10 @@ import { beforeEach, expect, test } from 'vitest';
 import type { ConsoleReply } from '../../../src/protocol/messages.ts';
 import {
   applyConsoleReply,
-  beginConsole,
+  resetConsole,
   clearConsole,
   consoleStore,
-  setUnderWay,
+  setPendingCommand,
 } from '../../../src/store/console/consoleLog.ts';
 
 beforeEach(() => consoleStore.setState(consoleStore.getInitialState(), true));
@@ -17,29 +17,29 @@ function after(...kinds: readonly ConsoleReply['kind'][]): string {
 }
 
 test('a command waits until something is answered, also where it was redirected to', () => {
-  setUnderWay('answer');
+  setPendingCommand('answer');
   expect(after('redirect')).toBe('answer');
   expect(after('reply')).toBe('nothing');
 });
 
 test('a subscription continues until an error or a disconnect', () => {
-  setUnderWay('messages');
+  setPendingCommand('messages');
   expect(after('reply', 'reply')).toBe('messages');
   expect(after('connection')).toBe('nothing');
-  setUnderWay('messages');
+  setPendingCommand('messages');
   expect(after('error')).toBe('nothing');
 });
 
 test("a cleared console keeps waiting, but a new run's console does not", () => {
-  setUnderWay('answer');
+  setPendingCommand('answer');
   clearConsole();
   expect(after()).toBe('answer');
-  beginConsole();
+  resetConsole();
   expect(after()).toBe('nothing');
 });
 
 test('a background job prints to the console without changing its pending state', () => {
-  setUnderWay('answer');
+  setPendingCommand('answer');
   applyConsoleReply({ console: 1, node: -1, text: 'Moving slot 5\n', kind: 'output' });
   applyConsoleReply({ console: 1, node: -1, text: '', kind: 'ended' });
 
@@ -50,7 +50,7 @@ test('a background job prints to the console without changing its pending state'
 });
 
 test('what a program prints stays in one piece until it ends', () => {
-  setUnderWay('program');
+  setPendingCommand('program');
   for (const text of ['Waiting', '.', '.\n[OK]\n'])
     applyConsoleReply({ console: 0, node: -1, text, kind: 'output' });
   expect(after()).toBe('program');

@@ -5,12 +5,12 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import { TAKEOVER } from '../../../src/lessons/failover/takeover.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { giveInput, openRun } from '../../../src/store/actions.ts';
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';
 import { askHost } from '../../../src/store/link/link.ts';
 import { noticeStore } from '../../../src/store/notices.ts';
-import { openWritten } from '../../../src/files/openWritten.ts';
+import { openLessonText } from '../../../src/files/openLessonText.ts';
 import { setPresenting } from '../../../src/store/layout.ts';
 import {
   chooseOption,
@@ -140,7 +140,7 @@ test('a lesson returns to its own world, whatever was opened since', async () =>
   await open('takeover');
   const { setup } = runStore.getState();
   leaveLesson();
-  await openRun(WATCHED);
+  await openRun(SENTINEL_SETUP);
   await open('takeover');
 
   expect(runStore.getState().setup).toEqual(setup);
@@ -149,13 +149,13 @@ test('a lesson returns to its own world, whatever was opened since', async () =>
 
 test('another run takes the place of a lesson', async () => {
   await open('takeover', 2);
-  await openRun(WATCHED);
+  await openRun(SENTINEL_SETUP);
 
   expect(stateOf()).toBeNull();
   expect(lessonStore.getState().left?.state.at).toBe(2);
   // The lesson's pending requests must not affect the other run.
   await askHost('transport.seek', { atUs: 5 * S });
-  expect([nowUs(), runStore.getState().setup?.scenario]).toEqual([5 * S, WATCHED.scenario]);
+  expect([nowUs(), runStore.getState().setup?.scenario]).toEqual([5 * S, SENTINEL_SETUP.scenario]);
 });
 
 test('returning to a lesson restores the step with its answers and actions', async () => {
@@ -165,7 +165,7 @@ test('returning to a lesson restores the step with its answers and actions', asy
   await pressUntil(1);
   const told = stateOf();
   leaveLesson();
-  await openRun(WATCHED);
+  await openRun(SENTINEL_SETUP);
   await returnToLesson();
 
   expect(stateOf()).toMatchObject({ at: 1, bets: { 0: 1 }, facts: told?.facts });
@@ -249,11 +249,11 @@ test('a lesson goes on after a request that could not even be sent', async () =>
 test("a user's lesson is rejected for a setting that Redis does not know", async () => {
   const config = { 'cluster-node-timeuot': '2000' };
   const lesson = { ...TAKEOVER, world: { config } };
-  expect(await openWritten(JSON.stringify(lesson))).toBe(false);
+  expect(await openLessonText(JSON.stringify(lesson))).toBe(false);
   expect(noticeStore.getState().latest?.params['why']).toBe(
     'world: cluster-node-timeuot: there is no such directive, did you mean cluster-node-timeout?',
   );
-  expect(await openWritten(JSON.stringify(TAKEOVER))).toBe(true);
+  expect(await openLessonText(JSON.stringify(TAKEOVER))).toBe(true);
   expect(lessonStore.getState().isBrought).toBe(true);
 });
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { ToHost, ToPage } from '../../../src/protocol/messages.ts';
-import { WorkerLink, type EventSink, type WallPort } from '../../../src/store/link/WorkerLink.ts';
+import { WorkerLink, type EventSink, type WorkerPort } from '../../../src/store/link/WorkerLink.ts';
 
-class Port implements WallPort {
+class Port implements WorkerPort {
   sent: ToHost[] = [];
   transferred: Transferable[] = [];
   isTerminated = false;
-  onmessage: WallPort['onmessage'] = null;
-  onerror: WallPort['onerror'] = null;
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
   postMessage(message: ToHost, transfer: Transferable[]): void {
     this.sent.push(message);
     this.transferred.push(...transfer);

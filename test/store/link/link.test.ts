@@ -5,11 +5,11 @@ import { giveInput, openRun } from '../../../src/store/actions.ts';
 import { consoleStore } from '../../../src/store/console/consoleLog.ts';
 import { connectHost, frames } from '../../../src/store/link/link.ts';
 import { noticeStore } from '../../../src/store/notices.ts';
-import { openConsoleLine } from '../../../src/store/console/openConsoleLine.ts';
+import { submitConsoleLine } from '../../../src/store/console/submitConsoleLine.ts';
 import { planFault, runFault } from '../../../src/store/runFault.ts';
 import { runStore } from '../../../src/store/run.ts';
 import {
-  offerOn,
+  suggestFaultOn,
   selectGroup,
   selectionStore,
   selectLink,
@@ -79,11 +79,11 @@ test('an action that cannot act says why and sends nothing', async () => {
 });
 
 test('a console line is split, sent as bytes and answered; a bad one is not sent', async () => {
-  await openConsoleLine('PING', '10.0.0.1:7000> ');
-  await openConsoleLine('SET a "open', '10.0.0.1:7000> ');
+  await submitConsoleLine('PING', '10.0.0.1:7000> ');
+  await submitConsoleLine('SET a "open', '10.0.0.1:7000> ');
   const texts = consoleStore.getState().entries.map((entry) => entry.text);
   expect(texts).toEqual(['PING', 'PONG', 'SET a "open', 'Invalid argument(s)']);
-  expect(await openConsoleLine('x'.repeat(70_000), '> ')).toBe('tooLong');
+  expect(await submitConsoleLine('x'.repeat(70_000), '> ')).toBe('tooLong');
 });
 
 test('a damaged link is remembered as such and leaves the run alone', async () => {
@@ -115,7 +115,7 @@ test('before the first frame has come the selected node can be killed', async ()
 
 test('without a selection, a shortcut acts like the button that displays it', async () => {
   selectNode(null);
-  offerOn(3, 'K');
+  suggestFaultOn(3, 'K');
   expect(planFault('pause')).toEqual({ canAct: false, whyNot: 'nothingSelected' });
   await runFault('kill');
   expect(host.asked.at(-1)).toMatchObject({ payload: { type: 'node.kill', node: 3 } });

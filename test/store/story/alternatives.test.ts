@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { Requests } from '../../../src/protocol/messages.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { openRun } from '../../../src/store/actions.ts';
 import {
   changedDirectives,
@@ -160,8 +160,8 @@ test('an alternative can reconfigure the Sentinels and make clients use them', a
   host.start();
   host.terminate();
   await ready;
-  const workload = { ...WATCHED.workload, fixedAddress: true } as const;
-  await openRun(expandSetup({ ...WATCHED, workload }));
+  const workload = { ...SENTINEL_SETUP.workload, fixedAddress: true } as const;
+  await openRun(expandSetup({ ...SENTINEL_SETUP, workload }));
   const config = { 'sentinel monitor mymaster': '10.0.0.1 7000 2' };
   const process = { kind: 'sentinel', name: 'S4', shard: -1, port: 7_006, config } as const;
   const join = {
@@ -185,8 +185,8 @@ test('an alternative can reconfigure the Sentinels and make clients use them', a
     'down-after-milliseconds': 2_000,
     'parallel-syncs': 2,
   });
-  expect(setup.workload).toEqual(WATCHED.workload);
-  expect(changedOptions(expandSetup(WATCHED), setup)).toEqual([
+  expect(setup.workload).toEqual(SENTINEL_SETUP.workload);
+  expect(changedOptions(expandSetup(SENTINEL_SETUP), setup)).toEqual([
     ['quorum', 3],
     ['parallel-syncs', 2],
   ]);

@@ -6,7 +6,7 @@ import { connectHost } from '../../../src/store/link/link.ts';
 import { runStore } from '../../../src/store/run.ts';
 import { slowMotionStore, watchForFailovers } from '../../../src/store/time/slowMotion.ts';
 import { applyTrace } from '../../../src/store/trace.ts';
-import type { WallPort } from '../../../src/store/link/WorkerLink.ts';
+import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
 
 let asked: string[];
 let answerLookAhead: () => void;
@@ -14,7 +14,7 @@ let stop: (() => void) | undefined;
 
 beforeEach(() => {
   asked = [];
-  const port: WallPort = {
+  const port: WorkerPort = {
     onmessage: null,
     onerror: null,
     postMessage: (message: ToHost) => {

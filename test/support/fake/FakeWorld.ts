@@ -5,7 +5,7 @@
 import { Belief, BELIEF_LINKED, ElectionPhase, ProcessState } from '../../../src/protocol/Frame.ts';
 import { topologyOf } from '../../../src/formats/setup/countSetup.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
-import type { FailoverAnatomy, NodeCard, ShardCard } from '../../../src/protocol/Summary.ts';
+import type { FailoverPhases, NodeSummary, ShardSummary } from '../../../src/protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../../src/protocol/Trace.ts';
 import type { LinkFault, WorldInput } from '../../../src/protocol/WorldInput.ts';
 
@@ -30,14 +30,14 @@ interface Later {
 export class FakeWorld {
   nowUs = 0;
   readonly setup: RunSetup;
-  readonly cards: NodeCard[] = [];
-  readonly shards: ShardCard[] = [];
+  readonly cards: NodeSummary[] = [];
+  readonly shards: ShardSummary[] = [];
   readonly nodes: FakeNode[] = [];
   readonly beliefs: Uint8Array;
   readonly owner = new Int16Array(16384).fill(-1);
   readonly trace: TraceEvent[] = [];
   faults: LinkFault[] = [];
-  failovers: FailoverAnatomy[] = [];
+  failovers: FailoverPhases[] = [];
   acked = 0;
   lost = 0;
   #later: Later[] = [];

@@ -11,11 +11,15 @@ import {
   PacketKind,
   ReplLink,
 } from '../../../src/protocol/Frame.ts';
-import type { TransportState, ViewWants } from '../../../src/protocol/messages.ts';
+import type { TransportState, ViewSubscription } from '../../../src/protocol/messages.ts';
 import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import type { FakeWorld } from './FakeWorld.ts';
 
-export function fakeFrame(world: FakeWorld, wants: ViewWants, state: TransportState): ArrayBuffer {
+export function fakeFrame(
+  world: FakeWorld,
+  wants: ViewSubscription,
+  state: TransportState,
+): ArrayBuffer {
   const packets = state.speed > 0 && state.speed < 0.5 ? fakePackets(world) : [];
   const flows = fakeFlows(world);
   const shape = {

@@ -18,25 +18,25 @@ import type {
   ToHost,
   ToPage,
   TransportState,
-  ViewWants,
+  ViewSubscription,
 } from '../../../src/protocol/messages.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
-import type { FailoverAnatomy, RunSummary } from '../../../src/protocol/Summary.ts';
+import type { FailoverPhases, RunSummary } from '../../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { topologyOf } from '../../../src/formats/setup/countSetup.ts';
-import type { WallPort } from '../../../src/store/link/WorkerLink.ts';
+import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
 import { fakeRun } from '../traceFixtures.ts';
 
 export interface Replay {
   readonly setup: RunSetup;
   readonly events: readonly TraceEvent[];
-  readonly failovers: (nowUs: number) => readonly FailoverAnatomy[];
+  readonly failovers: (nowUs: number) => readonly FailoverPhases[];
   readonly endUs: number;
 }
 
-export class ReplayPort implements WallPort {
-  onmessage: WallPort['onmessage'] = null;
-  onerror: WallPort['onerror'] = null;
+export class ReplayPort implements WorkerPort {
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
   readonly #replay: Replay;
   readonly #run: Pick<RunSummary, 'nodes' | 'shards'>;
   #state: TransportState = {
@@ -50,7 +50,7 @@ export class ReplayPort implements WallPort {
     seeking: false,
     legsLeft: 0,
   };
-  #wants: ViewWants = { beliefs: true, slots: true, seenBy: -1, packets: false };
+  #wants: ViewSubscription = { beliefs: true, slots: true, seenBy: -1, packets: false };
   #sent = 0;
   #turns = 0;
 
@@ -101,7 +101,7 @@ export class ReplayPort implements WallPort {
         this.#set({ playing: false });
         return null;
       case 'view.subscribe':
-        this.#wants = payload as ViewWants;
+        this.#wants = payload as ViewSubscription;
         return null;
       default:
         return null;

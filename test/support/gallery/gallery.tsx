@@ -7,7 +7,7 @@ import { createRoot } from 'react-dom/client';
 import '../../../src/app/theme.css';
 import { PanelPane } from '../../../src/app/PanelPane.tsx';
 import { PANELS } from '../../../src/app/panels.ts';
-import { startSpeaking } from '../../../src/app/speak.ts';
+import { initLanguage } from '../../../src/app/language.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { openRun } from '../../../src/store/actions.ts';
@@ -80,7 +80,7 @@ async function show(): Promise<void> {
   const events = long > 0 ? longTrace(long, nodes) : recordedFailover();
   const endUs = long > 0 ? (events.at(-1)?.atUs ?? 0) : 17_000_000;
   const port = new ReplayPort({ setup: expandSetup(setup), events, failovers: anatomyAt, endUs });
-  await startSpeaking(asked.get('lang') ?? 'en');
+  await initLanguage(asked.get('lang') ?? 'en');
   const ready = connectHost(port);
   port.start();
   await ready;

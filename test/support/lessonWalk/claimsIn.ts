@@ -2,7 +2,7 @@
  * Extracts the claims that a lesson's sentence makes about the run, in either language. The
  * vocabulary is deliberately small: a lesson must use these words to describe a node's state.
  */
-import type { Said } from '../../../src/formats/lessons/Lesson.ts';
+import type { LocalizedText } from '../../../src/formats/lessons/Lesson.ts';
 import { ENDED, NodeField, NodeRole } from '../../../src/protocol/Frame.ts';
 import type { Wall } from './walkLesson.ts';
 
@@ -88,7 +88,7 @@ const ELSEWHERE = {
 const NAMED = new RegExp(`(?<![\\w/])${NODE}`, 'u');
 
 /** @param text the sentence with its placeholders filled in */
-export function claimsIn(text: string, language: keyof Said): readonly Told[] {
+export function claimsIn(text: string, language: keyof LocalizedText): readonly Told[] {
   return FORMS.flatMap(({ is, hasSubject, ...patterns }) =>
     [...text.matchAll(patterns[language])].map(({ index, groups = {} }) => {
       const subject = hasSubject ? new RegExp(`(?<![\\w/])${NODE}`, 'gu') : null;
@@ -101,7 +101,7 @@ export function claimsIn(text: string, language: keyof Said): readonly Told[] {
 }
 
 /** Whether a sentence describes a node's state in a way that none of the forms recognizes. */
-export function isUnread(text: string, language: keyof Said): boolean {
+export function isUnread(text: string, language: keyof LocalizedText): boolean {
   const isTelling = TELLING[language].test(text) && NAMED.test(text);
   return isTelling && !ELSEWHERE[language].test(text) && claimsIn(text, language).length === 0;
 }

@@ -1,7 +1,7 @@
 /** Compares a lesson's text at each stop with what is on screen. */
-import type { Said } from '../../../src/formats/lessons/Lesson.ts';
-import { sayStep } from '../../../src/lessons/sayStep.ts';
-import { sayFigure } from '../../../src/views/useSaid.ts';
+import type { LocalizedText } from '../../../src/formats/lessons/Lesson.ts';
+import { formatStep } from '../../../src/lessons/formatStep.ts';
+import { sayFigure } from '../../../src/views/useLocalized.ts';
 import { claimsIn, isUnread, refute } from './claimsIn.ts';
 import type { Stop } from './walkLesson.ts';
 
@@ -10,14 +10,14 @@ const LANGUAGES = ['en', 'zh'] as const;
 /** Lists the differences between a stop's sentence and the screen. */
 export function contradictions({ place, said, facts, wall }: Stop): readonly string[] {
   return LANGUAGES.flatMap((language) => {
-    const text = sayStep(said, language, facts, sayFigure);
+    const text = formatStep(said, language, facts, sayFigure);
     const wrong = claimsIn(text, language).flatMap((claim) => refute(claim, wall) ?? []);
     if (isUnread(text, language)) wrong.push('nobody checks what is told here');
     return wrong.map((why) => `${place} “${text}”: ${why}`);
   });
 }
 
-export const claimsOf = ({ said, facts }: Stop, language: keyof Said): readonly string[] =>
-  claimsIn(sayStep(said, language, facts, sayFigure), language)
+export const claimsOf = ({ said, facts }: Stop, language: keyof LocalizedText): readonly string[] =>
+  claimsIn(formatStep(said, language, facts, sayFigure), language)
     .map((claim) => JSON.stringify(claim))
     .toSorted();

@@ -1,10 +1,10 @@
 /** Plays a lesson and records the text and the screen at every pause. */
 import { engineApi } from '../../../src/engine/engineApi.ts';
-import type { Act, Lesson, Said } from '../../../src/formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson, LocalizedText } from '../../../src/formats/lessons/Lesson.ts';
 import {
   isAsked,
   isAtEnd,
-  needsBet,
+  needsPrediction,
   offersChoice,
   type LessonState,
 } from '../../../src/lessons/LessonState.ts';
@@ -21,7 +21,7 @@ export interface Wall {
 export interface Stop {
   /** The lesson and step as in a link, such as `takeover/5`. */
   readonly place: string;
-  readonly said: Said;
+  readonly said: LocalizedText;
   /** The state when the sentence was first shown, which supplies its numbers. */
   readonly facts: RunFacts;
   readonly wall: Wall;
@@ -62,7 +62,7 @@ async function walkOn(bench: LessonBench, choice: number): Promise<Stop[]> {
       throw new Error(`what follows step ${(state?.at ?? 0) + 1} never comes`);
     stops.push(stopAt(bench, state));
     if (isAtEnd(state) && !isAsked(state)) return stops;
-    if (needsBet(state)) await player.bet(choice);
+    if (needsPrediction(state)) await player.bet(choice);
     else if (isAsked(state)) await player.act(chosen(state, choice));
     else await player.next();
   }
@@ -80,14 +80,14 @@ function stopAt(bench: LessonBench, state: LessonState): Stop {
   };
 }
 
-function chosen({ lesson, at }: LessonState, choice: number): Act {
+function chosen({ lesson, at }: LessonState, choice: number): LessonAction {
   const acts = lesson.steps[at]?.acts ?? [];
   const act = acts[choice % acts.length];
   if (act === undefined) throw new Error(`${lesson.name}/${at + 1} asks for nothing`);
   return act;
 }
 
-function saidAt({ lesson, at, isElse }: LessonState): Said {
+function saidAt({ lesson, at, isElse }: LessonState): LocalizedText {
   const step = lesson.steps[at];
   const said = (isElse ? step?.orElse : undefined) ?? step?.says;
   if (said === undefined) throw new Error(`${lesson.name}/${at + 1} says nothing`);

@@ -18,7 +18,7 @@ import type { World } from '../../../src/engine/index.ts';
 import { handleEvents } from '../../../src/engine/kernel/dispatch.ts';
 import { EventKind } from '../../../src/engine/kernel/EventKind.ts';
 import { driveProcesses } from '../../../src/engine/kernel/Process.ts';
-import { SOCKET_WORDS, Word } from '../../../src/engine/network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../../../src/engine/network/Network.ts';
 import { generationOf } from '../../../src/engine/network/sockets.ts';
 import { onNetArrive } from '../../../src/engine/network/transmit.ts';
 import { assembleServer, kit } from '../../../src/engine/server/kit.ts';
@@ -61,7 +61,7 @@ export function switchOff(off: ReadonlySet<FastPath>, onReplies: ReplyListener):
   const onHeartbeat = off.has('expectedHeartbeat') ? onNetArrive : onHeartbeatArrive;
   const onReply = off.has('expectedReply') ? onNetArrive : onReplyArrive;
   handleEvents(EventKind.netArrive, (world, from, generation, seg) => {
-    const receiver = world.net.words[(from ^ 1) * SOCKET_WORDS + Word.process] as number;
+    const receiver = world.net.words[(from ^ 1) * SOCKET_FIELDS + SocketField.process] as number;
     if (receiver !== world.clients.process) {
       doubtAll(doubts, world, receiver);
       return onHeartbeat(world, from, generation, seg);

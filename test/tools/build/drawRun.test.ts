@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { completePictures } from '../../../scripts/runPictures.mjs';
 import { drawRun } from '../../../tools/build/drawRun.ts';
-import type { RunPicture } from '../../../src/protocol/Miniature.ts';
-import { picturedRuns } from '../../../src/scenarios/picturedRuns.ts';
+import type { RunThumbnail } from '../../../src/protocol/Miniature.ts';
+import { thumbnailRuns } from '../../../src/scenarios/picturedRuns.ts';
 
 const KEPT = readFileSync(
   new URL('../../../src/scenarios/pictures.jsonl', import.meta.url),
@@ -11,7 +11,7 @@ const KEPT = readFileSync(
 );
 const PICTURES = KEPT.trim()
   .split('\n')
-  .map((line) => JSON.parse(line) as RunPicture);
+  .map((line) => JSON.parse(line) as RunThumbnail);
 const pictureOf = (name: string) => PICTURES.find((one) => one.name === name)?.miniature;
 
 // One scenario of each kind. If this fails, run: node scripts/runNode.mjs tools/build/pictures.ts
@@ -19,7 +19,7 @@ const pictureOf = (name: string) => PICTURES.find((one) => one.name === name)?.m
 test.each(['minority', 'severalKeys', 'powerAndFsync', 'shortFreeze'])(
   'the saved thumbnail of %s matches its current run',
   (name) => {
-    const run = picturedRuns().find((one) => one.name === name);
+    const run = thumbnailRuns().find((one) => one.name === name);
 
     expect(run && { name, key: run.key, ...drawRun(run) }).toEqual(
       PICTURES.find((one) => one.name === name),

@@ -8,7 +8,7 @@ import {
   NODES,
   recordedAnatomy,
 } from '../../support/traceFixtures.ts';
-import { wordsIn } from '../../../src/i18n/translate.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
 import { startWords } from '../../support/startWords.ts';
 
 const names = fakeRun(3, 1).nodes.map((node) => node.name);
@@ -22,7 +22,7 @@ function tell(change: Partial<ClusterFailover>, language = 'en', hasClients = tr
     nowUs: KILLED_AT_US + 3_067_000,
     hasClients,
   };
-  return failoverSentence(facts, wordsIn(language));
+  return failoverSentence(facts, translatorFor(language));
 }
 
 function waiting(wait: Partial<FailoverWait>): Partial<ClusterFailover> {

@@ -6,7 +6,7 @@ import {
   NO_SENTINEL_WAIT,
   recordedBySentinels,
 } from '../../support/traceFixtures.ts';
-import { wordsIn } from '../../../src/i18n/translate.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
 import { startWords } from '../../support/startWords.ts';
 
 const NAMES = ['A', 'A/1', 'A/2', 'S1', 'S2', 'S3'];
@@ -20,7 +20,7 @@ function tell(change: Partial<SentinelFailover>, language = 'en') {
     nowUs: KILLED_AT_US,
     hasClients: true,
   };
-  return failoverSentence(facts, wordsIn(language));
+  return failoverSentence(facts, translatorFor(language));
 }
 
 function waiting(wait: Partial<SentinelWait>): Partial<SentinelFailover> {

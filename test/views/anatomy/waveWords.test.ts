@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
-import { waveFigures } from '../../../src/charts/history/waveFigures.ts';
-import { wordsIn } from '../../../src/i18n/translate.ts';
-import type { FailoverAnatomy } from '../../../src/protocol/Summary.ts';
+import { waveStats } from '../../../src/charts/history/waveStats.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
+import type { FailoverPhases } from '../../../src/protocol/Summary.ts';
 import { retryWords, stayWords, waveRows } from '../../../src/views/anatomy/waveWords.ts';
 import { startWords } from '../../support/startWords.ts';
 import { S, TracedCrowd } from '../../support/TracedCrowd.ts';
@@ -10,9 +10,9 @@ beforeAll(startWords);
 
 function rowsAt(seconds: number, waiting: number): readonly string[] {
   const { made, history } = TracedCrowd.cutAndKilled();
-  const wave = waveFigures(history.losses.waves, seconds * S);
+  const wave = waveStats(history.losses.waves, seconds * S);
   const facts = { standing: made.standing, timeoutMs: 15_000, waiting };
-  const rows = wave === null ? [] : waveRows(wave, facts, wordsIn('en'));
+  const rows = wave === null ? [] : waveRows(wave, facts, translatorFor('en'));
   return rows.map(({ name, figure, note }) => `${name} | ${figure} | ${note}`);
 }
 
@@ -37,7 +37,7 @@ test('masters that are not replaced are named, with one sentence per reason', ()
   made.kill(...names.map((name) => made.node(name)));
   const nameOf = (node: number): string => made.summary.nodes[node]?.name ?? '';
 
-  const told = stayWords(made.standing, nameOf, wordsIn('en'));
+  const told = stayWords(made.standing, nameOf, translatorFor('en'));
 
   expect(told.map((one) => one.names)).toEqual(['A', 'B, E, H, K and 1 more']);
   expect(told[0]?.why).toContain('no replica is running');
@@ -51,9 +51,9 @@ test('replicas that split the vote retry four node timeouts after their request'
       outcome,
       startedAtUs: seconds * S,
       nodeTimeoutMs: 15_000,
-    }) as FailoverAnatomy;
+    }) as FailoverPhases;
   const failovers = [asked(20, 'won'), asked(21), asked(22), asked(29), asked(-1)];
-  const at = (seconds: number): string => retryWords(failovers, seconds * S, wordsIn('en'));
+  const at = (seconds: number): string => retryWords(failovers, seconds * S, translatorFor('en'));
 
   expect(at(22)).toBe('');
   expect(at(30)).toBe('2 replicas got too few votes. The first will retry in 51 s.');

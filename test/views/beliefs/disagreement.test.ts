@@ -2,19 +2,19 @@ import { beforeAll, expect, test } from 'vitest';
 import { differencesOf, packBeliefs } from '../../../src/base/beliefLists.ts';
 import { TRUSTED } from '../../../src/base/Beliefs.ts';
 import { layoutAreas } from '../../../src/charts/beliefs/layoutAreas.ts';
-import { addWords, wordsIn } from '../../../src/i18n/translate.ts';
+import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 import { Belief } from '../../../src/protocol/Frame.ts';
 import { differingRows } from '../../../src/views/beliefs/beliefRows.ts';
 import {
   disagreementOf,
   type Disagreement,
 } from '../../../src/views/crowd/beliefs/disagreement.ts';
-import { sayStatement } from '../../../src/views/crowd/beliefs/sayStatement.ts';
+import { formatStatement } from '../../../src/views/crowd/beliefs/formatStatement.ts';
 import { english as beliefs } from '../../../src/views/beliefs/english.ts';
 import { english as crowd } from '../../../src/views/crowd/english.ts';
 import { MadeCrowd } from '../../support/MadeCrowd.ts';
 
-beforeAll(() => addWords('en', { beliefs, crowd }));
+beforeAll(() => addStrings('en', { beliefs, crowd }));
 
 const NODES = 120;
 
@@ -41,7 +41,7 @@ function believing(
 function sentences(now: Disagreement): (string | number)[][] {
   return now.camps.map(({ nodes, statements }) => [
     nodes.length,
-    ...statements.map((one) => sayStatement(wordsIn('en'), now.crowd, one)),
+    ...statements.map((one) => formatStatement(translatorFor('en'), now.crowd, one)),
   ]);
 }
 

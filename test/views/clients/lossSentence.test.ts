@@ -1,8 +1,8 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, unsafeWrites } from '../../../src/engine/index.ts';
-import { wordsIn } from '../../../src/i18n/translate.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
 import { WRITE_LOSS_REASONS, type UnsafeGroup } from '../../../src/protocol/Writes.ts';
-import { OFFERED } from '../../../src/scenarios/offered.ts';
+import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { lossSentence } from '../../../src/views/clients/lossSentence.ts';
 import { runWorld, type RunningWorld } from '../../support/engine/runWorld.ts';
 import { PlayedScenario } from '../../support/PlayedScenario.ts';
@@ -21,7 +21,7 @@ function sentencesOf({ world, sink }: Pick<RunningWorld, 'world' | 'sink'>): rea
   }
   const losses = sink.events.filter(({ kind }) => kind === 'write.lost');
   const nameOf = (node: number): string => world.processes[node]?.name ?? '';
-  return unsafeGroups.map((group) => lossSentence(group, losses, nameOf, wordsIn('en')));
+  return unsafeGroups.map((group) => lossSentence(group, losses, nameOf, translatorFor('en')));
 }
 
 test('the writes of a partitioned master are at risk after the failover, and lost after the heal', () => {
@@ -65,7 +65,7 @@ test('a master that restarts without its data', () => {
 });
 
 test('with Sentinels, the writes of a replaced master that keeps running are at risk', () => {
-  const played = OFFERED.flatMap(({ scenarios }) => scenarios)
+  const played = SCENARIO_GROUPS.flatMap(({ scenarios }) => scenarios)
     .filter(({ name }) => name === 'splitWriters')
     .map((scenario) => new PlayedScenario(scenario, scenario.choices[0]?.label?.en ?? '', 13));
   expect(played.flatMap(sentencesOf)).toEqual([
@@ -85,7 +85,7 @@ test.each(['en', 'zh-CN'])('only the reason that needs Sentinels names them, in 
     holder: null,
   };
   for (const reason of [...WRITE_LOSS_REASONS, null]) {
-    const sentence = lossSentence({ ...group, reason }, [], () => 'A', wordsIn(language));
+    const sentence = lossSentence({ ...group, reason }, [], () => 'A', translatorFor(language));
     expect(sentence).not.toMatch(/\{\{|clients\./);
     expect(/Sentinel|哨兵/.test(sentence)).toBe(reason === 'replacedMaster');
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { WATCHED } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { remediesFor } from '../../../src/views/clients/remedies.ts';
 import { replicasBeside } from '../../../src/views/clients/replicasBeside.ts';
 
@@ -31,9 +31,9 @@ test('a setting that is already applied or barely helps is not suggested', () =>
 
 test('with Sentinels the remedies change their settings and make clients use them', () => {
   const sentinels = { count: 3, quorum: 1, downAfterMs: 5_000 };
-  const topology = { ...WATCHED.topology, replicasPerMaster: 3, sentinels };
+  const topology = { ...SENTINEL_SETUP.topology, replicasPerMaster: 3, sentinels };
   const fixed = { ...workload, fixedAddress: true } as const;
-  const setup = expandSetup({ ...WATCHED, topology, workload: fixed });
+  const setup = expandSetup({ ...SENTINEL_SETUP, topology, workload: fixed });
 
   expect(remediesFor(['minorityMaster'], setup)).toEqual([
     { config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
@@ -53,8 +53,8 @@ test('without a cluster no timeout of its nodes is offered', () => {
 });
 
 test("a master partitioned with one replica needs a second replica's ACK, so WAIT 1 does not help", () => {
-  const topology = { ...WATCHED.topology, replicasPerMaster: 2 };
-  const setup = expandSetup({ ...WATCHED, topology });
+  const topology = { ...SENTINEL_SETUP.topology, replicasPerMaster: 2 };
+  const setup = expandSetup({ ...SENTINEL_SETUP, topology });
   const [A, A1, A2, S1, S2, S3] = [0, 1, 2, 3, 4, 5];
   const cut = { from: [A, A1, S1], to: [A2, S2, S3], ways: 'both', clients: false } as const;
   const inputs = [{ atUs: 5, input: { type: 'link.cut', ...cut } }] as const;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bestSurvivor, placeOf, readDepth, spanOf } from '../../../src/views/disk/depths.ts';
+import { bestSurvivor, axisPositionOf, readDepth, spanOf } from '../../../src/views/disk/depths.ts';
 
 const SECOND = 1_000_000;
 /** Node, append-only file, executed, written, durable, missing after stop, kill and power cut, policy, fsyncs. */
@@ -28,7 +28,9 @@ test('the axis is as long as the oldest end needs, and a minute at most', () => 
   expect(spanOf(endingAt(95), 100 * SECOND)).toBe(9);
   expect(spanOf(endingAt(75), 100 * SECOND)).toBe(30);
   expect(spanOf(endingAt(0), 100 * SECOND)).toBe(60);
-  expect([0, 98.5, 100].map((at) => placeOf(at * SECOND, 100 * SECOND, 3))).toEqual([0, 0.5, 1]);
+  expect([0, 98.5, 100].map((at) => axisPositionOf(at * SECOND, 100 * SECOND, 3))).toEqual([
+    0, 0.5, 1,
+  ]);
 });
 
 test('the best survivor lacks the fewest writes, and the master wins ties', () => {

@@ -1,9 +1,9 @@
 /** The failover timeline of simulated runs. Its numbers must agree with the outcome module and the headline. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
-import { shownMs } from '../../../src/charts/anatomy/anatomyPhases.ts';
+import { shownMs } from '../../../src/charts/anatomy/failoverPhases.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
-import { PLAIN } from '../../../src/scenarios/watched.ts';
+import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
 import type { TimelineData } from '../../../src/views/failover/readTimeline.ts';
 import { headlineOf, partition, restart, timelineOf } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
@@ -15,7 +15,7 @@ beforeAll(startWords);
 
 const [A, B, A1] = [0, 1, 3];
 const FAULT_US = 3_000_000;
-const UNMONITORED = { ...GUARDED, topology: PLAIN.topology };
+const UNMONITORED = { ...GUARDED, topology: STANDALONE_SETUP.topology };
 
 /** A run at the moment of its first fault. Both timeouts are 2 s. */
 const healthy = (options: WatchedOptions = {}): WatchedRun => new WatchedRun(options).to(3_000);

@@ -1,6 +1,6 @@
 /** The slot ownership, current master and replication lag charts of simulated runs. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { wordsIn } from '../../../src/i18n/translate.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
 import { nameOf } from '../../../src/store/nodeNames.ts';
 import { findingsOf } from '../../../src/views/overview/ownershipWords.ts';
 import { readLag } from '../../../src/views/overview/readLag.ts';
@@ -20,7 +20,7 @@ const healthy = (options: WatchedOptions = {}): WatchedRun =>
 describe('slot ownership', () => {
   const ownershipOf = (run: WatchedRun) => readOwnership(...openOnPage(run));
   const findings = (run: WatchedRun) =>
-    findingsOf(wordsIn('en'), ownershipOf(run).segments, nameOf).map(({ text }) => text);
+    findingsOf(translatorFor('en'), ownershipOf(run).segments, nameOf).map(({ text }) => text);
 
   test('a healthy cluster has three ranges, as redis-cli --cluster create assigns them', () => {
     const run = healthy();

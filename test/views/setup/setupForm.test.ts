@@ -5,7 +5,7 @@ import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
 import { WATCHED } from '../../support/watchedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
-import { WATCHED as WATCHED_COUNTS } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP as WATCHED_COUNTS } from '../../../src/scenarios/watched.ts';
 import { CONFIG_ROWS } from '../../../src/views/setup/configRows.ts';
 import {
   formOf,

@@ -3,8 +3,13 @@ import type { ToHost } from '../../../src/protocol/messages.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { connectHost } from '../../../src/store/link/link.ts';
 import { runStore } from '../../../src/store/run.ts';
-import type { WallPort } from '../../../src/store/link/WorkerLink.ts';
-import { faultMoment, letGo, shareFrom, standStill } from '../../../src/views/share/shareFrom.ts';
+import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
+import {
+  firstFaultUs,
+  resumeAfterSharing,
+  shareFrom,
+  pauseForSharing,
+} from '../../../src/views/share/shareFrom.ts';
 
 const event = (kind: TraceEvent['kind'], atUs: number): TraceEvent => ({
   seq: atUs,
@@ -18,16 +23,16 @@ const event = (kind: TraceEvent['kind'], atUs: number): TraceEvent => ({
 test('a link opens a second before the first fault', () => {
   const events = [event('node.started', 0), event('fault.kill', 8_000_000)];
 
-  expect(faultMoment(events, 9_000_000)).toBe(7_000_000);
+  expect(firstFaultUs(events, 9_000_000)).toBe(7_000_000);
   // At the displayed time the fault has not happened yet.
-  expect(faultMoment(events, 7_500_000)).toBeNull();
-  expect(faultMoment([event('fault.cut', 400_000)], 500_000)).toBe(0);
+  expect(firstFaultUs(events, 7_500_000)).toBeNull();
+  expect(firstFaultUs([event('fault.cut', 400_000)], 500_000)).toBe(0);
 });
 
 /** A host that is paused at a fixed time, which its links record. Every reply is delayed. */
-class StandingHost implements WallPort {
-  onmessage: WallPort['onmessage'] = null;
-  onerror: WallPort['onerror'] = null;
+class StandingHost implements WorkerPort {
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
   atUs = 9_000_000;
   readonly asked: string[] = [];
 
@@ -46,7 +51,7 @@ test('changing the start while a link is being built gives the link for the late
   const host = new StandingHost();
   void connectHost(host);
 
-  const nowUs = await standStill();
+  const nowUs = await pauseForSharing();
   const wanted = () => true;
   const made = await Promise.all([
     shareFrom('beginning', nowUs, wanted),
@@ -60,7 +65,7 @@ test('changing the start while a link is being built gives the link for the late
     ['now', 'http://localhost/#at9000000'],
   ]);
   expect(host.atUs).toBe(9_000_000);
-  letGo();
+  resumeAfterSharing();
 });
 
 test('a run that was playing goes on when the last dialog closes, however quickly', async () => {
@@ -72,12 +77,12 @@ test('a run that was playing goes on when the last dialog closes, however quickl
   onTestFinished(() => runStore.setState(runStore.getInitialState(), true));
 
   setPlaying(true);
-  void standStill();
-  letGo();
+  void pauseForSharing();
+  resumeAfterSharing();
   setPlaying(false);
-  await standStill();
+  await pauseForSharing();
   expect(host.asked).not.toContain('transport.play');
-  letGo();
+  resumeAfterSharing();
   // A request that is no longer wanted only waits for its turn in the queue.
   await shareFrom('now', 0, () => false);
   expect(host.asked.filter((name) => name === 'transport.play')).toHaveLength(1);

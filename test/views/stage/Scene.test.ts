@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { BeatName } from '../../../src/lessons/beats.ts';
+import type { SlowSegmentName } from '../../../src/lessons/slowSegments.ts';
 import { clientsAlpha } from '../../../src/views/stage/Scene.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 
-const alphaIn = (beat: BeatName | null, clients = 8): number =>
+const alphaIn = (beat: SlowSegmentName | null, clients = 8): number =>
   clientsAlpha({
     beat,
     summary: { ...emptySummary, clients: { ...emptySummary.clients, clients } },

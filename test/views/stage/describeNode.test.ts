@@ -8,9 +8,9 @@ import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 import { sentinelView } from '../../support/sentinelView.ts';
 import { fakeRun } from '../../support/traceFixtures.ts';
-import { addWords, wordsIn } from '../../../src/i18n/translate.ts';
+import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 
-addWords('en', english);
+addStrings('en', english);
 const { nodes } = fakeRun(1, 0);
 const facts = readFacts(new Float64Array(NodeField.size), 0);
 
@@ -19,7 +19,7 @@ afterEach(() => runStore.setState({ setup: null, summary: null }));
 function sayOf(mode: 'cluster' | 'standalone'): string {
   const config = { 'cluster-enabled': mode === 'cluster' ? 'yes' : 'no' };
   runStore.setState({ setup: { ...DEFAULT_RUN, config } });
-  return describeNode(wordsIn('en'), 0, facts, nodes);
+  return describeNode(translatorFor('en'), 0, facts, nodes);
 }
 
 test('a cluster master is described with its slots, and a standalone server without', () => {
@@ -36,6 +36,6 @@ test('a Sentinel is described with its view of its least healthy master', () => 
   ];
   const watched = fakeRun(2, 0).nodes;
   runStore.setState({ summary: { ...emptySummary, nodes: watched, sentinels } });
-  const told = describeNode(wordsIn('en'), 0, readFacts(fields, 0), nodes);
+  const told = describeNode(translatorFor('en'), 0, readFacts(fields, 0), nodes);
   expect(told).toBe('A, Sentinel, up, B is down (SDOWN)');
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { layoutStage } from '../../../src/charts/stage/stageLayout.ts';
-import { layoutWall } from '../../../src/charts/stage/stageWalls.ts';
+import { layoutPartitionLine } from '../../../src/charts/stage/partitionLines.ts';
 import { CLIENT_END, PacketKind, type FrameView } from '../../../src/protocol/Frame.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { drawGates, type GateScene } from '../../../src/views/stage/drawGates.ts';
@@ -10,7 +10,7 @@ const layout = layoutStage(
   900,
   560,
 );
-const wall = layoutWall(layout, [0], [1, 2]);
+const wall = layoutPartitionLine(layout, [0], [1, 2]);
 
 /**
  * The number of gaps drawn in the partition lines for these flows, each `[from, to, per second]`.

@@ -1,17 +1,17 @@
 /** Tests typical search queries against the built-in lessons and scenarios. */
 import { expect, test } from 'vitest';
-import { isOffered, offeredRuns } from '../../../src/app/offeredRuns.ts';
+import { isBuiltInRun, builtInRuns } from '../../../src/app/builtInRuns.ts';
 import { english } from '../../../src/app/words.ts';
-import { addWords } from '../../../src/i18n/translate.ts';
+import { addStrings } from '../../../src/i18n/translate.ts';
 import { COURSES } from '../../../src/lessons/courses.ts';
 import { FIRST_RUN } from '../../../src/scenarios/firstRun.ts';
-import { OFFERED } from '../../../src/scenarios/offered.ts';
+import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { findableLesson, findableRun } from '../../../src/views/start/findable.ts';
-import { sayWhen } from '../../../src/views/start/sayWhen.ts';
+import { formatWhen } from '../../../src/views/start/formatWhen.ts';
 import { search } from '../../../src/views/start/search.ts';
 
-addWords('en', english);
-const RUNS = offeredRuns();
+addStrings('en', english);
+const RUNS = builtInRuns();
 const LESSONS = COURSES.flatMap((course) => course.lessons.map((lesson) => ({ lesson, course })));
 
 const runsFor = (query: string) => search(query, RUNS, findableRun).map(({ name }) => name);
@@ -53,7 +53,7 @@ test('an unknown word matches nothing, and symbols are not treated as a pattern'
 });
 
 test('every scenario has a card, and is found by its title', () => {
-  const scenarios = OFFERED.flatMap((group) => group.scenarios);
+  const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
 
   expect(RUNS.map(({ name }) => name).toSorted()).toEqual(
     scenarios.map(({ name }) => name).toSorted(),
@@ -73,13 +73,13 @@ test.each([
   ['lesson-takeover', 42, 1, false],
   ['custom', 42, 0, false],
 ])('%s with seed %i and %i inputs need not be saved: %s', (scenario, seed, inputs, expected) => {
-  expect(isOffered({ ...FIRST_RUN.setup, scenario, seed }, inputs)).toBe(expected);
+  expect(isBuiltInRun({ ...FIRST_RUN.setup, scenario, seed }, inputs)).toBe(expected);
 });
 
 test('a saved run is labelled with a natural name for its day', () => {
   const at = (day: number, hour: number): number => new Date(2026, 2, day, hour, 5).getTime();
   const say = (day: number, hour: number, language = 'en') =>
-    sayWhen(at(day, hour), at(20, 0), language);
+    formatWhen(at(day, hour), at(20, 0), language);
 
   expect([say(20, 0), say(19, 23), say(16, 9), say(2, 9), say(19, 9, 'zh-CN')]).toEqual([
     'today 00:05',

@@ -3,13 +3,13 @@ import { english } from '../../../src/app/words.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { NO_STORY } from '../../../src/analysis/story/story.ts';
 import type { StoryCode } from '../../../src/analysis/story/StoryCode.ts';
-import { sayStory } from '../../../src/views/story/storyWords.ts';
+import { formatStory } from '../../../src/views/story/storyWords.ts';
 import {
   NO_SENTINEL_WAIT,
   recordedAnatomy,
   recordedBySentinels,
 } from '../../support/traceFixtures.ts';
-import { speakIn } from '../../../src/i18n/useT.ts';
+import { setCurrentLanguage } from '../../../src/i18n/useT.ts';
 import { startWords } from '../../support/startWords.ts';
 
 const CODES = Object.keys(english.story).filter(
@@ -27,14 +27,14 @@ test('the status line names the nodes involved and the duration', () => {
   const failover = recordedAnatomy();
   const story = { ...NO_STORY, code: 'replaced', failover, outageUs: 3_390_000 } as const;
 
-  expect(sayStory(story, cast)).toBe('#3 replaced #2 as master. Writes failed for 3.39 s.');
+  expect(formatStory(story, cast)).toBe('#3 replaced #2 as master. Writes failed for 3.39 s.');
 });
 
 test('an ongoing failover says when the whole cluster is down', () => {
   const failover = recordedAnatomy();
   const story = { ...NO_STORY, code: 'failed', failover, isNobodyServing: true } as const;
 
-  expect(sayStory(story, cast)).toBe(
+  expect(formatStory(story, cast)).toBe(
     'A majority agrees that #2 has failed (FAIL). The cluster is down (CLUSTERDOWN).',
   );
 });
@@ -47,7 +47,7 @@ const waitingFor = {
 } as const;
 
 test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (language) => {
-  speakIn(language);
+  setCurrentLanguage(language);
   const failovers = [recordedAnatomy(), recordedBySentinels({ waitingFor })];
   const isOpen = (text: string): boolean => text === '' || /\{\{|undefined/.test(text);
   // Some codes apply to clusters, some to Sentinel deployments and some to both.
@@ -55,7 +55,7 @@ test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (languag
     failovers.every((failover) => {
       const about = code.startsWith('link') ? null : failover;
       const move = /^(moving|leftOpen)$/.test(code) ? { source: 0, target: 4, slot: 7 } : null;
-      return isOpen(sayStory({ ...NO_STORY, code, failover: about, move }, cast));
+      return isOpen(formatStory({ ...NO_STORY, code, failover: about, move }, cast));
     }),
   );
 
@@ -63,10 +63,10 @@ test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (languag
 });
 
 test('a link fault names its sides, and counts a large one', async () => {
-  speakIn('en');
+  setCurrentLanguage('en');
   const fault = { from: [0], to: [1, 2, 3, 4], kind: 'cut' } as unknown as LinkFault;
 
-  expect(sayStory({ ...NO_STORY, code: 'linkCut', fault }, cast)).toBe(
+  expect(formatStory({ ...NO_STORY, code: 'linkCut', fault }, cast)).toBe(
     '#0 and 4 nodes cannot reach each other.',
   );
 });

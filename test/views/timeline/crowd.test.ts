@@ -4,10 +4,10 @@ import { layoutCrowdRows } from '../../../src/charts/history/layoutCrowdRows.ts'
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
 import { countAt } from '../../../src/charts/history/CrowdHistory.ts';
-import { wordsIn } from '../../../src/i18n/translate.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
 import { TraceList } from '../../../src/store/trace.ts';
 import { describeBand } from '../../../src/views/timeline/bandWords.ts';
-import { deedsLabel, sumText } from '../../../src/views/timeline/crowdEventText.ts';
+import { actionsLabel, sumText } from '../../../src/views/timeline/crowdEventText.ts';
 import { startWords } from '../../support/startWords.ts';
 import { S, TracedCrowd } from '../../support/TracedCrowd.ts';
 
@@ -20,7 +20,7 @@ const { crowd } = made;
 function labelOf({ events }: TracedCrowd): string {
   const list = new TraceList();
   list.append(events);
-  return events[0] === undefined ? '' : deedsLabel(wordsIn('en'), crowd, list, events[0]);
+  return events[0] === undefined ? '' : actionsLabel(translatorFor('en'), crowd, list, events[0]);
 }
 
 function rowsOf({ events }: TracedCrowd): readonly string[] {
@@ -28,7 +28,7 @@ function rowsOf({ events }: TracedCrowd): readonly string[] {
   const firsts = events.filter((event) => sums.take(event));
   return firsts.flatMap((first) => {
     const sum = sums.of(first.seq);
-    return sum === undefined ? [] : sumText(wordsIn('en'), crowd, first, sum, first.kind);
+    return sum === undefined ? [] : sumText(translatorFor('en'), crowd, first, sum, first.kind);
   });
 }
 
@@ -79,7 +79,7 @@ describe('the list of events', () => {
 });
 
 test('each band shows its count and its exceptions', () => {
-  const moment = { history, atUs: 20.5 * S, t: wordsIn('en') };
+  const moment = { history, atUs: 20.5 * S, t: translatorFor('en') };
 
   expect([0, 1, 2, 3].map((band) => describeBand(moment, band))).toEqual([
     ['Site 1, shards served: 13', '+3 from Site 3'],

@@ -6,7 +6,7 @@ import {
 import type { TraceEvent, TraceKind } from '../../../src/protocol/Trace.ts';
 import { eventText, faultLabel } from '../../../src/views/timeline/eventText.ts';
 import { fakeRun, NODES, recordedFailover } from '../../support/traceFixtures.ts';
-import { wordsIn } from '../../../src/i18n/translate.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
 import { startWords } from '../../support/startWords.ts';
 import { limitError } from '../../../src/base/simulationLimit.ts';
 
@@ -17,7 +17,7 @@ const letterOf = (shard: number): string => 'ABC'[shard] ?? '–';
 beforeAll(startWords);
 
 function say(event: TraceEvent, language = 'en'): string {
-  return eventText(event, nameOf, letterOf, wordsIn(language));
+  return eventText(event, nameOf, letterOf, translatorFor(language));
 }
 
 function event(kind: TraceKind, node: number, facts: TraceEvent['facts'] = {}): TraceEvent {
@@ -61,7 +61,7 @@ describe('events in words', () => {
   });
 
   test('a fault is marked with its nodes; of a cut those on the smaller side', () => {
-    const t = wordsIn('en');
+    const t = translatorFor('en');
     const cut = event('fault.cut', -1, { fault: 1, from: '2,3,4,5', to: '0,1' });
     const half = event('fault.cut', -1, { fault: 1, from: '0,1,2,3', to: '4,5,6,7' });
 
@@ -133,14 +133,14 @@ describe('events in words', () => {
       'the disk of B becomes slow (+0.250 s for each fsync)',
     );
     expect(say(back)).toBe('the clock of B jumps by −1 h 0 min');
-    expect(faultLabel(back, nameOf, wordsIn('en'))).toBe('clock B');
+    expect(faultLabel(back, nameOf, translatorFor('en'))).toBe('clock B');
   });
 
   test('name every side of a cut', () => {
     const cut = event('fault.cut', -1, { fault: 1, from: '0,1', to: '2', ways: 'both' });
 
     expect(say(cut)).toBe('the network is partitioned between A, A/1 and B');
-    expect(faultLabel(cut, nameOf, wordsIn('en'))).toBe('isolate B');
+    expect(faultLabel(cut, nameOf, translatorFor('en'))).toBe('isolate B');
   });
 
   test('distinguish slots taken from another node from slots first learned', () => {

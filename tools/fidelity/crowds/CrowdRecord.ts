@@ -17,18 +17,18 @@ export interface CrowdShape {
 }
 
 /** Metrics by name, with null for an event that did not happen. */
-export type CrowdFigures = Readonly<Record<string, number | null>>;
+export type LargeClusterMetrics = Readonly<Record<string, number | null>>;
 
 export interface CrowdRecord extends CrowdShape {
   /** Who made the observation, and where it is published. */
   readonly source: string;
-  readonly runs: readonly CrowdFigures[];
+  readonly runs: readonly LargeClusterMetrics[];
   /** A paraphrase of any findings in the report that are not metrics of a single run. */
   readonly says?: string;
 }
 
 /** The description of each metric. */
-export const CROWD_FIGURES: Readonly<Record<string, string>> = {
+export const LARGE_CLUSTER_METRICS: Readonly<Record<string, string>> = {
   pings: 'PINGs a second, all nodes',
   nodeKBps: 'kB a second that a node sends',
   burstPercent: '% of them in the busiest 0.2 s',

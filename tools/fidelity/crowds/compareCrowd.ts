@@ -3,7 +3,11 @@
  * without a verdict.
  */
 import { phaseStats } from '../stats.ts';
-import { CROWD_FIGURES, type CrowdFigures, type CrowdRecord } from './CrowdRecord.ts';
+import {
+  LARGE_CLUSTER_METRICS,
+  type LargeClusterMetrics,
+  type CrowdRecord,
+} from './CrowdRecord.ts';
 import { runCrowdTrial } from './crowdTrials.ts';
 
 const RUNS_MAX = 40;
@@ -17,7 +21,7 @@ const PAIRS = 500_000;
 export function simulateCrowd(
   record: CrowdRecord,
   runs = runsFor(record),
-): readonly CrowdFigures[] {
+): readonly LargeClusterMetrics[] {
   return Array.from({ length: runs }, (_, at) => runCrowdTrial(record, at + 1));
 }
 
@@ -27,7 +31,7 @@ function runsFor({ nodes }: CrowdRecord): number {
 
 export function crowdLines(
   record: CrowdRecord,
-  simulated: readonly CrowdFigures[],
+  simulated: readonly LargeClusterMetrics[],
 ): readonly string[] {
   const { kind, nodes, masters, nodeTimeoutMs, killed, source, says, runs } = record;
   const what = { idle: 'idle', kill: 'a master killed', mass: `${killed} masters killed` }[kind];
@@ -35,14 +39,14 @@ export function crowdLines(
     `\n${nodes} nodes, ${masters} masters, node-timeout ${nodeTimeoutMs}, ${what}: ${source}`,
     ...(says === undefined ? [] : [`  ${says}`]),
     ...Object.keys((says === undefined ? runs : simulated)[0] ?? {}).map((name) => {
-      const label = (CROWD_FIGURES[name] ?? name).padEnd(36);
+      const label = (LARGE_CLUSTER_METRICS[name] ?? name).padEnd(36);
       return `  ${label} real ${spanOf(runs, name).padEnd(44)} simulated ${spanOf(simulated, name)}`;
     }),
   ];
 }
 
 /** Formats the median, the range, and the number of runs that have the metric. */
-function spanOf(runs: readonly CrowdFigures[], name: string): string {
+function spanOf(runs: readonly LargeClusterMetrics[], name: string): string {
   const asked = runs.filter((run) => name in run);
   const stats = phaseStats(asked.flatMap((run) => run[name] ?? []));
   if (stats === null) return asked.length === 0 ? '–' : `in none of ${asked.length}`;

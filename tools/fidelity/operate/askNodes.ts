@@ -12,7 +12,7 @@ const LIMIT_US = 60_000_000;
  *
  * @returns the ms until the reply, rounded to tenths, or null if there was none
  */
-export function order(
+export function sendCommand(
   { world, sink }: Trial,
   console: number,
   node: number,

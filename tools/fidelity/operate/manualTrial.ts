@@ -20,7 +20,7 @@ import {
   warmUp,
   type TrialOptions,
 } from '../trialWorld.ts';
-import { isMasterTo, order, watchViews } from './askNodes.ts';
+import { isMasterTo, sendCommand, watchViews } from './askNodes.ts';
 import { logEvents, recordedNames } from './logEvents.ts';
 import type { OperateRun } from './OperateRun.ts';
 import type { FAILOVER_MODES } from './variants.ts';
@@ -52,7 +52,7 @@ export function runManualTrial(options: ManualOptions): OperateRun {
   runUntilHealthy(trial);
   const master = below(masters);
   const replica = master + masters;
-  order(trial, 0, replica, 'PING');
+  sendCommand(trial, 0, replica, 'PING');
   warmUp(trial, nodeTimeoutMs);
   const keys = keysOf(world, master);
   const owners = keys.map(() => master);
@@ -60,7 +60,7 @@ export function runManualTrial(options: ManualOptions): OperateRun {
   advance(world, WRITING_US + below(FAULT_PHASE_US));
   const fromUs = world.nowUs;
   const words = mode === 'plain' ? [] : [mode];
-  const replyMs = order(trial, 0, replica, 'CLUSTER', 'FAILOVER', ...words);
+  const replyMs = sendCommand(trial, 0, replica, 'CLUSTER', 'FAILOVER', ...words);
   const views = watchViews(trial, fromUs + VIEWS_LIMIT_US, (node) =>
     isMasterTo(world, node, replica),
   );

@@ -25,7 +25,7 @@ export interface MigrationOptions extends TrialOptions {
 }
 
 /** The second shard. */
-const STRUCK = 1;
+const FAILED_SHARD = 1;
 /** Long enough for failure detection, an election and the five-second migration delay. */
 const LIMIT_US = 15_000_000;
 const TIMEOUTS = 3;
@@ -48,8 +48,8 @@ export function runMigrationTrial(options: MigrationOptions): OperateRun {
   warmUp(trial, nodeTimeoutMs);
   advance(world, below(FAULT_PHASE_US));
   const fromUs = world.nowUs;
-  const victim = killed === 'master' ? STRUCK : STRUCK + masters;
-  const orphan = killed === 'master' ? STRUCK + masters : STRUCK;
+  const victim = killed === 'master' ? FAILED_SHARD : FAILED_SHARD + masters;
+  const orphan = killed === 'master' ? FAILED_SHARD + masters : FAILED_SHARD;
   giveInput(world, { type: 'node.kill', node: victim });
   const limitUs = fromUs + LIMIT_US + nodeTimeoutMs * 1000 * TIMEOUTS;
   const spare = processes.flatMap(({ shard }, node) => (shard === 0 && node > 0 ? [node] : []));

@@ -4,7 +4,7 @@ import type { RecordedGroup } from '../RecordedGroup.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import { median } from '../stats.ts';
 import { withAskShare } from './askShare.ts';
-import { nameOfSort, type OperateScenario } from './runOperateTrial.ts';
+import { nameOfVariant, type OperateScenario } from './runOperateTrial.ts';
 import { FAILOVER_MODES, KILLED, REFRESHES } from './variants.ts';
 
 export function operateGroups(
@@ -17,7 +17,7 @@ export function operateGroups(
   const groups = new Map<string, { options: ScenarioOptions; runs: RecordedRun[] }>();
   for (const run of runs) {
     const options = { ...base, scenario, ...toldBy(file, run) };
-    const sort = nameOfSort(options, scenario);
+    const sort = nameOfVariant(options, scenario);
     const name = sort === null ? fileName : `${fileName} ${sort}`;
     const group = groups.get(name) ?? { options, runs: [] };
     groups.set(name, group);

@@ -2,7 +2,7 @@
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import type { PhaseStats } from '../stats.ts';
 import type { OperateRun } from './OperateRun.ts';
-import { nameOfSort, type OperateScenario } from './runOperateTrial.ts';
+import { nameOfVariant, type OperateScenario } from './runOperateTrial.ts';
 
 const TITLES: Readonly<Record<OperateScenario, string>> = {
   manual: 'CLUSTER FAILOVER [FORCE|TAKEOVER] on a healthy shard with a writing client',
@@ -14,16 +14,18 @@ const TITLES: Readonly<Record<OperateScenario, string>> = {
 };
 
 /** Runs with the same options, and their statistics. */
-export interface Sort {
+export interface Variant {
   readonly options: ScenarioOptions;
   readonly stats: Readonly<Record<string, PhaseStats | { readonly n: 0 }>>;
   readonly runs: readonly OperateRun[];
 }
 
-export function operateFile(scenario: OperateScenario, sorts: readonly Sort[]): object {
-  const [first] = sorts as readonly [Sort];
+export function operateFile(scenario: OperateScenario, sorts: readonly Variant[]): object {
+  const [first] = sorts as readonly [Variant];
   const { nodeTimeoutMs: nodeTimeout, keysPerSlot, valueBytes } = first.options;
-  const named = sorts.map(({ options, stats }) => [nameOfSort(options, scenario), stats] as const);
+  const named = sorts.map(
+    ({ options, stats }) => [nameOfVariant(options, scenario), stats] as const,
+  );
   return {
     scenario: TITLES[scenario],
     ...(scenario === 'reshard' ? { keysPerSlot, valueBytes } : { nodeTimeout }),

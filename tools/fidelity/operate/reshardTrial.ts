@@ -21,7 +21,7 @@ import {
   type Trial,
   type TrialOptions,
 } from '../trialWorld.ts';
-import { idOf, placeOf, runOperator } from '../../simulation/runOperator.ts';
+import { idOf, addressOf, runOperator } from '../../simulation/runOperator.ts';
 import { AFTERWARDS_MS, withAskShare } from './askShare.ts';
 import type { OperateRun } from './OperateRun.ts';
 
@@ -45,7 +45,7 @@ const THINK_US = 1_350;
 const CONSOLE = 0;
 const LIMIT_US = 600_000_000;
 /** How often the harness polled the number of migrated slots. */
-const LOOK_US = 200_000;
+const PROGRESS_POLL_US = 200_000;
 const FINE_US = 1_000;
 /** Deliberately not a multiple of the time per slot. */
 const HOLD_US = 7_000;
@@ -115,7 +115,7 @@ function reshard(
   before: number,
 ): { readonly rc: number; readonly moved: readonly (readonly [ms: number, slots: number])[] } {
   const [from, to] = [idOf(world, SOURCE), idOf(world, TARGET)];
-  const line = `reshard ${placeOf(world, SOURCE)} --cluster-from ${from} --cluster-to ${to} \
+  const line = `reshard ${addressOf(world, SOURCE)} --cluster-from ${from} --cluster-to ${to} \
 --cluster-slots ${slots} --cluster-pipeline ${pipeline} --cluster-yes`;
   const fromUs = world.nowUs;
   const moved: [number, number][] = [];
@@ -123,7 +123,7 @@ function reshard(
   const look = (): void => {
     const sinceUs = world.nowUs - fromUs;
     const count = slotsAt(world, TARGET) - before;
-    if (sinceUs % LOOK_US === 0) moved.push([sinceUs / 1000, count]);
+    if (sinceUs % PROGRESS_POLL_US === 0) moved.push([sinceUs / 1000, count]);
     // Check rarely enough that the job is held in every state, with a slot open or not, as on a
     // slower machine.
     const isAhead = sinceUs % HOLD_US === 0 ? count * slotMs * 1000 > sinceUs : isHeld;

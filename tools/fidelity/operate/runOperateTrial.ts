@@ -56,7 +56,7 @@ export function isOperateScenario(name: ScenarioName): name is OperateScenario {
 }
 
 /** Returns an error if an experiment cannot run with these values, otherwise null. */
-export function refuseOptions(options: ScenarioOptions, scenario: OperateScenario): string | null {
+export function optionsError(options: ScenarioOptions, scenario: OperateScenario): string | null {
   const { least } = EXPERIMENTS[scenario];
   const { masters, replicas, slots } = options;
   if (masters < least.masters) return `--scenario ${scenario} needs --masters ${least.masters}`;
@@ -76,7 +76,7 @@ export function runOperateTrial(
 }
 
 /** Returns the variants to run when the user has set only the options in `told`. */
-export function sortsOf(
+export function variantsOf(
   options: ScenarioOptions,
   scenario: OperateScenario,
   told: ReadonlySet<string>,
@@ -86,6 +86,6 @@ export function sortsOf(
   return isOpen ? sorts.map((sort) => ({ ...options, ...sort })) : [options];
 }
 
-export function nameOfSort(options: ScenarioOptions, scenario: OperateScenario): string | null {
+export function nameOfVariant(options: ScenarioOptions, scenario: OperateScenario): string | null {
   return EXPERIMENTS[scenario].nameOf?.(options) ?? null;
 }

@@ -11,7 +11,7 @@ import {
   warmUp,
   type TrialOptions,
 } from '../trialWorld.ts';
-import { order, watchViews } from './askNodes.ts';
+import { sendCommand, watchViews } from './askNodes.ts';
 import { logEvents, recordedNames } from './logEvents.ts';
 import type { OperateRun } from './OperateRun.ts';
 
@@ -32,7 +32,7 @@ export function runTakeoverTrial(options: TrialOptions): OperateRun {
   runUntilHealthy(trial);
   const killed = Array.from({ length: masters - 1 }, (_, master) => master);
   const replicas = killed.map((master) => master + masters);
-  for (const [console, replica] of replicas.entries()) order(trial, console, replica, 'PING');
+  for (const [console, replica] of replicas.entries()) sendCommand(trial, console, replica, 'PING');
   warmUp(trial, nodeTimeoutMs);
   advance(world, below(FAULT_PHASE_US));
   const fromUs = world.nowUs;
@@ -43,7 +43,7 @@ export function runTakeoverTrial(options: TrialOptions): OperateRun {
   advance(world, ORDER_US);
   const orderUs = world.nowUs;
   const answers = replicas.map((replica, console) =>
-    order(trial, console, replica, 'CLUSTER', 'FAILOVER', 'TAKEOVER'),
+    sendCommand(trial, console, replica, 'CLUSTER', 'FAILOVER', 'TAKEOVER'),
   );
   const views = watchViews(
     trial,

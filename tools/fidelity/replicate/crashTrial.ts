@@ -7,7 +7,7 @@ import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import { advance } from '../trialWorld.ts';
-import { createPlainTrial, type } from './plainServers.ts';
+import { createStandaloneTrial, type } from './standaloneServers.ts';
 import { beginCount, lostMs, startWriting, stopWriting } from './writing.ts';
 
 const MASTER = 0;
@@ -30,7 +30,7 @@ export function runCrashTrial(
 ): Phases {
   const { seed, replicas, latencyMs, crash, writeRate, asksReplica, minReplicas } = options;
   const config = { 'min-replicas-to-write': String(minReplicas) };
-  const trial = createPlainTrial({ seed, masters: 1, replicas, latencyMs, config });
+  const trial = createStandaloneTrial({ seed, masters: 1, replicas, latencyMs, config });
   const { world, below } = trial;
   const waits = asksReplica ? { waitMs: WAIT_MS } : {};
   startWriting(world, { ratePerSecond: writeRate, ...waits });

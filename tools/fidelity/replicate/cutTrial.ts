@@ -7,7 +7,7 @@ import { giveInput, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import { advance, FAULT_PHASE_US, HEALING_US } from '../trialWorld.ts';
-import { createPlainTrial, loggedMs, pollMs, type } from './plainServers.ts';
+import { createStandaloneTrial, loggedMs, pollMs, type } from './standaloneServers.ts';
 
 const [MASTER, REPLICA] = [0, 1];
 /** SETs of 98 bytes each, at the recorded rate. */
@@ -22,7 +22,7 @@ export function runCutTrial(
   options: Pick<ScenarioOptions, 'cutMs' | 'cut'> & { readonly seed: number },
 ): Phases {
   const { seed, cutMs, cut } = options;
-  const trial = createPlainTrial({ seed, masters: 1, replicas: 1, workload: WRITES });
+  const trial = createStandaloneTrial({ seed, masters: 1, replicas: 1, workload: WRITES });
   const { world, below } = trial;
   advance(world, WARM_US + below(FAULT_PHASE_US));
   const isReset = cut === 'reset';

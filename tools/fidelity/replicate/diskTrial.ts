@@ -6,7 +6,7 @@ import { giveInput, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import { advance } from '../trialWorld.ts';
-import { createPlainTrial, pollMs } from './plainServers.ts';
+import { createStandaloneTrial, pollMs } from './standaloneServers.ts';
 import { beginCount, lostMs, startWriting, stopWriting } from './writing.ts';
 
 const NODE = 0;
@@ -28,7 +28,7 @@ export function runDiskTrial(
   options: Pick<ScenarioOptions, 'kept' | 'crash' | 'writeRate'> & { readonly seed: number },
 ): Phases {
   const { seed, kept, crash, writeRate } = options;
-  const trial = createPlainTrial({ seed, masters: 1, replicas: 0, config: CONFIGS[kept] });
+  const trial = createStandaloneTrial({ seed, masters: 1, replicas: 0, config: CONFIGS[kept] });
   const { world, below } = trial;
   // Save points count from the server's start, so restart it at a random point within a second.
   giveInput(world, { type: 'node.kill', node: NODE });

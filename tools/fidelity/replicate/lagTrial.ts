@@ -4,7 +4,7 @@ import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import { median } from '../stats.ts';
 import { advance } from '../trialWorld.ts';
-import { createPlainTrial } from './plainServers.ts';
+import { createStandaloneTrial } from './standaloneServers.ts';
 
 const [MASTER, REPLICA] = [0, 1];
 /** SETs of 80 bytes each. */
@@ -16,7 +16,13 @@ export function runLagTrial({
   seed,
   latencyMs,
 }: Pick<ScenarioOptions, 'latencyMs'> & { readonly seed: number }): Phases {
-  const trial = createPlainTrial({ seed, masters: 1, replicas: 1, latencyMs, workload: WRITES });
+  const trial = createStandaloneTrial({
+    seed,
+    masters: 1,
+    replicas: 1,
+    latencyMs,
+    workload: WRITES,
+  });
   const { world, below } = trial;
   advance(world, 1_000_000 + below(1_000_000));
   const [fromUs, fromOffset] = [world.nowUs, offsets(world).master];

@@ -3,7 +3,7 @@ import { nodeStatuses, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import { advance } from '../trialWorld.ts';
-import { createPlainTrial, loggedMs, pollMs, type } from './plainServers.ts';
+import { createStandaloneTrial, loggedMs, pollMs, type } from './standaloneServers.ts';
 
 const [MASTER, REPLICA] = [0, 1];
 
@@ -15,7 +15,7 @@ export function runSyncTrial(
     'repl-diskless-sync': sync === 'disk' ? 'no' : 'yes',
     'repl-diskless-sync-delay': sync === 'diskless5' ? '5' : '0',
   };
-  const { world, below } = createPlainTrial({ seed, masters: 2, replicas: 0, config });
+  const { world, below } = createStandaloneTrial({ seed, masters: 2, replicas: 0, config });
   type(world, MASTER, `DEBUG POPULATE ${keys} key ${valueBytes}`);
   pollMs(world, world.nowUs, () => nodeStatuses(world)[MASTER]?.keys === keys);
   advance(world, 1_000_000 + below(1_000_000));

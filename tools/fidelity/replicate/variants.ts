@@ -12,4 +12,11 @@ export const CRASHES = ['process', 'machine'] as const;
  * A server's persistence: none, RDB snapshots (every second or by default), or an append-only file
  * with this fsync policy.
  */
-export const KEPT = ['nothing', 'snapshots', 'default', 'always', 'everysec', 'no'] as const;
+export const PERSISTENCE_MODES = [
+  'nothing',
+  'snapshots',
+  'default',
+  'always',
+  'everysec',
+  'no',
+] as const;

@@ -6,7 +6,7 @@ import { giveInput } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import { advance, FAULT_PHASE_US } from '../trialWorld.ts';
-import { createPlainTrial, loggedMs, pollMs, type } from './plainServers.ts';
+import { createStandaloneTrial, loggedMs, pollMs, type } from './standaloneServers.ts';
 
 const MASTER = 0;
 const REPLICAS = [1, 2];
@@ -19,7 +19,7 @@ export function runWipeTrial(
   options: Pick<ScenarioOptions, 'restartDelayMs'> & { readonly seed: number },
 ): Phases {
   const { seed, restartDelayMs } = options;
-  const { world, below } = createPlainTrial({ seed, masters: 1, replicas: REPLICAS.length });
+  const { world, below } = createStandaloneTrial({ seed, masters: 1, replicas: REPLICAS.length });
   type(world, MASTER, `DEBUG POPULATE ${KEYS} key 20`);
   advance(world, 1_500_000 + below(1_000_000) + below(FAULT_PHASE_US));
   const fromUs = world.nowUs;

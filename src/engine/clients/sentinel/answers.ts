@@ -1,14 +1,14 @@
 /** Builds the clients' queries to a Sentinel and parses the replies. */
 import { asCommand, type Command } from '../../server/Command.ts';
 import { bulkText, isError, type Reply } from '../../server/Reply.ts';
-import type { Asking } from '../Conduct.ts';
+import type { DiscoveryPolicy } from '../ClientPolicy.ts';
 
 export interface Address {
   readonly ip: string;
   readonly port: number;
 }
 
-export function questionOf(question: Asking['question'], name: string): Command {
+export function queryOf(question: DiscoveryPolicy['question'], name: string): Command {
   switch (question) {
     case 'address':
       return asCommand(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name]);
@@ -25,7 +25,7 @@ export function replicasQuestion(name: string): Command {
 
 /** The master in a reply, or null if there is none that these clients would accept. */
 export function masterIn(
-  { question, refuses }: Pick<Asking, 'question' | 'refuses'>,
+  { question, refuses }: Pick<DiscoveryPolicy, 'question' | 'refuses'>,
   name: string,
   reply: Reply,
 ): Address | null {

@@ -14,8 +14,8 @@ import {
 import type { World } from '../../kernel/World.ts';
 import { asCommand, type Command } from '../../server/Command.ts';
 import type { Reply } from '../../server/Reply.ts';
-import { askingOf } from '../conductOf.ts';
-import type { Asking } from '../Conduct.ts';
+import { discoveryPolicyOf } from '../policyOf.ts';
+import type { DiscoveryPolicy } from '../ClientPolicy.ts';
 import { textOf } from './answers.ts';
 import type { MasterSearch } from './MasterSearch.ts';
 import { searchAgain } from './search.ts';
@@ -23,7 +23,7 @@ import { connectClient } from '../logins.ts';
 
 const SWITCH = '+switch-master';
 
-const SUBSCRIPTIONS: Readonly<Record<Asking['hears'], Command | null>> = {
+const SUBSCRIPTIONS: Readonly<Record<DiscoveryPolicy['hears'], Command | null>> = {
   nothing: null,
   switch: asCommand(['SUBSCRIBE', SWITCH]),
   changes: asCommand([
@@ -42,7 +42,7 @@ const SUBSCRIPTIONS: Readonly<Record<Asking['hears'], Command | null>> = {
  */
 export function listen(world: World, search: MasterSearch): void {
   const { clients } = world;
-  const subscription = SUBSCRIPTIONS[askingOf(world).hears];
+  const subscription = SUBSCRIPTIONS[discoveryPolicyOf(world).hears];
   const known = clients.conns[search.events];
   if (subscription === null || known?.endpoint === search.toldBy) return;
   stopListening(world, search);

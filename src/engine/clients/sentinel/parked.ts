@@ -1,6 +1,6 @@
 /**
  * Callbacks that resume or fail operations that were waiting for a master. `operations.ts`
- * implements them, and `watched.ts` calls them.
+ * implements them, and `routing.ts` calls them.
  */
 import type { World } from '../../kernel/World.ts';
 

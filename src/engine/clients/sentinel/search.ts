@@ -20,10 +20,10 @@ import { EventKind } from '../../kernel/EventKind.ts';
 import type { World } from '../../kernel/World.ts';
 import { asCommand } from '../../server/Command.ts';
 import type { Reply } from '../../server/Reply.ts';
-import { askingOf, clientTimeoutUs } from '../conductOf.ts';
-import { pauseUs, type Pause } from '../Conduct.ts';
+import { discoveryPolicyOf, clientTimeoutUs } from '../policyOf.ts';
+import { pauseUs, type Pause } from '../ClientPolicy.ts';
 import { learnMaster, learnReplicas, searchMastersWith } from '../slotCache.ts';
-import { isMaster, masterIn, questionOf, replicasIn, replicasQuestion } from './answers.ts';
+import { isMaster, masterIn, queryOf, replicasIn, replicasQuestion } from './answers.ts';
 import { searchOf, type MasterSearch } from './MasterSearch.ts';
 import { connectClient } from '../logins.ts';
 
@@ -34,7 +34,7 @@ const REPLICAS = 1;
 const SAME_SENTINEL = 0;
 const FROM_START = 1;
 
-/** Callbacks for the end of a search. Set by `watched.ts`. */
+/** Callbacks for the end of a search. Set by `routing.ts`. */
 interface Outcome {
   readonly found: (world: World, search: MasterSearch, master: number) => void;
   readonly failed: (world: World, search: MasterSearch) => void;
@@ -55,7 +55,7 @@ export function searchMaster(world: World, search: MasterSearch): void {
  * reply stale.
  */
 export function searchAgain(world: World, search: MasterSearch): void {
-  const isPatient = search.isNameless && askingOf(world).hears === 'changes';
+  const isPatient = search.isNameless && discoveryPolicyOf(world).hears === 'changes';
   if (search.phase === 'asking' || (search.phase === 'resting' && isPatient))
     search.isCalled = true;
   else begin(world, search);
@@ -64,7 +64,7 @@ export function searchAgain(world: World, search: MasterSearch): void {
 /** Cancels the search. */
 export function dropSearch(world: World, search: MasterSearch): void {
   const { clients } = world;
-  const owners = [search.step, besideOf(search)];
+  const owners = [search.step, backgroundOwnerOf(search)];
   search.step = ++clients.searchSteps;
   search.phase = 'none';
   for (const conn of clients.conns) {
@@ -75,7 +75,7 @@ export function dropSearch(world: World, search: MasterSearch): void {
 }
 
 /** The owner ID for a query that is not part of any search step. */
-function besideOf({ place }: MasterSearch): number {
+function backgroundOwnerOf({ place }: MasterSearch): number {
   return -1 - place;
 }
 
@@ -92,14 +92,14 @@ function begin(world: World, search: MasterSearch): void {
   search.isCalled = false;
   search.beganUs = world.nowUs;
   search.tries = 0;
-  if (askingOf(world).order !== 'next') search.cursor = 0;
+  if (discoveryPolicyOf(world).order !== 'next') search.cursor = 0;
   askNext(world, search);
 }
 
 function askNext(world: World, search: MasterSearch): void {
   const { sentinels, cursor } = search;
   if (cursor >= sentinels.length) return endRound(world, search);
-  const isAll = askingOf(world).order === 'all' && cursor > 0;
+  const isAll = discoveryPolicyOf(world).order === 'all' && cursor > 0;
   const asked = isAll ? sentinels : sentinels.slice(cursor, cursor + 1);
   search.cursor = isAll ? sentinels.length : cursor + 1;
   ask(world, search, asked);
@@ -112,16 +112,16 @@ function ask(world: World, search: MasterSearch, sentinels: readonly number[]): 
   for (const sentinel of sentinels) {
     const conn = connectClient(world, ConnUse.masterQuestion, search.step, sentinel);
     if (clients.load.setup.readFromReplicas) queueOn(conn, replicasQuestion(search.name), REPLICAS);
-    queueOn(conn, questionOf(askingOf(world).question, search.name), MASTER);
+    queueOn(conn, queryOf(discoveryPolicyOf(world).question, search.name), MASTER);
   }
 }
 
 /** Ends a round in which no Sentinel reported a master. */
 function endRound(world: World, search: MasterSearch): void {
-  const { rounds } = askingOf(world);
+  const { rounds } = discoveryPolicyOf(world);
   search.cursor = 0;
   if (++search.rounds >= rounds.tries) return fail(world, search);
-  rest(world, search, rounds.pause, search.rounds, FROM_START);
+  pauseSearch(world, search, rounds.pause, search.rounds, FROM_START);
   search.isNameless = true;
 }
 
@@ -132,7 +132,7 @@ function fail(world: World, search: MasterSearch): void {
   outcome.failed(world, search);
 }
 
-function rest(
+function pauseSearch(
   world: World,
   search: MasterSearch,
   pause: Pause,
@@ -151,7 +151,7 @@ function rest(
 /** Queries the healthy replicas without searching for the master. */
 export function askReplicas(world: World, search: MasterSearch): void {
   if (search.phase !== 'none' || search.toldBy < 0) return;
-  const owner = besideOf(search);
+  const owner = backgroundOwnerOf(search);
   const conn = connectClient(world, ConnUse.masterQuestion, owner, search.toldBy);
   queueOn(conn, replicasQuestion(search.name), REPLICAS);
 }
@@ -171,17 +171,17 @@ function onAnswer(world: World, conn: Connection, tag: number, reply: Reply): vo
   if (tag === REPLICAS) return onReplicas(world, search, conn, reply);
   const { endpoint } = conn;
   releaseConnection(world, clients, conn);
-  const asking = askingOf(world);
+  const asking = discoveryPolicyOf(world);
   const master = masterIn(asking, search.name, reply);
   if (master !== null)
-    return prove(world, search, endpoint, endpointAt(clients, master.ip, master.port));
+    return verifyMaster(world, search, endpoint, endpointAt(clients, master.ip, master.port));
   // With this order the first reply is final, even if it reports no master.
   if (asking.order === 'first') search.cursor = search.sentinels.length;
-  goOn(world, search);
+  continueSearch(world, search);
 }
 
 /** Continues the search after a queried Sentinel gave no usable reply. */
-function goOn(world: World, search: MasterSearch): void {
+function continueSearch(world: World, search: MasterSearch): void {
   if (--search.asked > 0) return;
   search.tries = 0;
   askNext(world, search);
@@ -190,14 +190,14 @@ function goOn(world: World, search: MasterSearch): void {
 function onNoAnswer(world: World, conn: Connection): void {
   const search = askedBy(world, conn);
   if (search === undefined || conn.owner !== search.step) return;
-  const { again } = askingOf(world);
-  if (search.asked > 1 || ++search.tries >= again.tries) return goOn(world, search);
-  rest(world, search, again.pause, search.tries, SAME_SENTINEL);
+  const { again } = discoveryPolicyOf(world);
+  if (search.asked > 1 || ++search.tries >= again.tries) return continueSearch(world, search);
+  pauseSearch(world, search, again.pause, search.tries, SAME_SENTINEL);
 }
 
 /** Verifies that the reported node is a master. */
-function prove(world: World, search: MasterSearch, sentinel: number, master: number): void {
-  const { proof, order } = askingOf(world);
+function verifyMaster(world: World, search: MasterSearch, sentinel: number, master: number): void {
+  const { proof, order } = discoveryPolicyOf(world);
   dropSearch(world, search);
   search.toldBy = sentinel;
   if (order === 'good' || order === 'all') putFirst(search.sentinels, sentinel);
@@ -215,7 +215,7 @@ function putFirst(sentinels: number[], sentinel: number): void {
 
 function onProof(world: World, conn: Connection, reply: Reply): void {
   const search = askedBy(world, conn);
-  if (search !== undefined && (askingOf(world).proof === 'HELLO' || isMaster(reply)))
+  if (search !== undefined && (discoveryPolicyOf(world).proof === 'HELLO' || isMaster(reply)))
     return end(world, search, conn.endpoint);
   releaseConnection(world, world.clients, conn);
   onUnproven(world, conn);
@@ -224,10 +224,10 @@ function onProof(world: World, conn: Connection, reply: Reply): void {
 function onUnproven(world: World, conn: Connection): void {
   const search = askedBy(world, conn);
   if (search === undefined) return;
-  const { unproven } = askingOf(world);
+  const { unproven } = discoveryPolicyOf(world);
   if (++search.failures >= unproven.tries) return fail(world, search);
   // The loss of the previous connection counts as the first failure.
-  rest(world, search, unproven.pause, search.failures + 1, FROM_START);
+  pauseSearch(world, search, unproven.pause, search.failures + 1, FROM_START);
 }
 
 function end(world: World, search: MasterSearch, master: number): void {
@@ -249,7 +249,7 @@ serveConnections(ConnUse.masterQuestion, {
   onReply: onAnswer,
   onDown: onNoAnswer,
   timeoutUs: (world, isUp) => {
-    const { dialMs, replyMs } = askingOf(world);
+    const { dialMs, replyMs } = discoveryPolicyOf(world);
     return (isUp ? replyMs : dialMs) * 1000;
   },
 });

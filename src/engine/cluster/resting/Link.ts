@@ -2,10 +2,10 @@
  * Links without sockets. A thousand nodes have a million links, and nearly all are idle at any
  * time. In a cluster with a settled start, an idle link is only a number below `NOBODY` in
  * `outLink` and `inLink`, which encodes the state of its sockets. Code that needs more creates the
- * sockets first (`wake.ts`), and they are released again after an idle period (`rest.ts`).
+ * sockets first (`createSockets.ts`), and they are released again after an idle period (`releaseSockets.ts`).
  */
 import type { World } from '../../kernel/World.ts';
-import { ConnState, SOCKET_WORDS, Word } from '../../network/Network.ts';
+import { ConnState, SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 
 export const Link = {
   /**
@@ -30,24 +30,24 @@ export const Link = {
 
 /**
  * Values from this one downwards mean that a heartbeat is in flight on the link, and encode its row
- * (`Beats.ts`).
+ * (`HeartbeatRows.ts`).
  */
-const FIRST_BEAT = -16;
+const FIRST_HEARTBEAT_LINK = -16;
 
-export function carriesBeat(link: number): boolean {
-  return link <= FIRST_BEAT;
+export function carriesHeartbeat(link: number): boolean {
+  return link <= FIRST_HEARTBEAT_LINK;
 }
 
-export function linkOfBeat(beat: number): number {
-  return FIRST_BEAT - beat;
+export function linkOfHeartbeat(beat: number): number {
+  return FIRST_HEARTBEAT_LINK - beat;
 }
 
-export function beatOfLink(link: number): number {
-  return FIRST_BEAT - link;
+export function heartbeatOfLink(link: number): number {
+  return FIRST_HEARTBEAT_LINK - link;
 }
 
 /** Whether a socketless link is established and has nothing in flight. */
-export function isAtRest(link: number): boolean {
+export function isIdleSocketless(link: number): boolean {
   return link <= Link.resting && link >= Link.alone;
 }
 
@@ -58,8 +58,8 @@ export function isLink(link: number): boolean {
 
 /** Whether an outbound link is established. */
 export function isEstablished({ net }: World, link: number): boolean {
-  if (link < 0) return isAtRest(link) || carriesBeat(link);
-  return net.words[(link & ~1) * SOCKET_WORDS + Word.state] === ConnState.established;
+  if (link < 0) return isIdleSocketless(link) || carriesHeartbeat(link);
+  return net.words[(link & ~1) * SOCKET_FIELDS + SocketField.state] === ConnState.established;
 }
 
 /** Creation time of the link in this cell of `outLink`, in virtual µs. */

@@ -1,47 +1,60 @@
 /** Closes links without creating their sockets, where the result is the same. */
 import { EventKind } from '../../kernel/EventKind.ts';
-import { PARCEL, type Process } from '../../kernel/Process.ts';
+import { SOCKETLESS_MESSAGE, type Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
-import { drawDelayUs } from '../../network/latency.ts';
+import { sampleDelayUs } from '../../network/latency.ts';
 import { SocketBit } from '../../network/Network.ts';
 import { generationOf, isOpen, onNetEnd } from '../../network/sockets.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { cellOf, NOBODY, processOf } from '../BusTable.ts';
+import { cellOf, NO_COLUMN, processOf } from '../BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
-import { Beat, BEAT_TIMES, BEAT_WORDS, BeatTime, Stage } from './Beats.ts';
-import { beatOfLink, carriesBeat, isAtRest, isEstablished, Link } from './Link.ts';
-import { inSocket, outSocket } from './wake.ts';
+import {
+  HeartbeatField,
+  HEARTBEAT_TIMES,
+  HEARTBEAT_FIELDS,
+  HeartbeatTime,
+  HeartbeatStage,
+} from './HeartbeatRows.ts';
+import {
+  heartbeatOfLink,
+  carriesHeartbeat,
+  isIdleSocketless,
+  isEstablished,
+  Link,
+} from './Link.ts';
+import { inSocket, outSocket } from './createSockets.ts';
 
 /**
  * Starts closing our outbound link to a node.
  *
- * @returns the socket that the caller must still close, or `NOBODY` if none is needed
+ * @returns the socket that the caller must still close, or `NO_COLUMN` if none is needed
  */
-export function letGoOutLink(world: World, server: ServerState, column: number): number {
+export function releaseOutLink(world: World, server: ServerState, column: number): number {
   const { bus } = world;
   const { beats } = world.resting;
   const cluster = clusterOf(server);
   const link = bus.outLink[cellOf(bus, server.process, column)] as number;
   if (link === Link.refused) cluster.refused--;
-  if (link === Link.refused || link === Link.dialing || link === Link.alone) return NOBODY;
-  const beat = beatOfLink(link);
-  if (!carriesBeat(link) || beats.stageOf(beat) !== Stage.lost)
+  if (link === Link.refused || link === Link.dialing || link === Link.alone) return NO_COLUMN;
+  const beat = heartbeatOfLink(link);
+  if (!carriesHeartbeat(link) || beats.stageOf(beat) !== HeartbeatStage.lost)
     return outSocket(world, server, column);
-  if (beats.words[beat * BEAT_WORDS + Beat.link] === Link.alone) beats.giveBack(beat);
+  if (beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.link] === Link.alone)
+    beats.giveBack(beat);
   else {
     // The kernel keeps retransmitting, and the peer does not notice the close.
-    beats.words[beat * BEAT_WORDS + Beat.stage] = Stage.abandoned;
-    beats.times[beat * BEAT_TIMES + BeatTime.closedUs] = serverNowUs(server);
+    beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage] = HeartbeatStage.abandoned;
+    beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.closedUs] = serverNowUs(server);
     bus.inLink[cellOf(bus, processOf(world, column), cluster.myself)] = link;
   }
-  return NOBODY;
+  return NO_COLUMN;
 }
 
-/** Like `letGoOutLink`, for the node's inbound link to us. */
-export function letGoInLink(world: World, server: ServerState, column: number): number {
+/** Like `releaseOutLink`, for the node's inbound link to us. */
+export function releaseInLink(world: World, server: ServerState, column: number): number {
   const link = world.bus.inLink[cellOf(world.bus, server.process, column)] as number;
-  if (carriesBeat(link)) world.resting.beats.giveBack(beatOfLink(link));
-  return carriesBeat(link) || link === Link.gone ? NOBODY : inSocket(world, server, column);
+  if (carriesHeartbeat(link)) world.resting.beats.giveBack(heartbeatOfLink(link));
+  return carriesHeartbeat(link) || link === Link.gone ? NO_COLUMN : inSocket(world, server, column);
 }
 
 /**
@@ -50,7 +63,7 @@ export function letGoInLink(world: World, server: ServerState, column: number): 
  *
  * @param isSilent true if the host lost power, so that no peer is notified
  */
-export function letGoAllLinks(world: World, server: ServerState, isSilent: boolean): void {
+export function releaseAllLinks(world: World, server: ServerState, isSilent: boolean): void {
   const { bus } = world;
   const { myself, known } = clusterOf(server);
   for (const column of known) {
@@ -60,23 +73,26 @@ export function letGoAllLinks(world: World, server: ServerState, isSilent: boole
     if (out === Link.resting || out === Link.cool) {
       bus.inLink[there] = Link.gone;
       if (!isSilent) sendFin(world, server, column, 1);
-    } else letGoOutLink(world, server, column);
-    if (bus.inLink[cell] === Link.resting && isAtRest(bus.outLink[there] as number)) {
+    } else releaseOutLink(world, server, column);
+    if (bus.inLink[cell] === Link.resting && isIdleSocketless(bus.outLink[there] as number)) {
       bus.outLink[there] = Link.alone;
       if (!isSilent) sendFin(world, server, column, 0);
-    } else letGoInLink(world, server, column);
-    bus.outLink[cell] = bus.inLink[cell] = NOBODY;
+    } else releaseInLink(world, server, column);
+    bus.outLink[cell] = bus.inLink[cell] = NO_COLUMN;
   }
   for (const ready of (world.processes[server.process] as Process).ready)
-    if (ready >= PARCEL && world.resting.beats.stageOf(ready - PARCEL) === Stage.woken)
-      world.resting.beats.giveBack(ready - PARCEL);
+    if (
+      ready >= SOCKETLESS_MESSAGE &&
+      world.resting.beats.stageOf(ready - SOCKETLESS_MESSAGE) === HeartbeatStage.woken
+    )
+      world.resting.beats.giveBack(ready - SOCKETLESS_MESSAGE);
 }
 
 /** @param side the end that receives the FIN; 0 is the initiator */
 function sendFin(world: World, server: ServerState, column: number, side: number): void {
   const peer = world.processes[processOf(world, column)] as Process;
   const { host } = world.processes[server.process] as Process;
-  const atUs = world.nowUs + drawDelayUs(world, host, peer.host, 0);
+  const atUs = world.nowUs + sampleDelayUs(world, host, peer.host, 0);
   world.wheel.push(atUs, EventKind.linkFin, peer.index, clusterOf(server).myself, side);
 }
 
@@ -86,7 +102,7 @@ export function onLinkFin(world: World, process: number, column: number, side: n
   const server = world.servers[process];
   if (!server?.cluster) return;
   const link = (side === 0 ? bus.outLink : bus.inLink)[cellOf(bus, process, column)] as number;
-  const isLeft = side === 0 ? link === Link.alone || carriesBeat(link) : link === Link.gone;
+  const isLeft = side === 0 ? link === Link.alone || carriesHeartbeat(link) : link === Link.gone;
   if (link < 0 && !isLeft) return;
   const socket = (side === 0 ? outSocket : inSocket)(world, server, column);
   // The link may have been replaced in the meantime.

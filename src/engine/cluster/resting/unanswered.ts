@@ -8,16 +8,28 @@
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
-import { Answer, answerTo, nextSyn } from '../../network/connect.ts';
+import { SynResponse, synResponseOf, nextSyn } from '../../network/connect.ts';
 import { passesBothWays } from '../../network/faults.ts';
 import { nextAttempt } from '../../network/retransmission.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { addressOf, cellOf, firstCellOf, NOBODY, refreshUntold } from '../BusTable.ts';
+import {
+  addressOf,
+  cellOf,
+  firstCellOf,
+  NO_COLUMN,
+  refreshGossipEligibility,
+} from '../BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
-import { Beat, BEAT_TIMES, BEAT_WORDS, BeatTime, Stage } from './Beats.ts';
+import {
+  HeartbeatField,
+  HEARTBEAT_TIMES,
+  HEARTBEAT_FIELDS,
+  HeartbeatTime,
+  HeartbeatStage,
+} from './HeartbeatRows.ts';
 import { Link } from './Link.ts';
-import { outSocket, wakeBeat } from './wake.ts';
+import { outSocket, createSocketsForHeartbeat } from './createSockets.ts';
 
 /**
  * Up to this node timeout, the cron drops a link before the kernel gives up on it, which happens
@@ -30,16 +42,16 @@ export function mayStayUnanswered(server: ServerState): boolean {
 }
 
 /**
- * The socketless link state that results from connecting to this node, or `NOBODY` if a socket is
+ * The socketless link state that results from connecting to this node, or `NO_COLUMN` if a socket is
  * needed.
  */
-export function dialInVain(world: World, server: ServerState, column: number): number {
+export function connectWithoutSocket(world: World, server: ServerState, column: number): number {
   const answer = answerOf(world, server, column);
-  if (answer === Answer.refusal) {
+  if (answer === SynResponse.refusal) {
     clusterOf(server).refused++;
     return Link.refused;
   }
-  if (answer !== Answer.silence || !mayStayUnanswered(server)) return NOBODY;
+  if (answer !== SynResponse.silence || !mayStayUnanswered(server)) return NO_COLUMN;
   world.bus.linkedUs[cellOf(world.bus, server.process, column)] = serverNowUs(server);
   return Link.dialing;
 }
@@ -57,7 +69,13 @@ export function chargeRefusals({ net }: World, server: ServerState): void {
 
 function answerOf(world: World, server: ServerState, column: number): number {
   const { ip, busPort } = addressOf(world.bus, server.process, column);
-  return answerTo(world, (world.processes[server.process] as Process).host, ip, busPort, 'bus');
+  return synResponseOf(
+    world,
+    (world.processes[server.process] as Process).host,
+    ip,
+    busPort,
+    'bus',
+  );
 }
 
 /**
@@ -90,11 +108,11 @@ function reviewDials(world: World, server: ServerState): void {
     if (link === Link.dialing) {
       const dueUs = answeredUs(world, server, column);
       if (dueUs < Infinity) world.wheel.push(dueUs, EventKind.linkRedial, server.process, column);
-    } else if (link === Link.refused && answerOf(world, server, column) !== Answer.refusal) {
-      bus.outLink[base + column] = NOBODY;
+    } else if (link === Link.refused && answerOf(world, server, column) !== SynResponse.refusal) {
+      bus.outLink[base + column] = NO_COLUMN;
       cluster.refused--;
       cluster.unlinked++;
-      refreshUntold(bus, base + column);
+      refreshGossipEligibility(bus, base + column);
     }
   }
 }
@@ -103,7 +121,7 @@ function reviewDials(world: World, server: ServerState): void {
  * Arrival time of a connecting link's next SYN, if the current network would let it get a response.
  */
 function answeredUs(world: World, server: ServerState, column: number): number {
-  if (answerOf(world, server, column) === Answer.silence) return Infinity;
+  if (answerOf(world, server, column) === SynResponse.silence) return Infinity;
   const { bus } = world;
   const { ip, busPort } = addressOf(bus, server.process, column);
   const { host } = world.processes[server.process] as Process;
@@ -115,13 +133,15 @@ function answeredUs(world: World, server: ServerState, column: number): number {
 function passesUs(world: World, beat: number): number {
   const { beats } = world.resting;
   const stage = beats.stageOf(beat);
-  if (stage !== Stage.lost && stage !== Stage.abandoned) return Infinity;
-  const row = beat * BEAT_WORDS;
-  const here = (world.processes[beats.words[row + Beat.initiator] as number] as Process).host;
-  const there = (world.processes[beats.words[row + Beat.acceptor] as number] as Process).host;
+  if (stage !== HeartbeatStage.lost && stage !== HeartbeatStage.abandoned) return Infinity;
+  const row = beat * HEARTBEAT_FIELDS;
+  const here = (world.processes[beats.words[row + HeartbeatField.initiator] as number] as Process)
+    .host;
+  const there = (world.processes[beats.words[row + HeartbeatField.acceptor] as number] as Process)
+    .host;
   if (!passesBothWays(world, here, there, 'bus')) return Infinity;
-  const sinceUs = beats.times[beat * BEAT_TIMES + BeatTime.arrivalUs] as number;
-  const timeoutUs = (beats.times[beat * BEAT_TIMES + BeatTime.ackUs] as number) - sinceUs;
+  const sinceUs = beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.arrivalUs] as number;
+  const timeoutUs = (beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.ackUs] as number) - sinceUs;
   return nextAttempt(world.nowUs, sinceUs, timeoutUs).atUs;
 }
 
@@ -136,6 +156,6 @@ export function onLinkRedial(world: World, process: number, column: number): voi
 }
 
 /** Handles `beatRetry`, after checking that the retransmission would still get through. */
-export function onBeatRetry(world: World, beat: number): void {
-  if (passesUs(world, beat) === world.nowUs) wakeBeat(world, beat);
+export function onHeartbeatRetry(world: World, beat: number): void {
+  if (passesUs(world, beat) === world.nowUs) createSocketsForHeartbeat(world, beat);
 }

@@ -17,7 +17,7 @@ import {
 } from '../../server/config.ts';
 import { saveConfig } from '../../server/configFile.ts';
 import { parseConfig } from '../../server/configValue.ts';
-import { Errors, shownWord } from '../../server/errors.ts';
+import { Errors, printableArgument } from '../../server/errors.ts';
 import { kitOf } from '../../server/kit.ts';
 import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { log } from '../../server/ServerState.ts';
@@ -72,7 +72,7 @@ function findChanges(call: Call): Change[] | ErrorReply {
     const spec = findConfig(kitOf(call.server).configs, asked);
     if (spec === undefined)
       return error(
-        `ERR Unknown option or number of arguments for CONFIG SET - '${shownWord(asked)}'`,
+        `ERR Unknown option or number of arguments for CONFIG SET - '${printableArgument(asked)}'`,
       );
     const name = configName(spec, asked);
     if (spec.mutable === false) return failed(asked, "can't set immutable config");

@@ -1,7 +1,7 @@
 /**
  * The simulated directives for the server, clients, memory and data types, with the defaults,
  * bounds and messages of 7.0.15. Replication, persistence and the cluster define their own.
- * Directives without effect are in `idleConfigs.ts`.
+ * Directives without effect are in `noEffectConfigs.ts`.
  *
  * Source: redis 7.0.15, config.c, static_configs.
  */

@@ -6,12 +6,12 @@
 import { noteServed, timeOut, unblockClient } from '../../server/blocked.ts';
 import type { Client } from '../../server/Client.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors, shownWord } from '../../server/errors.ts';
+import { Errors, printableArgument } from '../../server/errors.ts';
 import { pauseClients, unpauseClients, type PauseKind } from '../../server/pause.ts';
 import { error, NO_REPLY, OK, type NoReply, type Reply } from '../../server/Reply.ts';
 import { changedSilence } from '../../server/silence.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
-import { badWords } from '../../server/table/badWords.ts';
+import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
 import { catClientInfoString, clientType, type ClientType } from '../../server/clientLine.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { clientTrackingRows } from './clientTracking.ts';
@@ -48,7 +48,7 @@ function list(call: Call): Reply {
   if (argv.length === 4 && isOption(argv[2], 'type')) {
     const type = clientTypeByName(argv[3] as string);
     if (type === undefined)
-      return error(`ERR Unknown client type '${shownWord(argv[3] as string)}'`);
+      return error(`ERR Unknown client type '${printableArgument(argv[3] as string)}'`);
     return listText(call, (client) => clientType(client) === type);
   }
   if (argv.length > 3 && isOption(argv[2], 'id')) return listById(call);
@@ -75,7 +75,7 @@ const END_MS_MAX = 2 ** 63;
 
 function pause(call: Call): Reply {
   const { argv, server, world } = call;
-  if (argv.length > 4) return badWords(argv);
+  if (argv.length > 4) return subcommandSyntaxError(argv);
   let kind: PauseKind = 'all';
   if (isOption(argv[3], 'write')) kind = 'write';
   else if (argv.length > 3 && !isOption(argv[3], 'all'))
@@ -117,7 +117,7 @@ const FORCED = error('UNBLOCKED client unblocked via CLIENT UNBLOCK');
 
 function runUnblock(call: Call): Reply {
   const { argv, server, world } = call;
-  if (argv.length > 4) return badWords(argv);
+  if (argv.length > 4) return subcommandSyntaxError(argv);
   const isError = isOption(argv[3], 'error');
   if (argv.length > 3 && !isError && !isOption(argv[3], 'timeout'))
     return error('ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR');

@@ -6,7 +6,7 @@
 import type { Client } from '../../server/Client.ts';
 import { closeClient } from '../../server/clients.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors, shownWord } from '../../server/errors.ts';
+import { Errors, printableArgument } from '../../server/errors.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
@@ -66,7 +66,7 @@ function readFilter(
     }
     case 'type': {
       const type = clientTypeByName(value);
-      if (type === undefined) return error(`ERR Unknown client type '${shownWord(value)}'`);
+      if (type === undefined) return error(`ERR Unknown client type '${printableArgument(value)}'`);
       filters.type = type;
       return null;
     }
@@ -78,7 +78,7 @@ function readFilter(
       return null;
     case 'user':
       filters.user = value;
-      return acl.shared.has(value) ? null : error(`ERR No such user '${shownWord(value)}'`);
+      return acl.shared.has(value) ? null : error(`ERR No such user '${printableArgument(value)}'`);
     case 'skipme':
       if (!isOption(value, 'yes') && !isOption(value, 'no')) return Errors.syntax;
       filters.skipMe = isOption(value, 'yes');

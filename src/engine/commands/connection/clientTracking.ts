@@ -5,14 +5,14 @@
  */
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { countError } from '../../server/countError.ts';
-import { Errors, shownWord } from '../../server/errors.ts';
+import { Errors, printableArgument } from '../../server/errors.ts';
 import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { disableTracking, enableTracking, trackerOf } from '../../server/tracking/trackers.ts';
 import type { Tracker } from '../../server/tracking/TrackingState.ts';
 
-interface Asked {
+interface TrackingOptions {
   redirect: number;
   readonly flags: Set<string>;
   readonly prefixes: string[];
@@ -21,8 +21,8 @@ interface Asked {
 const MODES = ['bcast', 'optin', 'optout'] as const;
 const FLAGS: ReadonlySet<string> = new Set([...MODES, 'noloop']);
 
-function readOptions({ argv, server }: Call): Asked | ErrorReply {
-  const asked: Asked = { redirect: 0, flags: new Set(), prefixes: [] };
+function readOptions({ argv, server }: Call): TrackingOptions | ErrorReply {
+  const asked: TrackingOptions = { redirect: 0, flags: new Set(), prefixes: [] };
   for (let at = 3; at < argv.length; at++) {
     const option = optionOf(argv[at] as string);
     const hasValue = at + 1 < argv.length;
@@ -48,7 +48,10 @@ const OFF_FIRST =
  * Why these options conflict with each other or with the client's current ones; null if they do
  * not.
  */
-function conflictOf({ flags, prefixes }: Asked, former: Tracker | undefined): string | null {
+function conflictOf(
+  { flags, prefixes }: TrackingOptions,
+  former: Tracker | undefined,
+): string | null {
   const [isBcast, isOptIn, isOptOut] = MODES.map((mode) => flags.has(mode));
   if (!isBcast && prefixes.length > 0) return 'PREFIX option requires BCAST mode to be enabled';
   if (former !== undefined && (former.mode === 'bcast') !== isBcast)
@@ -75,15 +78,15 @@ function collisionOf(
     const other = old ?? prefixes.find((later, place) => place > at && overlaps(later));
     if (other === undefined) continue;
     const refusal = error(
-      `ERR Prefix '${shownWord(prefix)}' overlaps with ${old === undefined ? 'another provided' : 'an existing'} ` +
-        `prefix '${shownWord(other)}'. Prefixes for a single client must not overlap.`,
+      `ERR Prefix '${printableArgument(prefix)}' overlaps with ${old === undefined ? 'another provided' : 'an existing'} ` +
+        `prefix '${printableArgument(other)}'. Prefixes for a single client must not overlap.`,
     );
     return { refusal, isTaken: old === undefined && at > 0 };
   }
   return null;
 }
 
-function turnOn({ server, client }: Call, asked: Asked): Reply {
+function turnOn({ server, client }: Call, asked: TrackingOptions): Reply {
   const former = trackerOf(server, client);
   const conflict = conflictOf(asked, former);
   if (conflict !== null) return error(`ERR ${conflict}`);

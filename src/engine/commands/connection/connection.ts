@@ -8,7 +8,7 @@ import { defaultUser } from '../../acl/AclState.ts';
 import { DEFAULT_NAME } from '../../acl/AclUser.ts';
 import { authenticateUser } from '../../acl/login.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { shownWord, wrongArity } from '../../server/errors.ts';
+import { printableArgument, wrongArity } from '../../server/errors.ts';
 import { kitOf } from '../../server/kit.ts';
 import { error, OK, PONG, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { discardTransaction } from '../../server/transaction.ts';
@@ -84,7 +84,8 @@ function helloOptions(call: Call): ErrorReply | null {
     } else if (isOption(argv[i], 'setname') && left >= 1) {
       refusal = setName(call, argv[i + 1] as string);
       i += 2;
-    } else refusal = error(`ERR Syntax error in HELLO option '${shownWord(argv[i] as string)}'`);
+    } else
+      refusal = error(`ERR Syntax error in HELLO option '${printableArgument(argv[i] as string)}'`);
     if (refusal !== null) return refusal;
   }
   return null;

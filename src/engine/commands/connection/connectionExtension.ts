@@ -22,13 +22,13 @@ import { clientKillRows } from './clientKill.ts';
 import { clientType } from '../../server/clientLine.ts';
 import { connectionRows } from './connection.ts';
 import { basicGates } from './gates.ts';
-import { denyStranger } from './locality.ts';
+import { rejectInProtectedMode } from './locality.ts';
 
 /** Every client is checked once a second. Source: redis 7.0.15, server.c, clientsCron. */
-const LOOK_MS = 1000;
+const CHECK_PERIOD_MS = 1000;
 
-function lookAtClients(world: World, server: ServerState): void {
-  if (server.clients.size === 0 || !isPeriod(server, LOOK_MS)) return;
+function clientsCron(world: World, server: ServerState): void {
+  if (server.clients.size === 0 || !isPeriod(server, CHECK_PERIOD_MS)) return;
   closeIdle(world, server);
   for (const client of server.clients.values())
     if (client.outputBytes > REPLY_BUFFER_BYTES_MIN)
@@ -51,7 +51,7 @@ function closeIdle(world: World, server: ServerState): void {
  * While any client tracks keys, commands cannot take the fast path, because their reads must be
  * recorded.
  */
-function isNobodyTracking({ tracking }: ServerState): boolean {
+function hasNoTrackers({ tracking }: ServerState): boolean {
   return tracking === null || tracking.trackers.size === 0;
 }
 
@@ -59,17 +59,17 @@ export const connectionExtension: ServerExtension = {
   name: 'connection',
   commands: [...connectionRows, ...clientRows, ...clientKillRows],
   gates: basicGates,
-  onAccept: denyStranger,
+  onAccept: rejectInProtectedMode,
   beforeSleep: [
     {
       at: SleepOrder.failover + 1,
       step: trackingBroadcastInvalidationMessages,
-      isIdle: isNobodyTracking,
+      isIdle: hasNoTrackers,
     },
   ],
   cron: [
-    { at: CronOrder.clients, step: lookAtClients, everyMs: LOOK_MS },
-    { at: CronOrder.sentinel + 1, step: trackingLimitUsedSlots, isIdle: isNobodyTracking },
+    { at: CronOrder.clients, step: clientsCron, everyMs: CHECK_PERIOD_MS },
+    { at: CronOrder.sentinel + 1, step: trackingLimitUsedSlots, isIdle: hasNoTrackers },
   ],
   onClientClosed: (_world, server, client) => disableTracking(server, client),
   onClientReset: disableTracking,

@@ -6,7 +6,7 @@
  */
 import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
-import { GateOrder, type PlacedGate } from '../../server/Extension.ts';
+import { GateOrder, type OrderedGate } from '../../server/Extension.ts';
 import { error, type ErrorReply } from '../../server/Reply.ts';
 import { callHasFlag, callLacksFlag } from '../../server/transaction.ts';
 import { isAllowed } from './locality.ts';
@@ -61,7 +61,7 @@ function loadingGate(call: Call, spec: CommandSpec): ErrorReply | null {
 /** For gates that never reject simple commands from ordinary clients. */
 const always = (): boolean => true;
 
-export const basicGates: readonly PlacedGate[] = [
+export const basicGates: readonly OrderedGate[] = [
   { at: GateOrder.protectedCommand, gate: protectedGate, isIdle: always },
   { at: GateOrder.auth, gate: authGate, isIdle: always },
   { at: GateOrder.noMulti, gate: noMultiGate, isIdle: always },

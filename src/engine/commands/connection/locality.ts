@@ -6,7 +6,7 @@
  * networking.c, clientAcceptHandler, islocalClient; server.c, allowProtectedAction.
  */
 import { defaultUser } from '../../acl/AclState.ts';
-import { SOCKET_WORDS, Word } from '../../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 import { peerHost, peerSocket } from '../../network/sockets.ts';
 import { CLIENTS } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -21,7 +21,7 @@ function isLocal(world: World, server: ServerState, socket: number): boolean {
   if (caller !== undefined) return isLoopback(caller);
   const host = peerHost(world, socket);
   if (host === world.processes[server.process]?.host) return true;
-  const peer = world.net.words[peerSocket(socket) * SOCKET_WORDS + Word.process];
+  const peer = world.net.words[peerSocket(socket) * SOCKET_FIELDS + SocketField.process];
   const isLive = world.net.outsideHost >= 0;
   return isLoopback(world.hosts[host]?.ip ?? '127.0.0.1') || (isLive && peer === CLIENTS);
 }
@@ -51,7 +51,7 @@ const DENIED =
   'order for the server to start accepting connections from the outside.';
 
 /** Accept hook for protected mode. Returns true if the connection was rejected. */
-export function denyStranger(
+export function rejectInProtectedMode(
   world: World,
   server: ServerState,
   socket: number,

@@ -16,7 +16,7 @@ import { configText } from '../../server/config.ts';
 import { Errors } from '../../server/errors.ts';
 import { error, type Reply } from '../../server/Reply.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
-import { encodingName, referencesTo } from '../keys/object.ts';
+import { encodingName, refcountOf } from '../keys/object.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 import { tableOf, tableStats, verbatim } from './tableStats.ts';
 
@@ -34,7 +34,7 @@ function object(call: Call, entry: Entry): Reply {
   const { value } = entry;
   const facts = [
     `Value at:${ADDRESS}`,
-    `refcount:${referencesTo(call.server, entry)}`,
+    `refcount:${refcountOf(call.server, entry)}`,
     `encoding:${encodingName(entry)}`,
     `serializedlength:${rdbValue(value, true).length}`,
     `lru:${entry.lru}`,

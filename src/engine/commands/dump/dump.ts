@@ -157,7 +157,7 @@ function restore(call: Call): Reply {
   const expireMs = expiryOf(server, ttl, options);
   const hadKey = options.isReplacing && dbDelete(server, selected(call), key);
   const isPast = expireMs !== NO_EXPIRE && expireMs <= server.commandMs;
-  if (isPast && !server.isLoading && !server.isReplica) return leaveOut(call, key, hadKey);
+  if (isPast && !server.isLoading && !server.isReplica) return skipExpired(call, key, hadKey);
   store(call, value, expireMs, options);
   return OK;
 }
@@ -176,7 +176,7 @@ function expiryOf(server: ServerState, ttl: bigint, { isAbsolute }: RestoreOptio
 /**
  * Handles an expiry time in the past: the key is not created, and any previous value is deleted.
  */
-function leaveOut(call: Call, key: string, hadKey: boolean): Reply {
+function skipExpired(call: Call, key: string, hadKey: boolean): Reply {
   if (!hadKey) return OK;
   const { world, server, client } = call;
   propagateAs(['DEL', key]);

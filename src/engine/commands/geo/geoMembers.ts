@@ -10,11 +10,11 @@ import { propagateAs } from '../../server/propagation.ts';
 import { NULL_ARRAY, type Reply } from '../../server/Reply.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { zaddWords } from '../zsets/zadd.ts';
+import { zaddWithArguments } from '../zsets/zadd.ts';
 import { readZset } from '../zsets/zsetKeys.ts';
 import { distanceM } from './distance.ts';
 import { cellOf, geohashText, interleave, pointOf, STEP_MAX, type Point } from './geohash.ts';
-import { pointReply, printDistance, readPoint, readUnit } from './geoWords.ts';
+import { pointReply, printDistance, readPoint, readUnit } from './geoArguments.ts';
 
 /** GEOADD is executed and propagated as ZADD. */
 function geoadd(call: Call): Reply {
@@ -34,7 +34,7 @@ function geoadd(call: Call): Reply {
     words.push(interleave(cell).toString(), argv[i + 2] as string);
   }
   propagateAs(words);
-  return zaddWords(call, words);
+  return zaddWithArguments(call, words);
 }
 
 /** Builds a command that replies once for each named member, with `missing` for unknown members. */

@@ -15,8 +15,8 @@ import { commandRow } from '../../server/table/commandRow.ts';
 import { partialSort } from '../sorting/partialSort.ts';
 import { packedLimits, readZset, storeZset } from '../zsets/zsetKeys.ts';
 import { pointOf, scoreRange, type Point } from './geohash.ts';
-import { pointReply, printDistance } from './geoWords.ts';
-import { readSearch, type Area, type Search, type SearchForm } from './searchWords.ts';
+import { pointReply, printDistance } from './geoArguments.ts';
+import { readSearch, type Area, type Search, type SearchForm } from './searchArguments.ts';
 import { cellsFor, distanceWithin, type Shape } from './Shape.ts';
 
 interface Found {

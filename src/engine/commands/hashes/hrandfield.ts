@@ -15,7 +15,7 @@ import { chargeElements } from '../../server/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import {
   chooseInOrder,
-  dice,
+  serverRandom,
   PICK_ABOVE,
   pickDistinct,
   PICKS_MAX,
@@ -42,11 +42,11 @@ function hrandfield(call: Call): Reply {
 
 function oneField(call: Call): Reply {
   const hash = readHash(call);
-  return hash instanceof Hash ? hash.random(dice(call)) : (hash ?? null);
+  return hash instanceof Hash ? hash.random(serverRandom(call)) : (hash ?? null);
 }
 
 function chooseFields(call: Call, hash: Hash, count: number): readonly string[] {
-  const below = dice(call);
+  const below = serverRandom(call);
   if (count < 0) return drawFields(call, hash, Math.min(-count, PICKS_MAX));
   if (count >= hash.size) return hash.names();
   if (hash.table === null || count * PICK_ABOVE > hash.size)
@@ -55,7 +55,7 @@ function chooseFields(call: Call, hash: Hash, count: number): readonly string[] 
 }
 
 function drawFields(call: Call, hash: Hash, count: number): readonly string[] {
-  const below = dice(call);
+  const below = serverRandom(call);
   if (hash.table !== null) return Array.from({ length: count }, () => hash.random(below));
   const names = hash.names();
   return Array.from({ length: count }, () => names[below(names.length)] as string);

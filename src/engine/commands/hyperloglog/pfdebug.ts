@@ -5,7 +5,7 @@
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { shownWord } from '../../server/errors.ts';
+import { printableArgument } from '../../server/errors.ts';
 import { error, type Reply } from '../../server/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyWrite } from '../../database/lookup.ts';
@@ -65,7 +65,7 @@ function pfdebug(call: Call): Reply {
   if (typeof text !== 'string') return text;
   keepRaw(call, argv[2] as string, entry, text);
   const name = optionOf(word);
-  const shown = shownWord(word);
+  const shown = printableArgument(word);
   if (!Object.hasOwn(SUBCOMMANDS, name)) return error(`ERR Unknown PFDEBUG subcommand '${shown}'`);
   if (argv.length !== 3)
     return error(`ERR Wrong number of arguments for the '${shown}' subcommand`);

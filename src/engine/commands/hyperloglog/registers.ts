@@ -73,19 +73,19 @@ export function withCardinality(text: string, cardinality: bigint): string {
 }
 
 /** Byte and bit where a dense register begins. */
-function placeOf(index: number): [byte: number, bit: number] {
+function registerPosition(index: number): [byte: number, bit: number] {
   const bit = index * 6;
   return [HEADER_BYTES + (bit >>> 3), bit & 7];
 }
 
 export function denseRegister(text: string, index: number): number {
-  const [byte, bit] = placeOf(index);
+  const [byte, bit] = registerPosition(index);
   const both = text.charCodeAt(byte) | ((text.charCodeAt(byte + 1) || 0) << 8);
   return (both >> bit) & 63;
 }
 
 export function setDenseRegister(text: string, index: number, value: number): string {
-  const [byte, bit] = placeOf(index);
+  const [byte, bit] = registerPosition(index);
   const isWithin = bit <= 2;
   const old = text.charCodeAt(byte) | (isWithin ? 0 : text.charCodeAt(byte + 1) << 8);
   const changed = (old & ~(63 << bit)) | (value << bit);

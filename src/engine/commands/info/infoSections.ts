@@ -177,12 +177,12 @@ function activityLines(server: ServerState): string[] {
  * The fraction of a loaded server's CPU time that is spent in the kernel, on socket reads and
  * writes.
  */
-const SYSTEM_SHARE = 0.55;
+const SYSTEM_CPU_FRACTION = 0.55;
 
 function cpuLines(_world: World, server: ServerState): string[] {
   const seconds = server.stats.cpuUs / 1e6;
-  const system = (seconds * SYSTEM_SHARE).toFixed(6);
-  const user = (seconds * (1 - SYSTEM_SHARE)).toFixed(6);
+  const system = (seconds * SYSTEM_CPU_FRACTION).toFixed(6);
+  const user = (seconds * (1 - SYSTEM_CPU_FRACTION)).toFixed(6);
   return [
     `used_cpu_sys:${system}`,
     `used_cpu_user:${user}`,

@@ -4,7 +4,7 @@
  * Source: redis 7.0.15, module.c, moduleCommand, moduleLoad, parseLoadexArguments.
  */
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { shownWord } from '../../server/errors.ts';
+import { printableArgument } from '../../server/errors.ts';
 import { error, type Reply } from '../../server/Reply.ts';
 import { log } from '../../server/ServerState.ts';
 import { isOption } from '../../server/table/arguments.ts';
@@ -13,7 +13,7 @@ import { commandRow, containerRow, helpRow } from '../../server/table/commandRow
 const NOT_LOADED = error('ERR Error loading the extension. Please check the server logs.');
 
 function load({ world, server, argv }: Call): Reply {
-  const path = shownWord(argv[2] as string);
+  const path = printableArgument(argv[2] as string);
   const why = 'cannot open shared object file: No such file or directory';
   log(world, server, 'warning', `Module ${path} failed to load: ${path}: ${why}`);
   return NOT_LOADED;
@@ -29,7 +29,7 @@ function loadex(call: Call): Reply {
 function problemOfOptions(argv: readonly string[]): string | null {
   for (let at = 3; at < argv.length && !isOption(argv[at], 'args'); at += 3) {
     if (!isOption(argv[at], 'config'))
-      return `Syntax Error from arguments to loadex around ${shownWord(argv[at] as string)}.`;
+      return `Syntax Error from arguments to loadex around ${printableArgument(argv[at] as string)}.`;
     if (at + 2 >= argv.length) return 'CONFIG specified without name value pair';
   }
   return null;

@@ -4,7 +4,7 @@ import { commandRows } from '../command/commandCommand.ts';
 import { configRows } from '../config/configCommand.ts';
 import { debugRows, debugSubcommands } from '../debug/debugCommands.ts';
 import { aofConfigs } from '../config/aofConfigs.ts';
-import { idleConfigs, lastIdleConfigs } from '../config/idleConfigs.ts';
+import { noEffectConfigs, lastNoEffectConfigs } from '../config/noEffectConfigs.ts';
 import { infoRows } from './info.ts';
 import { infoSections } from './infoSections.ts';
 import { createMetrics, sampleMetrics } from './metrics.ts';
@@ -25,7 +25,7 @@ export const serverCommandsExtension: ServerExtension = {
     ...moduleRows,
   ],
   debug: debugSubcommands,
-  configs: [...serverConfigs, ...idleConfigs, ...aofConfigs, ...lastIdleConfigs],
+  configs: [...serverConfigs, ...noEffectConfigs, ...aofConfigs, ...lastNoEffectConfigs],
   info: infoSections,
   create: (world, server) => {
     server.metrics = createMetrics(server);

@@ -16,7 +16,7 @@ import { commandRow } from '../../server/table/commandRow.ts';
 import { database, isClusterMode, selected } from '../../database/keyspaceSlice.ts';
 import { rememberReplicaKeyWithExpire } from '../../database/localExpiry.ts';
 import {
-  fatesIn,
+  keyStatesIn,
   keyAdded,
   signalModifiedKey,
   lookupKeyRead,
@@ -152,7 +152,7 @@ function swapdb(call: Call): Reply {
   const second = server.keyspace.databases[b];
   if (first === undefined || second === undefined) return NO_SUCH_DB;
   if (server.watched.size > 0 && first !== second) {
-    const [inFirst, inSecond] = [fatesIn(server, first), fatesIn(server, second)];
+    const [inFirst, inSecond] = [keyStatesIn(server, first), keyStatesIn(server, second)];
     touchWatchedDatabase(server, a, inFirst, inSecond);
     touchWatchedDatabase(server, b, inSecond, inFirst);
   }

@@ -21,7 +21,7 @@ import {
 } from '../../database/lookup.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
-import { dice } from './sampling.ts';
+import { serverRandom } from './sampling.ts';
 
 /** @param isLazy whether the memory is freed in the background */
 function del(call: Call, isLazy: boolean): Reply {
@@ -93,7 +93,7 @@ function randomkey(call: Call): Reply {
   const db = selected(call);
   for (let tries = RANDOM_TRIES; db.size > 0;) {
     const allVolatile = db.size === db.expires.size;
-    const key = randomKey(db.keys, dice(call));
+    const key = randomKey(db.keys, serverRandom(call));
     const entry = db.get(key);
     if (entry === undefined) return null;
     if (entry.expireMs === NO_EXPIRE) return key;

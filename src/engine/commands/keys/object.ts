@@ -52,7 +52,7 @@ function inspect(look: (call: Call, entry: Entry) => Reply): CommandSpec['run'] 
  * The number that OBJECT REFCOUNT prints. Integers are not shared if each key needs its own access
  * bits.
  */
-export function referencesTo(server: ServerState, { value, isRaw }: Entry): number {
+export function refcountOf(server: ServerState, { value, isRaw }: Entry): number {
   const mayShare =
     configNumber(server, 'maxmemory') === 0 ||
     !/lru|lfu/.test(configText(server, 'maxmemory-policy'));
@@ -77,7 +77,7 @@ export const objectRows: readonly CommandSpec[] = [
   ),
   commandRow(
     'object|refcount',
-    inspect((call, entry) => referencesTo(call.server, entry)),
+    inspect((call, entry) => refcountOf(call.server, entry)),
   ),
   commandRow('object|idletime', inspect(idletime)),
   commandRow('object|freq', inspect(frequency)),

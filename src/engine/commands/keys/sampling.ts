@@ -24,7 +24,7 @@ export const PICKS_MAX = 2 ** 22;
 export const PICK_ABOVE = 3;
 
 /** A random number function that uses the server's own stream. */
-export function dice({ world, server }: Call): Below {
+export function serverRandom({ world, server }: Call): Below {
   return (bound) => nextBelow(world.random, server.random, bound);
 }
 

@@ -18,7 +18,7 @@ import {
   scanOptions,
   walkTable,
   type ScanOptions,
-} from './scanWords.ts';
+} from './scanArguments.ts';
 
 const KEY_COST = 0.7;
 

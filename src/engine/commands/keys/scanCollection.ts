@@ -13,7 +13,7 @@ import type { Call } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
 import type { Reply } from '../../server/Reply.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
-import { INVALID_CURSOR, parseCursor, scanOptions, walkTable } from './scanWords.ts';
+import { INVALID_CURSOR, parseCursor, scanOptions, walkTable } from './scanArguments.ts';
 
 export interface ScanSource<V> {
   /** The hash table to iterate, or null for a compact encoding. */

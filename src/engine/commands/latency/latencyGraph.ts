@@ -25,7 +25,7 @@ export function latencyGraph(
   };
   const blocks: string[] = [];
   for (let from = 0; from < samples.length; from += COLUMNS)
-    blocks.push(standUp(samples.slice(from, from + COLUMNS).map(columnOf)));
+    blocks.push(renderVertically(samples.slice(from, from + COLUMNS).map(columnOf)));
   const head = `${event} - high ${high} ms, low ${low} ms (all time high ${maxMs} ms)`;
   return `${head}\n${'-'.repeat(COLUMNS)}\n${blocks.join('\n')}`;
 }
@@ -37,7 +37,7 @@ function ageText(seconds: number): string {
 }
 
 /** Renders each text vertically, as a column of characters. */
-function standUp(columns: readonly string[]): string {
+function renderVertically(columns: readonly string[]): string {
   const height = Math.max(...columns.map(({ length }) => length));
   const line = (row: number): string => `${columns.map((column) => column[row] ?? ' ').join('')}\n`;
   return Array.from({ length: height }, (_, row) => line(row)).join('');

@@ -15,7 +15,7 @@ import { isError, NULL_ARRAY, type NoReply, type Reply } from '../../server/Repl
 import { blockForKeys, mayBlock, readTimeout, serveWaiting } from '../../database/blockedOnKeys.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { announcePop, deleteIfEmpty, findList, isRefusal } from './listKeys.ts';
+import { finishPop, deleteIfEmpty, findList, isRefusal } from './listKeys.ts';
 import { notifyList, popEvent } from './listKeys.ts';
 import { moveElement, readMove, rotation, runMove, type ListMove } from './listMoves.ts';
 import { popCommand, popFirst, readManyPop, takeMany } from './pop.ts';
@@ -36,7 +36,7 @@ function blpop(call: Call, end: ListEnd): Reply | NoReply {
     if (found === undefined) continue;
     if (isRefusal(found)) return found;
     const element = changeInPlace(call, key, found.entry, (list: List) => list.pop(end));
-    announcePop(call, key, end, 1);
+    finishPop(call, key, end, 1);
     propagateAs([popCommand(end), key]);
     return [key, element];
   }
@@ -111,7 +111,7 @@ function serve(
   if (wanted.does === 'popMany') {
     const taken = takeMany(call, key, entry, end, wanted.count);
     alsoPropagate(db, [popCommand(end), key, String(taken.length)]);
-    announcePop(call, key, end, taken.length);
+    finishPop(call, key, end, taken.length);
     return [key, taken];
   }
   const element = changeInPlace(call, key, entry, (list: List) => list.pop(end));

@@ -95,7 +95,7 @@ export function deleteIfEmpty(call: Call, key: string): void {
 }
 
 /** Completes a pop: sends the notification, deletes an empty list and counts the changes. */
-export function announcePop(call: Call, key: string, end: ListEnd, count: number): void {
+export function finishPop(call: Call, key: string, end: ListEnd, count: number): void {
   notifyList(call, popEvent(end), key);
   deleteIfEmpty(call, key);
   signalModifiedKey(call.server, selected(call), key);

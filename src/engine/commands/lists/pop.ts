@@ -13,7 +13,7 @@ import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { chargeElements } from '../../server/charge.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { announcePop, findList, isRefusal, popEvent, readEnd } from './listKeys.ts';
+import { finishPop, findList, isRefusal, popEvent, readEnd } from './listKeys.ts';
 
 const NOT_POSITIVE = 'ERR value is out of range, must be positive';
 
@@ -53,7 +53,7 @@ function pop(call: Call, end: ListEnd): Reply {
     count < 0
       ? changeInPlace(call, key, found.entry, (list: List) => list.pop(end))
       : takeMany(call, key, found.entry, end, count);
-  announcePop(call, key, end, typeof taken === 'string' ? 1 : taken.length);
+  finishPop(call, key, end, typeof taken === 'string' ? 1 : taken.length);
   return taken;
 }
 
@@ -94,7 +94,7 @@ export function popFirst(call: Call, { keys, end, count }: ManyPop): Reply | und
     if (found === undefined) continue;
     if (isRefusal(found)) return found;
     const taken = takeMany(call, key, found.entry, end, count);
-    announcePop(call, key, end, taken.length);
+    finishPop(call, key, end, taken.length);
     propagateAs([popCommand(end), key, String(taken.length)]);
     return [key, taken];
   }

@@ -4,7 +4,7 @@
  * Source: redis 7.0.15, object.c, memoryCommand.
  */
 import { selected } from '../../database/keyspaceSlice.ts';
-import { memoryUsage, USUAL_SAMPLES } from '../../keyspace/memoryUsage.ts';
+import { memoryUsage, DEFAULT_SAMPLES } from '../../keyspace/memoryUsage.ts';
 import { chargeElements } from '../../server/charge.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
@@ -19,7 +19,7 @@ import { mallocStats, memoryDoctor, memoryStats } from './memoryStats.ts';
  */
 function usage(call: Call): Reply {
   const { argv } = call;
-  let samples = USUAL_SAMPLES;
+  let samples = DEFAULT_SAMPLES;
   for (let at = 3; at < argv.length; at += 2) {
     if (!isOption(argv[at], 'samples') || at + 1 === argv.length) return Errors.syntax;
     const asked = readInteger(argv[at + 1] as string);

@@ -15,9 +15,9 @@ import { memoryLines } from '../info/infoMemory.ts';
 import { ISSUES, VERDICTS } from './memoryDoctor.table.ts';
 
 /** Looks up a field of INFO memory by name. */
-type Figures = (name: string) => number;
+type MemoryFields = (name: string) => number;
 
-function figuresOf({ world, server }: Call): Figures {
+function memoryFieldsOf({ world, server }: Call): MemoryFields {
   const fields = new Map(
     memoryLines(world, server).map((line) => line.split(':') as [string, string]),
   );
@@ -44,7 +44,7 @@ function ratio(part: number, whole: number): Reply {
 }
 
 export function memoryStats(call: Call): Reply {
-  const of = figuresOf(call);
+  const of = memoryFieldsOf(call);
   const databases = call.server.keyspace.databases.filter(({ size }) => size > 0);
   const keys = databases.reduce((sum, { size }) => sum + size, 0);
   const net = Math.max(1, of('used_memory') - of('used_memory_startup'));
@@ -74,7 +74,7 @@ function overheadOf({ size, keyBuckets, expires, expireBuckets, slotKeys }: Data
   return { map: rows.flat() };
 }
 
-function allocatorRows(of: Figures): (readonly Reply[])[] {
+function allocatorRows(of: MemoryFields): (readonly Reply[])[] {
   const [used, resident] = [of('used_memory'), of('used_memory_rss')];
   const excess = (name: string, more: string, less: string): Reply[] => [
     `${name}.ratio`,
@@ -97,7 +97,7 @@ function allocatorRows(of: Figures): (readonly Reply[])[] {
 const MEGABYTE = 2 ** 20;
 
 export function memoryDoctor(call: Call): Reply {
-  const of = figuresOf(call);
+  const of = memoryFieldsOf(call);
   if (of('used_memory') < 5 * MEGABYTE) return { format: 'txt', text: VERDICTS.empty };
   const callers = [...call.server.clients.values()].filter(({ kind }) => kind !== 'replica');
   const issues = [
@@ -112,7 +112,7 @@ export function memoryDoctor(call: Call): Reply {
 
 /** Prints only the header, the totals line and the footer of jemalloc's long report. */
 export function mallocStats(call: Call): Reply {
-  const of = figuresOf(call);
+  const of = memoryFieldsOf(call);
   const lines = [
     '___ Begin jemalloc statistics ___',
     `Allocated: ${of('allocator_allocated')}, active: ${of('allocator_active')}, resident: ${of('allocator_resident')}`,

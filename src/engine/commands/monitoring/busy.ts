@@ -4,7 +4,7 @@
  */
 import { runsScript, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
 import { emit } from '../../kernel/trace.ts';
-import { shownWords } from './shownWords.ts';
+import { redactedArguments } from './redactedArguments.ts';
 
 /**
  * A command that takes more than this many µs makes the server miss a serverCron tick at the
@@ -18,6 +18,6 @@ export const SHOWN_MAX = 40;
 export function noteBusy({ world, server, argv }: Call, spec: CommandSpec, lastsUs: number): void {
   // A slow script emits its own event while it runs.
   if (lastsUs < BUSY_US || runsScript(spec)) return;
-  const words = shownWords(spec.name, argv).slice(0, 4).join(' ').slice(0, SHOWN_MAX);
+  const words = redactedArguments(spec.name, argv).slice(0, 4).join(' ').slice(0, SHOWN_MAX);
   emit(world, server.process, 'node.busy', { command: words, lastsUs });
 }

@@ -26,7 +26,7 @@ import { callHasFlag } from '../../server/transaction.ts';
 import { serverWallUs } from '../../server/clock.ts';
 import { clientAddress } from '../../server/clientLine.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { shownWords } from './shownWords.ts';
+import { redactedArguments } from './redactedArguments.ts';
 
 const NOT_IN_EXEC = error("ERR MONITOR isn't allowed for DENY BLOCKING client");
 
@@ -87,7 +87,7 @@ function lineOf(call: Call, spec: CommandSpec): string {
   const { world, server, client, argv } = call;
   const us = serverWallUs(world, server);
   const time = `${Math.floor(us / 1e6)}.${String(us % 1e6).padStart(6, '0')}`;
-  const words = shownWords(spec.name, argv).map(quoteBytes).join(' ');
+  const words = redactedArguments(spec.name, argv).map(quoteBytes).join(' ');
   const caller = isScriptClient(client) ? 'lua' : clientAddress(world, client);
   return `${time} [${client.db} ${caller}] ${words}`;
 }

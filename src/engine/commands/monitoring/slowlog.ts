@@ -9,18 +9,18 @@ import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.t
 import { OK, type Reply } from '../../server/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { readInteger } from '../../server/table/arguments.ts';
-import { badWords } from '../../server/table/badWords.ts';
+import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
 import { clientAddress } from '../../server/clientLine.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import type { SlowEntry } from './MonitoringState.ts';
-import { shownWords } from './shownWords.ts';
+import { redactedArguments } from './redactedArguments.ts';
 
 /**
  * SLOWLOG_ENTRY_MAX_ARGC and SLOWLOG_ENTRY_MAX_STRING: maximum arguments in an entry, and bytes in
  * an argument.
  */
-const WORDS_MAX = 32;
-const WORD_BYTES_MAX = 128;
+const ARGUMENTS_MAX = 32;
+const ARGUMENT_BYTES_MAX = 128;
 /** The default number of entries for SLOWLOG GET. */
 const SHOWN = 10;
 
@@ -33,7 +33,7 @@ export function noteSlow(call: Call, spec: CommandSpec, durationUs: number): voi
     id: monitoring.nextSlowId++,
     unix: server.unixtime,
     durationUs,
-    argv: shortened(shownWords(spec.name, argv)),
+    argv: shortened(redactedArguments(spec.name, argv)),
     address: clientAddress(world, client),
     name: client.name,
   });
@@ -51,12 +51,12 @@ function trimSlowlog(server: ServerState): void {
  * many bytes were.
  */
 function shortened(argv: readonly string[]): string[] {
-  const words = argv.slice(0, WORDS_MAX).map((word) => {
-    const more = word.length - WORD_BYTES_MAX;
-    return more > 0 ? `${word.slice(0, WORD_BYTES_MAX)}... (${more} more bytes)` : word;
+  const words = argv.slice(0, ARGUMENTS_MAX).map((word) => {
+    const more = word.length - ARGUMENT_BYTES_MAX;
+    return more > 0 ? `${word.slice(0, ARGUMENT_BYTES_MAX)}... (${more} more bytes)` : word;
   });
-  const left = argv.length - WORDS_MAX + 1;
-  if (left > 1) words[WORDS_MAX - 1] = `... (${left} more arguments)`;
+  const left = argv.length - ARGUMENTS_MAX + 1;
+  if (left > 1) words[ARGUMENTS_MAX - 1] = `... (${left} more arguments)`;
   return words;
 }
 
@@ -64,7 +64,7 @@ function get(call: Call): Reply {
   const { argv, server } = call;
   const { slowlog } = server.monitoring;
   let count = SHOWN;
-  if (argv.length > 3) return badWords(argv);
+  if (argv.length > 3) return subcommandSyntaxError(argv);
   if (argv.length === 3) {
     const text = 'ERR count should be greater than or equal to -1';
     const asked = readInteger(argv[2] as string, -1, Infinity, text);

@@ -25,7 +25,7 @@ import {
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import {
   chooseInOrder,
-  dice,
+  serverRandom,
   PICK_ABOVE,
   pickDistinct,
   PICKS_MAX,
@@ -49,7 +49,7 @@ function spop(call: Call): Reply {
   const entry = lookupKeyWrite(call, key);
   const set = setOf(entry);
   if (!(set instanceof SetValue)) return set ?? null;
-  const member = set.random(dice(call));
+  const member = set.random(serverRandom(call));
   removeMembers(call, key, entry as Entry, [member], 'spop');
   server.dirty++;
   propagateAs(['SREM', key, member]);
@@ -91,7 +91,7 @@ function popAll(call: Call, key: string, set: SetValue): Reply {
 }
 
 function popDrawn(call: Call, key: string, entry: Entry, count: number): string[] {
-  const below = dice(call);
+  const below = serverRandom(call);
   return changeInPlace<SetValue, string[]>(call, key, entry, (set) => {
     const members: string[] = [];
     while (members.length < count) {
@@ -104,7 +104,7 @@ function popDrawn(call: Call, key: string, entry: Entry, count: number): string[
 }
 
 function popAllBut(call: Call, key: string, entry: Entry, left: number): string[] {
-  const below = dice(call);
+  const below = serverRandom(call);
   const gone = (entry.value as SetValue).copy();
   const kept = new SetValue();
   for (let i = 0; i < left; i++) {
@@ -122,7 +122,7 @@ function srandmember(call: Call): Reply {
   if (argv.length > 3) return Errors.syntax;
   if (argv.length === 3) return randomMany(call);
   const set = readSet(call);
-  return set instanceof SetValue ? set.random(dice(call)) : (set ?? null);
+  return set instanceof SetValue ? set.random(serverRandom(call)) : (set ?? null);
 }
 
 function randomMany(call: Call): Reply {
@@ -136,7 +136,7 @@ function randomMany(call: Call): Reply {
 }
 
 function chooseMembers(call: Call, set: SetValue, count: number): readonly string[] {
-  const below = dice(call);
+  const below = serverRandom(call);
   const random = (): string => set.random(below);
   if (count < 0) return Array.from({ length: Math.min(-count, PICKS_MAX) }, random);
   if (count >= set.size) return set.list();

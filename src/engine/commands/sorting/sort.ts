@@ -85,7 +85,7 @@ function isOutOfRange(score: number): boolean {
 }
 
 /** A range of elements in the collection's order or in reverse. A set has only one order. */
-function stretchOf(value: Sortable, isReversed: boolean, { start, end }: Bounds): string[] {
+function rangeOfElements(value: Sortable, isReversed: boolean, { start, end }: Bounds): string[] {
   if (value instanceof SetValue) return value.list().slice(start, end + 1);
   const count = Math.max(0, end - start + 1);
   const from = isReversed ? value.size - 1 - end : start;
@@ -161,7 +161,7 @@ function sortedPart(
   { start, end }: Bounds,
 ): string[] | null {
   const { size } = value;
-  const all = stretchOf(value, false, { start: 0, end: size - 1 });
+  const all = rangeOfElements(value, false, { start: 0, end: size - 1 });
   const weighed = weigh(call, all, options, isSpoilt);
   if (weighed === null) return null;
   const ascending = compareWeighed(options);
@@ -221,7 +221,7 @@ function sort(call: Call, mayStore: boolean): Reply {
   chargeElements(call.server, options.isSorted ? value.size : bounds.end - bounds.start + 1);
   const elements = options.isSorted
     ? sortedPart(call, found, options, bounds)
-    : stretchOf(value, options.isDescending, bounds);
+    : rangeOfElements(value, options.isDescending, bounds);
   if (elements === null) return NOT_NUMBERS;
   const result = shown(call, elements, options);
   return options.store === null ? result : store(call, options.store, result);

@@ -78,7 +78,7 @@ export function streamPropagateGroupID({ key, groupName, group, effects }: Group
 }
 
 /** Makes an entry pending for the consumer and propagates that. */
-export function handOver(
+export function assignPending(
   work: GroupWork,
   id: StreamId,
   delivery: Delivery,

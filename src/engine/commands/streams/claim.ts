@@ -6,7 +6,7 @@
 import { plus, type Counter } from '../../keyspace/stream/Counter.ts';
 import { idText, type StreamId } from '../../keyspace/stream/streamId.ts';
 import type { Reply } from '../../server/Reply.ts';
-import { handOver, seeConsumer, streamPropagateXCLAIM, type GroupWork } from './GroupWork.ts';
+import { assignPending, seeConsumer, streamPropagateXCLAIM, type GroupWork } from './GroupWork.ts';
 import { entryReply } from './streamKeys.ts';
 
 export interface Claim {
@@ -50,7 +50,7 @@ export function claim(work: GroupWork, how: Claim, id: StreamId, word = idText(i
     return 'left';
   seeConsumer(work);
   const count = how.count ?? plus(former?.count ?? 1, how.isIdOnly ? 0 : 1);
-  handOver(work, id, { consumer, atMs: how.atMs ?? nowMs, count }, word);
+  assignPending(work, id, { consumer, atMs: how.atMs ?? nowMs, count }, word);
   call.server.dirty++;
   return { reply: how.isIdOnly ? idText(id) : entryReply(call, entry) };
 }

@@ -9,7 +9,7 @@ import { plus } from '../../keyspace/stream/Counter.ts';
 import { advanceGroup } from '../../keyspace/stream/lag.ts';
 import { ID_MAX, idText, streamIncrID, type StreamId } from '../../keyspace/stream/streamId.ts';
 import { NULL_ARRAY, type Reply } from '../../server/Reply.ts';
-import { handOver, seeConsumer, streamPropagateGroupID, type GroupWork } from './GroupWork.ts';
+import { assignPending, seeConsumer, streamPropagateGroupID, type GroupWork } from './GroupWork.ts';
 import { entriesReply, entryReply } from './streamKeys.ts';
 
 /** Represents the special ID `>`. */
@@ -32,7 +32,7 @@ function deliverNew(work: GroupWork, count: number, isNoAck: boolean): Reply {
   const delivery = { consumer, atMs: nowMs, count: 1 };
   for (const { id } of entries) {
     if (id > group.lastId) advanceGroup(stream, group, id);
-    if (!isNoAck) handOver(work, id, delivery);
+    if (!isNoAck) assignPending(work, id, delivery);
   }
   if (isNoAck && entries.length > 0) streamPropagateGroupID(work);
   return entriesReply(work.call, entries);

@@ -15,7 +15,7 @@ import { propagateAs } from '../../server/propagation.ts';
 import type { Reply } from '../../server/Reply.ts';
 import { readIds } from './readId.ts';
 import { changeStream, findStream, notifyStream } from './streamKeys.ts';
-import { decideTrim, makeExact, readTrimWords } from './trimWords.ts';
+import { decideTrim, makeExact, readTrimArguments } from './trimArguments.ts';
 
 /**
  * Costs relative to a small command: freeing a node (measured on 7.0.15), and scanning half a node
@@ -29,7 +29,7 @@ const DELETE_COST = 1;
  *
  * @returns the number of removed entries
  */
-export function trimAndTell(call: Call, key: string, trim: Trim): number {
+export function trimAndNotify(call: Call, key: string, trim: Trim): number {
   const removed = changeStream(call, key, (stream) => {
     const nodes = stream.nodes.size;
     const entries = streamTrim(stream, trim);
@@ -43,14 +43,14 @@ export function trimAndTell(call: Call, key: string, trim: Trim): number {
 export function xtrim(call: Call): Reply {
   const { argv, server } = call;
   const key = argv[1] as string;
-  const words = readTrimWords(argv, false);
+  const words = readTrimArguments(argv, false);
   if ('error' in words) return words;
   if (words.end < argv.length) return Errors.syntax;
   const trim = decideTrim(call, words, false);
   if (trim === null || 'error' in trim) return trim;
   const found = findStream(call, key);
   if (found === undefined || 'error' in found) return found ?? 0;
-  const removed = trimAndTell(call, key, trim);
+  const removed = trimAndNotify(call, key, trim);
   if (removed === 0) return 0;
   if (trim.isApproximate) {
     const exact = argv.slice();

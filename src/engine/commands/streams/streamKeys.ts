@@ -10,7 +10,7 @@ import { Stream, type StreamEntry } from '../../keyspace/stream/Stream.ts';
 import { idText } from '../../keyspace/stream/streamId.ts';
 import { charge } from '../../server/charge.ts';
 import type { Call } from '../../server/CommandSpec.ts';
-import { Errors, shownWord } from '../../server/errors.ts';
+import { Errors, printableArgument } from '../../server/errors.ts';
 import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
 
 /** The read-only result of a lookup; undefined if the key does not exist. */
@@ -68,14 +68,16 @@ export function groupIn(
   if (found !== undefined && 'error' in found) return found;
   return (
     found?.groups.get(name) ??
-    error(`NOGROUP No such key '${shownWord(key)}' or consumer group '${shownWord(name)}'${more}`)
+    error(
+      `NOGROUP No such key '${printableArgument(key)}' or consumer group '${printableArgument(name)}'${more}`,
+    )
   );
 }
 
 /** The error of XGROUP and XINFO for a missing group of an existing key. */
 export function noSuchGroup(key: string, name: string): ErrorReply {
   return error(
-    `NOGROUP No such consumer group '${shownWord(name)}' for key name '${shownWord(key)}'`,
+    `NOGROUP No such consumer group '${printableArgument(name)}' for key name '${printableArgument(key)}'`,
   );
 }
 

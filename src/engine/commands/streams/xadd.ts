@@ -27,9 +27,9 @@ import { wrongArity } from '../../server/errors.ts';
 import { propagateAs } from '../../server/propagation.ts';
 import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { readId } from './readId.ts';
-import { trimAndTell } from './remove.ts';
+import { trimAndNotify } from './remove.ts';
 import { changeStream, createStream, findStream, notifyStream } from './streamKeys.ts';
-import { decideTrim, makeExact, readTrimWords } from './trimWords.ts';
+import { decideTrim, makeExact, readTrimArguments } from './trimArguments.ts';
 
 /**
  * The requested ID and the part that the server must generate: all of it (`*`), the sequence number
@@ -56,7 +56,7 @@ const APPEND_COST = 0.45;
 export function xadd(call: Call): Reply {
   const { argv, server, client } = call;
   const key = argv[1] as string;
-  const words = readTrimWords(argv, true);
+  const words = readTrimArguments(argv, true);
   if ('error' in words) return words;
   const wanted = readWantedId(argv[words.end] ?? '*');
   if ('error' in wanted) return wanted;
@@ -79,7 +79,7 @@ export function xadd(call: Call): Reply {
   signalModifiedKey(server, selected(call), key);
   notifyStream(call, 'xadd', key);
   server.dirty++;
-  if (trim !== null) trimAndTell(call, key, trim);
+  if (trim !== null) trimAndNotify(call, key, trim);
   const text = idText(id);
   if (wanted.open !== 'nothing' || words.isApproximate) {
     const exact = argv.slice();

@@ -15,7 +15,7 @@ import { workInGroup, type Effects, type GroupWork } from './GroupWork.ts';
 import { readStart } from './readId.ts';
 import { groupIn, readStream } from './streamKeys.ts';
 
-const USUAL_COUNT = 100;
+const DEFAULT_COUNT = 100;
 /** Number of pending entries that are scanned for each entry that may be claimed. */
 const ATTEMPTS_FACTOR = 10;
 /** LONG_MAX divided by the 16 bytes of an ID. */
@@ -25,7 +25,7 @@ const COUNT_MAX = 2n ** 59n - 1n;
  * only where it would on every machine, beyond a 47-bit address space.
  */
 const RESERVABLE_IDS = 2 ** 43;
-const NO_ROOM = error(
+const OUT_OF_MEMORY = error(
   'ERR Insufficient memory, failed allocating transient memory, COUNT too high.',
 );
 const BAD_IDLE = 'ERR Invalid min-idle-time argument for XAUTOCLAIM';
@@ -43,7 +43,7 @@ export function xautoclaim(call: Call): Reply {
   if ('error' in sweep) return sweep;
   const group = groupIn(stream, key, groupName);
   if ('error' in group) return group;
-  if (sweep.count >= RESERVABLE_IDS) return NO_ROOM;
+  if (sweep.count >= RESERVABLE_IDS) return OUT_OF_MEMORY;
   const effects: Effects = [];
   propagateAllAs(effects);
   return workInGroup(call, { key, groupName, consumer }, effects, (work) => runSweep(work, sweep));
@@ -54,7 +54,7 @@ function readSweep(argv: readonly string[]): Sweep | ErrorReply {
   if (typeof idleMinMs !== 'number') return idleMinMs;
   const start = readStart(argv[5] as string);
   if (typeof start !== 'string') return start;
-  const sweep: Sweep = { how: plainClaim(idleMinMs), start, count: USUAL_COUNT };
+  const sweep: Sweep = { how: plainClaim(idleMinMs), start, count: DEFAULT_COUNT };
   for (let at = 6; at < argv.length; at++) {
     if (isOption(argv[at], 'justid')) sweep.how.isIdOnly = true;
     else if (isOption(argv[at], 'count') && at + 1 < argv.length) {

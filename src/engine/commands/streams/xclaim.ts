@@ -5,7 +5,7 @@
 import { ID_MIN, type StreamId } from '../../keyspace/stream/streamId.ts';
 import { serverMs } from '../../server/clock.ts';
 import type { Call } from '../../server/CommandSpec.ts';
-import { shownWord } from '../../server/errors.ts';
+import { printableArgument } from '../../server/errors.ts';
 import { propagateAllAs } from '../../server/propagation.ts';
 import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { optionOf, readInteger } from '../../server/table/arguments.ts';
@@ -71,7 +71,7 @@ function readOptions(call: Call, from: number, idleMinMs: number): Options | Err
     else if (at + 1 < argv.length && /^(idle|time|retrycount|lastid)$/.test(option)) {
       const refusal = takeValue(call, options, option, argv[++at] as string);
       if (refusal !== null) return refusal;
-    } else return error(`ERR Unrecognized XCLAIM option '${shownWord(word)}'`);
+    } else return error(`ERR Unrecognized XCLAIM option '${printableArgument(word)}'`);
   }
   return options;
 }

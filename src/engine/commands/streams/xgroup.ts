@@ -13,7 +13,7 @@ import { ID_MIN } from '../../keyspace/stream/streamId.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { isOption } from '../../server/table/arguments.ts';
-import { badWords } from '../../server/table/badWords.ts';
+import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { seeConsumer, workInGroup } from './GroupWork.ts';
 import { readCounter, readId, readLooseId } from './readId.ts';
@@ -44,7 +44,7 @@ function readOptions(argv: readonly string[], isCreate: boolean): GroupOptions |
       if (typeof read === 'object') return read;
       if (Number(read) < UNKNOWN_READ) return BAD_ENTRIES_READ;
       options.entriesRead = read;
-    } else return badWords(argv);
+    } else return subcommandSyntaxError(argv);
   }
   return options;
 }
@@ -67,7 +67,7 @@ function create(call: Call): Reply {
   if ('error' in options) return options;
   const found = findStream(call, key) ?? (options.makesStream ? undefined : NO_KEY);
   if (found !== undefined && 'error' in found) return found;
-  if (call.argv.length > CREATE_WORDS_MAX) return badWords(call.argv);
+  if (call.argv.length > CREATE_WORDS_MAX) return subcommandSyntaxError(call.argv);
   const id = cString(word) === '$' ? (found?.lastId ?? ID_MIN) : readId(word);
   if (typeof id !== 'string') return id;
   if ((found ?? createStream(call, key)).groups.get(name) !== undefined)
@@ -84,7 +84,7 @@ function setid(call: Call): Reply {
   if ('error' in options) return options;
   const stream = findWithGroup(call);
   if ('error' in stream) return stream;
-  if (call.argv.length > 7) return badWords(call.argv);
+  if (call.argv.length > 7) return subcommandSyntaxError(call.argv);
   const id = cString(word) === '$' ? stream.lastId : readLooseId(word);
   if (typeof id !== 'string') return id;
   changeGroup(call, key, name, (group) => {

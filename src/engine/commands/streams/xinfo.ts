@@ -17,18 +17,18 @@ import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
 import type { Reply } from '../../server/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { badWords } from '../../server/table/badWords.ts';
+import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { counterReply, entriesReply, entryReply, noSuchGroup, readStream } from './streamKeys.ts';
 
-type Facts = Readonly<Record<string, Reply>>;
+type InfoFields = Readonly<Record<string, Reply>>;
 
 /**
  * The default COUNT of FULL, for entries and for the pending entries of each group and consumer.
  */
-const USUAL_COUNT = 10;
+const DEFAULT_COUNT = 10;
 
-const asMap = (facts: Facts): Reply => ({ map: Object.entries(facts).flat() });
+const asMap = (facts: InfoFields): Reply => ({ map: Object.entries(facts).flat() });
 
 function inspect(look: (call: Call, stream: Stream) => Reply): CommandSpec['run'] {
   return (call) => {
@@ -37,7 +37,7 @@ function inspect(look: (call: Call, stream: Stream) => Reply): CommandSpec['run'
   };
 }
 
-function counters(stream: Stream): Facts {
+function counters(stream: Stream): InfoFields {
   return {
     length: stream.size,
     'radix-tree-keys': stream.nodes.size,
@@ -49,7 +49,7 @@ function counters(stream: Stream): Facts {
   };
 }
 
-function progress(stream: Stream, group: ConsumerGroup): Facts {
+function progress(stream: Stream, group: ConsumerGroup): InfoFields {
   return {
     'last-delivered-id': idText(group.lastId),
     'entries-read': group.entriesRead === UNKNOWN_READ ? null : counterReply(group.entriesRead),
@@ -61,10 +61,11 @@ function streamInfo(call: Call, stream: Stream): Reply {
   const { argv } = call;
   if (argv.length === 3) return briefInfo(call, stream);
   const hasCount = argv.length === 6 && isOption(argv[4], 'count');
-  if (!isOption(argv[3], 'full') || (argv.length !== 4 && !hasCount)) return badWords(argv);
-  const given = hasCount ? readInteger(argv[5] as string) : USUAL_COUNT;
+  if (!isOption(argv[3], 'full') || (argv.length !== 4 && !hasCount))
+    return subcommandSyntaxError(argv);
+  const given = hasCount ? readInteger(argv[5] as string) : DEFAULT_COUNT;
   if (typeof given !== 'number') return given;
-  const count = given < 0 ? USUAL_COUNT : given || Infinity;
+  const count = given < 0 ? DEFAULT_COUNT : given || Infinity;
   return asMap({
     ...counters(stream),
     entries: entriesReply(call, stream.range(ID_MIN, ID_MAX, count)),
@@ -87,7 +88,7 @@ function briefInfo(call: Call, stream: Stream): Reply {
   });
 }
 
-function groupInFull({ pending, consumers }: ConsumerGroup, most: number): Facts {
+function groupInFull({ pending, consumers }: ConsumerGroup, most: number): InfoFields {
   return {
     'pel-count': pending.size,
     pending: pending.list(

@@ -19,11 +19,11 @@ import type { ServerState } from '../../server/ServerState.ts';
 import { deliver, UNDELIVERED } from './deliver.ts';
 import { workInGroup, type Effects } from './GroupWork.ts';
 import { readId } from './readId.ts';
-import { readReadWords, type Reader, type ReadWords } from './readWords.ts';
+import { readReadWords, type Reader, type ReadArguments } from './readArguments.ts';
 import { entriesReply, groupIn, readStream } from './streamKeys.ts';
 
 /** A client's read request, which is served immediately or after blocking. */
-type Wanted = Pick<ReadWords, 'reader' | 'isNoAck' | 'count'> & {
+type Wanted = Pick<ReadArguments, 'reader' | 'isNoAck' | 'count'> & {
   readonly keys: readonly string[];
   /** For each key, the ID after which to read. */
   readonly after: readonly StreamId[];

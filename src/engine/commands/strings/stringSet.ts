@@ -10,7 +10,7 @@ import { storedValue } from '../../keyspace/storedValue.ts';
 import { isString, NO_EXPIRE, textOf } from '../../keyspace/Entry.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { configBool } from '../../server/config.ts';
-import { Errors, shownWord, wrongArity } from '../../server/errors.ts';
+import { Errors, printableArgument, wrongArity } from '../../server/errors.ts';
 import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { propagateAs } from '../../server/propagation.ts';
 import { isOption } from '../../server/table/arguments.ts';
@@ -56,7 +56,7 @@ function parseOptions(
 ): SetOptions | null {
   const options: SetOptions = { ...PLAIN };
   for (let i = from; i < argv.length; i++) {
-    const word = shownWord(argv[i] as string).toUpperCase();
+    const word = printableArgument(argv[i] as string).toUpperCase();
     const isTimed = options.unit !== '';
     if ((word === 'NX' || word === 'XX') && command === 'SET') {
       if (options.condition !== '' && options.condition !== word) return null;

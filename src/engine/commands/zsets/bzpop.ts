@@ -17,18 +17,18 @@ import { scoreReply } from './scoreReply.ts';
 import { multiPopReply, pop, popCommand, readMultiPop, type End } from './zpop.ts';
 
 /** The pop that a blocked client has requested. */
-interface Wish {
+interface PopRequest {
   readonly end: End;
   /** Number of members, or null for one member in a flat reply (BZPOPMIN and BZPOPMAX). */
   readonly count: number | null;
 }
 
 /** Performs the requested pop and passes the command for replicas to `propagate`. */
-function grant(
+function performPop(
   call: Call,
   key: string,
   entry: Entry,
-  { end, count }: Wish,
+  { end, count }: PopRequest,
   propagate: (words: readonly string[]) => void,
 ): Reply {
   const popped = pop(call, key, entry, end, count ?? 1);
@@ -40,7 +40,7 @@ function grant(
 function popOrWait(
   call: Call,
   keys: readonly string[],
-  wish: Wish,
+  wish: PopRequest,
   timeoutWord: string,
 ): Reply | NoReply {
   const deadlineUs = readTimeout(call, timeoutWord);
@@ -49,7 +49,7 @@ function popOrWait(
     const entry = lookupKeyWrite(call, key);
     if (entry === undefined) continue;
     if (!(entry.value instanceof SortedSet)) return Errors.wrongType;
-    return grant(call, key, entry, wish, propagateAs);
+    return performPop(call, key, entry, wish, propagateAs);
   }
   if (!mayBlock(call)) return NULL_ARRAY;
   return blockForKeys(call, 'zset', keys, deadlineUs, { ...wish });
@@ -71,7 +71,7 @@ function bzmpop(call: Call): Reply | NoReply {
 }
 
 serveWaiting('zset', (call, key, entry, facts) =>
-  grant(call, key, entry, facts as unknown as Wish, (words) =>
+  performPop(call, key, entry, facts as unknown as PopRequest, (words) =>
     alsoPropagate(call.client.db, words),
   ),
 );

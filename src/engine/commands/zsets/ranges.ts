@@ -26,7 +26,7 @@ export interface Window {
   readonly isReverse: boolean;
 }
 
-export const WHOLE: Window = { offset: 0, limit: -1, isReverse: false };
+export const FULL_WINDOW: Window = { offset: 0, limit: -1, isReverse: false };
 
 export type Range = (zset: SortedSet, window: Window) => Run;
 

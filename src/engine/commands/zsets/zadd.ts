@@ -42,7 +42,7 @@ interface Tally {
 }
 
 /** Runs ZADD with the given arguments. GEOADD builds its own. */
-export function zaddWords(call: Call, argv: readonly string[], isIncrement = false): Reply {
+export function zaddWithArguments(call: Call, argv: readonly string[], isIncrement = false): Reply {
   const options: Options = {
     nx: false,
     xx: false,
@@ -166,6 +166,6 @@ function replyOf(tally: Tally, options: Options): Reply {
 }
 
 export const zaddRows: readonly CommandSpec[] = [
-  commandRow('zadd', (call) => zaddWords(call, call.argv)),
-  commandRow('zincrby', (call) => zaddWords(call, call.argv, true)),
+  commandRow('zadd', (call) => zaddWithArguments(call, call.argv)),
+  commandRow('zincrby', (call) => zaddWithArguments(call, call.argv, true)),
 ];

@@ -9,7 +9,12 @@ import type { Reply } from '../../server/Reply.ts';
 import { chargeElements } from '../../server/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { pairsReply } from './scoreReply.ts';
-import { readOperands, type Aggregate, type Operands, type Operation } from './zalgebraWords.ts';
+import {
+  readOperands,
+  type Aggregate,
+  type Operands,
+  type Operation,
+} from './zalgebraArguments.ts';
 import type { Source } from './Source.ts';
 import { packedLimits, storeZset } from './zsetKeys.ts';
 

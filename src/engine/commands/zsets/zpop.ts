@@ -14,7 +14,7 @@ import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyWrite } from '../../database/lookup.ts';
 import { pairsReply, scoreReply } from './scoreReply.ts';
-import { removeStretch, zsetOf } from './zsetKeys.ts';
+import { removeRange, zsetOf } from './zsetKeys.ts';
 
 export type End = 'min' | 'max';
 
@@ -34,7 +34,7 @@ export function pop(call: Call, key: string, entry: Entry, end: End, count: numb
     popped.members.reverse();
     popped.scores.reverse();
   }
-  removeStretch(call, key, entry, { from, count: taken }, `zpop${end}`);
+  removeRange(call, key, entry, { from, count: taken }, `zpop${end}`);
   return popped;
 }
 

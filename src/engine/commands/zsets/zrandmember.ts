@@ -14,7 +14,7 @@ import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { chargeElements } from '../../server/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { dice, PICKS_MAX, readPickCount } from '../keys/sampling.ts';
+import { serverRandom, PICKS_MAX, readPickCount } from '../keys/sampling.ts';
 import { pairsReply } from './scoreReply.ts';
 import { readZset } from './zsetKeys.ts';
 
@@ -66,10 +66,10 @@ function zrandmember(call: Call): Reply {
   const zset = readZset(call, argv[1] as string);
   if (zset === undefined) return isSingle ? null : [];
   if (!(zset instanceof SortedSet)) return zset;
-  if (isSingle) return zset.stretch(dice(call)(zset.size), 1).members[0] as string;
+  if (isSingle) return zset.stretch(serverRandom(call)(zset.size), 1).members[0] as string;
   const members: string[] = [];
   const scores: number[] = [];
-  for (const rank of chooseRanks(dice(call), zset, request.count)) {
+  for (const rank of chooseRanks(serverRandom(call), zset, request.count)) {
     const { members: found, scores: theirs } = zset.stretch(rank, 1);
     members.push(found[0] as string);
     scores.push(theirs[0] as number);

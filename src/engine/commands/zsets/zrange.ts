@@ -4,7 +4,7 @@
  * Source: redis 7.0.15, t_zset.c, zrangeGenericCommand, zrangeResultFinalizeStore.
  */
 import { SortedSet, type PackedLimits } from '../../keyspace/SortedSet.ts';
-import type { Stretch } from '../../keyspace/ScoreOrder.ts';
+import type { ScoredRange } from '../../keyspace/ScoreOrder.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
 import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
@@ -92,7 +92,7 @@ function readRequest(argv: readonly string[], form: Form): Request | ErrorReply 
 }
 
 /** The requested members, in the requested order. */
-function take(call: Call, zset: SortedSet, { range, window }: Request): Stretch {
+function take(call: Call, zset: SortedSet, { range, window }: Request): ScoredRange {
   const { from, count } = range(zset, window);
   const stretch = zset.stretch(from, count);
   chargeElements(call.server, count);
@@ -131,7 +131,11 @@ function zrangestore(call: Call): Reply {
 }
 
 /** @param isPacked whether the set starts as a listpack */
-function setOf({ members, scores }: Stretch, limits: PackedLimits, isPacked: boolean): SortedSet {
+function setOf(
+  { members, scores }: ScoredRange,
+  limits: PackedLimits,
+  isPacked: boolean,
+): SortedSet {
   const set = new SortedSet(isPacked);
   for (let i = 0; i < members.length; i++)
     set.add(members[i] as string, scores[i] as number, limits);

@@ -10,14 +10,17 @@ import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import type { Reply } from '../../server/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { scanCollection } from '../keys/scanCollection.ts';
-import { byLex, byScore, WHOLE, type RangeKind } from './ranges.ts';
+import { byLex, byScore, FULL_WINDOW, type RangeKind } from './ranges.ts';
 import { scoreReply } from './scoreReply.ts';
 import { readZset } from './zsetKeys.ts';
 
 /**
  * Builds a command that queries one sorted set. `missing` is the reply if the key does not exist.
  */
-function asks(missing: Reply, ask: (zset: SortedSet, call: Call) => Reply): CommandSpec['run'] {
+function zsetQuery(
+  missing: Reply,
+  ask: (zset: SortedSet, call: Call) => Reply,
+): CommandSpec['run'] {
   return (call) => {
     const zset = readZset(call, call.argv[1] as string);
     if (zset === undefined) return missing;
@@ -46,7 +49,7 @@ function counts(kind: RangeKind): CommandSpec['run'] {
   return (call) => {
     const range = kind(call.argv[2] as string, call.argv[3] as string);
     if (typeof range !== 'function') return range;
-    return asks(0, (zset) => range(zset, WHOLE).count)(call);
+    return zsetQuery(0, (zset) => range(zset, FULL_WINDOW).count)(call);
   };
 }
 
@@ -61,20 +64,20 @@ function zscan(call: Call): Reply {
 export const zreadRows: readonly CommandSpec[] = [
   commandRow(
     'zcard',
-    asks(0, (zset) => zset.size),
+    zsetQuery(0, (zset) => zset.size),
   ),
   commandRow(
     'zscore',
-    asks(null, (zset, { argv }) => scoreOf(zset, argv[2] as string)),
+    zsetQuery(null, (zset, { argv }) => scoreOf(zset, argv[2] as string)),
   ),
   commandRow('zmscore', zmscore),
   commandRow(
     'zrank',
-    asks(null, (zset, call) => rankOf(zset, call, false)),
+    zsetQuery(null, (zset, call) => rankOf(zset, call, false)),
   ),
   commandRow(
     'zrevrank',
-    asks(null, (zset, call) => rankOf(zset, call, true)),
+    zsetQuery(null, (zset, call) => rankOf(zset, call, true)),
   ),
   commandRow('zcount', counts(byScore)),
   commandRow('zlexcount', counts(byLex)),

@@ -9,8 +9,8 @@ import type { Reply } from '../../server/Reply.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyWrite } from '../../database/lookup.ts';
-import { byLex, byRank, byScore, WHOLE, type RangeKind } from './ranges.ts';
-import { announceRemoval, removeStretch, zsetOf } from './zsetKeys.ts';
+import { byLex, byRank, byScore, FULL_WINDOW, type RangeKind } from './ranges.ts';
+import { announceRemoval, removeRange, zsetOf } from './zsetKeys.ts';
 
 function zrem(call: Call): Reply {
   const { argv } = call;
@@ -38,8 +38,8 @@ function zremrange(kind: RangeKind, event: string): CommandSpec['run'] {
     const zset = zsetOf(entry);
     if (entry === undefined || zset === undefined) return 0;
     if (!(zset instanceof SortedSet)) return zset;
-    const run = range(zset, WHOLE);
-    if (run.count > 0) removeStretch(call, key, entry, run, event);
+    const run = range(zset, FULL_WINDOW);
+    if (run.count > 0) removeRange(call, key, entry, run, event);
     return run.count;
   };
 }

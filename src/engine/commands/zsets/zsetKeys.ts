@@ -47,7 +47,7 @@ export function readZset(call: Call, key: string): SortedSet | undefined | Error
  * Removes a range of ranks, which must lie within the set. Sends the notification and deletes the
  * key if it is empty.
  */
-export function removeStretch(
+export function removeRange(
   call: Call,
   key: string,
   entry: Entry,

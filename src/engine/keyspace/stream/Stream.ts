@@ -29,7 +29,7 @@ export interface StreamEntry {
 /** STREAM_LISTPACK_MAX_SIZE: the maximum size of a node, and therefore of an entry. */
 export const NODE_BYTES_MAX = 2 ** 30;
 /** STREAM_LISTPACK_MAX_PRE_ALLOCATE. */
-const ROOM_IN_ADVANCE = 4096;
+const PREALLOCATED_BYTES = 4096;
 /**
  * Allocated size of the object, struct stream and an empty tree; and the tree's overhead for each
  * node.
@@ -88,7 +88,11 @@ export class Stream implements Collection {
       });
     if (!isAppended) {
       const fields = pairs.filter((_word, at) => at % 2 === 0);
-      const node = new StreamNode(id, fields, Math.min(limits.bytes || Infinity, ROOM_IN_ADVANCE));
+      const node = new StreamNode(
+        id,
+        fields,
+        Math.min(limits.bytes || Infinity, PREALLOCATED_BYTES),
+      );
       node.append(id, pairs);
       this.addNode(node);
     }

@@ -1,6 +1,6 @@
 /** A Cluster has converged when all its members would give a client the same, correct answer. */
 import { isAlive, members, type Member } from '../../checkers/members.ts';
-import { cellOf, NOBODY, NodeFlag, processOf } from '../../cluster/BusTable.ts';
+import { cellOf, NO_COLUMN, NodeFlag, processOf } from '../../cluster/BusTable.ts';
 import { announcedOffset } from '../../cluster/slotsReply.ts';
 import { firstReason, type Side } from './Side.ts';
 
@@ -8,7 +8,7 @@ export function whyClusterUnsettled(side: Side): string | null {
   const all = membersOf(side);
   return (
     firstReason(all, (one) => whyUnserved(side, one)) ??
-    firstReason(all, (one) => whyAstray(side, one)) ??
+    firstReason(all, (one) => whyMisdirected(side, one)) ??
     firstReason(all, (one) => firstReason(all, (other) => whyMistaken(side, one, other))) ??
     firstReason(all, (one) => whyUnnoticed(side, one))
   );
@@ -41,11 +41,11 @@ function whyUnserved(side: Side, { cluster, process }: Member): string | null {
   });
 }
 
-function whyAstray(side: Side, { cluster, process, master }: Member): string | null {
+function whyMisdirected(side: Side, { cluster, process, master }: Member): string | null {
   const who = side.name(process);
   if (cluster.handshakes.length > 0) return `${who} has a handshake in progress`;
   if (cluster.state !== 'ok') return `${who} reports that the cluster is down`;
-  const followed = master === NOBODY ? process : processOf(side.world, master);
+  const followed = master === NO_COLUMN ? process : processOf(side.world, master);
   return side.has(followed)
     ? null
     : `${who} still replicates from ${side.name(followed)}, which is unreachable`;
@@ -62,7 +62,8 @@ function whyMistaken(side: Side, one: Member, other: Member): string | null {
   if ((flags & NodeFlag.known) === 0) return say('does not know');
   if ((flags & DOUBTS) !== 0) return say('still suspects');
   if (world.bus.slaveOf[cell] !== other.master) return say('has an outdated role for');
-  const isListed = other.master === NOBODY || announcedOffset(world, one.server, other.column) > 0;
+  const isListed =
+    other.master === NO_COLUMN || announcedOffset(world, one.server, other.column) > 0;
   return isListed ? null : say('has a CLUSTER SLOTS reply that omits');
 }
 

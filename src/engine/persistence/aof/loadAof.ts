@@ -12,9 +12,9 @@ import { configNumber } from '../../server/config.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { firstInBoth, keyCount, loadDataset, mergeDataset } from '../dataset.ts';
-import { goOnLoading, leaveLoading, welcomeClients } from '../loadingTurns.ts';
+import { scheduleNextLoadPart, leaveLoading, finishStartup } from '../loadingTurns.ts';
 import { persistenceWatcher, type RdbImage } from '../PersistenceState.ts';
-import { endWith } from '../rawRdb.ts';
+import { exitWithLog } from '../rawRdb.ts';
 import { logLoaded } from '../rdbLog.ts';
 import { aofOf } from './AofState.ts';
 import { aofFileSize, isOldStyle } from './aofFiles.ts';
@@ -37,7 +37,7 @@ export function loadAppendOnlyFiles(world: World, server: ServerState): void {
   if (!upgradePrepare(world, server, aof)) return;
   const names = namesOf(aof.manifest);
   const missing = missingFile(world, server, names);
-  if (missing !== null) return endWith(world, server, missing);
+  if (missing !== null) return exitWithLog(world, server, missing);
   const totalBytes = names.reduce((sum, name) => sum + aofFileSize(world, server, name), 0);
   if (totalBytes === 0) {
     if (names.length > 0) logEnd(world, server, serverNowUs(server));
@@ -47,7 +47,7 @@ export function loadAppendOnlyFiles(world: World, server: ServerState): void {
   const baseBytes = base === null ? 0 : aofFileSize(world, server, base.name);
   aof.replay = beginReplay(server, names, totalBytes, baseBytes);
   server.isLoading = true;
-  goOnLoading(world, server);
+  scheduleNextLoadPart(world, server);
 }
 
 /**
@@ -58,7 +58,7 @@ export function loadAppendOnlyFiles(world: World, server: ServerState): void {
 export function loadAtOnce(world: World, server: ServerState): boolean {
   const names = namesOf(aofOf(server).manifest);
   const missing = missingFile(world, server, names);
-  if (missing !== null) endWith(world, server, missing);
+  if (missing !== null) exitWithLog(world, server, missing);
   const replay = beginReplay(server, names, 0, 0);
   while (world.servers[server.process] === server) {
     const file = currentFile(world, server, replay);
@@ -102,7 +102,7 @@ export function continueReplay(world: World, server: ServerState): void {
   const file = currentFile(world, server, replay);
   if (file !== null && !loadPart(world, server, replay, file)) return;
   if (file === null) return finishReplay(world, server, replay);
-  goOnLoading(world, server);
+  scheduleNextLoadPart(world, server);
 }
 
 /** The file being loaded, or the next one; null after the last. */
@@ -150,7 +150,7 @@ function loadBase(world: World, server: ServerState, replay: Replay, file: OpenF
   else {
     const twice = firstInBoth(server, dataset);
     if (twice !== null) {
-      endWith(world, server, [twice]);
+      exitWithLog(world, server, [twice]);
       return false;
     }
     mergeDataset(server, dataset);
@@ -184,5 +184,5 @@ function logEnd(world: World, server: ServerState, startedUs: number): void {
 function onReplayed(world: World, server: ServerState): void {
   if (!openIfNeededOnServerStart(world, server)) return;
   persistenceWatcher().booted(world, server, null);
-  welcomeClients(world, server);
+  finishStartup(world, server);
 }

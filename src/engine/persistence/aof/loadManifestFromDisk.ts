@@ -7,7 +7,7 @@
 import { readFile } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { endWith } from '../rawRdb.ts';
+import { exitWithLog } from '../rawRdb.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import { aofPath, isRaw, manifestName } from './aofFiles.ts';
 import { manifestFault } from './damage.ts';
@@ -24,7 +24,7 @@ export function loadManifestFromDisk(world: World, server: ServerState): boolean
   if (file === null || !isRaw(file.shared)) return true;
   const manifest = loadManifestFromFile(file.shared.text);
   if ('fault' in manifest) {
-    endWith(world, server, manifestFault(manifest));
+    exitWithLog(world, server, manifestFault(manifest));
     return false;
   }
   aofOf(server).manifest = manifest;

@@ -8,7 +8,7 @@ import { pathOf, readFile, renameFile } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
 import { configText } from '../../server/config.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
-import { endWith } from '../rawRdb.ts';
+import { exitWithLog } from '../rawRdb.ts';
 import { hostOfServer, type AofState } from './AofState.ts';
 import { aofPath, persistAofManifest, UNWRITTEN_MANIFEST } from './aofFiles.ts';
 
@@ -24,7 +24,7 @@ export function upgradePrepare(world: World, server: ServerState, aof: AofState)
   if (readFile(world, host, path) === null || !isAwaited(world, server, aof, name)) return true;
   const manifest = { ...aof.manifest, base: { name, seq: 1 }, baseSeq: 1 };
   if (!persistAofManifest(world, server, manifest)) {
-    endWith(world, server, [UNWRITTEN_MANIFEST]);
+    exitWithLog(world, server, [UNWRITTEN_MANIFEST]);
     return false;
   }
   aof.manifest = manifest;

@@ -10,7 +10,7 @@ import { configNumber } from '../../server/config.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import type { StreamEntries } from '../../server/StreamEntries.ts';
 import type { RdbImage } from '../PersistenceState.ts';
-import { endWith } from '../rawRdb.ts';
+import { exitWithLog } from '../rawRdb.ts';
 import { logHeader } from '../rdbLog.ts';
 import { hostOfServer } from './AofState.ts';
 import { aofPath, isOldStyle, isRaw } from './aofFiles.ts';
@@ -53,7 +53,7 @@ function contentOf(world: World, server: ServerState, name: string): AofContent 
   if (!isRaw(kept)) return { base: kept === null ? null : (value as RdbImage), text: NO_TEXT };
   const read = readAofFile(server, name, kept.text);
   if (read.ok) return read.value;
-  endWith(world, server, read.error);
+  exitWithLog(world, server, read.error);
   return null;
 }
 

@@ -13,7 +13,7 @@ import { log, type ServerState } from '../../server/ServerState.ts';
 import { StreamEntries } from '../../server/StreamEntries.ts';
 import type { RdbContent } from '../PersistenceState.ts';
 import { captureRdb } from '../rdbImage.ts';
-import { endWith } from '../rawRdb.ts';
+import { exitWithLog } from '../rawRdb.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import {
   aofFileSize,
@@ -68,7 +68,7 @@ export function openIfNeededOnServerStart(world: World, server: ServerState): bo
 }
 
 function refuse(world: World, server: ServerState, reason: string): false {
-  endWith(world, server, [reason]);
+  exitWithLog(world, server, [reason]);
   return false;
 }
 

@@ -17,7 +17,7 @@ export const NO_TEXT: AofText = { commands: [], end: 'whole' };
 const LINE_BYTES_MAX = 1023;
 const CRLF_BYTES = 2;
 
-interface Place {
+interface TextCursor {
   readonly text: string;
   at: number;
 }
@@ -25,7 +25,7 @@ interface Place {
 type Verdict = 'short' | 'malformed';
 
 export function readAofText(text: string): AofText {
-  const place: Place = { text, at: 0 };
+  const place: TextCursor = { text, at: 0 };
   const commands: Command[] = [];
   while (place.at < text.length) {
     const from = place.at;
@@ -39,7 +39,7 @@ export function readAofText(text: string): AofText {
 /**
  * The next line including its terminator, or as much of it as fits; empty at the end of the file.
  */
-function takeLine(place: Place): string {
+function takeLine(place: TextCursor): string {
   const end = place.text.indexOf('\n', place.at) + 1;
   const next = Math.min(end === 0 ? place.text.length : end, place.at + LINE_BYTES_MAX);
   const line = place.text.slice(place.at, next);
@@ -52,7 +52,7 @@ function numberIn(line: string): number {
   return Number.parseInt(line.slice(1), 10) || 0;
 }
 
-function readCommand(place: Place): readonly string[] | Verdict {
+function readCommand(place: TextCursor): readonly string[] | Verdict {
   const head = takeLine(place);
   if (head.startsWith('#')) return [head.trimEnd()];
   if (!head.startsWith('*')) return 'malformed';
@@ -68,7 +68,7 @@ function readCommand(place: Place): readonly string[] | Verdict {
   return argv;
 }
 
-function readWord(place: Place): { readonly text: string } | Verdict {
+function readWord(place: TextCursor): { readonly text: string } | Verdict {
   const line = takeLine(place);
   if (line === '') return 'short';
   if (!line.startsWith('$')) return 'malformed';

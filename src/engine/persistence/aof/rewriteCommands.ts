@@ -42,14 +42,14 @@ function* valueCommands(key: string, value: Value): IterableIterator<Command> {
     for (const argv of rewriteStreamObject(key, value)) yield asCommand(argv);
     return;
   }
-  const [name, width, words] = wordsOf(value as List | Hash | SetValue | SortedSet);
+  const [name, width, words] = argumentsOf(value as List | Hash | SetValue | SortedSet);
   const most = ITEMS_PER_COMMAND * width;
   for (let at = 0; at < words.length; at += most)
     yield asCommand([name, key, ...words.slice(at, at + most)]);
 }
 
 /** Returns the command name, the number of arguments for each element, and the arguments. */
-function wordsOf(
+function argumentsOf(
   value: List | Hash | SetValue | SortedSet,
 ): readonly [string, 1 | 2, readonly string[]] {
   if (value instanceof List) return ['RPUSH', 1, [...value.entries()]];

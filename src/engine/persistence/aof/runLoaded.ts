@@ -12,7 +12,7 @@ import { beginUnit, endCommand, recordEffects } from '../../server/propagation.t
 import { isError } from '../../server/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { queueMultiCommand } from '../../server/transaction.ts';
-import { endWith } from '../rawRdb.ts';
+import { exitWithLog } from '../rawRdb.ts';
 import { unknownWord } from './damage.ts';
 import { ANNOTATION } from './feedAppendOnlyFile.ts';
 import type { OpenFile, Replay } from './Replay.ts';
@@ -30,7 +30,7 @@ export function runLoaded(
   if (argv[0]?.startsWith(ANNOTATION) !== true) {
     const found = commandOf(server, argv);
     if ('error' in found) {
-      endWith(world, server, [unknownWord(argv[0] ?? '', file.name)]);
+      exitWithLog(world, server, [unknownWord(argv[0] ?? '', file.name)]);
       return false;
     }
     if (found.name === 'multi') file.validBeforeMulti = file.validUpTo;

@@ -9,7 +9,7 @@ import type { World } from '../../kernel/World.ts';
 import { configBool } from '../../server/config.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { discardTransaction } from '../../server/transaction.ts';
-import { endWith } from '../rawRdb.ts';
+import { exitWithLog } from '../rawRdb.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import { aofPath } from './aofFiles.ts';
 import { fileText } from './aofText.ts';
@@ -56,7 +56,7 @@ function takeFilePosition(world: World, server: ServerState, name: string): void
 }
 
 function refuse(world: World, server: ServerState, lines: readonly string[]): false {
-  endWith(world, server, lines);
+  exitWithLog(world, server, lines);
   return false;
 }
 

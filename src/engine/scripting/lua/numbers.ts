@@ -73,7 +73,7 @@ export function printGeneral(magnitude: number, precision: number, keepsZeros = 
   return (keepsZeros ? text : text.replace(/\.?0*$/, '')) + (isPlain ? '' : exponentText(exponent));
 }
 
-const WHOLE = /^-?\d{1,15}$/;
+const INTEGER = /^-?\d{1,15}$/;
 const FIRST_WORD = /^[ \t-\r]*([^ \t-\r]+)[ \t-\r]*$/;
 
 /** `strtod`: the number at the start of a string, and its length (0 if there is none). */
@@ -86,7 +86,7 @@ export function readNumber(text: string): { readonly value: number; readonly len
 /** Source: Lua 5.1.5, lobject.c, luaO_str2d. */
 export function parseNumber(text: string): number | undefined {
   spend(READ_STEPS + text.length);
-  if (WHOLE.test(text)) return Number(text);
+  if (INTEGER.test(text)) return Number(text);
   const word = FIRST_WORD.exec(cString(text))?.[1];
   if (word === undefined) return undefined;
   const { value, length } = readNumber(word);

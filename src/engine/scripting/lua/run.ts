@@ -80,7 +80,7 @@ function catcherOf(top: Frame): Frame {
  * The chunk and line that Redis's error handler reports. Source: redis 7.0.15, eval.c,
  * scriptingInit.
  */
-export function placeOf(machine: Machine): [source: string, line: number] {
+export function errorPositionOf(machine: Machine): [source: string, line: number] {
   const isInLua = machine.nativeNesting < 0 && machine.frame.proto.source !== null;
   const frame = (isInLua ? machine.frame : callerOf(machine)) ?? machine.frame;
   return [frame.proto.source ?? '=[C]', lineOf(frame)];
@@ -90,7 +90,7 @@ function raise(machine: Machine, { value, lacksPosition }: LuaError): void {
   const { frame, thread } = machine;
   const hasPosition = lacksPosition && machine.nativeNesting < 0;
   const error = hasPosition ? positionOf(frame) + (value as string) : value;
-  const place = placeOf(machine);
+  const place = errorPositionOf(machine);
   machine.nativeNesting = -1;
   const catcher = catcherOf(frame);
   if (catcher.registers.length <= HANDLER) return unwind(machine, catcher, [error, ...place]);

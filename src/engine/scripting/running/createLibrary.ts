@@ -12,7 +12,7 @@ import type { Library, LibraryFunction } from '../ScriptingState.ts';
 import { firstLine } from '../shebang.ts';
 import { compileScript } from './evalCommand.ts';
 import { LOADING_GLOBALS } from './globals.ts';
-import { inHand, STEP_US } from './inHand.ts';
+import { luaContext, STEP_US } from './luaContext.ts';
 import { raisedText } from './luaToReply.ts';
 import { BAD_NAME, NAME } from './registerFunction.ts';
 
@@ -47,9 +47,9 @@ export function createLibrary(
   const proto = compileScript(server, code, '@user_function');
   if (!proto.ok) return fail(`Error compiling function: ${proto.error}`);
   const functions = new Map<string, LibraryFunction>();
-  inHand.registration = { server, functions };
+  luaContext.registration = { server, functions };
   const failure = register(server, proto.value);
-  inHand.registration = null;
+  luaContext.registration = null;
   const library = { name: name.value, code, functions: [...functions.values()] };
   if (failure === null) return functions.size > 0 ? ok(library) : fail('No functions registered');
   freeLibrary(server, library);

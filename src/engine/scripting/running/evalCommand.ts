@@ -127,8 +127,8 @@ export function runCommand(call: Call, name: string): Reply | NoReply {
 }
 
 /** A template client. Copying it is much faster than creating a new one. */
-const NOBODY = createClient(0, -1, 0);
-const BLANK: ScriptClient = { ...NOBODY, caller: NOBODY, keys: [] };
+const TEMPLATE_CLIENT = createClient(0, -1, 0);
+const BLANK: ScriptClient = { ...TEMPLATE_CLIENT, caller: TEMPLATE_CLIENT, keys: [] };
 
 /** Creates the script's client, which never blocks, like a client in a transaction. */
 function createScriptClient({ client: caller, argv }: Call): ScriptClient {

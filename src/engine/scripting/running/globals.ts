@@ -24,7 +24,7 @@ import { TABLE } from '../lua/libraries/tables.ts';
 import { FIRST_OWN_ID, meter } from '../lua/meter.ts';
 import { toText } from '../lua/numbers.ts';
 import { libraryError } from '../lua/positions.ts';
-import { placeOf } from '../lua/run.ts';
+import { errorPositionOf } from '../lua/run.ts';
 import { checkedSet, newTable, protect, rawSet, recordOf } from '../lua/table.ts';
 import { LuaTable, type Machine, type Value } from '../lua/values.ts';
 import { LOG_AND_VERSION, random, randomseed, REDIS, REDIS_OF_EVAL } from './redisLibrary.ts';
@@ -51,7 +51,7 @@ function strict(members: Members, table = newTable()): LuaTable {
  */
 function handleError([raised]: Value[], m: Machine): Value[] {
   const table = raised instanceof LuaTable ? raised : recordOf({ err: `ERR ${plainText(raised)}` });
-  const [source, line] = placeOf(m);
+  const [source, line] = errorPositionOf(m);
   checkedSet(table, 'source', source);
   checkedSet(table, 'line', line);
   return [table];

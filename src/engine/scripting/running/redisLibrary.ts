@@ -14,18 +14,18 @@ import { numberText, toNumber, toText } from '../lua/numbers.ts';
 import { libraryError } from '../lua/positions.ts';
 import { recordOf } from '../lua/table.ts';
 import { LuaError, NONE, type LuaTable, type Machine, type Value } from '../lua/values.ts';
-import { inHand, type Turn } from './inHand.ts';
+import { luaContext, type Turn } from './luaContext.ts';
 import { denialOf } from './refusals.ts';
 import { errorTable, redisError, replyToLua } from './replyToLua.ts';
 import { scriptCall, Target } from './scriptCall.ts';
 
 /** The current time slice. The functions that need it are not reachable while a library loads. */
 function turn(): Turn {
-  return must(inHand.turn, 'a script is running');
+  return must(luaContext.turn, 'a script is running');
 }
 
 /** Converts a call's values to command arguments, or returns an error table. */
-function wordsOf(args: Value[]): string[] | LuaTable {
+function commandArgumentsOf(args: Value[]): string[] | LuaTable {
   if (args.length === 0)
     return errorTable('Please specify at least one argument for this redis lib call');
   const words: string[] = [];
@@ -39,7 +39,7 @@ function wordsOf(args: Value[]): string[] | LuaTable {
 }
 
 function send(args: Value[], raises: boolean): Value[] {
-  const words = wordsOf(args);
+  const words = commandArgumentsOf(args);
   const reply = Array.isArray(words) ? scriptCall(turn(), words) : null;
   const value = Array.isArray(words) ? replyToLua(reply, turn().run.client.resp) : words;
   if (raises && (value === words || isError(reply))) throw new LuaError(value);
@@ -48,7 +48,7 @@ function send(args: Value[], raises: boolean): Value[] {
 
 function aclCheckCmd(args: Value[]): Value[] {
   const { world, server, run } = turn();
-  const argv = wordsOf(args);
+  const argv = commandArgumentsOf(args);
   if (!Array.isArray(argv)) throw new LuaError(argv);
   const spec = commandOf(server, argv);
   if ('error' in spec) throw redisError('Invalid command passed to redis.acl_check_cmd()');
@@ -70,7 +70,7 @@ function log([level, ...parts]: Value[]): Value[] {
   const words = parts.map((part) => toText(part)?.slice(0, LINE_BYTES_MAX));
   const line = words.map((word, at) => (word === undefined ? '' : at > 0 ? ` ${word}` : word));
   const text = cString(line.join('').slice(0, LINE_BYTES_MAX));
-  const loading = inHand.registration?.server;
+  const loading = luaContext.registration?.server;
   spend(LOG_STEPS);
   if (loading === undefined) logLine(turn().world, turn().server, name, text);
   else logAt(loading, serverNowUs(loading), name, text);

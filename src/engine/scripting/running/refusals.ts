@@ -4,9 +4,9 @@
  *
  * Source: redis 7.0.15, script.c, scriptPrepareForRun and the functions scriptVerify….
  */
-import { judgedUser } from '../../acl/aclGate.ts';
+import { userToCheck } from '../../acl/aclGate.ts';
 import { addAclLogEntry } from '../../acl/aclLog.ts';
-import { checkAllUserCommandPerm, type Denial } from '../../acl/judge.ts';
+import { checkAllUserCommandPerm, type Denial } from '../../acl/permissions.ts';
 import { OUT_OF_MEMORY } from '../../database/evictionExtension.ts';
 import { isClusterMode } from '../../database/keyspaceSlice.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
@@ -68,7 +68,7 @@ export function refuseRun(call: Call, flags: ScriptFlags, isReadOnly: boolean): 
 
 /** @param call a script's command, as if the client that runs the script had sent it */
 export function denialOf(call: Call, spec: CommandSpec): Denial | null {
-  const user = judgedUser(call);
+  const user = userToCheck(call);
   return user === null ? null : checkAllUserCommandPerm(call.server.kind, user, spec, call.argv);
 }
 

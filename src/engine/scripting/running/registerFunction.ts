@@ -5,7 +5,7 @@ import { entriesOf, rawGet, rawSet } from '../lua/table.ts';
 import { LuaFunction, LuaTable, NONE, type Machine, type Value } from '../lua/values.ts';
 import type { ScriptFlag } from '../ScriptingState.ts';
 import { isScriptFlag } from '../shebang.ts';
-import { inHand } from './inHand.ts';
+import { luaContext } from './luaContext.ts';
 import { redisError } from './replyToLua.ts';
 
 export const NAME = /^\w+$/;
@@ -71,9 +71,9 @@ function positional([name, callback]: Value[]): Given {
 }
 
 export function registerFunction(args: Value[], m: Machine): Value[] {
-  if (inHand.registration === null)
+  if (luaContext.registration === null)
     throw redisError(`${ME} can only be called on FUNCTION LOAD command`);
-  const { server, functions } = inHand.registration;
+  const { server, functions } = luaContext.registration;
   if (args.length < 1 || args.length > 2) throw redisError(`wrong number of arguments to ${ME}`);
   const given = args.length === 1 ? named(args[0]) : positional(args);
   const { name, callback, description = null, flags = [] } = given;

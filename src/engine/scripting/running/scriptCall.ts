@@ -1,7 +1,7 @@
 /** Runs one command from a script. Source: redis 7.0.15, script.c, scriptCall. */
 import { ownCopy } from '../../../base/ownCopy.ts';
 import type { ScriptRecord, ScriptStep } from '../../../protocol/ScriptView.ts';
-import { shownWordsAt } from '../../commands/monitoring/shownWords.ts';
+import { redactedArgumentsOn } from '../../commands/monitoring/redactedArguments.ts';
 import { asCommand } from '../../server/Command.ts';
 import { keyPositions } from '../../server/commandKeys.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
@@ -13,7 +13,7 @@ import { keepEffect, keepEffectFor } from '../../server/propagation.ts';
 import { error, isError, NO_REPLY, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { Bytes, FatalError, meter, spendUncomputed } from '../lua/meter.ts';
-import { chargeSteps, STEP_US, type Turn } from './inHand.ts';
+import { chargeSteps, STEP_US, type Turn } from './luaContext.ts';
 import { refuseCommand } from './refusals.ts';
 
 const UNKNOWN = error('ERR Unknown Redis command called from script');
@@ -23,7 +23,7 @@ const WRONG_ARITY = error('ERR Wrong number of args calling Redis command from s
 export const Target = { none: 0, file: 1, replicas: 2, all: 3 } as const;
 
 /** The cost of a script's command relative to a client's. It needs no parsing and no reply. */
-const COMMAND_SHARE = 0.6;
+const COMMAND_COST = 0.6;
 
 export function scriptCall(turn: Turn, argv: readonly string[]): Reply {
   const { server, run } = turn;
@@ -33,7 +33,7 @@ export function scriptCall(turn: Turn, argv: readonly string[]): Reply {
   const outcome = server.dirty > dirty ? 'wrote' : isError(reply) ? 'failed' : 'read';
   noteStep(server, run.record, argv, outcome);
   // The server has already been charged, but the command also counts against the time slice.
-  spendUncomputed(Math.max(COMMAND_SHARE, server.cpuUs - cpuUs) / STEP_US);
+  spendUncomputed(Math.max(COMMAND_COST, server.cpuUs - cpuUs) / STEP_US);
   turn.charged = meter.left;
   return reply;
 }
@@ -53,7 +53,7 @@ function execute({ world, server, run }: Turn, argv: readonly string[]): Reply {
   if (refusal !== null) return reject(refusal, spec);
   const call: Call = { world, server, client, command, argv };
   const { cpuUs, dirty } = server;
-  charge(server, COMMAND_SHARE);
+  charge(server, COMMAND_COST);
   chargeBytes(server, command.bytes);
   client.lastCommand = spec.name;
   const reply =
@@ -74,8 +74,8 @@ function callFor(call: Call, spec: CommandSpec, targets: number): ReturnType<typ
 
 /** Limits on how much of a run is recorded for display. */
 const STEPS_MAX = 24;
-const WORDS_MAX = 12;
-const WORD_BYTES_MAX = 64;
+const ARGUMENTS_MAX = 12;
+const ARGUMENT_BYTES_MAX = 64;
 
 function noteStep(
   server: ServerState,
@@ -86,13 +86,17 @@ function noteStep(
   record.commands++;
   if (outcome === 'wrote') record.writes++;
   if (record.steps.length === STEPS_MAX) return;
-  const argv = shownWordsAt(server, called);
-  const isShort = argv.length <= WORDS_MAX && argv.every(({ length }) => length <= WORD_BYTES_MAX);
+  const argv = redactedArgumentsOn(server, called);
+  const isShort =
+    argv.length <= ARGUMENTS_MAX && argv.every(({ length }) => length <= ARGUMENT_BYTES_MAX);
   record.steps.push({ argv: isShort ? argv : shortened(argv), outcome });
 }
 
 function shortened(argv: readonly string[]): string[] {
   const cut = (word: string): string =>
-    word.length > WORD_BYTES_MAX ? `${ownCopy(word.slice(0, WORD_BYTES_MAX))}...` : word;
-  return [...argv.slice(0, WORDS_MAX).map(cut), ...(argv.length > WORDS_MAX ? ['...'] : [])];
+    word.length > ARGUMENT_BYTES_MAX ? `${ownCopy(word.slice(0, ARGUMENT_BYTES_MAX))}...` : word;
+  return [
+    ...argv.slice(0, ARGUMENTS_MAX).map(cut),
+    ...(argv.length > ARGUMENTS_MAX ? ['...'] : []),
+  ];
 }

@@ -12,7 +12,7 @@
 import { must } from '../../../base/assert.ts';
 import { usedMemory } from '../../database/snapshot.ts';
 import type { World } from '../../kernel/World.ts';
-import { SOCKET_WORDS, Word } from '../../network/Network.ts';
+import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 import { blockClient, noteServed, unblockClient } from '../../server/blocked.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import { configNumber } from '../../server/config.ts';
@@ -29,12 +29,12 @@ import { awaitOwnWork } from '../../server/systemCall.ts';
 import { killCommandOf, noteScriptOver, noteScriptSlow, resumeExec } from '../busy.ts';
 import { LuaState } from '../lua/LuaState.ts';
 import { beyondLimit, meter } from '../lua/meter.ts';
-import { placeOf, runTurn } from '../lua/run.ts';
+import { errorPositionOf, runTurn } from '../lua/run.ts';
 import { rawGet, rawSet } from '../lua/table.ts';
 import type { Machine } from '../lua/values.ts';
 import type { ScriptRun } from '../ScriptingState.ts';
 import { EVAL_GLOBALS } from './globals.ts';
-import { chargeSteps, inHand, STEP_US } from './inHand.ts';
+import { chargeSteps, luaContext, STEP_US } from './luaContext.ts';
 import { luaToReply, raisedReply } from './luaToReply.ts';
 
 /** Number of steps after which Redis first checks the clock. */
@@ -104,7 +104,7 @@ function takeTurn(
 ): Reply | NoReply | undefined {
   const lua = luaOf(server, run);
   const machine = must(lua.machine, 'a script has a machine');
-  const turn = (inHand.turn = { world, server, run, stepUs, charged: meter.left });
+  const turn = (luaContext.turn = { world, server, run, stepUs, charged: meter.left });
   const writtenBefore = run.writtenBytes;
   const usedBefore =
     server.scripting.running === run && run.hasWritten ? usedMemory(server) : Infinity;
@@ -127,7 +127,7 @@ function takeTurn(
     swapEffects(null);
     return NO_REPLY;
   } finally {
-    inHand.turn = null;
+    luaContext.turn = null;
     lendArguments(machine, false);
   }
 }
@@ -142,7 +142,11 @@ function lendArguments({ registry }: Machine, isLent: boolean): void {
  */
 function kill(world: World, server: ServerState, machine: Machine): void {
   log(world, server, 'warning', 'Lua script killed by user with SCRIPT KILL.');
-  machine.outcome = [false, 'Script killed by user with SCRIPT KILL...', ...placeOf(machine)];
+  machine.outcome = [
+    false,
+    'Script killed by user with SCRIPT KILL...',
+    ...errorPositionOf(machine),
+  ];
 }
 
 function replyOf({ outcome }: Machine, { client, record }: ScriptRun): Reply {
@@ -207,9 +211,9 @@ function scriptInterrupt(world: World, server: ServerState, run: ScriptRun): voi
  * Whether a socket must wait. The script's own client and our master are not read while it runs.
  */
 function mustWait({ net }: World, server: ServerState, run: ScriptRun, socket: number): boolean {
-  const role = net.words[socket * SOCKET_WORDS + Word.role];
+  const role = net.words[socket * SOCKET_FIELDS + SocketField.role];
   if (role === SocketRole.masterLink) return true;
-  const client = server.clients.get(net.words[socket * SOCKET_WORDS + Word.ref] as number);
+  const client = server.clients.get(net.words[socket * SOCKET_FIELDS + SocketField.ref] as number);
   return client?.socket === socket && (client.kind === 'master' || client === run.client.caller);
 }
 

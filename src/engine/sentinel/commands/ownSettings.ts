@@ -6,7 +6,7 @@
  */
 import { matchGlob } from '../../keyspace/glob.ts';
 import { parseInteger } from '../../keyspace/integers.ts';
-import { shownWord } from '../../server/errors.ts';
+import { printableArgument } from '../../server/errors.ts';
 import { error, OK, type Reply } from '../../server/Reply.ts';
 import { closeLink } from '../links.ts';
 import type { Periods } from '../periods.ts';
@@ -73,11 +73,11 @@ function configSetCommand(me: Sentinel, name: string, value: string): Reply {
   const { state } = me;
   const setting = SETTINGS[name.toLowerCase()];
   if (setting === undefined)
-    return error(`ERR Invalid argument '${shownWord(name)}' to SENTINEL CONFIG SET`);
+    return error(`ERR Invalid argument '${printableArgument(name)}' to SENTINEL CONFIG SET`);
   const before = setting.read(state);
   if (!setting.write(state, value)) {
     setting.write(state, before);
-    const words = `'${shownWord(value)}' to SENTINEL CONFIG SET '${shownWord(name)}'`;
+    const words = `'${printableArgument(value)}' to SENTINEL CONFIG SET '${printableArgument(name)}'`;
     return error(`ERR Invalid value ${words}`);
   }
   const answer = flushConfigAndReply(me);
@@ -108,11 +108,11 @@ export function setDebugConfigParameters({ state }: Sentinel, words: readonly st
     const name = names.find((each) => nameOf(each) === option.toLowerCase());
     if (name === undefined || value === undefined) {
       const text = 'ERR Unknown option or number of arguments for SENTINEL DEBUG';
-      return error(`${text} '${shownWord(option)}'`);
+      return error(`${text} '${printableArgument(option)}'`);
     }
     const ms = parseInteger(value);
     if (ms === null || ms <= 0) {
-      const bad = `'${shownWord(value)}' for SENTINEL DEBUG '${shownWord(option)}'`;
+      const bad = `'${printableArgument(value)}' for SENTINEL DEBUG '${printableArgument(option)}'`;
       return error(`ERR Invalid argument ${bad}`);
     }
     periods[name] = ms;

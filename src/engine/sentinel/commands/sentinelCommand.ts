@@ -9,7 +9,7 @@ import { matchGlob } from '../../keyspace/glob.ts';
 import { parseInteger } from '../../keyspace/integers.ts';
 import type { Process } from '../../kernel/Process.ts';
 import { infoText } from '../../commands/info/info.ts';
-import { NONE_IN_PROGRESS, shutdownWords } from '../../replication/shutdown.ts';
+import { NONE_IN_PROGRESS, shutdownOptions } from '../../replication/shutdown.ts';
 import { writePending } from '../../server/clients.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
@@ -160,7 +160,7 @@ function publishCommand({ world, server, argv }: Call): Reply {
  * A Sentinel has no data to save and no replicas to wait for, so a shutdown is never in progress.
  */
 function shutdown({ world, server, argv }: Call): Reply | NoReply {
-  const words = shutdownWords(argv);
+  const words = shutdownOptions(argv);
   if (words === null) return Errors.syntax;
   if (words.has('abort')) return NONE_IN_PROGRESS;
   log(world, server, 'warning', 'User requested shutdown...');

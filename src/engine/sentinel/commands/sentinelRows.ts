@@ -7,7 +7,7 @@
 import type { CommandSpec } from '../../server/CommandSpec.ts';
 import { error } from '../../server/Reply.ts';
 
-type Facts = readonly [arity: number, since: string, summary: string, syntax: string];
+type SubcommandInfo = readonly [arity: number, since: string, summary: string, syntax: string];
 
 const SUBCOMMANDS = {
   ckquorum: [
@@ -66,7 +66,7 @@ const SUBCOMMANDS = {
     '[CRASH-AFTER-ELECTION] [CRASH-AFTER-PROMOTION] [HELP]',
   ],
   slaves: [3, '2.8.0', 'Old name of SENTINEL REPLICAS', 'master-name'],
-} as const satisfies Readonly<Record<string, Facts>>;
+} as const satisfies Readonly<Record<string, SubcommandInfo>>;
 
 export type Subcommand = keyof typeof SUBCOMMANDS;
 

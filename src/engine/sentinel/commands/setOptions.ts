@@ -4,7 +4,7 @@
  * Source: redis 7.0.15, sentinel.c, sentinelSetCommand. Rule SC7.
  */
 import { parseInteger } from '../../keyspace/integers.ts';
-import { shownWord } from '../../server/errors.ts';
+import { printableArgument } from '../../server/errors.ts';
 import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { flushConfig } from '../configFile.ts';
 import { instanceText, sentinelEvent } from '../events.ts';
@@ -95,12 +95,12 @@ function setOption(
 ): ErrorReply | null {
   const name = option.toLowerCase();
   const set = OPTIONS[name];
-  const name0 = shownWord(option);
+  const name0 = printableArgument(option);
   if (values.length < wanted || (set === undefined && name !== 'rename-command'))
     return error(`ERR Unknown option or number of arguments for SENTINEL SET '${name0}'`);
   const bad = set === undefined ? rename(master, values) : setOne(me, master, set, values[0] ?? '');
   if (bad === null || typeof bad === 'object') return bad;
-  return error(`ERR Invalid argument '${shownWord(bad)}' for SENTINEL SET '${name0}'`);
+  return error(`ERR Invalid argument '${printableArgument(bad)}' for SENTINEL SET '${name0}'`);
 }
 
 /** @returns the value if it is invalid, an error, or null on success */

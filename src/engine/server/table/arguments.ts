@@ -1,6 +1,6 @@
 /** Parses numbers and options from a command's arguments, with Redis's errors. */
 import { parseInteger } from '../../keyspace/integers.ts';
-import { Errors, shownWord } from '../errors.ts';
+import { Errors, printableArgument } from '../errors.ts';
 import { error, type ErrorReply } from '../Reply.ts';
 
 /**
@@ -27,7 +27,7 @@ export function readInt(word: string, text?: string): number | ErrorReply {
 
 /** An argument as C compares it with options: up to its first zero byte, in lower case. */
 export function optionOf(word: string): string {
-  return shownWord(word).toLowerCase();
+  return printableArgument(word).toLowerCase();
 }
 
 /** Whether an argument is this option, ignoring case. `option` must be lower case. */

@@ -20,7 +20,7 @@ type Argv = readonly string[];
  * key specs.
  */
 export function movableKeys(name: string, facts: CommandFacts, argv: Argv): number[] {
-  return OLDER_RULES[name]?.(argv) ?? keysBySpecs(facts, argv)?.map(({ at }) => at) ?? [];
+  return LEGACY_KEY_FINDERS[name]?.(argv) ?? keysBySpecs(facts, argv)?.map(({ at }) => at) ?? [];
 }
 
 export interface SpecKey {
@@ -165,20 +165,20 @@ function migrateRule(argv: Argv): number[] {
  */
 function xreadRule(argv: Argv): number[] {
   let at = 1;
-  const optionWords = (): number => XREAD_OPTION_WORDS.get(optionOf(argv[at] ?? '')) ?? 0;
+  const optionWords = (): number => XREAD_OPTION_LENGTHS.get(optionOf(argv[at] ?? '')) ?? 0;
   while (optionWords() > 0) at += optionWords();
   const count = (argv.length - at - 1) / 2;
   if (optionOf(argv[at] ?? '') !== 'streams' || !Number.isInteger(count)) return [];
   return Array.from({ length: count }, (_, i) => at + 1 + i);
 }
 
-const XREAD_OPTION_WORDS = new Map(Object.entries({ block: 2, count: 2, group: 3, noack: 1 }));
+const XREAD_OPTION_LENGTHS = new Map(Object.entries({ block: 2, count: 2, group: 3, noack: 1 }));
 
 const STORED = countedRule(1, 2, 3);
 const PLAIN = countedRule(0, 1, 2);
 const AFTER_ONE_WORD = countedRule(0, 2, 3);
 
-const OLDER_RULES: Readonly<Record<string, (argv: Argv) => number[]>> = {
+const LEGACY_KEY_FINDERS: Readonly<Record<string, (argv: Argv) => number[]>> = {
   eval: AFTER_ONE_WORD,
   eval_ro: AFTER_ONE_WORD,
   evalsha: AFTER_ONE_WORD,

@@ -8,7 +8,7 @@
 import type { ChunkedMap } from '../../../base/ChunkedMap.ts';
 
 /** The client id that means "no client". */
-export const NOBODY = -1;
+export const NO_CLIENT = -1;
 
 /** A client that has tracking on. */
 export interface Tracker {
@@ -33,7 +33,7 @@ export interface Tracker {
 /** The subscribers of a prefix and their pending notifications. */
 export interface Broadcast {
   readonly clients: Set<number>;
-  /** Changed key → the client that changed it last, or NOBODY. */
+  /** Changed key → the client that changed it last, or NO_CLIENT. */
   readonly keys: Map<string, number>;
 }
 
@@ -53,11 +53,11 @@ export interface TrackingSlice {
   readonly prefixes: Map<string, Broadcast>;
   /** Consecutive calls of `trackingLimitUsedSlots` that left the table too large. */
   timeouts: number;
-  /** The client whose command is being handled, or NOBODY. */
+  /** The client whose command is being handled, or NO_CLIENT. */
   current: number;
   /**
    * The client to which a broadcast attributes changes: the current client while its command runs,
-   * but NOBODY in a script.
+   * but NO_CLIENT in a script.
    */
   changer: number;
   /** Messages for the current client, kept until its reply is complete. */

@@ -9,7 +9,7 @@ import { isScriptClient } from '../scriptClient.ts';
 import type { ServerState } from '../ServerState.ts';
 import { trackingLimitUsedSlots } from './invalidate.ts';
 import { trackingHandlePendingKeyInvalidations } from './trackingMessage.ts';
-import { NOBODY, type TrackingSlice } from './TrackingState.ts';
+import { NO_CLIENT, type TrackingSlice } from './TrackingState.ts';
 
 export function beforeTrackedCommand(
   world: World,
@@ -26,7 +26,7 @@ export function beforeTrackedCommand(
  * to its caller.
  */
 export function noteChanger({ tracking }: ServerState, client: Client): void {
-  if (tracking !== null) tracking.changer = isScriptClient(client) ? NOBODY : client.id;
+  if (tracking !== null) tracking.changer = isScriptClient(client) ? NO_CLIENT : client.id;
 }
 
 /**
@@ -42,7 +42,7 @@ export function serveAsCurrent(server: ServerState, client: Client, serve: () =>
   serve();
   trackingHandlePendingKeyInvalidations(server, tracking);
   tracking.current = current;
-  tracking.changer = NOBODY;
+  tracking.changer = NO_CLIENT;
 }
 
 /** CLIENT CACHING stays in effect across other CLIENT subcommands, a transaction and a pause. */
@@ -52,8 +52,8 @@ export function afterTrackedCommand(
   client: Client,
 ): void {
   trackingHandlePendingKeyInvalidations(server, tracking);
-  tracking.current = NOBODY;
-  tracking.changer = NOBODY;
+  tracking.current = NO_CLIENT;
+  tracking.changer = NO_CLIENT;
   const tracker = tracking.trackers.get(client.id);
   if (tracker === undefined || client.multi !== null || postponedCommand(client) !== null) return;
   if (!client.lastCommand.startsWith('client|')) tracker.hasCaching = false;

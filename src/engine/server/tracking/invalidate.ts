@@ -9,16 +9,16 @@ import { nextBelow, randomStream } from '../../../base/random.ts';
 import type { World } from '../../kernel/World.ts';
 import { randomKey } from '../../keyspace/randomKey.ts';
 import { configNumber } from '../config.ts';
-import { commandInHand } from '../propagation.ts';
+import { currentCommand } from '../propagation.ts';
 import type { ServerState } from '../ServerState.ts';
 import { sendTrackingMessage, trackingHandlePendingKeyInvalidations } from './trackingMessage.ts';
-import { NOBODY, type Invalidated, type Tracker, type TrackingSlice } from './TrackingState.ts';
+import { NO_CLIENT, type Invalidated, type Tracker, type TrackingSlice } from './TrackingState.ts';
 
 /** @param isByServer the key has expired, so no client changed it, even if a command is running */
 export function trackingInvalidateKey(server: ServerState, key: string, isByServer = false): void {
   const { tracking } = server;
   if (tracking === null) return;
-  const by = isByServer ? NOBODY : tracking.changer;
+  const by = isByServer ? NO_CLIENT : tracking.changer;
   for (const [prefix, { keys }] of tracking.prefixes) if (key.startsWith(prefix)) keys.set(key, by);
   tellReaders(server, tracking, key);
 }
@@ -31,16 +31,22 @@ function tellReaders(server: ServerState, tracking: TrackingSlice, key: string):
   for (const id of ids) {
     const tracker = tracking.trackers.get(id);
     if (tracker === undefined || tracker.mode === 'bcast') continue;
-    if (!tracker.isNoLoop || id !== tracking.current) tell(server, tracking, tracker, [key]);
+    if (!tracker.isNoLoop || id !== tracking.current)
+      notifyTracker(server, tracking, tracker, [key]);
   }
 }
 
 /** A message is never inserted into the reply to the client's own command. */
-function tell(server: ServerState, tracking: TrackingSlice, tracker: Tracker, keys: Invalidated) {
+function notifyTracker(
+  server: ServerState,
+  tracking: TrackingSlice,
+  tracker: Tracker,
+  keys: Invalidated,
+) {
   if (tracker.client !== tracking.current) return sendTrackingMessage(server, tracker, keys);
   tracking.pending.push({ tracker, keys });
   // Keys that are evicted before the command runs.
-  const isBefore = tracking.changer === NOBODY && commandInHand().length === 0;
+  const isBefore = tracking.changer === NO_CLIENT && currentCommand().length === 0;
   if (isBefore) trackingHandlePendingKeyInvalidations(server, tracking);
 }
 
@@ -51,7 +57,7 @@ function tell(server: ServerState, tracking: TrackingSlice, tracker: Tracker, ke
 export function trackingInvalidateKeysOnFlush(server: ServerState): void {
   const { tracking } = server;
   if (tracking === null) return;
-  for (const tracker of tracking.trackers.values()) tell(server, tracking, tracker, null);
+  for (const tracker of tracking.trackers.values()) notifyTracker(server, tracking, tracker, null);
   tracking.table.clear();
   tracking.items = 0;
 }

@@ -9,7 +9,7 @@ import { keyPositions } from '../commandKeys.ts';
 import { hasFlag, runsScript, type Call, type CommandSpec } from '../CommandSpec.ts';
 import { isScriptClient } from '../scriptClient.ts';
 import type { ServerState } from '../ServerState.ts';
-import { NOBODY, type Tracker, type TrackingSlice } from './TrackingState.ts';
+import { NO_CLIENT, type Tracker, type TrackingSlice } from './TrackingState.ts';
 
 export type TrackingOptions = Pick<Tracker, 'redirect' | 'mode' | 'isNoLoop' | 'prefixes'>;
 
@@ -52,8 +52,8 @@ function createTracking(): TrackingSlice {
     items: 0,
     prefixes: new Map(),
     timeouts: 0,
-    current: NOBODY,
-    changer: NOBODY,
+    current: NO_CLIENT,
+    changer: NO_CLIENT,
     pending: [],
   };
 }

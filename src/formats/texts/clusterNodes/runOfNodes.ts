@@ -43,7 +43,7 @@ export function runOfNodes(
   const shards = new Map(masters.map((master, shard) => [master, shard]));
   /** Number of nodes assigned to each shard so far. */
   const counts = masters.map(() => 0);
-  const places = placesOf(members);
+  const places = addressesOf(members);
   const ips = [...new Set(places.map(({ ip }) => ip))];
   const hosts = new Map(ips.map((ip, host) => [ip, host]));
   const processes = members.map((one, index): ProcessSetup => {
@@ -51,7 +51,7 @@ export function runOfNodes(
     const shard = shards.get(master ?? one) as number;
     const place = counts[shard] as number;
     counts[shard] = place + 1;
-    const { ip, port } = places[index] as Place;
+    const { ip, port } = places[index] as NodeAddress;
     const config = configOf(one, port);
     return {
       kind: 'server',
@@ -68,7 +68,7 @@ export function runOfNodes(
       },
     };
   });
-  const deeds = deedsOf(lines, members);
+  const deeds = inputsOf(lines, members);
   const isAnyDead = deeds.some(({ type }) => type === 'node.kill');
   return {
     setup: {
@@ -124,7 +124,7 @@ function nameOf(shard: number, place: number): string {
   return place === 0 ? shardLetter(shard) : `${shardLetter(shard)}/${place}`;
 }
 
-interface Place {
+interface NodeAddress {
   readonly ip: string;
   readonly port: number;
 }
@@ -133,7 +133,7 @@ interface Place {
  * Returns an unused address from the documentation range or, when that runs out, from the
  * benchmarking range (RFC 2544).
  */
-function nowhere(index: number): string {
+function unusedAddress(index: number): string {
   return index < 254
     ? `192.0.2.${index + 1}`
     : `198.18.${Math.floor(index / 250)}.${(index % 250) + 1}`;
@@ -143,12 +143,12 @@ function nowhere(index: number): string {
  * Returns each node's address. A node whose address is unknown or was reused by another node gets a
  * substitute; it is down anyway.
  */
-function placesOf(members: readonly NodeLine[]): readonly Place[] {
+function addressesOf(members: readonly NodeLine[]): readonly NodeAddress[] {
   const taken = new Set<string>();
   return members.map(({ ip, port, flags }, index) => {
     const own = { ip: ip === '' ? '127.0.0.1' : ip, port };
     const isFree = port > 0 && !flags.has('noaddr') && !taken.has(`${own.ip}:${port}`);
-    const place = isFree ? own : { ip: nowhere(index), port: port || 6_379 };
+    const place = isFree ? own : { ip: unusedAddress(index), port: port || 6_379 };
     taken.add(`${place.ip}:${place.port}`);
     return place;
   });
@@ -176,7 +176,7 @@ function offsetOf({ offset = 0 }: NodeLine): { readonly offset?: number } {
 }
 
 /** Returns the inputs that bring the cluster into the state that these lines describe. */
-function deedsOf(lines: readonly NodeLine[], members: readonly NodeLine[]): readonly WorldInput[] {
+function inputsOf(lines: readonly NodeLine[], members: readonly NodeLine[]): readonly WorldInput[] {
   const asked = Math.max(
     0,
     members.findIndex(({ flags }) => flags.has('myself')),

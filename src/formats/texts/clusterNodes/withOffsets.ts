@@ -6,7 +6,7 @@ import { OFFSET_MAX } from '../../../protocol/limits.ts';
 import type { NodeLine } from './NodeLine.ts';
 
 /** A replication offset from INFO, and the address of the master that it belongs to. */
-export interface ToldStream {
+export interface ReportedOffset {
   readonly offset: number;
   /** Null if the master is the queried node itself. */
   readonly ip: string | null;
@@ -24,7 +24,7 @@ export function readOffset(text: unknown): { readonly offset?: number } {
 export function withOffsets(
   nodes: readonly NodeLine[],
   former: readonly NodeLine[],
-  stream: ToldStream | null,
+  stream: ReportedOffset | null,
 ): readonly NodeLine[] {
   const known = new Map(former.map(({ id, offset }) => [id, offset]));
   return nodes.map((node) => {
@@ -34,7 +34,7 @@ export function withOffsets(
   });
 }
 
-function isMasterOf({ master, flags, ip, port }: NodeLine, stream: ToldStream): boolean {
+function isMasterOf({ master, flags, ip, port }: NodeLine, stream: ReportedOffset): boolean {
   const isThere = stream.ip === null ? flags.has('myself') : ip === stream.ip;
   return master === null && isThere && (stream.port === 0 || port === stream.port);
 }

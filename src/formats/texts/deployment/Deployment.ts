@@ -4,7 +4,7 @@ import type { SourceLine } from '../InputText.ts';
 import { isRedisConf } from '../isRedisConf.ts';
 import type { Counts } from '../TextReading.ts';
 import { chartOf } from './chartOf.ts';
-import { wholeOf } from './wholeOf.ts';
+import { parseCount } from './parseCount.ts';
 import { serverCommandsIn, type ServerCommand } from './ServerCommand.ts';
 
 type Entries = Readonly<Record<string, unknown>>;
@@ -89,5 +89,5 @@ function wordsOf(command: unknown): readonly string[] {
 /** Returns the instance count of a Deployment, a StatefulSet or a Compose service. */
 function copiesOf({ replicas, scale, deploy }: Entries): number {
   const told = replicas ?? scale ?? (isEntries(deploy) && deploy['replicas']);
-  return Math.max(1, wholeOf(told) ?? 1);
+  return Math.max(1, parseCount(told) ?? 1);
 }

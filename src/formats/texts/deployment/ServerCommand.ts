@@ -85,7 +85,7 @@ function isUnknown(words: readonly string[]): boolean {
   return words.some((word) => /\$[\w({]|\{\{/.test(word));
 }
 
-const USUAL_MASTERS = 3;
+const DEFAULT_MASTERS = 3;
 
 /** @param text the surrounding text, which may give the number of replicas per master */
 export function countServers(commands: readonly ServerCommand[], text: string): Counts | null {
@@ -97,9 +97,9 @@ export function countServers(commands: readonly ServerCommand[], text: string): 
   const total = count(servers);
   if (commands.some(has(/^cluster-enabled ["']?yes/i))) {
     const told = /--(?:cluster-)?replicas[ =](\d)/.exec(text)?.[1];
-    const replicas = Number(told ?? (total >= 2 * USUAL_MASTERS ? 1 : 0));
+    const replicas = Number(told ?? (total >= 2 * DEFAULT_MASTERS ? 1 : 0));
     const masters = Math.floor(total / (1 + replicas));
-    return { mode: 'cluster', ...(masters >= USUAL_MASTERS && { masters, replicas }) };
+    return { mode: 'cluster', ...(masters >= DEFAULT_MASTERS && { masters, replicas }) };
   }
   const followers = count(servers.filter(has(/^(?:replicaof|slaveof) /i)));
   const replicas = followers > 0 ? followers : total - 1;

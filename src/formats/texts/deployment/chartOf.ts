@@ -1,6 +1,6 @@
 /** Reads the values of Redis Helm charts, using the key names of Bitnami's charts. */
 import type { Counts } from '../TextReading.ts';
-import { wholeOf } from './wholeOf.ts';
+import { parseCount } from './parseCount.ts';
 
 type Entries = Readonly<Record<string, unknown>>;
 
@@ -24,14 +24,14 @@ const ADDRESS = '192.0.2.1 6379';
 
 export function chartOf(values: Entries): Chart | null {
   const cluster = entriesOf(values['cluster']);
-  const nodes = wholeOf(cluster?.['nodes']);
+  const nodes = parseCount(cluster?.['nodes']);
   if (nodes !== null) {
-    const replicas = wholeOf(cluster?.['replicas']) ?? 1;
+    const replicas = parseCount(cluster?.['replicas']) ?? 1;
     const masters = Math.floor(nodes / (1 + replicas));
     return { counts: { mode: 'cluster', masters, replicas }, lines: [] };
   }
   const sentinel = entriesOf(values['sentinel']);
-  const replicas = wholeOf(entriesOf(values['replica'])?.['replicaCount']);
+  const replicas = parseCount(entriesOf(values['replica'])?.['replicaCount']);
   const counted = replicas === null ? {} : { replicas };
   if (sentinel?.['enabled'] !== true) {
     return replicas === null ? null : { counts: { mode: 'replication', ...counted }, lines: [] };
@@ -39,10 +39,10 @@ export function chartOf(values: Entries): Chart | null {
   const { masterSet } = sentinel;
   const name = typeof masterSet === 'string' ? masterSet : 'mymaster';
   const options = Object.entries(SENTINEL_VALUES).flatMap(([key, option]) => {
-    const value = wholeOf(sentinel[key]);
+    const value = parseCount(sentinel[key]);
     return value === null ? [] : [`sentinel ${option} ${name} ${value}`];
   });
-  const quorum = wholeOf(sentinel['quorum']) ?? 2;
+  const quorum = parseCount(sentinel['quorum']) ?? 2;
   return {
     counts: { mode: 'sentinel', ...counted },
     lines: [`sentinel monitor ${name} ${ADDRESS} ${quorum}`, ...options],

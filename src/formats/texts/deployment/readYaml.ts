@@ -31,7 +31,7 @@ export async function readYaml(
   const places = new Map<string, number>();
   const found = new Deployment(places);
   for (const document of 'empty' in documents ? [] : documents) {
-    placeTexts(document, (value, offset, isBlock) => {
+    locateStrings(document, (value, offset, isBlock) => {
       const { line } = counter.linePos(offset);
       if (!places.has(value)) places.set(value, from - 1 + line + (isBlock ? 1 : 0));
     });
@@ -44,7 +44,7 @@ export async function readYaml(
 }
 
 /** Reports the position of each string. A block scalar starts on the line after its header. */
-function placeTexts(
+function locateStrings(
   document: Document,
   place: (value: string, offset: number, isBlock: boolean) => void,
 ): void {

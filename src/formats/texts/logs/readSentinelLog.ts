@@ -7,7 +7,7 @@
 import type { InputText } from '../InputText.ts';
 import { readConfLines } from '../readConf.ts';
 import type { Fact, Findings } from '../TextReading.ts';
-import { WatchedMaster } from './WatchedMaster.ts';
+import { LoggedMaster } from './LoggedMaster.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
 const EVENT = / [#*] ([+-][a-z-]+) (.*)$/;
@@ -29,9 +29,9 @@ export async function readSentinelLog(
   { lines }: InputText,
   knowledge: ServerKnowledge,
 ): Promise<Findings | null> {
-  const masters = new Map<string, WatchedMaster>();
-  const masterOf = (name: string): WatchedMaster => {
-    const master = masters.get(name) ?? new WatchedMaster(name);
+  const masters = new Map<string, LoggedMaster>();
+  const masterOf = (name: string): LoggedMaster => {
+    const master = masters.get(name) ?? new LoggedMaster(name);
     masters.set(name, master);
     return master;
   };

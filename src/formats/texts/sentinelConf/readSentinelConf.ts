@@ -10,9 +10,9 @@ import type { FileMaster, SentinelFile } from './SentinelFile.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
 /** Options that give one Sentinel's own address. The run assigns each Sentinel's address itself. */
-const OF_ONE: ReadonlySet<string> = new Set(['announce-ip', 'announce-port']);
+const ANNOUNCE_OPTIONS: ReadonlySet<string> = new Set(['announce-ip', 'announce-port']);
 
-interface Judged {
+interface CheckedLine {
   readonly line: FileLine;
   readonly verdict: ConfDirective;
 }
@@ -28,7 +28,7 @@ export async function readSentinelConf(
   );
   const verdicts = await knowledge.checkDirectives(lines.map((line) => asked(line, hasNames)));
   const seen = new Set<string>();
-  const judged = lines.flatMap((line, at): Judged[] => {
+  const judged = lines.flatMap((line, at): CheckedLine[] => {
     const verdict = verdicts[at];
     return verdict === undefined ? [] : [{ line, verdict: judge(line, verdict, seen) }];
   });
@@ -61,10 +61,10 @@ function judge(line: FileLine, verdict: DirectiveVerdict, seen: Set<string>): Co
   const { name, value, words } = line;
   if (words === null) return { name, kind: 'wrong', reason: QUOTES, line: line.line };
   const [option = ''] = words;
-  const twice = verdict.kind === 'taken' ? sayTwice(words, seen) : null;
+  const twice = verdict.kind === 'taken' ? duplicateError(words, seen) : null;
   if (twice !== null) return { name, kind: 'wrong', reason: twice, line: line.line };
   if (verdict.kind !== 'taken') return { ...verdict, name, line: line.line };
-  const kind = OF_ONE.has(option) ? 'own' : 'taken';
+  const kind = ANNOUNCE_OPTIONS.has(option) ? 'own' : 'taken';
   return { name, kind, value, line: line.line };
 }
 
@@ -72,7 +72,10 @@ function judge(line: FileLine, verdict: DirectiveVerdict, seen: Set<string>): Co
  * Returns Redis's error for a duplicate instance. For other repeated lines, the last one wins.
  * Source: sentinelCheckCreateInstanceErrors.
  */
-function sayTwice([option, master, ...rest]: readonly string[], seen: Set<string>): string | null {
+function duplicateError(
+  [option, master, ...rest]: readonly string[],
+  seen: Set<string>,
+): string | null {
   const [key, reason] =
     option === 'monitor'
       ? [master, 'Duplicate master name.']
@@ -88,11 +91,11 @@ function sayTwice([option, master, ...rest]: readonly string[], seen: Set<string
   return null;
 }
 
-function fileOf(taken: readonly Judged[], server: ConfFile['config']): SentinelFile {
+function fileOf(taken: readonly CheckedLine[], server: ConfFile['config']): SentinelFile {
   const lines = taken.flatMap(({ line: { name, value, words } }): TakenLine[] =>
     words === null ? [] : [{ name, value, words }],
   );
-  const own = lines.filter(({ words }) => isOfNobody(words) && words[0] !== 'myid');
+  const own = lines.filter(({ words }) => isGlobalOption(words) && words[0] !== 'myid');
   return {
     id: lines.find(({ words }) => words[0] === 'myid')?.value ?? null,
     own: { ...server, ...Object.fromEntries(own.map(({ name, value }) => [name, value])) },
@@ -107,7 +110,7 @@ interface TakenLine {
 }
 
 /** Whether a line is about the Sentinel itself. Such lines have one argument after the option. */
-function isOfNobody({ length }: readonly string[]): boolean {
+function isGlobalOption({ length }: readonly string[]): boolean {
   return length === 2;
 }
 
@@ -115,7 +118,7 @@ function masterOf(
   [, name = '', ip = '', port = '', quorum = '']: readonly string[],
   lines: readonly TakenLine[],
 ): FileMaster {
-  const about = lines.filter(({ words }) => words[1] === name && !isOfNobody(words));
+  const about = lines.filter(({ words }) => words[1] === name && !isGlobalOption(words));
   const of = (option: string) => about.flatMap(({ words }) => (words[0] === option ? [words] : []));
   const options = about.filter(
     ({ words }) => !['monitor', 'known-replica', 'known-sentinel'].includes(words[0] ?? ''),

@@ -37,9 +37,12 @@ export function runOfFile(counted: CountedSetup, file: SentinelFile): FileRun {
   const shards = places.size;
   const addressOf = (node: number, told: string): string =>
     `${isNamed(told) ? hostnameOf(nodes[node]?.name ?? '') : hostIp(node)} ${FIRST_PORT + node}`;
-  const watched = file.masters.map((master): Watched => {
+  const watched = file.masters.map((master): MonitoredMaster => {
     const at = places.get(master.address) ?? 0;
-    const known = master.replicas.length > 0 ? master.replicas : unmet(topology.replicasPerMaster);
+    const known =
+      master.replicas.length > 0
+        ? master.replicas
+        : undiscoveredReplicas(topology.replicasPerMaster);
     const replicas = known.map((address, place) => {
       const former = places.get(address);
       if (former !== undefined) return former;
@@ -72,7 +75,7 @@ export function runOfFile(counted: CountedSetup, file: SentinelFile): FileRun {
   };
 }
 
-interface Watched {
+interface MonitoredMaster {
   readonly master: FileMaster;
   /** The simulated addresses of the master and its replicas. */
   readonly address: string;
@@ -90,7 +93,7 @@ function isNamed(address: string): boolean {
 }
 
 /** Replicas that the Sentinel had not discovered have no address in the file. */
-function unmet(count: number): readonly string[] {
+function undiscoveredReplicas(count: number): readonly string[] {
   return Array.from({ length: count }, () => '');
 }
 
@@ -100,7 +103,7 @@ function unmet(count: number): readonly string[] {
  */
 function sentinelsOf(
   { id, own, masters }: SentinelFile,
-  watched: readonly Watched[],
+  watched: readonly MonitoredMaster[],
   first: number,
   count: number,
 ): readonly ProcessSetup[] {
@@ -130,7 +133,11 @@ function sentinelsOf(
  * Returns a Sentinel's directives for one simulated master. The Sentinels discover each other on
  * their own.
  */
-function linesOf({ master, address, replicas }: Watched): readonly (readonly [string, string])[] {
+function linesOf({
+  master,
+  address,
+  replicas,
+}: MonitoredMaster): readonly (readonly [string, string])[] {
   const { name, quorum, options } = master;
   return [
     [`sentinel monitor ${name}`, `${address} ${quorum}`],

@@ -8,7 +8,7 @@
  */
 import type { RequestName, ToHost, ToPage } from '../../../protocol/messages.ts';
 import type { Opening, EventMessage } from '../../../protocol/Opening.ts';
-import type { WallPort } from '../WorkerLink.ts';
+import type { WorkerPort } from '../WorkerLink.ts';
 import { Playback } from './Playback.ts';
 
 /**
@@ -21,7 +21,7 @@ const CATCH_UP = -1;
 const PLAY = -2;
 
 /** Read-only requests, which can be queued while the recording continues to play. */
-const QUESTIONS: ReadonlySet<RequestName> = new Set([
+const READ_ONLY_REQUESTS: ReadonlySet<RequestName> = new Set([
   'run.ahead',
   'run.file',
   'run.hash',
@@ -37,10 +37,10 @@ const QUESTIONS: ReadonlySet<RequestName> = new Set([
 
 type Request = Exclude<ToHost, { readonly name: 'frame.return' }>;
 
-export class OpeningPort implements WallPort {
-  onmessage: WallPort['onmessage'] = null;
-  onerror: WallPort['onerror'] = null;
-  readonly #worker: WallPort;
+export class OpeningPort implements WorkerPort {
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
+  readonly #worker: WorkerPort;
   /** The recording. Null until it has loaded, and again after the worker has taken over. */
   #opening: Opening | null = null;
   /** Null until the page opens the recorded run. */
@@ -60,7 +60,7 @@ export class OpeningPort implements WallPort {
   /** Events that the engine sent while catching up. */
   #early: EventMessage[] = [];
 
-  constructor(worker: WallPort, opening: Promise<Opening | null>) {
+  constructor(worker: WorkerPort, opening: Promise<Opening | null>) {
     this.#worker = worker;
     worker.onmessage = ({ data }) => this.#hear(data);
     worker.onerror = (event) => {
@@ -113,7 +113,7 @@ export class OpeningPort implements WallPort {
       return;
     }
     this.#waiting.push(message);
-    if (QUESTIONS.has(message.name)) return;
+    if (READ_ONLY_REQUESTS.has(message.name)) return;
     playback.stop();
     if (this.#hasArrived) this.#catchUp();
   }

@@ -1,15 +1,15 @@
-import type { SpokenCamp } from '../../../charts/beliefs/layoutAreas.ts';
+import type { DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
 import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
-import { sayGroup } from '../sayGroup.ts';
+import { describeGroup } from '../describeGroup.ts';
 import type { Disagreement } from './disagreement.ts';
 import { drawAreas } from './drawAreas.ts';
 
 interface CampAreaProps {
   readonly now: Disagreement;
   /** A single node's row. If absent, all camps are drawn below their subjects' labels. */
-  readonly row?: SpokenCamp;
+  readonly row?: DescribedCamp;
   readonly className: string | undefined;
 }
 
@@ -18,7 +18,7 @@ interface CampAreaProps {
  */
 export function CampArea({ now, row, className }: CampAreaProps) {
   const t = useT();
-  const labels = row ? [] : now.bands.map((band) => sayGroup(t, now.crowd, band));
+  const labels = row ? [] : now.bands.map((band) => describeGroup(t, now.crowd, band));
   return (
     <LiveCanvas
       className={className}

@@ -1,18 +1,18 @@
-import type { SpokenCamp } from '../../../charts/beliefs/layoutAreas.ts';
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
-import { formatWhole } from '../../../charts/formatQuantity.ts';
+import type { DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
+import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
 import { selectNode } from '../../../store/selection.ts';
 import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
-import { sayNodes } from '../sayGroup.ts';
+import { describeNodes } from '../describeGroup.ts';
 import styles from './CrowdBeliefs.module.css';
 import { drawSwatch } from './drawAreas.ts';
-import { sayStatement } from './sayStatement.ts';
+import { formatStatement } from './formatStatement.ts';
 
 interface StatementsProps {
-  readonly crowd: Crowd;
-  readonly camp: SpokenCamp;
+  readonly crowd: LargeCluster;
+  readonly camp: DescribedCamp;
   /** Opens the camp's per-node rows. */
   readonly onOpen: () => void;
   readonly isOpen?: boolean;
@@ -26,8 +26,8 @@ export function Statements({ crowd, camp, onOpen, isOpen }: StatementsProps) {
   const count = camp.nodes.length;
   const who =
     count <= NAMES_MAX
-      ? sayNodes(t, crowd, camp.nodes)
-      : t('proof.nodes', { count: formatWhole(count) });
+      ? describeNodes(t, crowd, camp.nodes)
+      : t('proof.nodes', { count: formatInteger(count) });
   const isContent = camp.statements.length === 0;
   return (
     <div className={styles.camp}>
@@ -45,7 +45,7 @@ export function Statements({ crowd, camp, onOpen, isOpen }: StatementsProps) {
           {camp.statements.map((statement) => {
             const { verdict, scope, subjects } = statement;
             const isNamed = scope === 'named';
-            const text = sayStatement(t, crowd, statement);
+            const text = formatStatement(t, crowd, statement);
             return (
               <li key={`${verdict}/${isNamed ? subjects[0] : ''}`}>
                 <LiveCanvas

@@ -8,24 +8,24 @@ import { createStore } from 'zustand/vanilla';
 import type { Beliefs } from '../../../base/Beliefs.ts';
 import { isObserving } from '../../../charts/beliefs/beliefMatrix.ts';
 import { campsOf, type Camp } from '../../../charts/beliefs/campsOf.ts';
-import { orderBands, type SpokenCamp } from '../../../charts/beliefs/layoutAreas.ts';
+import { orderBands, type DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
 import { statementsOf } from '../../../charts/beliefs/statementsOf.ts';
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { sidesOf } from '../../../charts/crowd/sidesOf.ts';
 import { NodeField, type FrameView } from '../../../protocol/Frame.ts';
 import type { LinkFault } from '../../../protocol/WorldInput.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
-import { want } from '../../../store/link/wants.ts';
+import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { runStore } from '../../../store/run.ts';
 import { crowdNow } from '../crowdNow.ts';
 
 export interface Disagreement {
-  readonly crowd: Crowd;
+  readonly crowd: LargeCluster;
   readonly faults: readonly LinkFault[];
   readonly beliefs: Beliefs;
   /** The running nodes. */
   readonly observers: readonly number[];
-  readonly camps: readonly SpokenCamp[];
+  readonly camps: readonly DescribedCamp[];
   /** The subjects from left to right, grouped by partition side and then by site. */
   readonly bands: readonly (readonly number[])[];
   /** Unique to each sample. */
@@ -40,7 +40,7 @@ let version = 0;
 
 /** Returns null until a frame with beliefs has arrived for this run. */
 export function useDisagreement(): Disagreement | null {
-  useEffect(() => want({ beliefs: true }), []);
+  useEffect(() => subscribeToSections({ beliefs: true }), []);
   useEffect(() => onFrame((frame, timeMs) => sample(frame, timeMs)), []);
   return useStore(store, ({ now }) => now);
 }
@@ -66,7 +66,7 @@ function sample(frame: FrameView | null, timeMs: number): void {
 }
 
 export function disagreementOf(
-  crowd: Crowd,
+  crowd: LargeCluster,
   faults: readonly LinkFault[],
   beliefs: Beliefs,
   observers: readonly number[],
@@ -85,7 +85,7 @@ export function disagreementOf(
   return { crowd, faults, beliefs, observers, camps, bands, version: ++version };
 }
 
-export function spoken(camp: Camp, crowd: Crowd): SpokenCamp {
+export function spoken(camp: Camp, crowd: LargeCluster): DescribedCamp {
   return { ...camp, statements: statementsOf(camp, crowd) };
 }
 

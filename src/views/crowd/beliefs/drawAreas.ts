@@ -3,7 +3,7 @@
  * for a single node.
  */
 import type { Verdict } from '../../../charts/beliefs/campsOf.ts';
-import { layoutAreas, type SpokenCamp } from '../../../charts/beliefs/layoutAreas.ts';
+import { layoutAreas, type DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
 import type { Surface } from '../../../ui/LiveCanvas.tsx';
 import { patternFill } from '../../../ui/patternFill.ts';
 
@@ -24,7 +24,7 @@ function verdictFill(
 export function drawAreas(
   surface: Surface,
   bands: readonly (readonly number[])[],
-  camps: readonly SpokenCamp[],
+  camps: readonly DescribedCamp[],
   labels: readonly string[],
 ): void {
   const { context: c, palette, width } = surface;

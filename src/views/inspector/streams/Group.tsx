@@ -1,4 +1,4 @@
-import { formatWhole } from '../../../charts/formatQuantity.ts';
+import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { ConsumerView, GroupView, PendingView } from '../../../protocol/QueueView.ts';
@@ -64,7 +64,7 @@ function Progress({ group: { lag, pendingCount }, length }: GroupProps) {
         {parts.map(([part, count]) => (
           <li key={part}>
             <i data-part={part} />
-            <b>{count === null ? '?' : formatWhole(count)}</b>{' '}
+            <b>{count === null ? '?' : formatInteger(count)}</b>{' '}
             <Term word={t(`inspector.part_${part}`)} meaning={t(`inspector.hint_${part}`)} />
           </li>
         ))}
@@ -92,7 +92,7 @@ function Consumers({ consumers }: { readonly consumers: readonly ConsumerView[] 
             <th scope="row">
               <code>{shownBytes(name)}</code> {isWaiting && <small>{t('inspector.waits')}</small>}
             </th>
-            <td>{formatWhole(pendingCount)}</td>
+            <td>{formatInteger(pendingCount)}</td>
             <td>{idleText(idleMs)}</td>
           </tr>
         ))}
@@ -119,7 +119,7 @@ function Pending({ pending }: { readonly pending: readonly PendingView[] }) {
               <code>{id}</code>{' '}
               <small>{t('inspector.heldBy', { name: shownBytes(consumer) })}</small>
             </th>
-            <td>{formatWhole(deliveries)}</td>
+            <td>{formatInteger(deliveries)}</td>
             <td>{idleText(idleMs)}</td>
           </tr>
         ))}

@@ -1,4 +1,4 @@
-import { formatWhole } from '../../../charts/formatQuantity.ts';
+import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
 import styles from './StreamsTab.module.css';
 
@@ -14,6 +14,8 @@ export function More({ of, shown, command }: MoreProps) {
   const t = useT();
   if (of <= shown) return null;
   return (
-    <p className={styles.more}>{t('inspector.more', { more: formatWhole(of - shown), command })}</p>
+    <p className={styles.more}>
+      {t('inspector.more', { more: formatInteger(of - shown), command })}
+    </p>
   );
 }

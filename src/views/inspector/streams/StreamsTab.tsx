@@ -1,4 +1,4 @@
-import { formatBytes, formatWhole } from '../../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { EntryView, QueueView } from '../../../protocol/QueueView.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
@@ -44,7 +44,7 @@ function Queue({ queue }: { readonly queue: QueueView }) {
       </h3>
       <dl>
         <FactRow name={t('inspector.entries')}>
-          {formatWhole(length)} ({formatBytes(queue.memoryBytes)})
+          {formatInteger(length)} ({formatBytes(queue.memoryBytes)})
         </FactRow>
         <FactRow name="last-generated-id" hint={t('inspector.hintLastId')}>
           <code>{queue.lastId}</code>

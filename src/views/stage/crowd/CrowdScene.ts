@@ -3,26 +3,26 @@
  * status.
  */
 import type { CrowdView } from '../../../charts/crowd/camera.ts';
-import { tintOf, type Crowd } from '../../../charts/crowd/groupCrowd.ts';
-import type { Standing } from '../../../charts/crowd/Standing.ts';
-import type { NodeCard, RunSummary } from '../../../protocol/Summary.ts';
-import { keeper } from '../../crowd/crowdNow.ts';
+import { tintOf, type LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
+import type { ClusterStatus } from '../../../charts/crowd/ClusterStatus.ts';
+import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
+import { memoizeLast } from '../../crowd/crowdNow.ts';
 import type { Scene } from '../Scene.ts';
 
 export interface CrowdScene extends Scene {
   readonly layout: CrowdView;
-  readonly crowd: Crowd;
-  readonly standing: Standing;
+  readonly crowd: LargeCluster;
+  readonly standing: ClusterStatus;
 }
 
-const keepCards = keeper<readonly NodeCard[]>();
-const keepSummaries = keeper<readonly [RunSummary, RunSummary]>();
+const keepCards = memoizeLast<readonly NodeSummary[]>();
+const keepSummaries = memoizeLast<readonly [RunSummary, RunSummary]>();
 
 /**
  * Returns a summary that gives the full node symbols the large cluster's colours, and controls
  * whether clients are drawn.
  */
-export function tinted(crowd: Crowd, summary: RunSummary, hasClients: boolean): RunSummary {
+export function tinted(crowd: LargeCluster, summary: RunSummary, hasClients: boolean): RunSummary {
   const nodes = keepCards([crowd], () =>
     crowd.cards.map((card) => ({ ...card, shard: tintOf(crowd, card.index) })),
   );

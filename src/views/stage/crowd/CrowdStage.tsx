@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { viewOf } from '../../../charts/crowd/camera.ts';
 import { layoutCrowd } from '../../../charts/crowd/crowdLayout.ts';
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
-import { WORD_SCALES } from '../../../charts/stage/forRoom.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
+import { TEXT_SCALES } from '../../../charts/stage/forPresentation.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
-import { want } from '../../../store/link/wants.ts';
+import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useRun } from '../../../store/run.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { useCrowd } from '../../crowd/crowdNow.ts';
@@ -15,7 +15,7 @@ import { StageTip } from '../StageTip.tsx';
 import stage from '../StageView.module.css';
 import { useStageCanvas } from '../useStageCanvas.ts';
 import type { StageTipAt } from '../useStagePointer.ts';
-import { CrowdHands, menuTargetAt } from './CrowdHands.ts';
+import { CrowdGestures, menuTargetAt } from './CrowdGestures.ts';
 import { crowdPainter } from './crowdPainter.ts';
 import styles from './CrowdStage.module.css';
 import { ExceptionButtons } from './ExceptionButtons.tsx';
@@ -36,14 +36,14 @@ export function CrowdStage() {
   return crowd && <CrowdField key={generation} crowd={crowd} />;
 }
 
-function CrowdField({ crowd }: { readonly crowd: Crowd }) {
+function CrowdField({ crowd }: { readonly crowd: LargeCluster }) {
   const t = useT();
   const field = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(field);
   const layout = useMemo(() => layoutCrowd(crowd, width, height), [crowd, width, height]);
   const [camera, move] = useCamera(layout, field);
-  const wordScale = useLayout(({ isPresenting }) => (isPresenting ? WORD_SCALES.room : 1));
+  const wordScale = useLayout(({ isPresenting }) => (isPresenting ? TEXT_SCALES.room : 1));
   const view = useMemo(
     () => ({ ...viewOf(layout, camera), wordScale }),
     [layout, camera, wordScale],
@@ -53,13 +53,13 @@ function CrowdField({ crowd }: { readonly crowd: Crowd }) {
   // Dots need only the node fields of a frame.
   const isEye = useLayout(({ seenBy }) => seenBy >= 0);
   useEffect(
-    () => want({ slots: isEye, beliefs: isEye, packets: view.isNear }),
+    () => subscribeToSections({ slots: isEye, beliefs: isEye, packets: view.isNear }),
     [isEye, view.isNear],
   );
   const isDrawingWall = useLayout((state) => state.isDrawingWall);
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
   const [tip, showTip] = useState<StageTipAt | null>(null);
-  const [hands] = useState(() => new CrowdHands());
+  const [hands] = useState(() => new CrowdGestures());
   const ground = { layout, view, pen, move, showTip };
 
   return (

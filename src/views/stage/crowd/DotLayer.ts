@@ -1,5 +1,5 @@
 import type { CrowdScene } from './CrowdScene.ts';
-import { drawDots, isLoud, lookNumber } from './drawDots.ts';
+import { drawDots, isLoud, styleKey } from './drawDots.ts';
 
 type Surface = Pick<OffscreenCanvas, 'getContext'>;
 
@@ -29,7 +29,7 @@ export class DotLayer {
     if (context === null) return drawDots(scene, inView);
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     const changed = inView.filter(({ index, x, y }) => {
-      const [former, look] = [looks[index], lookNumber(scene, index)];
+      const [former, look] = [looks[index], styleKey(scene, index)];
       if (former !== undefined && former !== look)
         context.clearRect(x - pitch / 2, y - pitch / 2, pitch, pitch);
       looks[index] = look;

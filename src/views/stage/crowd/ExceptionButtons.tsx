@@ -4,8 +4,8 @@ import { exceptionsOf, nextException } from '../../../charts/crowd/exceptions.ts
 import { neighbour } from '../../../charts/stage/stagePick.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useSelection } from '../../../store/selection.ts';
-import { useStanding } from '../../crowd/crowdNow.ts';
-import { sayMark } from '../../crowd/sayMark.ts';
+import { useClusterStatus } from '../../crowd/crowdNow.ts';
+import { describeMark } from '../../crowd/describeMark.ts';
 import { DIRECTIONS, NodeButton } from '../NodeButtons.tsx';
 import styles from '../NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
@@ -19,7 +19,7 @@ const LISTED_MAX = 20;
  */
 export function ExceptionButtons({ view }: { readonly view: CrowdView }) {
   const t = useT();
-  const standing = useStanding();
+  const standing = useClusterStatus();
   const selected = useSelection((selection) => selection.node);
   const exceptions = standing === null ? [] : exceptionsOf(standing);
   const current = selected ?? exceptions[0] ?? 0;
@@ -47,7 +47,7 @@ export function ExceptionButtons({ view }: { readonly view: CrowdView }) {
             key={place.index}
             place={place}
             isCurrent={place.index === current}
-            note={standing === null ? '' : sayMark(t, standing, place.index)}
+            note={standing === null ? '' : describeMark(t, standing, place.index)}
             onKeyDown={onKeyDown}
           />
         ))}

@@ -1,4 +1,4 @@
-import { hasShardColours, type Crowd } from '../../../charts/crowd/groupCrowd.ts';
+import { hasShardColours, type LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
 import styles from './Legend.module.css';
@@ -9,7 +9,7 @@ const BELIEFS = ['owner', 'fine', 'pfail', 'fail'] as const;
 const RARE: readonly string[] = ['out', 'replaced', 'candidate', 'fine'];
 
 interface LegendProps {
-  readonly crowd: Crowd;
+  readonly crowd: LargeCluster;
   /**
    * Whether nodes are drawn as full symbols. The legend keeps its size either way, because this
    * flag depends on the available space.

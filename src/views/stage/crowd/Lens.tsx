@@ -1,18 +1,18 @@
 import { useMemo, useRef, type MouseEvent } from 'react';
 import { nearestNode } from '../../../charts/crowd/exceptions.ts';
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { layoutLens, membersOf, type LensCast } from '../../../charts/crowd/lensLayout.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useSize } from '../../../ui/useSize.ts';
-import { useStanding } from '../../crowd/crowdNow.ts';
+import { useClusterStatus } from '../../crowd/crowdNow.ts';
 import { useStageCanvas } from '../useStageCanvas.ts';
 import { pointOf } from '../useStagePointer.ts';
 import { chooseNode } from './chooseNode.ts';
 import styles from './CrowdStage.module.css';
 import { lensPainter } from './lensPainter.ts';
-import { sayGroup, sayShard } from './lensWords.ts';
+import { sayGroup, describeShard } from './lensWords.ts';
 import { useRun } from '../../../store/run.ts';
 import { currentFailover } from '../../../analysis/story/currentFailover.ts';
 
@@ -20,9 +20,9 @@ import { currentFailover } from '../../../analysis/story/currentFailover.ts';
  * Shows the selected node's shard, or else the latest failover's shard, with full node symbols and
  * a description of its status.
  */
-export function Lens({ crowd }: { readonly crowd: Crowd }) {
+export function Lens({ crowd }: { readonly crowd: LargeCluster }) {
   const t = useT();
-  const standing = useStanding();
+  const standing = useClusterStatus();
   const group = useSelection((selection) => selection.group);
   const isGod = useLayout(({ seenBy }) => seenBy < 0);
   const failed = useRun(({ summary }) => currentFailover(summary?.failovers ?? [])?.master);
@@ -32,7 +32,7 @@ export function Lens({ crowd }: { readonly crowd: Crowd }) {
   const members = membersOf(crowd, standing, selected);
   const isOneShard = group.every((node) => members.includes(node));
   const { head, why, isRed } = isOneShard
-    ? sayShard(t, crowd, standing, selected)
+    ? describeShard(t, crowd, standing, selected)
     : sayGroup(t, crowd, group);
   const cutOff = members.filter((node) => standing.cutOff[node] === 1);
   return (
@@ -54,7 +54,7 @@ export function Lens({ crowd }: { readonly crowd: Crowd }) {
 }
 
 interface LensCanvasProps {
-  readonly crowd: Crowd;
+  readonly crowd: LargeCluster;
   /** A serialized `LensCast`, so that an unchanged status does not trigger a new layout. */
   readonly cast: string;
   readonly isRed: boolean;

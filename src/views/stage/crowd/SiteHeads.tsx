@@ -1,11 +1,11 @@
 import type { CrowdView } from '../../../charts/crowd/camera.ts';
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { useRun } from '../../../store/run.ts';
 import { selectGroup, useSelection } from '../../../store/selection.ts';
-import { useStanding } from '../../crowd/crowdNow.ts';
-import { saySite, siteOfGroup } from '../../crowd/saySite.ts';
+import { useClusterStatus } from '../../crowd/crowdNow.ts';
+import { describeSite, siteOfGroup } from '../../crowd/describeSite.ts';
 import { siteName } from '../../crowd/siteName.ts';
 import styles from './CrowdStage.module.css';
 
@@ -13,9 +13,15 @@ import styles from './CrowdStage.module.css';
 const WIDTH_MIN_PX = 24;
 
 /** Shows each site's name and status above it. A click selects all of its nodes. */
-export function SiteHeads({ crowd, view }: { readonly crowd: Crowd; readonly view: CrowdView }) {
+export function SiteHeads({
+  crowd,
+  view,
+}: {
+  readonly crowd: LargeCluster;
+  readonly view: CrowdView;
+}) {
   const t = useT();
-  const standing = useStanding();
+  const standing = useClusterStatus();
   const chosen = useSelection(({ group }) => siteOfGroup(crowd, group));
   const isGod = useLayout(({ seenBy }) => seenBy < 0);
   const faults = useRun(({ summary }) => summary?.faults) ?? [];
@@ -28,7 +34,7 @@ export function SiteHeads({ crowd, view }: { readonly crowd: Crowd; readonly vie
         const left = Math.max(0, view.columns[site.index]?.left ?? 0);
         const width = Math.min(view.width, view.columns[site.index]?.right ?? 0) - left;
         if (width < WIDTH_MIN_PX) return null;
-        const note = standing && isGod ? saySite(t, site, standing, { faults, second }) : null;
+        const note = standing && isGod ? describeSite(t, site, standing, { faults, second }) : null;
         return (
           <button
             key={site.index}

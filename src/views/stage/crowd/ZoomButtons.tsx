@@ -3,7 +3,7 @@ import { WHOLE, zoomAt, zoomMax, type Camera } from '../../../charts/crowd/camer
 import { useT } from '../../../i18n/useT.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
-import type { Ground } from './CrowdHands.ts';
+import type { GestureContext } from './CrowdGestures.ts';
 import styles from './CrowdStage.module.css';
 
 const STEP = 2;
@@ -13,7 +13,7 @@ export function ZoomButtons({
   ground,
   camera,
 }: {
-  readonly ground: Ground;
+  readonly ground: GestureContext;
   readonly camera: Camera;
 }) {
   const t = useT();

@@ -1,9 +1,9 @@
 import type { CrowdView } from '../../../charts/crowd/camera.ts';
-import { layoutCrowdWalls } from '../../../charts/crowd/crowdWalls.ts';
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
+import { layoutLargePartitionLines } from '../../../charts/crowd/largePartitionLines.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { selectionStore } from '../../../store/selection.ts';
-import { keeper, standingNow } from '../../crowd/crowdNow.ts';
-import type { DrawnWall, Scene } from '../Scene.ts';
+import { memoizeLast, clusterStatusNow } from '../../crowd/crowdNow.ts';
+import type { DrawnPartition, Scene } from '../Scene.ts';
 import type { StagePainter } from '../useStageCanvas.ts';
 import { DotLayer } from './DotLayer.ts';
 import { drawCrowd } from './drawCrowd.ts';
@@ -26,19 +26,19 @@ function momentOf(scene: Scene, { isNear, inView, hasClients }: CrowdView): unkn
  * Draws a large cluster in this view. Dots are static, so they are redrawn only when one of them
  * changes.
  */
-export function crowdPainter(crowd: Crowd, layout: CrowdView): StagePainter {
-  const keepWalls = keeper<readonly DrawnWall[]>();
-  const keepPicture = keeper<void>();
+export function crowdPainter(crowd: LargeCluster, layout: CrowdView): StagePainter {
+  const keepWalls = memoizeLast<readonly DrawnPartition[]>();
+  const keepPicture = memoizeLast<void>();
   const dots = new DotLayer();
   return {
     wallsOf: (faults) =>
       keepWalls([faults], () =>
         faults.flatMap((fault) =>
-          layoutCrowdWalls(crowd, layout, fault).map((wall) => ({ fault, wall })),
+          layoutLargePartitionLines(crowd, layout, fault).map((wall) => ({ fault, wall })),
         ),
       ),
     draw: (scene) => {
-      const standing = standingNow();
+      const standing = clusterStatusNow();
       if (standing?.marks.length !== layout.places.length) return;
       const draw = (): void =>
         drawCrowd({ ...scene, layout, crowd, standing }, (all) => dots.draw(all, devicePixelRatio));

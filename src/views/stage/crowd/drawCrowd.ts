@@ -1,8 +1,8 @@
 /** Draws a large cluster, from the bottom layer to the top. */
 import { tintOf } from '../../../charts/crowd/groupCrowd.ts';
-import { NodeMark } from '../../../charts/crowd/Standing.ts';
+import { NodeMark } from '../../../charts/crowd/ClusterStatus.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
-import { ringWidth, type NodePlace } from '../../../charts/stage/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField } from '../../../protocol/Frame.ts';
 import { drawBeatWords, drawMessages } from '../drawBeat.ts';
 import { drawClients } from '../drawClients.ts';
@@ -11,8 +11,8 @@ import { drawNextPacket } from '../drawNextPacket.ts';
 import { drawNodes } from '../drawNodes.ts';
 import { drawPackets } from '../drawPackets.ts';
 import { drawReplication } from '../drawReplication.ts';
-import { drawWallPreview } from '../drawWallPreview.ts';
-import { drawHandles, drawStroke, drawWalls } from '../drawWalls.ts';
+import { drawPartitionPreview } from '../drawPartitionPreview.ts';
+import { drawHandles, drawStroke, drawPartitions } from '../drawPartitions.ts';
 import { field, type Scene } from '../Scene.ts';
 import { StageMotion } from '../StageMotion.ts';
 import { tinted, type CrowdScene } from './CrowdScene.ts';
@@ -20,7 +20,7 @@ import { dotRadius, drawDots, PALE } from './drawDots.ts';
 import { drawFlags } from './drawFlags.ts';
 import { drawAroundNodes, drawShortLabels, frameFor, withoutRed } from './drawNear.ts';
 
-const NOBODY: ReadonlySet<number> = new Set();
+const NO_NODES: ReadonlySet<number> = new Set();
 /** Beyond this many selected nodes, they get a shared background instead of individual frames. */
 const FRAMED_MAX = 12;
 /**
@@ -40,13 +40,13 @@ export function drawCrowd(
   c.lineCap = 'butt';
   c.lineJoin = 'round';
   if (!layout.isNear) drawSelection(scene);
-  drawWalls(scene);
+  drawPartitions(scene);
   if (layout.isNear) drawMarks(scene);
   else paintDots(scene);
   drawHandles({ ...scene, words: { ...scene.words, wall: wallWords(scene) } });
   drawFlags(scene);
   drawStroke(scene);
-  drawWallPreview(scene);
+  drawPartitionPreview(scene);
   c.globalAlpha = 1;
 }
 
@@ -63,7 +63,7 @@ function dimmedOf({
   layout,
   seenBy,
 }: CrowdScene): ReadonlySet<number> {
-  if (seenBy >= 0) return NOBODY;
+  if (seenBy >= 0) return NO_NODES;
   const nodes = layout.inView.map(({ index }) => index);
   return new Set(
     nodes.filter((node) =>
@@ -97,7 +97,7 @@ function drawMarks(whole: CrowdScene): void {
   const frame = frameFor(whole, layout, { hasClients, hasTies, hasBadNews: whole.beat !== null });
   const loud: Scene = { ...whole, layout, frame, summary };
   const scene = withoutRed(loud);
-  const isStuck = ({ index }: NodePlace): boolean =>
+  const isStuck = ({ index }: NodePosition): boolean =>
     whole.seenBy < 0 && standing.marks[index] === NodeMark.stuck;
   const stuck = layout.places.filter(isStuck);
   drawFlows(scene);
@@ -108,13 +108,13 @@ function drawMarks(whole: CrowdScene): void {
   if (whole.seenBy < 0) drawAwaited(whole);
   drawAroundNodes(scene);
   encircle(loud, stuck, palette.colour.failed, []);
-  const isReplaced = ({ index }: NodePlace): boolean =>
+  const isReplaced = ({ index }: NodePosition): boolean =>
     whole.seenBy < 0 && standing.marks[index] === NodeMark.replaced;
   encircle(loud, layout.places.filter(isReplaced), palette.colour['ink-2'], [3, 3]);
   drawPackets(loud);
   drawMessages(loud);
   // Callouts name the selected nodes when their discs are too small for a name.
-  drawShortLabels({ ...scene, motion: paleAsHollow(scene), selected: NOBODY, hovered: null });
+  drawShortLabels({ ...scene, motion: paleAsHollow(scene), selected: NO_NODES, hovered: null });
   if (whole.beat === null && hasClients) drawNextPacket({ ...loud, frame: whole.frame });
   drawBeatWords(loud);
 }
@@ -145,7 +145,7 @@ function drawAwaited(scene: CrowdScene): void {
 
 function encircle(
   { context: c }: Scene,
-  places: readonly NodePlace[],
+  places: readonly NodePosition[],
   colour: string,
   dashes: readonly number[],
 ): void {

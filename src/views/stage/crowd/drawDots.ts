@@ -3,17 +3,17 @@
  * a dozen draw calls.
  */
 import { tintOf } from '../../../charts/crowd/groupCrowd.ts';
-import { NodeMark, type Standing } from '../../../charts/crowd/Standing.ts';
+import { NodeMark, type ClusterStatus } from '../../../charts/crowd/ClusterStatus.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
-import type { NodePlace } from '../../../charts/stage/stageLayout.ts';
+import type { NodePosition } from '../../../charts/stage/stageLayout.ts';
 import { Belief, NodeField, ProcessState } from '../../../protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
-import { beliefOf, isSeenByOther } from '../eyes.ts';
-import { cross } from '../packetLook.ts';
+import { beliefOf, isSeenByOther } from '../pointOfView.ts';
+import { cross } from '../packetStyle.ts';
 import { field } from '../Scene.ts';
 import type { CrowdScene } from './CrowdScene.ts';
 
-interface Look {
+interface DotStyle {
   readonly shape: 'disc' | 'ring' | 'dashes' | 'cross' | 'square';
   /** Defaults to the node's hue. */
   readonly colour?: ColourName;
@@ -23,7 +23,7 @@ interface Look {
 }
 
 /** Dot styles in drawing order, with the most important on top. */
-const LOOKS = {
+const DOT_STYLES = {
   serves: { shape: 'disc' },
   pale: { shape: 'disc', isPale: true },
   copy: { shape: 'ring' },
@@ -37,9 +37,9 @@ const LOOKS = {
   candidate: { shape: 'ring', colour: 'vote', isLoud: true },
   down: { shape: 'cross', colour: 'failed' },
   stuck: { shape: 'cross', colour: 'failed', isLoud: true },
-} as const satisfies Readonly<Record<string, Look>>;
+} as const satisfies Readonly<Record<string, DotStyle>>;
 
-type LookName = keyof typeof LOOKS;
+type LookName = keyof typeof DOT_STYLES;
 
 const BY_MARK: Readonly<Record<number, LookName>> = {
   [NodeMark.serves]: 'serves',
@@ -67,28 +67,28 @@ export const PALE = 0.34;
 const RECEDED = 0.26;
 
 interface Batch {
-  readonly look: Look;
+  readonly look: DotStyle;
   readonly hue: number;
   readonly isFaint: boolean;
-  readonly places: NodePlace[];
+  readonly places: NodePosition[];
 }
 
 export function dotRadius({ layout }: Pick<CrowdScene, 'layout'>): number {
   return Math.max(1, layout.pitch * 0.36);
 }
 
-const NAMES = Object.keys(LOOKS);
+const NAMES = Object.keys(DOT_STYLES);
 
 /** Returns a number that changes whenever a node's dot would look different. */
-export function lookNumber(scene: CrowdScene, node: number): number {
+export function styleKey(scene: CrowdScene, node: number): number {
   const dimmed = Number(isDimmed(scene, node));
   return (
-    looksOf(scene, node).reduce((sum, name) => sum * 32 + NAMES.indexOf(name) * 2 + 2, 0) + dimmed
+    stylesOf(scene, node).reduce((sum, name) => sum * 32 + NAMES.indexOf(name) * 2 + 2, 0) + dimmed
   );
 }
 
 export function isLoud(scene: CrowdScene, node: number): boolean {
-  return looksOf(scene, node).some((name) => 'isLoud' in LOOKS[name]);
+  return stylesOf(scene, node).some((name) => 'isLoud' in DOT_STYLES[name]);
 }
 
 export function drawDots(scene: CrowdScene, places = scene.layout.inView): void {
@@ -96,10 +96,10 @@ export function drawDots(scene: CrowdScene, places = scene.layout.inView): void 
   for (const place of places) {
     const hue = shardMark(tintOf(scene.crowd, place.index)).hue;
     const isFaint = isDimmed(scene, place.index);
-    for (const name of looksOf(scene, place.index)) {
+    for (const name of stylesOf(scene, place.index)) {
       const key = (NAMES.indexOf(name) * 8 + hue) * 2 + Number(isFaint);
       if (batches.get(key)?.places.push(place) === undefined)
-        batches.set(key, { look: LOOKS[name], hue, isFaint, places: [place] });
+        batches.set(key, { look: DOT_STYLES[name], hue, isFaint, places: [place] });
     }
   }
   for (const [, batch] of [...batches].toSorted(([a], [b]) => a - b)) drawBatch(scene, batch);
@@ -113,7 +113,7 @@ const HEALTHY: readonly (number | undefined)[] = [
   NodeMark.idle,
   NodeMark.sentinel,
 ];
-const troubledShards = new WeakMap<Standing, ReadonlySet<number | undefined>>();
+const troubledShards = new WeakMap<ClusterStatus, ReadonlySet<number | undefined>>();
 
 /**
  * Nodes are dimmed beyond a partition that is being drawn, and while shards other than their own
@@ -129,7 +129,7 @@ function isDimmed({ lost, standing, crowd, seenBy }: CrowdScene, node: number): 
   return troubled.size > 0 && !troubled.has(crowd.cards[node]?.shard);
 }
 
-function looksOf(scene: CrowdScene, node: number): readonly LookName[] {
+function stylesOf(scene: CrowdScene, node: number): readonly LookName[] {
   if (isSeenByOther(scene, node)) {
     const hasSlots = (scene.slotsSeen?.[node] ?? field(scene, node, NodeField.slots)) > 0;
     return [BY_BELIEF[beliefOf(scene, node)] ?? (hasSlots ? 'serves' : 'copy')];

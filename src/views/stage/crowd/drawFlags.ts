@@ -3,9 +3,9 @@
  * manual action, candidates, and a single waiting master.
  */
 import { nodesMarked } from '../../../charts/crowd/exceptions.ts';
-import { NodeMark } from '../../../charts/crowd/Standing.ts';
+import { NodeMark } from '../../../charts/crowd/ClusterStatus.ts';
 import { touch, type Box } from '../../../charts/stage/freeSpot.ts';
-import type { NodePlace } from '../../../charts/stage/stageLayout.ts';
+import type { NodePosition } from '../../../charts/stage/stageLayout.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../../protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
@@ -50,7 +50,7 @@ export function drawFlags(scene: CrowdScene): void {
 }
 
 /** A callout covers its node's neighbour, so a pointer tip shows which node it labels. */
-function drawTip(c: CanvasRenderingContext2D, box: Box, { x, y }: NodePlace): void {
+function drawTip(c: CanvasRenderingContext2D, box: Box, { x, y }: NodePosition): void {
   const isBeside = box.y === y;
   const [dx, dy] = isBeside ? [Math.sign(x - box.x), 0] : [0, Math.sign(y - box.y)];
   const [edgeX, edgeY] = isBeside ? [box.x + dx * box.halfX, y] : [x, box.y + dy * box.halfY];
@@ -91,7 +91,7 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
 /** Finds a free position above the node, or else beside or below it. */
 function freeBox(
   { layout }: CrowdScene,
-  { x, y }: NodePlace,
+  { x, y }: NodePosition,
   { halfX, halfY }: Pick<Box, 'halfX' | 'halfY'>,
   taken: readonly Box[],
 ): Box | undefined {

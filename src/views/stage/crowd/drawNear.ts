@@ -35,7 +35,7 @@ export function drawShortLabels(scene: Scene): void {
 
 /** Draws what surrounds the discs: rings, elections and Sentinel gauges. */
 export function drawAroundNodes(scene: Scene): void {
-  if (scene.isCluster) drawDoubts(scene);
+  if (scene.isCluster) drawFailureArcs(scene);
   drawElection(scene);
   drawSentinels(scene);
 }
@@ -44,7 +44,7 @@ export function drawAroundNodes(scene: Scene): void {
  * Draws a large cluster's peer-state ring as arcs proportional to the nodes marked FAIL and PFAIL,
  * instead of one tick per node.
  */
-function drawDoubts(scene: Scene): void {
+function drawFailureArcs(scene: Scene): void {
   const { context: c, palette, nodeCount, seenBy } = scene;
   const places = scene.layout.places.filter(
     ({ index }) =>

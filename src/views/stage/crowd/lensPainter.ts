@@ -1,14 +1,14 @@
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import type { LensLayout } from '../../../charts/crowd/lensLayout.ts';
 import { drawNodes } from '../drawNodes.ts';
 import { drawReplication } from '../drawReplication.ts';
-import { strokeCut } from '../drawWalls.ts';
+import { strokeCut } from '../drawPartitions.ts';
 import type { StagePainter } from '../useStageCanvas.ts';
 import { tinted } from './CrowdScene.ts';
 import { drawAroundNodes, drawShortLabels, withoutMessages, withoutRed } from './drawNear.ts';
 
 export function lensPainter(
-  crowd: Crowd,
+  crowd: LargeCluster,
   { width, height, wallX }: LensLayout,
   isRed: boolean,
 ): StagePainter {

@@ -1,10 +1,10 @@
 /** The shard detail row's text for the selection: a headline, and the reason or the fix. */
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { shardOfNode } from '../../../charts/crowd/lensLayout.ts';
-import type { Standing } from '../../../charts/crowd/Standing.ts';
+import type { ClusterStatus } from '../../../charts/crowd/ClusterStatus.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
-import { siteOfGroup } from '../../crowd/saySite.ts';
+import { siteOfGroup } from '../../crowd/describeSite.ts';
 import { siteName } from '../../crowd/siteName.ts';
 
 export interface Verdict {
@@ -13,7 +13,12 @@ export interface Verdict {
   readonly isRed: boolean;
 }
 
-export function sayShard(t: T, crowd: Crowd, standing: Standing, node: number): Verdict {
+export function describeShard(
+  t: T,
+  crowd: LargeCluster,
+  standing: ClusterStatus,
+  node: number,
+): Verdict {
   const shard = shardOfNode(crowd, standing, node);
   if (shard === null)
     return { head: nameAt(crowd.cards, node), why: t('crowd.lens_noShard'), isRed: false };
@@ -35,7 +40,7 @@ export function sayShard(t: T, crowd: Crowd, standing: Standing, node: number): 
   };
 }
 
-export function sayGroup(t: T, crowd: Crowd, group: readonly number[]): Verdict {
+export function sayGroup(t: T, crowd: LargeCluster, group: readonly number[]): Verdict {
   const site = siteOfGroup(crowd, group);
   const count = t('stage.group', { count: group.length });
   const head = site === null ? count : `${siteName(t, crowd, site)} · ${count}`;

@@ -1,4 +1,4 @@
-import type { Crowd } from '../../../charts/crowd/groupCrowd.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { siteName } from '../../crowd/siteName.ts';
@@ -10,7 +10,7 @@ const MATES_MAX = 12;
  * Returns the far ends that the menu offers for the links of nodes in a large cluster: the rest of
  * their shard, and each site.
  */
-export function linkEnds(t: T, crowd: Crowd, group: readonly number[]): readonly LinkEnd[] {
+export function linkEnds(t: T, crowd: LargeCluster, group: readonly number[]): readonly LinkEnd[] {
   const own = new Set(group);
   const others = (nodes: readonly number[]) => nodes.filter((node) => !own.has(node));
   const shard = crowd.shards[crowd.cards[group[0] ?? -1]?.shard ?? -1]?.nodes ?? [];

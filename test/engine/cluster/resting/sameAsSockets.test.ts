@@ -4,7 +4,11 @@
  */
 import { describe, expect, test } from 'vitest';
 import { censusOf, takeCensus } from '../../../../src/engine/cluster/census.ts';
-import { Beat, BEAT_WORDS, Stage } from '../../../../src/engine/cluster/resting/Beats.ts';
+import {
+  HeartbeatField,
+  HEARTBEAT_FIELDS,
+  HeartbeatStage,
+} from '../../../../src/engine/cluster/resting/HeartbeatRows.ts';
 import { copyWorld, hashWorld, runEvents, type World } from '../../../../src/engine/index.ts';
 import { flowsOfLastSecond } from '../../../../src/engine/observers/flows.ts';
 import { nextArrivalUs, packetsInFlight } from '../../../../src/engine/observers/packets.ts';
@@ -39,8 +43,10 @@ const idOf = (world: World, node: number): string => world.bus.identities[node]?
 
 function fliesAtFirst({ resting: { beats } }: World): boolean {
   return beats.voices.some((_, beat) => {
-    const ends = [Beat.initiator, Beat.acceptor].map((end) => beats.words[beat * BEAT_WORDS + end]);
-    return beats.stageOf(beat) === Stage.flying && ends.includes(0);
+    const ends = [HeartbeatField.initiator, HeartbeatField.acceptor].map(
+      (end) => beats.words[beat * HEARTBEAT_FIELDS + end],
+    );
+    return beats.stageOf(beat) === HeartbeatStage.flying && ends.includes(0);
   });
 }
 

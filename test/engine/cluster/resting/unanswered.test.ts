@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConnState, SOCKET_WORDS, Word } from '../../../../src/engine/network/Network.ts';
+import { ConnState, SOCKET_FIELDS, SocketField } from '../../../../src/engine/network/Network.ts';
 import { runEvents, type World } from '../../../../src/engine/index.ts';
 import { cluster, type TestCluster } from '../../../support/cluster.ts';
 import { keepSockets } from '../../../support/settledWorld.ts';
@@ -10,7 +10,7 @@ const settled = (seed = 1): TestCluster =>
 function connections({ net }: World): number {
   const states = Array.from(
     { length: net.used },
-    (_, at) => net.words[at * 2 * SOCKET_WORDS + Word.state],
+    (_, at) => net.words[at * 2 * SOCKET_FIELDS + SocketField.state],
   );
   return states.filter((state) => state !== ConnState.free).length;
 }

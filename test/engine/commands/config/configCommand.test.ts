@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import {
-  idleConfigs,
-  lastIdleConfigs,
-} from '../../../../src/engine/commands/config/idleConfigs.ts';
+  noEffectConfigs,
+  lastNoEffectConfigs,
+} from '../../../../src/engine/commands/config/noEffectConfigs.ts';
 import { kit } from '../../../../src/engine/server/kit.ts';
 import { configNames, type ConfigSpec } from '../../../../src/engine/server/config.ts';
 import { parseConfig } from '../../../../src/engine/server/configValue.ts';
@@ -223,12 +223,12 @@ describe('CONFIG SET', () => {
     ['-1', { ok: false, error: 'argument must be between 0 and 777 inclusive' }],
     ['8', { ok: false, error: "argument couldn't be parsed as an octal number" }],
   ])('unixsocketperm %s is octal', (value, expected) => {
-    const spec = idleConfigs.find(({ name }) => name === 'unixsocketperm') as ConfigSpec;
+    const spec = noEffectConfigs.find(({ name }) => name === 'unixsocketperm') as ConfigSpec;
     expect(parseConfig(spec, value)).toEqual(expected);
   });
 
   test('every directive without effect has a reason', () => {
-    const all = [...idleConfigs, ...lastIdleConfigs];
+    const all = [...noEffectConfigs, ...lastNoEffectConfigs];
     expect(all.filter(({ remark }) => remark === undefined)).toEqual([]);
   });
 

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { engineApi } from '../../../../src/engine/engineApi.ts';
 import { recordOpening } from '../../../../src/host/recordOpening.ts';
-import type { EventName, ToHost, ToPage, WallEvents } from '../../../../src/protocol/messages.ts';
+import type { EventName, ToHost, ToPage, HostEvents } from '../../../../src/protocol/messages.ts';
 import type { Opening } from '../../../../src/protocol/Opening.ts';
 import { FrameHeader, readFrame } from '../../../../src/protocol/Frame.ts';
 import { ENGINE_VERSION } from '../../../../src/protocol/RunSetup.ts';
 import { FIRST_RUN } from '../../../../src/scenarios/firstRun.ts';
 import { OpeningPort } from '../../../../src/store/link/opening/OpeningPort.ts';
-import type { WallPort } from '../../../../src/store/link/WorkerLink.ts';
+import type { WorkerPort } from '../../../../src/store/link/WorkerLink.ts';
 import { HostBench } from '../../../support/hostBench.ts';
 
 const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
@@ -15,9 +15,9 @@ const OPENING = recordOpening(engineApi, FIRST_RUN, WANTS, 1_000);
 const STEP_MS = 5;
 
 /** A worker that takes time to load and then runs a real host. */
-class SlowWorker implements WallPort {
-  onmessage: WallPort['onmessage'] = null;
-  onerror: WallPort['onerror'] = null;
+class SlowWorker implements WorkerPort {
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
   isTerminated = false;
   bench: HostBench | null = null;
   #queue: ToHost[] = [];
@@ -90,9 +90,9 @@ function pass(ms: number): void {
   }
 }
 
-const told = <K extends EventName>(name: K): WallEvents[K][] =>
+const told = <K extends EventName>(name: K): HostEvents[K][] =>
   heard.flatMap((one) =>
-    one.kind === 'event' && one.name === name ? [one.payload as WallEvents[K]] : [],
+    one.kind === 'event' && one.name === name ? [one.payload as HostEvents[K]] : [],
   );
 
 test('the run is shown before the worker loads, and continues in the worker seamlessly', async () => {

@@ -4,7 +4,7 @@
  */
 import type { LuaError } from '../values.ts';
 import type { Lexer } from './Lexer.ts';
-import type { Place, Variable } from './syntax.ts';
+import type { AssignmentTarget, Variable } from './syntax.ts';
 
 /** LUAI_MAXVARS, LUAI_MAXUPVALUES. */
 const LOCALS_MAX = 200;
@@ -46,7 +46,7 @@ export class Scope {
     return variable;
   }
 
-  resolve(name: string, line: number): Place {
+  resolve(name: string, line: number): AssignmentTarget {
     const local = this.locals.findLast((variable) => variable.name === name);
     if (local !== undefined) return { kind: 'local', variable: local };
     const found = this.outer?.resolve(name, line);

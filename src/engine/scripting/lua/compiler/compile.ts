@@ -16,7 +16,7 @@ import type { Controls, Label } from './instructions.ts';
 import { describe } from './names.ts';
 import { parseChunk } from './parseChunk.ts';
 import { isOpen, type Assignment, type Block, type Branch, type Expression } from './syntax.ts';
-import type { ForLoop, FunctionBody, Place, Statement, Variable } from './syntax.ts';
+import type { ForLoop, FunctionBody, AssignmentTarget, Statement, Variable } from './syntax.ts';
 
 /** Memory of a chunk's compiled code for each byte of source, in bytes. */
 const CODE_BYTES = 16;
@@ -108,7 +108,7 @@ function compileStatement(out: Emitter, s: Exclude<Statement, { kind: 'declare' 
 }
 
 function compileAssignment(out: Emitter, { places, values, line }: Assignment): void {
-  const [place, value] = [places[0] as Place, values[0] as Expression];
+  const [place, value] = [places[0] as AssignmentTarget, values[0] as Expression];
   if (places.length === 1 && values.length === 1) {
     if (place.kind === 'local' && !place.variable.isCaptured && writesLast(value))
       return compileInto(out, homeOf(out, place.variable), value);
@@ -136,7 +136,7 @@ function writesLast(value: Expression): boolean {
  */
 function prepareStore(
   out: Emitter,
-  place: Place,
+  place: AssignmentTarget,
   hold: typeof operand,
 ): (from: number) => Instruction {
   if (place.kind === 'global') return (from) => make.writeGlobal(place.name, from);

@@ -13,7 +13,14 @@ import {
   type Parser,
 } from './parseExpression.ts';
 import { Scope } from './Scope.ts';
-import type { Block, Branch, Expression, FunctionBody, Place, Statement } from './syntax.ts';
+import type {
+  Block,
+  Branch,
+  Expression,
+  FunctionBody,
+  AssignmentTarget,
+  Statement,
+} from './syntax.ts';
 
 const BLOCK_ENDS: ReadonlySet<string> = new Set(['else', 'elseif', 'end', 'until', '<eof>']);
 /** The hidden control variables of a `for` loop, which count towards the limit on locals. */
@@ -133,7 +140,7 @@ function functionStatement(parser: Parser, line: number): Statement {
   const isMethod = parser.lexer.accept(':');
   if (isMethod) place = parseField(parser, place);
   const values = [parseFunction(parser, isMethod, line)];
-  return { kind: 'assign', places: [place as Place], values, line };
+  return { kind: 'assign', places: [place as AssignmentTarget], values, line };
 }
 
 function localStatement(parser: Parser, line: number): Statement | Statement[] {
@@ -179,10 +186,10 @@ function callOrAssignment(parser: Parser): Statement {
   return { kind: 'assign', places, values: parseExpressions(parser), line: lexer.lastLine };
 }
 
-function asPlace({ lexer }: Parser, expression: Expression): Place {
+function asPlace({ lexer }: Parser, expression: Expression): AssignmentTarget {
   if (expression.kind === 'call' || expression.kind === 'parentheses')
     throw lexer.error('syntax error');
-  return expression as Place;
+  return expression as AssignmentTarget;
 }
 
 /** Statement parsers by keyword. Each is called after the keyword, with its line. */

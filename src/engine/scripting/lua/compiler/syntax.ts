@@ -43,7 +43,7 @@ export interface Field {
   readonly line: number;
 }
 
-export type Place =
+export type AssignmentTarget =
   | { readonly kind: 'local' | 'upvalue'; readonly variable: Variable }
   | { readonly kind: 'global'; readonly name: string; readonly line: number }
   | {
@@ -54,7 +54,7 @@ export type Place =
     };
 
 export type Expression =
-  | Place
+  | AssignmentTarget
   | Call
   | Binary
   | { readonly kind: 'constant'; readonly value: undefined | boolean | number | string }
@@ -84,7 +84,7 @@ export interface ForLoop {
 
 export interface Assignment {
   readonly kind: 'assign';
-  readonly places: readonly Place[];
+  readonly places: readonly AssignmentTarget[];
   readonly values: readonly Expression[];
   readonly line: number;
 }

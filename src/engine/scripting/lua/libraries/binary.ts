@@ -3,7 +3,7 @@ import { meter } from '../meter.ts';
 import { isNegative } from '../numbers.ts';
 
 /** Encodes the lowest `size` bytes of an integer. */
-export function wholeBytes(value: bigint, size: number): string {
+export function integerBytes(value: bigint, size: number): string {
   let bytes = '';
   for (let at = size - 1; at >= 0; at--)
     bytes += String.fromCharCode(Number((value >> BigInt(8 * at)) & 255n));
@@ -11,7 +11,7 @@ export function wholeBytes(value: bigint, size: number): string {
 }
 
 /** Decodes an integer. Only the last 8 bytes are used. */
-export function readWhole(bytes: string, isSigned: boolean): number {
+export function readIntegerBytes(bytes: string, isSigned: boolean): number {
   const last = bytes.slice(-8);
   let value = 0n;
   for (const byte of last) value = (value << 8n) | BigInt(byte.charCodeAt(0));

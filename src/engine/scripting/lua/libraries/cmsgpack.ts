@@ -4,7 +4,7 @@ import { libraryError } from '../positions.ts';
 import { entriesOf, listOf, newTable, rawGet, rawSet } from '../table.ts';
 import { LuaTable, type Machine, type Value } from '../values.ts';
 import { addMembers, argumentError, longAt, STACK_MAX, textAt } from './arguments.ts';
-import { floatBytes, readFloat, readWhole, wholeBytes } from './binary.ts';
+import { floatBytes, readFloat, readIntegerBytes, integerBytes } from './binary.ts';
 import { runNested, type Nested } from './runNested.ts';
 
 /** LUACMSGPACK_MAX_NESTING: tables deeper than this become nil. */
@@ -43,7 +43,7 @@ function marked(firstMark: number, firstSize: number, value: number): string {
   let [mark, size] = [firstMark, firstSize];
   const fits = (): boolean => (value < 0 ? -value <= 2 ** (8 * size - 1) : value < 2 ** (8 * size));
   for (; !fits(); size *= 2) mark++;
-  return byte(mark) + wholeBytes(BigInt(value), size);
+  return byte(mark) + integerBytes(BigInt(value), size);
 }
 
 function packNumber(value: number): string {
@@ -134,7 +134,7 @@ class Unpacker {
       throw libraryError(this.m, 'Bad data format in input.');
     if (mark <= Mark.float64) return readFloat(this.take(4 << (mark - Mark.float32)));
     const size = 1 << (mark & 3);
-    return readWhole(this.take(size), mark >= Mark.signed8 || size === 8);
+    return readIntegerBytes(this.take(size), mark >= Mark.signed8 || size === 8);
   }
 
   private take(size: number): string {
@@ -143,7 +143,7 @@ class Unpacker {
   }
 
   private whole(size: number): number {
-    return readWhole(this.take(size), false);
+    return readIntegerBytes(this.take(size), false);
   }
 
   private *list(length: number, held: number): Nested<Value> {

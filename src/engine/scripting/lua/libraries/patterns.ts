@@ -11,13 +11,13 @@ import { argumentError, intAt, longAt, textAt } from './arguments.ts';
 import { Matcher } from './Matcher.ts';
 
 /** Resolves a 1-based position. A negative one counts from the end. */
-export function placeIn(text: string, place: number): number {
+export function resolvePosition(text: string, place: number): number {
   return place >= 0 ? place : Math.max(0, text.length + place + 1);
 }
 
 function searchOf(args: Value[], m: Machine): [text: string, pattern: string, from: number] {
   const [text, pattern] = [textAt(m, args, 1), textAt(m, args, 2)];
-  const from = placeIn(text, longAt(m, args, 3, 1)) - 1;
+  const from = resolvePosition(text, longAt(m, args, 3, 1)) - 1;
   return [text, pattern, Math.max(0, Math.min(from, text.length))];
 }
 

@@ -6,18 +6,18 @@ import { LuaFunction, type Machine, type Value } from '../values.ts';
 import { addMembers, argumentError, functionAt, intAt, library, longAt } from './arguments.ts';
 import { STACK_MAX, textAt } from './arguments.ts';
 import { format } from './format.ts';
-import { find, gmatch, gsub, match, placeIn } from './patterns.ts';
+import { find, gmatch, gsub, match, resolvePosition } from './patterns.ts';
 
 function sub(args: Value[], m: Machine): Value[] {
   const text = textAt(m, args, 1);
-  const first = Math.max(1, placeIn(text, longAt(m, args, 2)));
-  return [partOf(text, first - 1, placeIn(text, longAt(m, args, 3, -1)))];
+  const first = Math.max(1, resolvePosition(text, longAt(m, args, 2)));
+  return [partOf(text, first - 1, resolvePosition(text, longAt(m, args, 3, -1)))];
 }
 
 function byte(args: Value[], m: Machine): Value[] {
   const text = textAt(m, args, 1);
-  const first = placeIn(text, longAt(m, args, 2, 1));
-  const part = text.slice(Math.max(1, first) - 1, placeIn(text, longAt(m, args, 3, first)));
+  const first = resolvePosition(text, longAt(m, args, 2, 1));
+  const part = text.slice(Math.max(1, first) - 1, resolvePosition(text, longAt(m, args, 3, first)));
   if (part.length + args.length > STACK_MAX)
     throw libraryError(m, 'stack overflow (string slice too long)');
   spend(part.length);

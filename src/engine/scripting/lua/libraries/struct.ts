@@ -8,7 +8,7 @@ import { toLong, toNumber, toUnsignedLong } from '../numbers.ts';
 import { libraryError } from '../positions.ts';
 import type { Machine, Value } from '../values.ts';
 import { argumentError, library, longAt, numberAt, STACK_MAX, textAt } from './arguments.ts';
-import { floatBytes, readFloat, readWhole, wholeBytes } from './binary.ts';
+import { floatBytes, readFloat, readIntegerBytes, integerBytes } from './binary.ts';
 
 /** Size of each option in bytes. `c` and `i` may be followed by a different size. */
 const SIZES: Readonly<Record<string, number>> = {
@@ -86,7 +86,7 @@ function packed(option: Option, args: Value[], at: number, m: Machine): string {
   const value = numberAt(m, args, at);
   const isFloat = letter === 'f' || letter === 'd';
   return ordered(
-    isFloat ? floatBytes(value, size) : wholeBytes(toUnsignedLong(value), size),
+    isFloat ? floatBytes(value, size) : integerBytes(toUnsignedLong(value), size),
     option,
   );
 }
@@ -125,7 +125,7 @@ function unpack(args: Value[], m: Machine): Value[] {
       values.push(take(data.indexOf('\0', place) + 1 - place).slice(0, -1));
     } else if (letter === 'c') values.push(size > 0 ? bytes : take(sizeBefore(values.pop(), m)));
     else if (letter === 'f' || letter === 'd') values.push(readFloat(ordered(bytes, option)));
-    else if (letter !== 'x') values.push(readWhole(ordered(bytes, option), letter >= 'a'));
+    else if (letter !== 'x') values.push(readIntegerBytes(ordered(bytes, option), letter >= 'a'));
   }
   return [...values, place + 1];
 }

@@ -1,0 +1,131 @@
+/**
+ * Finds the inputs that had no effect: faults that the engine rejected, and commands that failed or
+ * never got a reply.
+ */
+import type { Result } from '../base/Result.ts';
+import { shorten } from '../base/shorten.ts';
+import { isOperatorLine } from '../protocol/isOperatorLine.ts';
+import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
+import type { ConsoleCommand, WorldInput } from '../protocol/WorldInput.ts';
+
+export interface Rejection {
+  /** 0-based index of the input among all applied inputs. */
+  readonly input: number;
+  /** The reason in English, or the server's own error. */
+  readonly text: string;
+  /** The input took effect only partly. */
+  readonly isPartial?: true;
+}
+
+interface PendingCommand {
+  readonly input: number;
+  readonly console: number;
+  /** The command name in lower case. */
+  readonly name: string;
+  /**
+   * The line starts `redis-cli --cluster` or a similar job, which runs alongside the console's
+   * commands.
+   */
+  readonly isProgram: boolean;
+  /** Whether the target node was running when the command was sent. */
+  readonly isNodeUp: boolean;
+  /** The job's most recent output. */
+  output: string;
+  /** Input indices of the lines typed while the job was running. */
+  readonly typed: number[];
+}
+
+const TEXT_CHARS_MAX = 200;
+const PROMPT = /[?:] $/;
+const AT_PROMPT = 'redis-cli was still waiting for the answer to a prompt';
+const UNREAD =
+  'redis-cli --cluster was still running in the same console, so this line was never executed';
+/** For these commands, a closed connection counts as success. */
+const CLOSING = /^(?:shutdown|debug|client|quit|acl)$/;
+/** For these commands, blocking without a reply counts as success. */
+const WAITING = /^(?:b[lrz]|xread|wait|debug|monitor|eval|fcall)/;
+
+export class RejectionLog {
+  private readonly refusals: Rejection[] = [];
+  private pending: PendingCommand[] = [];
+  private inputs = 0;
+  private hasFault = false;
+
+  /** @param isUp returns whether a node is running */
+  noteInput(
+    input: WorldInput,
+    result: Result<null, RequestError>,
+    isUp: (node: number) => boolean,
+  ): void {
+    const place = this.inputs++;
+    this.hasFault ||= result.ok && input.type !== 'console.command' && input.type !== 'process.add';
+    if (!result.ok) this.refusals.push({ input: place, text: result.error.text });
+    else if (input.type === 'console.interrupt' && input.how === undefined)
+      this.pending = this.pending.filter(({ console }) => console !== input.console);
+    else if (input.type === 'console.command') this.noteCommand(place, input, isUp(input.node));
+  }
+
+  noteReply(reply: ConsoleReply): void {
+    const { console, kind, text, hasFailed } = reply;
+    const isProgram = kind === 'output' || kind === 'ended';
+    const command = this.pending.find(
+      (one) => one.console === console && one.isProgram === isProgram,
+    );
+    if (command === undefined || kind === 'redirect') return;
+    if (kind === 'output') return void (command.output = text);
+    this.pending.splice(this.pending.indexOf(command), 1);
+    if (isProgram) return this.noteEnd(command, reply);
+    const mayClose = command.isNodeUp && (CLOSING.test(command.name) || WAITING.test(command.name));
+    if (hasFailed || kind === 'error' || (kind === 'connection' && !mayClose))
+      this.refusals.push(rejectionOf(command.input, text));
+  }
+
+  list(): readonly Rejection[] {
+    const unfinished = this.pending.flatMap((command) => {
+      if (command.isProgram)
+        return PROMPT.test(command.output) ? [rejectionOf(command.input, AT_PROMPT)] : [];
+      // A console sends one command at a time.
+      const first = this.pending.find((one) => one.console === command.console && !one.isProgram);
+      const isAtWork = first === command && command.isNodeUp && WAITING.test(command.name);
+      return isAtWork ? [] : [rejectionOf(command.input, 'the command got no reply')];
+    });
+    return [...this.refusals, ...unfinished].toSorted((a, b) => a.input - b.input);
+  }
+
+  private noteCommand(input: number, { console, argv }: ConsoleCommand, isNodeUp: boolean): void {
+    // A running job reads the line as the answer to its next prompt.
+    const program = this.pending.find((one) => one.console === console && one.isProgram);
+    if (program !== undefined) return void program.typed.push(input);
+    const name = argv[0]?.toLowerCase() ?? '';
+    const isProgram = isOperatorLine(argv);
+    this.pending.push({ input, console, name, isProgram, isNodeUp, output: '', typed: [] });
+  }
+
+  private noteEnd({ input, output, typed }: PendingCommand, reply: ConsoleReply): void {
+    const { hasFailed, isAborted, unreadLines = 0 } = reply;
+    const refusal = rejectionOf(input, errorLine(output));
+    // Interrupting a job with a fault may be the point of the experiment, but a job that fails on
+    // its own is an error.
+    const wasDisturbed = this.hasFault || this.inputs > input + 1 + typed.length;
+    if (isAborted && wasDisturbed) this.refusals.push({ ...refusal, isPartial: true });
+    else if (isAborted || hasFailed) this.refusals.push(refusal);
+    for (const unread of typed.slice(typed.length - unreadLines))
+      this.refusals.push(rejectionOf(unread, UNREAD));
+  }
+}
+
+/**
+ * Drops the arguments that Redis quotes after an unknown command, because they may be truncated or
+ * unquoted passwords.
+ */
+function rejectionOf(input: number, text: string): Rejection {
+  const line = text.replace(/^\(error\) /, '').replace(/, with args beginning with:.*/s, '');
+  return { input, text: shorten(line.trim(), TEXT_CHARS_MAX) };
+}
+
+function errorLine(output: string): string {
+  const lines = output.split('\n').filter((line) => line.trim() !== '');
+  return (
+    lines.findLast((line) => /^(?:\[ERR\]|\*\*\*)/.test(line)) ?? lines.at(-1) ?? 'redis-cli failed'
+  );
+}

@@ -1,0 +1,52 @@
+/** Finds recordings of a real redis-server 7.0.15 with the same fault and the same topology. */
+import { countSetup } from '../../formats/setup/countSetup.ts';
+import { holdsData } from '../../protocol/deployment.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { detectionMsOf } from './planRuns.ts';
+import type { FaultLine } from '../../formats/faults/readFaults.ts';
+import { RECORDED_OUTAGES } from './recordedOutages.table.ts';
+import { modeOf } from '../../formats/settings/withTopology.ts';
+
+/** Directives that affect when writes resume. The recordings use none of them. */
+const OF_FAILOVER =
+  /^(?:min-(?:replicas|slaves)-|hz$|(?:replica|slave)-priority|cluster-(?!enabled|node-timeout))/;
+/**
+ * The recordings were made on one machine, so they are not comparable above this network latency.
+ */
+const NEAR_US = 5_000;
+
+/**
+ * @returns the recorded write downtimes in seconds, or an empty list if there is no comparable
+ *   recording
+ */
+export function comparableRecordings(
+  setup: RunSetup,
+  lines: readonly FaultLine[],
+): readonly number[] {
+  const [input, ...more] = lines.flatMap(({ inputs }) => inputs);
+  const { topology } = countSetup(setup);
+  const { masters, replicasPerMaster, sentinels } = topology;
+  if (input === undefined || more.length > 0 || !('node' in input) || !isAsRecorded(setup))
+    return [];
+  const isEven = setup.processes.filter(holdsData).length === masters * (replicasPerMaster + 1);
+  const isMaster =
+    setup.processes[input.node]?.name.includes('/') === false && input.node < masters;
+  const watchers = sentinels === undefined ? '' : ` ${sentinels.quorum}/${sentinels.count}`;
+  const key = `${input.type} ${modeOf(setup)} ${masters}+${replicasPerMaster}${watchers} ${detectionMsOf(setup)}`;
+  return isEven && isMaster ? (RECORDED_OUTAGES[key]?.ms ?? []).map((ms) => ms / 1_000) : [];
+}
+
+function isAsRecorded({ config, processes, network, workload }: RunSetup): boolean {
+  const names = [config, ...processes.map((one) => one.config ?? {})].flatMap((lines) =>
+    Object.keys(lines),
+  );
+  return (
+    !names.some((name) => OF_FAILOVER.test(name)) &&
+    Math.max(network.latencyUs, network.sites?.latencyUs ?? 0) <= NEAR_US &&
+    network.lossPermille === 0 &&
+    workload.library === undefined &&
+    workload.timeoutMs === undefined &&
+    workload.waitMs === undefined &&
+    workload.fixedAddress === undefined
+  );
+}

@@ -1,7 +1,0 @@
-/**
- * Returns a timeout in ms that is safe for this response time: several times as long, rounded up to
- * whole seconds.
- */
-export function patienceMs(answerMs: number): number {
-  return Math.ceil((answerMs * 5) / 1_000) * 1_000;
-}

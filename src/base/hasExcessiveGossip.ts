@@ -1,0 +1,12 @@
+/** Clusters up to this size cope with any reasonable node timeout. */
+const NODES_MIN = 100;
+/** For comparison, Redis's default of 15000 ms is 15 ms per node in a cluster of 1000. */
+const TIMEOUT_MS_PER_NODE_MIN = 10;
+
+/**
+ * Whether cluster-node-timeout is so short for the cluster's size that nodes exchange several times
+ * the normal number of heartbeats.
+ */
+export function hasExcessiveGossip(nodes: number, timeoutMs: number): boolean {
+  return nodes > NODES_MIN && timeoutMs < TIMEOUT_MS_PER_NODE_MIN * nodes;
+}

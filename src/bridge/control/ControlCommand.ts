@@ -1,0 +1,21 @@
+import type { Awaitable } from '../../base/whenResolved.ts';
+import type { RespReply } from '../../engine/RespReader.ts';
+import type { ControlContext } from './ControlContext.ts';
+
+/** A control-port command. */
+export interface ControlCommand {
+  /** The arguments, as shown in the usage error. */
+  readonly syntax: string;
+  /** The lines that COMMANDS prints, one for each form: `KILL port - what it does`. */
+  readonly forms: readonly string[];
+  /** Minimum and maximum number of arguments. */
+  readonly words: readonly [number, number];
+  readonly run: (context: ControlContext, words: readonly string[]) => Awaitable<RespReply>;
+  /**
+   * Replaces `run` for the JSON command and the library. If absent, the string or number that `run`
+   * returns is used.
+   */
+  readonly data?: (context: ControlContext, words: readonly string[]) => unknown;
+}
+
+export const OK: RespReply = { simple: 'OK' };

@@ -1,0 +1,72 @@
+/** Control commands that look up a master. */
+import type { LiveWorld } from '../../host/live/LiveWorld.ts';
+import { hasSlots } from '../../protocol/deployment.ts';
+import { Refusal } from './ControlContext.ts';
+import type { ControlCommand } from './ControlCommand.ts';
+import { addressOf } from './statusData.ts';
+
+/**
+ * In a cluster, the master with the newest claim to the key's slot. A dead master remains the owner
+ * until it is failed over.
+ */
+function ownerOf(world: LiveWorld, key: string): number {
+  if (!hasSlots(world.setup)) return masterOf(world, undefined);
+  const { slot, owner } = world.engine.look.inspectSlot(world.world, key, -1);
+  if (owner < 0) throw new Refusal(`no node owns slot ${slot}`);
+  return owner;
+}
+
+/**
+ * The master according to the Sentinels with the newest config epoch. Without Sentinels, the only
+ * running master.
+ */
+function masterOf(world: LiveWorld, name: string | undefined): number {
+  if (hasSlots(world.setup)) throw new Refusal('in a cluster, use OWNER key to find a master');
+  const views = world.sentinels().toSorted((a, b) => b.configEpoch - a.configEpoch);
+  if (views.length === 0 && name === undefined) return onlyMaster(world);
+  const names = [...new Set(views.map((view) => view.name))].toSorted();
+  const wanted = name ?? (names.length === 1 ? names[0] : undefined);
+  const found = views.find((view) => view.name === wanted);
+  if (found !== undefined && found.address >= 0) return found.address;
+  if (found !== undefined)
+    throw new Refusal(`there is no node at the address that the Sentinels have for ${wanted}`);
+  const known =
+    names.length === 0 ? 'no Sentinel is running' : `the Sentinels monitor ${names.join(', ')}`;
+  throw new Refusal(
+    `${name === undefined ? 'a master name is required' : `unknown master '${name}'`}; ${known}`,
+  );
+}
+
+function onlyMaster(world: LiveWorld): number {
+  const [first, ...others] = world.nodes().filter(({ role }) => role === 'master');
+  if (first === undefined) throw new Refusal('no master is running');
+  if (others.length === 0) return first.index;
+  const ports = [first, ...others].map(({ port }) => port).join(', ');
+  throw new Refusal(`the master is ambiguous, because several are running: ${ports}`);
+}
+
+function naming(
+  find: (world: LiveWorld, word?: string) => number,
+): Pick<ControlCommand, 'run' | 'data'> {
+  return {
+    run: (context, [word]) => context.act((world) => addressOf(world, find(world, word)).port),
+    data: (context, [word]) => context.act((world) => addressOf(world, find(world, word))),
+  };
+}
+
+export const OWNER_COMMANDS: Readonly<Record<string, ControlCommand>> = {
+  OWNER: {
+    syntax: 'key',
+    forms: ['OWNER key - return the port of the master that owns the key'],
+    words: [1, 1],
+    ...naming((world, key = '') => ownerOf(world, key)),
+  },
+  MASTER: {
+    syntax: '[name]',
+    forms: [
+      'MASTER [name] - return the port of the master, as reported by any Sentinels (not for a cluster)',
+    ],
+    words: [0, 1],
+    ...naming(masterOf),
+  },
+};

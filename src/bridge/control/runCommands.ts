@@ -1,0 +1,128 @@
+/** Control commands that report what happened, for debugging a failed test. */
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
+import type { Result } from '../../base/Result.ts';
+import type { LiveWorld } from '../../host/live/LiveWorld.ts';
+import { liveFile, liveLink } from '../../host/live/shareLive.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import { bytesOf, textOf } from './bytes.ts';
+import { Refusal } from './ControlContext.ts';
+import { logText } from './logText.ts';
+import { writeData, writeLines } from './unsafeWrites.ts';
+import type { ControlCommand } from './ControlCommand.ts';
+import { statusText } from './statusText.ts';
+
+/** Where `npx slotscope` serves the page, unless that port is taken. */
+const OWN_PAGE = 'http://127.0.0.1:4173/';
+const WRITES_SHOWN = 20;
+
+function linkOf(world: LiveWorld, page: string): Result<string, RequestError> {
+  const link = liveLink(world, (bytes) => deflateRawSync(bytes));
+  return link.ok ? { ok: true, value: `${page.replace(/#.*/s, '')}#${link.value}` } : link;
+}
+
+function orRefuse(result: Result<string, RequestError>): string {
+  if (result.ok) return result.value;
+  const hint =
+    result.error.code === 'linkTooLong' ? ' Use SAVE-RUN to save the run to a file.' : '';
+  throw new Refusal(`${result.error.text}${hint}`);
+}
+
+function report(world: LiveWorld, lines: number): string {
+  const lost = writeLines(world, 'lost');
+  const atRisk = writeLines(world, 'atRisk');
+  const link = linkOf(world, OWN_PAGE);
+  const parts = [
+    `${statusText(world)}${unsettledLine(world)}`,
+    ...world.ports().map((port, node) => `log of ${port}\n${logText(world, node, lines)}`),
+    lost.length === 0 ? 'no acknowledged write is lost\n' : listPart('lost writes', lost),
+    ...(atRisk.length === 0 ? [] : [listPart('writes at risk', atRisk)]),
+    link.ok
+      ? `to replay this run, start \`npx slotscope\` and open:\n${link.value}\n`
+      : `no link to this run: ${link.error.text}\n`,
+  ];
+  return parts.join('\n');
+}
+
+function unsettledLine(world: LiveWorld): string {
+  const reason = world.whyUnsettled();
+  return reason === null ? '' : `not settled: ${reason}\n`;
+}
+
+function listPart(title: string, lines: readonly string[]): string {
+  const more = lines.length > WRITES_SHOWN ? [`and ${lines.length - WRITES_SHOWN} more`] : [];
+  return `${[title, ...lines.slice(0, WRITES_SHOWN), ...more].join('\n')}\n`;
+}
+
+export function readLines(text: string): number {
+  if (/^[1-9]\d{0,5}$/.test(text)) return Number(text);
+  throw new Refusal(`invalid number of lines '${text}'`);
+}
+
+/**
+ * Writes a new file and never overwrites an existing one.
+ *
+ * @returns the absolute path
+ */
+export function writeNewFile(file: string, text: string): string {
+  // npm changes to the project's folder, and passes the user's working directory in INIT_CWD.
+  const path = resolve(process.env['INIT_CWD'] ?? process.cwd(), textOf(file));
+  const shown = bytesOf(path);
+  try {
+    writeFileSync(path, text, { flag: 'wx' });
+  } catch (problem) {
+    const { code, message } = problem as NodeJS.ErrnoException;
+    if (code === 'EEXIST') throw new Refusal(`${shown} already exists; choose another file name`);
+    throw new Refusal(`the file cannot be written: ${bytesOf(message)}`);
+  }
+  return shown;
+}
+
+export const RUN_COMMANDS: Readonly<Record<string, ControlCommand>> = {
+  LOST: {
+    syntax: '',
+    forms: [
+      'LOST - list the acknowledged writes that no longer exist in memory or on disk, with reasons',
+    ],
+    words: [0, 0],
+    run: (context) => context.act((world) => writeLines(world, 'lost')),
+    data: (context) => context.act((world) => writeData(world, 'lost')),
+  },
+  ATRISK: {
+    syntax: '',
+    forms: [
+      'ATRISK - list the acknowledged writes that exist only on disk or on a down or replaced node',
+    ],
+    words: [0, 0],
+    run: (context) => context.act((world) => writeLines(world, 'atRisk')),
+    data: (context) => context.act((world) => writeData(world, 'atRisk')),
+  },
+  REPORT: {
+    syntax: '[lines]',
+    forms: [
+      'REPORT [lines] - show STATUS, the end of every log, LOST, ATRISK and LINK, to debug a failed test',
+    ],
+    words: [0, 1],
+    run: (context, [lines = '12']) => ({
+      format: 'txt',
+      text: context.act((world) => report(world, readLines(lines))),
+    }),
+  },
+  LINK: {
+    syntax: '[page]',
+    forms: ['LINK [page] - return a URL that replays this run in the page'],
+    words: [0, 1],
+    run: (context, [page = OWN_PAGE]) => orRefuse(context.act((world) => linkOf(world, page))),
+  },
+  'SAVE-RUN': {
+    syntax: 'file',
+    forms: [
+      'SAVE-RUN file - save this run as a file for the page, for example if a link would be too long',
+    ],
+    words: [1, 1],
+    run: (context, [file = '']) => ({
+      simple: `saved to ${writeNewFile(file, orRefuse(context.act(liveFile)))}`,
+    }),
+  },
+};

@@ -1,0 +1,57 @@
+/** Control commands that fast-forward or reset the world. */
+import { PortRefused } from '../Listeners.ts';
+import { Refusal, type ControlContext } from './ControlContext.ts';
+import { OK, type ControlCommand } from './ControlCommand.ts';
+
+const DAY_MS = 86_400_000;
+/**
+ * Default limit for SETTLED. After a split vote, Sentinels retry six minutes later, and the vote
+ * may split again.
+ */
+const SETTLED_MS = 30 * 60_000;
+
+function leapUs(text = ''): number {
+  const ms = /^\d{1,15}(\.\d{1,3})?$/.test(text) ? Number(text) : NaN;
+  if (ms <= DAY_MS) return Math.round(ms * 1_000);
+  const hint = ms > DAY_MS ? '; use CLOCK to expire keys with a longer TTL' : '';
+  throw new Refusal(`ms must be a number from 0 to ${DAY_MS} (a day), not '${text}'${hint}`);
+}
+
+/** @returns the simulated time that settling took, in ms */
+async function settle(context: ControlContext, ms = String(SETTLED_MS)): Promise<number> {
+  let reason: string | null = null;
+  const us = await context.leap(leapUs(ms), (world) => (reason = world.whyUnsettled()) === null);
+  if (us === null) throw new Refusal(`not settled within ${ms} ms: ${String(reason)}`);
+  return us / 1_000;
+}
+
+export const TIME_COMMANDS: Readonly<Record<string, ControlCommand>> = {
+  ADVANCE: {
+    syntax: 'ms',
+    forms: ['ADVANCE ms - fast-forward simulated time by ms'],
+    words: [1, 1],
+    run: (context, [ms]) => context.leap(leapUs(ms), () => false).then(() => OK),
+  },
+  SETTLED: {
+    syntax: '[ms]',
+    forms: [
+      'SETTLED [ms] - fast-forward, by at most ms, until all nodes agree and all replicas are in sync',
+    ],
+    words: [0, 1],
+    run: (context, [ms]) => settle(context, ms).then(() => OK),
+    data: (context, [ms]) => settle(context, ms),
+  },
+  RESET: {
+    syntax: '',
+    forms: [
+      'RESET - restore the initial state on the same ports, and close all client connections',
+    ],
+    words: [0, 0],
+    run: async (context) => {
+      await context.reset().catch((thrown: unknown) => {
+        throw thrown instanceof PortRefused ? new Refusal(thrown.message) : thrown;
+      });
+      return OK;
+    },
+  },
+};

@@ -1,0 +1,15 @@
+/**
+ * The library's transport to its world, which runs either in the same process or in a child
+ * process.
+ */
+export interface Transport {
+  readonly controlPort: number | null;
+  readonly pageUrl: string | null;
+  /**
+   * Runs a control command whose arguments are byte strings. Resolves with the JSON form of the
+   * reply, or rejects with the error.
+   */
+  order(words: readonly string[]): Promise<unknown>;
+  /** @returns a function that returns the final report */
+  close(): Promise<() => string>;
+}

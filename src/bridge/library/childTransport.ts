@@ -1,0 +1,59 @@
+/** The transport to a world in a child process (`child.ts`). */
+import { fork } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import type { Outcome, ChildRequest } from './child.ts';
+import type { Transport } from './Transport.ts';
+
+/** The child's entry point, which is next to this file in the package. */
+const PROGRAM = './child.mjs';
+
+export async function childTransport(flags: readonly string[]): Promise<Transport> {
+  // Do not pass on the test runner's Node flags (--test, --inspect, loaders).
+  const child = fork(fileURLToPath(new URL(PROGRAM, import.meta.url)), {
+    execArgv: [],
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+  });
+  const waiting = new Map<number, (outcome: Outcome) => void>();
+  let lastId = 0;
+  child.on('message', (outcome: Outcome) => waiting.get(outcome.id)?.(outcome));
+  const ended = new Promise<string>((resolve) => {
+    child.on('error', ({ message }) => resolve(`the world's process failed: ${message}`));
+    child.once('exit', (code, signal) => resolve(`the world's process ended (${signal ?? code})`));
+  });
+  void ended.then((error) => waiting.forEach((hear, id) => hear({ id, error })));
+
+  // An idle child must not keep this process alive (see `openWorlds.ts`), but an awaited reply must.
+  const holdProcess = (isHeld: boolean): void => {
+    for (const handle of [child, child.channel]) handle?.[isHeld ? 'ref' : 'unref']();
+  };
+  const ask = async (wish: ChildRequest): Promise<unknown> => {
+    if (!child.connected) throw new Error(await ended);
+    const id = ++lastId;
+    const outcome = await new Promise<Outcome>((resolve) => {
+      waiting.set(id, resolve);
+      holdProcess(true);
+      child.send({ id, wish });
+    });
+    waiting.delete(id);
+    holdProcess(waiting.size > 0 || !child.connected);
+    if ('error' in outcome) throw new Error(outcome.error);
+    return outcome.value;
+  };
+  const end = (): Promise<string> => {
+    holdProcess(true);
+    if (child.connected) child.disconnect();
+    return ended;
+  };
+  const ports = await ask({ open: flags }).catch((thrown: Error) =>
+    end().then(() => Promise.reject(thrown)),
+  );
+  return {
+    ...(ports as Pick<Transport, 'controlPort' | 'pageUrl'>),
+    order: (order) => ask({ order }),
+    async close() {
+      const report = await ask({ close: true }).catch(({ message }: Error) => message);
+      await end();
+      return () => report as string;
+    },
+  };
+}

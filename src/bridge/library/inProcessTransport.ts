@@ -1,0 +1,37 @@
+/** The transport to a world in the caller's own process. */
+import { controlCommandData } from '../control/runControlCommand.ts';
+import { textOf } from '../control/bytes.ts';
+import { Refusal } from '../control/ControlContext.ts';
+import { OpenBridge } from '../OpenBridge.ts';
+import { parseOptions } from '../parseOptions.ts';
+import { nextRound } from '../realTime.ts';
+import type { Transport } from './Transport.ts';
+
+export async function inProcessTransport(flags: readonly string[]): Promise<Transport> {
+  const parsed = parseOptions(flags);
+  if (parsed.kind !== 'options') throw new Error('text' in parsed ? parsed.text : 'no options');
+  const say = (text: string): void => console.error(`slotscope: ${text}`);
+  const bridge = await OpenBridge.open(parsed.options, { say, isGuest: true });
+  const { context, controlPort, pageUrl } = bridge;
+  return {
+    controlPort,
+    pageUrl,
+    async order(words) {
+      // Deliver earlier client traffic before the command runs, and deliver its effects on clients
+      // before returning.
+      await bridge.exchange();
+      try {
+        const answer = await controlCommandData(context, words);
+        await bridge.exchange();
+        return answer;
+      } catch (thrown) {
+        throw thrown instanceof Refusal ? new Error(textOf(thrown.message)) : thrown;
+      }
+    },
+    async close() {
+      bridge.close();
+      await nextRound();
+      return () => controlCommandData(context, ['REPORT']) as string;
+    },
+  };
+}

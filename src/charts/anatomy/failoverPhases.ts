@@ -1,0 +1,74 @@
+/** Splits a failover into phases, each with the duration range expected from the configuration. */
+import { unreachable } from '../../base/assert.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { clusterPhases, clusterExpectedUs } from './clusterPhases.ts';
+import type { FailoverPhase, PhaseName } from './phase.ts';
+import { sentinelPhases, sentinelExpectedUs } from './sentinelPhases.ts';
+
+/**
+ * Phases that run in parallel with the others while clients are already served. They do not count
+ * towards the total.
+ */
+const PARALLEL_PHASES: ReadonlySet<PhaseName> = new Set(['spread', 'reconfigure', 'switch']);
+
+/**
+ * @param hasClients whether there is a write workload, whose first successful write ends the
+ *   failover
+ */
+export function failoverPhases(
+  failover: FailoverPhases,
+  nowUs: number,
+  hasClients = true,
+): readonly FailoverPhase[] {
+  switch (failover.by) {
+    case 'cluster':
+      return clusterPhases(failover, nowUs, hasClients);
+    case 'sentinels':
+      return sentinelPhases(failover, nowUs, hasClients);
+    default:
+      return unreachable(failover);
+  }
+}
+
+/**
+ * Returns the expected range of the time from the fault until writes can succeed, based on the
+ * settings.
+ */
+export function expectedTotalUs(failover: FailoverPhases): readonly [minUs: number, maxUs: number] {
+  return failover.by === 'cluster' ? clusterExpectedUs(failover) : sentinelExpectedUs(failover);
+}
+
+/**
+ * Returns the duration of the bar's full width: a round number that covers all phases and the
+ * expected worst case.
+ */
+export function phaseScaleUs(phases: readonly FailoverPhase[], promisedMaxUs: number): number {
+  const last = phases.reduce((max, one) => Math.max(max, one.endUs), 0);
+  const first = phases[0]?.startUs ?? 0;
+  return Math.max(promisedMaxUs, (last - first) * 1.04);
+}
+
+/** Returns the sequential phases, which add up to the total. */
+export function summedPhases(phases: readonly FailoverPhase[]): readonly FailoverPhase[] {
+  return phases.filter(({ name }) => !PARALLEL_PHASES.has(name));
+}
+
+/**
+ * Rounds a phase to whole ms in such a way that the displayed phases add up to the displayed total.
+ */
+export function shownMs(
+  { startUs, endUs }: Pick<FailoverPhase, 'startUs' | 'endUs'>,
+  originUs: number,
+): number {
+  const msAt = (us: number): number => Math.round((us - originUs) / 1_000);
+  return msAt(endUs) - msAt(startUs);
+}
+
+/** Returns the end of the last phase reached, or -1 if no phase is in progress. */
+export function wholeEndUs(phases: readonly FailoverPhase[]): number {
+  const summed = summedPhases(phases);
+  const isStuck =
+    summed.some(({ state }) => state === 'waiting') &&
+    !summed.some(({ state }) => state === 'running');
+  return isStuck ? -1 : Math.max(...summed.map(({ endUs }) => endUs));
+}

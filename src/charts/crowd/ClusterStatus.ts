@@ -1,0 +1,84 @@
+/**
+ * The status of a large cluster at one time: each node's role in its shard, and each shard's
+ * availability to clients.
+ */
+
+export const NodeMark = {
+  serves: 0,
+  /**
+   * A running master that is not being replaced but rejects commands, because it is loading or sees
+   * the cluster as down.
+   */
+  refuses: 1,
+  copy: 2,
+  /** A replica that is in an election and has not lost it, or that the Sentinels have selected. */
+  candidate: 3,
+  /** A master that is down or partitioned and will be replaced. */
+  waits: 4,
+  /** A master that is down or partitioned and needs manual action. */
+  stuck: 5,
+  /** A running node that still acts as a master although it has been replaced. */
+  replaced: 6,
+  /** A node that is down but that no shard depends on. */
+  out: 7,
+  /** A Cluster master without slots. */
+  idle: 8,
+  sentinel: 9,
+} as const;
+
+export type StuckReason =
+  | 'noReplica' // no replica is running
+  | 'apart' // its replicas are partitioned from the majority
+  | 'noMajority' // no node can reach enough voters
+  | 'unfit' // its replicas have no data, have stale data or may not fail over
+  | 'unwatched' // there is neither Cluster nor Sentinel
+  | 'forgotten'; // it restarted without its files, and no node claims its slots
+
+export interface ShardStatus {
+  /** The shard's current master, whether or not it is running. */
+  readonly master: number;
+  readonly standing: 'served' | 'refused' | 'waits' | 'stuck';
+  /** Null unless the shard is stuck. */
+  readonly reason: StuckReason | null;
+  /** Number of slots, or 0 outside Cluster. */
+  readonly slots: number;
+  /** The running nodes that consider themselves replicas of the master. */
+  readonly replicas: readonly number[];
+}
+
+export interface SiteStatus {
+  /**
+   * The number of nodes that are down, and the number that are partitioned, whether running or not.
+   */
+  readonly out: number;
+  readonly cutOff: number;
+  /**
+   * The number of shards with a healthy master in this site, and how many of those started in
+   * another site.
+   */
+  readonly masters: number;
+  readonly gained: number;
+  /** The site's masters that are down or partitioned, counted by status. */
+  readonly waiting: number;
+  readonly stuck: number;
+  readonly replaced: number;
+}
+
+export interface ClusterStatus {
+  /** `NodeMark` of each node. */
+  readonly marks: Uint8Array;
+  /** For each node, 1 if it is partitioned from the side with the most voters. */
+  readonly cutOff: Uint8Array;
+  /** One entry for each master with slots (outside Cluster, with data), in node order. */
+  readonly shards: readonly ShardStatus[];
+  /** In the order of `Crowd.sites`. */
+  readonly sites: readonly SiteStatus[];
+  /** Masters that are down or partitioned and have been replaced. */
+  readonly replaced: readonly number[];
+  /**
+   * The number of running voters (masters with slots, or Sentinels) that the best side can reach,
+   * and the number needed for a majority.
+   */
+  readonly voters: number;
+  readonly votersNeeded: number;
+}

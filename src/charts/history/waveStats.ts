@@ -1,0 +1,69 @@
+/**
+ * Statistics of a wave of failovers at a given time. Durations are ranges from fastest to slowest,
+ * never means.
+ */
+import type { Loss, Wave } from './Losses.ts';
+
+export interface Step {
+  /** Number of masters that have completed this step. */
+  readonly count: number;
+  /** The shortest and longest duration in µs, or 0 if no master has completed the step. */
+  readonly leastUs: number;
+  readonly mostUs: number;
+}
+
+export interface WaveStats {
+  readonly atUs: number;
+  readonly masters: readonly number[];
+  /** From the loss to the first PFAIL, from there to FAIL, and from there to the new master. */
+  readonly detect: Step;
+  readonly agree: Step;
+  readonly replace: Step;
+  readonly returned: number;
+  /** The masters that have been neither replaced nor restored. */
+  readonly open: readonly number[];
+  /** The recent rate of completed failovers per second. */
+  readonly perSecond: number;
+  /** When a master was last replaced or restored, or the start of the wave if none has been. */
+  readonly lastEndUs: number;
+}
+
+const LATELY_US = 2_000_000;
+const SECOND_US = 1_000_000;
+
+/** @returns the statistics of the last wave that had started, or null if none had */
+export function waveStats(waves: readonly Wave[], nowUs: number): WaveStats | null {
+  const wave = waves.findLast(({ atUs }) => atUs <= nowUs);
+  if (wave === undefined) return null;
+  const losses = wave.losses.filter(({ lostAtUs }) => lostAtUs <= nowUs);
+  const ended = losses.filter(({ endAtUs }) => endAtUs <= nowUs);
+  const replaced = ended.filter(({ isReplaced }) => isReplaced);
+  const step = (of: readonly Loss[], from: Moment, to: Moment): Step => {
+    // A manual takeover skips a step.
+    const tookUs = of
+      .filter((loss) => loss[to] <= nowUs)
+      .map((loss) => Math.max(0, loss[to] - loss[from]));
+    const [leastUs, mostUs] = [Math.min(...tookUs), Math.max(0, ...tookUs)];
+    return { count: tookUs.length, leastUs: Math.min(leastUs, mostUs), mostUs };
+  };
+  return {
+    atUs: wave.atUs,
+    masters: losses.map(({ master }) => master),
+    detect: step(losses, 'lostAtUs', 'pfailAtUs'),
+    agree: step(losses, 'pfailAtUs', 'failAtUs'),
+    replace: step(replaced, 'failAtUs', 'endAtUs'),
+    returned: ended.length - replaced.length,
+    open: losses.filter(({ endAtUs }) => endAtUs > nowUs).map(({ master }) => master),
+    perSecond: rateOf(replaced, nowUs),
+    lastEndUs: Math.max(wave.atUs, ...ended.map(({ endAtUs }) => endAtUs)),
+  };
+}
+
+type Moment = 'lostAtUs' | 'pfailAtUs' | 'failAtUs' | 'endAtUs';
+
+function rateOf(replaced: readonly Loss[], nowUs: number): number {
+  const firstUs = Math.min(nowUs, ...replaced.map(({ endAtUs }) => endAtUs));
+  const spanUs = Math.min(LATELY_US, Math.max(SECOND_US, nowUs - firstUs));
+  const lately = replaced.filter(({ endAtUs }) => endAtUs >= nowUs - spanUs);
+  return (lately.length * SECOND_US) / spanUs;
+}

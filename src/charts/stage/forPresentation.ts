@@ -1,0 +1,40 @@
+/**
+ * Adapts a layout for presentation mode: nodes keep their positions, but names, labels and messages
+ * are large enough to read from the back of a room.
+ */
+import { ringWidth, type StageLayout } from './stageLayout.ts';
+
+/** Text scales for presentation mode and for lessons, where there is little else to read. */
+export const TEXT_SCALES = { room: 1.75, lesson: 1.3 } as const;
+const LABEL_PX_MAX = 20;
+/** Maximum growth of the discs. They grow only as far as their rings do not overlap. */
+const DISCS = 1.25;
+
+export function forPresentation(
+  layout: StageLayout,
+  wordScale: number = TEXT_SCALES.room,
+): StageLayout {
+  const growth = Math.max(1, Math.min(DISCS, roomToGrow(layout)));
+  return {
+    ...layout,
+    places: layout.places.map((place) => ({ ...place, radius: place.radius * growth })),
+    labelPx: Math.max(
+      layout.labelPx,
+      Math.min(LABEL_PX_MAX, Math.round(layout.labelPx * wordScale)),
+    ),
+    // Larger text takes the space of both label lines.
+    labelLines: 1,
+    wordScale,
+  };
+}
+
+/** Returns the factor by which all nodes can grow before two of them touch. */
+function roomToGrow({ places }: StageLayout): number {
+  let least = Infinity;
+  for (const [at, one] of places.entries())
+    for (const two of places.slice(at + 1)) {
+      const reach = one.radius + ringWidth(one.radius) + two.radius + ringWidth(two.radius);
+      least = Math.min(least, Math.hypot(one.x - two.x, one.y - two.y) / reach);
+    }
+  return least * 0.95;
+}

@@ -1,0 +1,48 @@
+/**
+ * Checks the durability guarantee of an fsync policy: writes acknowledged long enough before a
+ * crash must survive the restart. The caller determines that interval and ensures that only one
+ * client wrote, so newer writes have higher numbers.
+ */
+import type { World } from '../kernel/World.ts';
+import { broken, type Finding } from './Finding.ts';
+import { KeyField } from '../ledger/LedgerKeys.ts';
+import { storedWrite } from '../ledger/staleReads.ts';
+
+/**
+ * The newest acknowledged write of each key, if it came after `since`.
+ *
+ * @param held the writes that the server held at `since`; an earlier write may already have been
+ *   lost
+ */
+export function ackedWrites(
+  world: World,
+  held: readonly number[],
+  since: number,
+): readonly number[] {
+  return held.map((write, key) => {
+    const acked = world.ledger.keys.get(key, KeyField.acked);
+    return acked > since ? acked : write;
+  });
+}
+
+/** The number of the write that a server holds for each key below `keySpace`, or 0 for none. */
+export function heldWrites(world: World, node: number, keySpace: number): readonly number[] {
+  const server = world.servers[node];
+  const keys = Array.from({ length: keySpace }, (_, key) => key);
+  return keys.map((key) => (server ? Math.max(0, storedWrite(world, server, key)) : 0));
+}
+
+/** @param promised the result of `ackedWrites` before the server stopped */
+export function checkDurability(
+  world: World,
+  node: number,
+  promised: readonly number[],
+): Finding[] {
+  const server = world.servers[node];
+  if (!server || server.isLoading) return [broken('promises', `node ${node} has not started`)];
+  const missing = promised.filter((write, key) => storedWrite(world, server, key) < write).length;
+  if (missing === 0) return [];
+  return [
+    broken('promises', `${missing} keys lack a write that their policy of fsync had promised`),
+  ];
+}

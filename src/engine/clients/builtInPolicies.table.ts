@@ -1,0 +1,56 @@
+/** The policies of the built-in clients. Those of real libraries are in `policies.table.ts`. */
+import type { ClientPolicy, Library, Pause } from './ClientPolicy.ts';
+
+const SHORTLY: Pause = { fixed: 100 };
+
+/**
+ * The built-in client. It times out after a second, refreshes the slot map after every problem and
+ * never resends a write.
+ */
+const BUILT_IN_POLICY: ClientPolicy = {
+  dialMs: 1000,
+  replyMs: 1000,
+  lost: { tries: 16, pause: SHORTLY, refreshes: true },
+  resends: 'reads',
+  redirections: 16,
+  // Pausing gives two nodes that redirect to each other time to agree.
+  redirectionsPause: 8,
+  replies: {
+    TRYAGAIN: { tries: 16, pause: SHORTLY },
+    NOREPLICAS: { tries: 16, pause: SHORTLY },
+    CLUSTERDOWN: { tries: 16, pause: SHORTLY, refreshes: true },
+    LOADING: { tries: 16, pause: SHORTLY, refreshes: true },
+    MASTERDOWN: { tries: 16, pause: SHORTLY, refreshes: true },
+    READONLY: { tries: 16, pause: SHORTLY, refreshes: true },
+  },
+  retriesAt: 'owner',
+  awaitsMap: false,
+  map: { moved: 1, gapMs: 100 },
+};
+
+/**
+ * The built-in clients, which look for a responsive server even without Cluster. `fixed` clients
+ * use only one address.
+ */
+export const BUILT_IN_CLIENT: Library & { readonly fixed: ClientPolicy } = {
+  cluster: BUILT_IN_POLICY,
+  plain: BUILT_IN_POLICY,
+  fixed: { ...BUILT_IN_POLICY, redirections: 1, replies: {} },
+  watched: {
+    ...BUILT_IN_POLICY,
+    asking: {
+      order: 'good',
+      question: 'address',
+      refuses: [],
+      dialMs: 1000,
+      replyMs: 1000,
+      again: { tries: 1, pause: SHORTLY },
+      rounds: { tries: 16, pause: SHORTLY },
+      proof: 'ROLE',
+      unproven: { tries: 16, pause: SHORTLY },
+      hears: 'switch',
+      holds: false,
+      leavesReplicas: true,
+    },
+  },
+};

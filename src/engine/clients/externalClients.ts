@@ -1,0 +1,225 @@
+/**
+ * External clients. Each real connection has a simulated counterpart from a separate host with zero
+ * network latency, because the real network has already added its own.
+ *
+ * The clients' actions arrive as inputs, so that the world can be replayed. Replies go to the trace
+ * sink, outside the hashed state. Both directions have backpressure: if a client does not read, its
+ * replies stay in the simulated socket, and if a server does not read, the requests stay with the
+ * client.
+ */
+import { UNTAKEN_BYTES_MAX, type ForcedError, type OutsideEvent } from '../../protocol/Outside.ts';
+import type { OutsideInput } from '../../protocol/WorldInput.ts';
+import { EventKind } from '../kernel/EventKind.ts';
+import type { Host } from '../kernel/Host.ts';
+import { processAt, type Process } from '../kernel/Process.ts';
+import type { World } from '../kernel/World.ts';
+import { connect } from '../network/connect.ts';
+import { SocketBit, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
+import {
+  closeSocket,
+  hasUnread,
+  isOpen,
+  raise,
+  sendEnd,
+  takeEvents,
+  takeSegmentUnread,
+} from '../network/sockets.ts';
+import { canSend, send } from '../network/transmit.ts';
+import { READ_BYTES } from '../server/clients.ts';
+import type { BytesPayload } from '../server/ExternalBuffers.ts';
+import { externalBytes } from './externalBytes.ts';
+import { writeObserver } from './writeObserver.ts';
+
+interface ExternalConnection {
+  socket: number;
+  isUp: boolean;
+  /** Bytes that the simulated kernel has not accepted yet, oldest first. */
+  waiting: string[];
+  /** Whether the external client was asked to pause sending. */
+  isFull: boolean;
+  /**
+   * Progress of the half-close. Once the client has finished sending, FIN follows the waiting
+   * bytes.
+   */
+  end: 'open' | 'wanted' | 'sent';
+  /** Bytes sent to the client that it has not yet confirmed reading. */
+  untakenBytes: number;
+  /** Total bytes sent to the client. */
+  sentBytes: number;
+}
+
+export interface ExternalClientsState {
+  /** Process that holds the connections. */
+  readonly process: number;
+  conns: Map<number, ExternalConnection>;
+  /** Errors to inject, oldest first. */
+  forced: ForcedError[];
+}
+
+declare module '../kernel/World.ts' {
+  interface World {
+    /** Null in a world without external clients. */
+    outside: ExternalClientsState | null;
+  }
+}
+
+export function createExternalClients(process: number): ExternalClientsState {
+  return { process, conns: new Map(), forced: [] };
+}
+
+function emitExternalEvent(world: World, event: OutsideEvent): void {
+  world.trace.outside?.push(event);
+}
+
+type Input<T extends OutsideInput['type']> = Extract<OutsideInput, { type: T }>;
+
+export function openOutside(
+  world: World,
+  outside: ExternalClientsState,
+  input: Input<'outside.open'>,
+): void {
+  const process = processAt(world, outside.process) as Process;
+  const node = world.processes[input.node] as Process;
+  const options = { role: 0, ref: input.conn, noDelay: true, atUs: world.nowUs };
+  const { ip } = world.hosts[node.host] as Host;
+  const socket = connect(world, process, ip, node.port, options);
+  world.net.callers.set(socket >> 1, input.caller);
+  outside.conns.set(input.conn, {
+    socket,
+    isUp: false,
+    waiting: [],
+    isFull: false,
+    end: 'open',
+    untakenBytes: 0,
+    sentBytes: 0,
+  });
+}
+
+export function takeOutsideData(
+  world: World,
+  outside: ExternalClientsState,
+  { conn, bytes }: Input<'outside.data'>,
+): void {
+  const found = outside.conns.get(conn);
+  if (found === undefined || found.end !== 'open') return;
+  found.waiting.push(bytes);
+  flush(world, conn, found);
+}
+
+/** Writes as many waiting bytes as the socket accepts, in chunks the size of one read(2). */
+function flush(world: World, conn: number, found: ExternalConnection): void {
+  if (!found.isUp) return;
+  const { waiting, socket } = found;
+  let done = 0;
+  while (done < waiting.length) {
+    const bytes = waiting[done] as string;
+    if (!canSend(world.net, socket)) break;
+    const portion = bytes.length > READ_BYTES ? bytes.slice(0, READ_BYTES) : bytes;
+    send(world, socket, portion.length, { bytes: portion } satisfies BytesPayload, world.nowUs);
+    if (portion === bytes) done++;
+    else waiting[done] = bytes.slice(READ_BYTES);
+  }
+  waiting.splice(0, done);
+  const isFull = waiting.length > 0;
+  if (isFull !== found.isFull) {
+    found.isFull = isFull;
+    emitExternalEvent(world, { kind: 'full', conn, isFull });
+  }
+  if (isFull || found.end !== 'wanted') return;
+  found.end = 'sent';
+  sendEnd(world, socket, EventKind.netFin, world.nowUs);
+}
+
+export function closeOutside(
+  world: World,
+  outside: ExternalClientsState,
+  { conn, how }: Input<'outside.close'>,
+): void {
+  const found = outside.conns.get(conn);
+  if (found === undefined) return;
+  if (how === 'gone') {
+    forget(world, outside, conn);
+    closeSocket(world, found.socket);
+    return;
+  }
+  if (found.end !== 'open') return;
+  found.end = 'wanted';
+  flush(world, conn, found);
+}
+
+export function noteOutsideTaken(
+  world: World,
+  outside: ExternalClientsState,
+  { conn, bytes }: Input<'outside.taken'>,
+): void {
+  const found = outside.conns.get(conn);
+  if (found === undefined) return;
+  found.untakenBytes -= bytes;
+  raise(world, found.socket, 0);
+}
+
+/** Driver of the external clients' process: handles every ready socket. */
+export function runExternalClients(world: World, process: Process): void {
+  const { outside } = world;
+  const { ready } = process;
+  process.ready = [];
+  for (const socket of ready) {
+    const isOurs = world.net.words[socket * SOCKET_FIELDS + SocketField.process] === process.index;
+    if (outside !== null && isOurs && isOpen(world.net, socket)) handle(world, outside, socket);
+  }
+}
+
+function handle(world: World, outside: ExternalClientsState, socket: number): void {
+  const bits = takeEvents(world.net, socket);
+  const conn = world.net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;
+  const found = outside.conns.get(conn);
+  if (found === undefined || found.socket !== socket) return;
+  if ((bits & SocketBit.connectFailed) !== 0) return breakOff(world, outside, conn, true);
+  if ((bits & SocketBit.connected) !== 0) found.isUp = true;
+  if ((bits & (SocketBit.connected | SocketBit.writable)) !== 0) flush(world, conn, found);
+  readReplies(world, conn, found);
+  if ((bits & SocketBit.reset) !== 0) return breakOff(world, outside, conn, false);
+  if ((bits & SocketBit.eof) === 0) return;
+  // Replies that the client cannot accept yet must be delivered before the connection ends.
+  if (hasUnread(world.net, socket)) return;
+  forget(world, outside, conn);
+  emitExternalEvent(world, { kind: 'end', conn });
+  closeSocket(world, socket);
+}
+
+function forget(world: World, outside: ExternalClientsState, conn: number): void {
+  outside.conns.delete(conn);
+  writeObserver.current.hungUp(world, conn);
+}
+
+function breakOff(
+  world: World,
+  outside: ExternalClientsState,
+  conn: number,
+  refused: boolean,
+): void {
+  const found = outside.conns.get(conn) as ExternalConnection;
+  forget(world, outside, conn);
+  emitExternalEvent(world, { kind: 'reset', conn, refused });
+  closeSocket(world, found.socket);
+}
+
+/** Closes every external connection immediately. */
+export function abortAllConnections(world: World, outside: ExternalClientsState): void {
+  for (const conn of outside.conns.keys()) breakOff(world, outside, conn, false);
+}
+
+/**
+ * Forwards as many reply bytes as the client can accept. The rest stays in the simulated socket.
+ */
+function readReplies(world: World, conn: number, found: ExternalConnection): void {
+  const { socket } = found;
+  while (found.untakenBytes < UNTAKEN_BYTES_MAX && hasUnread(world.net, socket)) {
+    const pieces = externalBytes(takeSegmentUnread(world, socket), found);
+    const bytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
+    found.untakenBytes += bytes;
+    writeObserver.current.heard(world, conn, found.sentBytes, pieces);
+    found.sentBytes += bytes;
+    emitExternalEvent(world, { kind: 'data', conn, pieces });
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * Routes the operations of Sentinel-aware clients. Each operation goes to its client's current
+ * master or waits for discovery. Also handles connections after the master changes.
+ */
+import { nextBelow } from '../../../base/random.ts';
+import { endConnection, onEveryTick } from '../../connections/connections.ts';
+import type { World } from '../../kernel/World.ts';
+import { clientOf } from '../clientOf.ts';
+import { discoveryPolicyOf } from '../policyOf.ts';
+import { learnReplicas } from '../slotCache.ts';
+import { listen, stopListening } from './events.ts';
+import { searchOf, type MasterSearch } from './MasterSearch.ts';
+import { parkedOperations } from './parked.ts';
+import { dropSearch, endSearchesWith, searchMaster } from './search.ts';
+
+/** How often a client that lost its Sentinel subscription looks for another Sentinel, in µs. */
+const RESUBSCRIBE_US = 1_000_000;
+
+/** Sends an operation, or parks it until the master is known. */
+export function routeViaSentinel(world: World, op: number): void {
+  const search = searchFor(world, op);
+  const isHeld = search.phase !== 'none' && discoveryPolicyOf(world).holds;
+  const endpoint = isHeld ? -1 : connectedTo(world, op);
+  if (endpoint >= 0) return parkedOperations.current.send(world, op, endpoint);
+  search.parked.push(op);
+  searchMaster(world, search);
+}
+
+function searchFor(world: World, op: number): MasterSearch {
+  return searchOf(world.clients, clientOf(world.clients.load, op));
+}
+
+/**
+ * An endpoint that can be used without a query, or -1 if there is none. Known replicas are used
+ * directly.
+ */
+function connectedTo(world: World, op: number): number {
+  const replica = replicaFor(world, op);
+  if (replica >= 0) return replica;
+  const client = clientOf(world.clients.load, op);
+  const endpoint = searchFor(world, op).ofClient[client] ?? -1;
+  return (world.clients.load.conns[client]?.[endpoint] ?? -1) < 0 ? -1 : endpoint;
+}
+
+/** The replica for a read that need not go to the master, or -1 if there is none. */
+function replicaFor(world: World, op: number): number {
+  const { load, cache, stream } = world.clients;
+  if (load.isWrite[op] === 1 || !load.setup.readFromReplicas) return -1;
+  const { replicas = [] } = cache.groups[searchFor(world, op).place] ?? {};
+  if (replicas.length === 0) return -1;
+  return replicas[nextBelow(world.random, stream, replicas.length)] as number;
+}
+
+function onFound(world: World, search: MasterSearch, master: number): void {
+  leavePreviousMasters(world, search, master);
+  listen(world, search);
+  const { isCalled } = search;
+  if (!isCalled || !discoveryPolicyOf(world).holds)
+    for (const op of takeParked(search)) resume(world, op, master);
+  if (isCalled) searchMaster(world, search);
+}
+
+function resume(world: World, op: number, master: number): void {
+  const replica = replicaFor(world, op);
+  if (replica >= 0) return parkedOperations.current.send(world, op, replica);
+  const { ofClient } = searchFor(world, op);
+  const client = clientOf(world.clients.load, op);
+  while (ofClient.length <= client) ofClient.push(-1);
+  ofClient[client] = master;
+  parkedOperations.current.send(world, op, master);
+}
+
+/**
+ * Handles a failed search. With a single round it counts as a failed connection attempt; clients
+ * that retry for several rounds give up their commands.
+ */
+function onFailed(world: World, search: MasterSearch): void {
+  const { lose, giveUp } = parkedOperations.current;
+  const end = discoveryPolicyOf(world).rounds.tries === 1 ? lose : giveUp;
+  for (const op of takeParked(search)) end(world, op);
+}
+
+function takeParked(search: MasterSearch): readonly number[] {
+  const { parked } = search;
+  search.parked = [];
+  return parked;
+}
+
+/**
+ * Closes connections to previous masters: all of them if the clients subscribe to Sentinel events,
+ * otherwise only idle ones.
+ */
+function leavePreviousMasters(world: World, search: MasterSearch, master: number): void {
+  const { clients } = world;
+  const { load, conns } = clients;
+  const isAll = discoveryPolicyOf(world).hears !== 'nothing';
+  search.ofClient.forEach((endpoint, client) => {
+    const conn = conns[load.conns[client]?.[endpoint] ?? -1];
+    if (endpoint === master || conn === undefined) return;
+    if (isAll || conn.expect.length === conn.head) endConnection(world, clients, conn, 'closed');
+  });
+}
+
+/**
+ * Handles a server's report that it is a replica. Most clients query Sentinel before their next
+ * write.
+ */
+export function leaveReplica(world: World, client: number): void {
+  if (discoveryPolicyOf(world).leavesReplicas)
+    searchOf(world.clients, client).ofClient[client] = -1;
+}
+
+/** Excludes an unresponsive replica from reads until the next Sentinel query. */
+export function excludeReplica(world: World, client: number, endpoint: number): void {
+  const { place } = searchOf(world.clients, client);
+  const { replicas = [] } = world.clients.cache.groups[place] ?? {};
+  const others = replicas.filter((one) => one !== endpoint);
+  if (others.length < replicas.length) learnReplicas(world, place, others);
+}
+
+/**
+ * Stops all searches and Sentinel subscriptions.
+ *
+ * @returns the operations that were still waiting for a master
+ */
+export function stopDiscovery(world: World): readonly number[] {
+  return world.clients.searches.flatMap((search) => {
+    dropSearch(world, search);
+    stopListening(world, search);
+    search.ofClient = [];
+    search.toldBy = -1;
+    return takeParked(search);
+  });
+}
+
+endSearchesWith({ found: onFound, failed: onFailed });
+onEveryTick((world) => {
+  const { searches, asksSentinels, load } = world.clients;
+  if (!asksSentinels || !load.isStarted || discoveryPolicyOf(world).hears !== 'switch')
+    return false;
+  for (const search of searches) {
+    const isDeaf = search.events < 0 && world.nowUs - search.beganUs >= RESUBSCRIBE_US;
+    if (isDeaf) searchMaster(world, search);
+  }
+  return false;
+});

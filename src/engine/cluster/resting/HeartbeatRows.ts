@@ -1,0 +1,153 @@
+/**
+ * Compact storage for heartbeats on links without sockets: one row of numbers for each heartbeat.
+ *
+ * The header is stored in the sender's `HeartbeatTemplate`. The gossip is an index into the sender's sample
+ * (`gossipSample.ts`) plus one byte for each node from that index on. Size matters because half a
+ * million heartbeats await retransmission when a site is partitioned.
+ */
+import type { BusMessage } from '../message.ts';
+
+/**
+ * The immutable content that all heartbeats of a node share until its header or its set of known
+ * nodes changes.
+ */
+export interface HeartbeatTemplate extends Pick<
+  BusMessage,
+  'sender' | 'heading' | 'stateOk' | 'bytes' | 'messageFlags'
+> {
+  readonly sample: Uint16Array;
+  /** Number of gossip entries in each heartbeat. */
+  readonly wanted: number;
+}
+
+export const HeartbeatStage = {
+  free: 0,
+  /** Queued in the sender's outbox. */
+  owed: 1,
+  flying: 2,
+  /** In the ready list of a receiver that is busy or paused. */
+  waiting: 3,
+  /** A PING that was dropped. The kernel would keep retransmitting it. */
+  lost: 4,
+  /** A dropped PING whose sender has since closed the link. */
+  abandoned: 5,
+  /** The link has since been given sockets, and the heartbeat is now a segment on them. */
+  woken: 6,
+} as const;
+
+/** Offsets of a heartbeat row's integer fields. */
+export const HeartbeatField = {
+  stage: 0,
+  /** PING, or the PONG that answers one on the same link. */
+  type: 1,
+  /** The link's ends: the initiating process, and the accepting process and its column. */
+  initiator: 2,
+  acceptor: 3,
+  column: 4,
+  /** The link's idle state once this heartbeat is gone; see `Link`. */
+  link: 5,
+  /** The trace event that caused this heartbeat. */
+  cause: 6,
+  /** The gossip's start index in the sample, and the second that `ages` are relative to. */
+  first: 7,
+  second: 8,
+  /** 1 if `ages` contains only ages and no special markers. */
+  isPlain: 9,
+  /**
+   * In stage `woken`: the sending socket, its generation and the segment. These reuse the gossip
+   * fields.
+   */
+  socket: 7,
+  generation: 8,
+  segment: 9,
+} as const;
+export const HEARTBEAT_FIELDS = 10;
+
+/** Offsets of a heartbeat row's floating-point fields. */
+export const HeartbeatTime = {
+  /** The sender's replication offset. */
+  offset: 0,
+  sentUs: 1,
+  /** In stage `abandoned`: when the link was closed. This reuses `sentUs`. */
+  closedUs: 1,
+  arrivalUs: 2,
+  /**
+   * When the initiator receives the TCP ACK of its PING. In stage `lost`: when its first
+   * retransmission timeout expires.
+   */
+  ackUs: 3,
+} as const;
+export const HEARTBEAT_TIMES = 4;
+
+/**
+ * Maximum gossip entries in a row: a tenth of the largest run's nodes, with a margin for obsolete
+ * node IDs.
+ */
+export const AGES = 104;
+
+/** Special values in `ages`. Markers have the highest bit set and differ in the lowest bit. */
+export const Age = { most: 127, failed: 254, untold: 255 } as const;
+
+const NONE = -1;
+/** The initial number of rows, which is restored after a burst that needed more than `KEPT_MAX`. */
+const FEW = 16;
+const KEPT_MAX = 32_768;
+
+export class HeartbeatRows {
+  words = new Int32Array(0);
+  times = new Float64Array(0);
+  ages = new Uint8Array(0);
+  voices: (HeartbeatTemplate | null)[] = [];
+  /** Rows in use. */
+  count = 0;
+  /** Head of the free list. A free row stores the next free row in its `cause` field. */
+  private free = NONE;
+
+  take(voice: HeartbeatTemplate): number {
+    if (this.free === NONE) this.grow();
+    const beat = this.free;
+    this.free = this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] as number;
+    this.voices[beat] = voice;
+    this.count++;
+    return beat;
+  }
+
+  giveBack(beat: number): void {
+    this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage] = HeartbeatStage.free;
+    this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] = this.free;
+    this.free = beat;
+    if (--this.count === 0 && this.voices.length > KEPT_MAX)
+      Object.assign(this, new HeartbeatRows());
+  }
+
+  /** The row's stage, or `undefined` if the row no longer exists. */
+  stageOf(beat: number): number | undefined {
+    return this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage];
+  }
+
+  copy(): HeartbeatRows {
+    const twin = new HeartbeatRows();
+    twin.words = this.words.slice();
+    twin.times = this.times.slice();
+    twin.ages = this.ages.slice();
+    twin.voices = this.voices.slice();
+    twin.count = this.count;
+    twin.free = this.free;
+    return twin;
+  }
+
+  private grow(): void {
+    const before = this.voices.length;
+    const rows = Math.max(FEW, before + (before >> 1));
+    const { words, times, ages } = this;
+    (this.words = new Int32Array(rows * HEARTBEAT_FIELDS)).set(words);
+    (this.times = new Float64Array(rows * HEARTBEAT_TIMES)).set(times);
+    (this.ages = new Uint8Array(rows * AGES)).set(ages);
+    for (let beat = before; beat < rows; beat++) {
+      this.voices.push(null);
+      this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] =
+        beat + 1 < rows ? beat + 1 : NONE;
+    }
+    this.free = before;
+  }
+}

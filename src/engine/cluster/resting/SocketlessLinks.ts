@@ -1,0 +1,71 @@
+/** A world's state for links without sockets, in addition to their cells in `BusTable`. */
+import type { World } from '../../kernel/World.ts';
+import { HeartbeatRows } from './HeartbeatRows.ts';
+
+/** For display: the segments of one virtual second that no socket has counted. */
+export interface SentSecond {
+  second: number;
+  count: number;
+  /** The segments' links (see `sentKey`), up to `KEYS_MAX` of them. */
+  keys: Int32Array;
+}
+
+export interface SocketlessLinks {
+  /** Whether idle links release their sockets. */
+  isOn: boolean;
+  beats: HeartbeatRows;
+  /** Whether a `netChanged` event is already scheduled. */
+  isChangePending: boolean;
+  sent: SentSecond;
+  sentBefore: SentSecond;
+}
+
+declare module '../../kernel/World.ts' {
+  interface World {
+    resting: SocketlessLinks;
+  }
+}
+
+/** Maximum number of recorded links. More could not be distinguished on a screen. */
+const KEYS_MAX = 8_192;
+
+export function createSocketlessLinks(isOn: boolean): SocketlessLinks {
+  const sent = (): SentSecond => ({
+    second: -1,
+    count: 0,
+    keys: new Int32Array(isOn ? KEYS_MAX : 0),
+  });
+  return {
+    isOn,
+    beats: new HeartbeatRows(),
+    isChangePending: false,
+    sent: sent(),
+    sentBefore: sent(),
+  };
+}
+
+/** Packs the sender, the receiver, and whether the receiver initiated the link into one number. */
+export function sentKey(from: number, to: number, isBack: boolean): number {
+  return (from << 16) | (to << 1) | +isBack;
+}
+
+export function readSentKey(key: number): { from: number; to: number; isBack: boolean } {
+  return { from: key >> 16, to: (key & 0xffff) >> 1, isBack: (key & 1) === 1 };
+}
+
+/** Counts a segment sent in the current second or the one before it. */
+export function noteSent({ resting }: World, second: number, key: number): void {
+  if (second > resting.sent.second) beginSecond(resting, second);
+  const sent = second === resting.sent.second ? resting.sent : resting.sentBefore;
+  if (sent.count < KEYS_MAX) sent.keys[sent.count] = key;
+  sent.count++;
+}
+
+function beginSecond(resting: SocketlessLinks, second: number): void {
+  const { sent, sentBefore } = resting;
+  if (sent.second !== second - 1) Object.assign(sent, { second: second - 1, count: 0 });
+  sentBefore.second = second;
+  sentBefore.count = 0;
+  resting.sent = sentBefore;
+  resting.sentBefore = sent;
+}

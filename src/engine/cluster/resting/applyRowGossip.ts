@@ -1,0 +1,148 @@
+/** Applies the gossip of a heartbeat that is stored as a row (`writeHeartbeatRow.ts`). */
+import type { World } from '../../kernel/World.ts';
+import { serverWallUs } from '../../server/clock.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import { NO_COLUMN } from '../BusTable.ts';
+import { holdsReports, type ClusterState } from '../ClusterState.ts';
+import {
+  addReports,
+  emptySets,
+  isReporter,
+  keepsLog,
+  SET_WORDS,
+  withdrawReports,
+} from '../manyReports.ts';
+import { latestSecond, processGossipSection } from '../processGossipSection.ts';
+import { endQuiet } from '../quietNode.ts';
+import {
+  Age,
+  AGES,
+  HeartbeatField,
+  HEARTBEAT_FIELDS,
+  type HeartbeatTemplate,
+} from './HeartbeatRows.ts';
+import { expandGossip } from './expandGossip.ts';
+
+/** A scratch object, not part of the state. */
+const section = {
+  sender: NO_COLUMN,
+  entries: new Int32Array(2 * AGES),
+  entriesEnd: 0,
+  flagged: false,
+  addresses: null,
+  suspects: null,
+};
+
+/**
+ * The equivalent of `processGossipSection` for a heartbeat row. Rare cases are delegated to that
+ * function.
+ */
+export function applyRowGossip(
+  world: World,
+  server: ServerState,
+  cluster: ClusterState,
+  beat: number,
+): void {
+  const { bus } = world;
+  const { words, voices } = world.resting.beats;
+  const knowsAll = cluster.known.length === bus.identities.length;
+  const isPlain = words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1;
+  if (!isPlain) endQuiet(server);
+  if (knowsAll && cluster.elsewhere === 0) {
+    const latest = latestSecond(bus, serverWallUs(world, server));
+    if (isPlain && !holdsReports(cluster)) return applyAges(world, server.process, beat, latest);
+    if (keepsLog(cluster)) return applyWithReports(world, server, cluster, beat, latest);
+  }
+  section.sender = (voices[beat] as HeartbeatTemplate).sender;
+  expandGossip(world, beat, section, !knowsAll);
+  processGossipSection(world, server, section);
+}
+
+/** The equivalent of `applyGossipInBulk` for a heartbeat row. */
+function applyWithReports(
+  world: World,
+  server: ServerState,
+  cluster: ClusterState,
+  beat: number,
+  latest: number,
+): void {
+  const { gossipSec, stride } = world.bus;
+  const { words, ages, voices } = world.resting.beats;
+  const { sample, wanted, sender } = voices[beat] as HeartbeatTemplate;
+  const isPlain = words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1;
+  const mayReport = !isPlain || cluster.reportLog?.mayHoldOf(sender) === true;
+  const isHeeded = mayReport && isReporter(world, server, sender);
+  const isFlagged = isHeeded && sortNodes(world, beat);
+  const counts = withdrawReports(world, server, cluster, isHeeded ? sender : NO_COLUMN);
+  const base = Math.imul(server.process, stride);
+  const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
+  const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
+  const at = beat * AGES;
+  const ofSender = gossipSec[base + sender] as number;
+  // After a partition heals, every other node may have failure reports, so their pong times would
+  // be ignored.
+  const isAllDoubted = cluster.reportLog?.subjects === cluster.known.length - 1;
+  let k = 0;
+  if (isAllDoubted) while (k < wanted && sample[(first + k) | 0] !== cluster.myself) k++;
+  for (; k < wanted; k = (k + 1) | 0) {
+    const column = sample[(first + k) | 0] as number;
+    const age = ages[(at + k) | 0] as number;
+    const mine = gossipSec[(base + column) | 0] as number;
+    const sec = (second - age) | 0;
+    const newer = (sec - mine) | 0;
+    const isVoid =
+      (newer | (latest - sec) | (Age.most - age) | (0 - (counts[column] as number))) >> 31;
+    gossipSec[(base + column) | 0] = (mine + (newer & ~isVoid)) | 0;
+  }
+  gossipSec[base + sender] = ofSender;
+  if (isFlagged) addReports(world, server, cluster, sender);
+}
+
+/**
+ * Sorts a row's nodes into the sets of `manyReports.ts`.
+ *
+ * @returns whether any node is flagged FAIL
+ */
+function sortNodes(world: World, beat: number): boolean {
+  const { words, ages, voices } = world.resting.beats;
+  const { sample, wanted } = voices[beat] as HeartbeatTemplate;
+  const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
+  const at = beat * AGES;
+  const sets = emptySets(world);
+  let kinds = 0;
+  // The sender never has a report about itself, so listing it as healthy is harmless.
+  for (let k = 0; k < wanted; k = (k + 1) | 0) {
+    const column = sample[(first + k) | 0] as number;
+    const age = ages[(at + k) | 0] as number;
+    const set = (age >> 7) << (age & 1);
+    const word = (Math.imul(set, SET_WORDS) + (column >> 5)) | 0;
+    sets[word] = (sets[word] as number) | (1 << column);
+    kinds |= set;
+  }
+  return (kinds & 1) !== 0;
+}
+
+/**
+ * The equivalent of `applyPongTimes` for a row without markers, on a node that knows all nodes and
+ * has no failure reports.
+ *
+ * @param latest pong times after this second are too far in the future
+ */
+export function applyAges(world: World, row: number, beat: number, latest: number): void {
+  const { gossipSec, stride } = world.bus;
+  const { words, ages, voices } = world.resting.beats;
+  const { sample, wanted, sender } = voices[beat] as HeartbeatTemplate;
+  const base = Math.imul(row, stride);
+  const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
+  const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
+  const at = beat * AGES;
+  const ofSender = gossipSec[base + sender] as number;
+  for (let k = 0; k < wanted; k = (k + 1) | 0) {
+    const cell = (base + (sample[(first + k) | 0] as number)) | 0;
+    const mine = gossipSec[cell] as number;
+    const sec = (second - (ages[(at + k) | 0] as number)) | 0;
+    const newer = (sec - mine) | 0;
+    gossipSec[cell] = (mine + (newer & ~((newer | (latest - sec)) >> 31))) | 0;
+  }
+  gossipSec[base + sender] = ofSender;
+}

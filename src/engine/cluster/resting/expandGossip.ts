@@ -1,0 +1,65 @@
+/**
+ * Converts a row's gossip to the message format. Used for links that get sockets, for rare cases,
+ * and for display.
+ */
+import type { World } from '../../kernel/World.ts';
+import { NO_PONG, NO_COLUMN, NodeFlag, processOf, WIRE_FLAGS } from '../BusTable.ts';
+import type { Writable } from '../heartbeats.ts';
+import type { BusMessage } from '../message.ts';
+import {
+  Age,
+  AGES,
+  HeartbeatField,
+  HEARTBEAT_FIELDS,
+  type HeartbeatRows,
+  type HeartbeatTemplate,
+} from './HeartbeatRows.ts';
+
+/**
+ * Expands a row's gossip into a message that has enough capacity.
+ *
+ * @param withRoles whether to include the sender's current role flags, which a receiver reads only
+ *   for unknown nodes
+ */
+export function expandGossip(
+  world: World,
+  beat: number,
+  message: Writable<Pick<BusMessage, 'entries' | 'entriesEnd' | 'flagged'>>,
+  withRoles: boolean,
+): void {
+  const { flags, stride } = world.bus;
+  const { words, ages, voices } = world.resting.beats;
+  const { sample, wanted, sender } = voices[beat] as HeartbeatTemplate;
+  const base = processOf(world, sender) * stride;
+  const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
+  const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
+  const entries = message.entries as Int32Array;
+  let end = 0;
+  let flagged = false;
+  for (let k = 0; k < wanted; k++) {
+    const column = sample[first + k] as number;
+    const age = ages[beat * AGES + k] as number;
+    if (age === Age.untold || column === sender) continue;
+    const role = withRoles ? (flags[base + column] as number) & ROLE_FLAGS : 0;
+    const isFailed = age === Age.failed;
+    flagged ||= isFailed;
+    entries[end++] = (column << 10) | role | (isFailed ? NodeFlag.fail : 0);
+    entries[end++] = isFailed ? NO_PONG : second - age;
+  }
+  message.entriesEnd = end;
+  message.flagged = flagged;
+}
+
+const ROLE_FLAGS = WIRE_FLAGS & ~(NodeFlag.pfail | NodeFlag.fail | NodeFlag.noaddr);
+
+/**
+ * For display: the column of the first node that a row flags as FAIL, or `NO_COLUMN` if there is none.
+ */
+export function firstFailedIn({ words, ages, voices }: HeartbeatRows, beat: number): number {
+  if (words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1) return NO_COLUMN;
+  const { sample, wanted } = voices[beat] as HeartbeatTemplate;
+  const at = ages.subarray(beat * AGES, beat * AGES + wanted).indexOf(Age.failed);
+  return at < 0
+    ? NO_COLUMN
+    : (sample[(words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number) + at] as number);
+}

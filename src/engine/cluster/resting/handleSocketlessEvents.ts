@@ -1,0 +1,16 @@
+/** Registers the event handlers for links without sockets. */
+import { handleEvents } from '../../kernel/dispatch.ts';
+import { EventKind } from '../../kernel/EventKind.ts';
+import { onLinkFin } from './close.ts';
+import { onHeartbeatRowArrive } from './receiveHeartbeatRow.ts';
+import { onIdleCheck } from './releaseSockets.ts';
+import { onHeartbeatRetry, onLinkRedial, onNetChanged } from './unanswered.ts';
+
+export function handleSocketlessEvents(): void {
+  handleEvents(EventKind.beatArrive, onHeartbeatRowArrive);
+  handleEvents(EventKind.beatRetry, onHeartbeatRetry);
+  handleEvents(EventKind.linkRest, onIdleCheck);
+  handleEvents(EventKind.linkRedial, onLinkRedial);
+  handleEvents(EventKind.linkFin, onLinkFin);
+  handleEvents(EventKind.netChanged, onNetChanged);
+}

@@ -1,0 +1,176 @@
+/**
+ * Handles a heartbeat that arrives on a link without sockets, as `processPacket` would. In any
+ * unusual case the link gets sockets, and the heartbeat takes the general path as a segment.
+ */
+import { SOCKETLESS_MESSAGE, notifyProcess, type Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { isReachable } from '../../network/faults.ts';
+import { medianDelayUs, RTO_MIN_US } from '../../network/latency.ts';
+import { generationOf } from '../../network/sockets.ts';
+import { ackLeavesUs } from '../../network/transmit.ts';
+import { serverMs } from '../../server/clock.ts';
+import { handleIfOurs, QUIET } from '../../server/loop.ts';
+import { machineProfile } from '../../server/MachineProfile.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import {
+  addressOf,
+  cellOf,
+  countMessage,
+  NO_COLUMN,
+  notePacketReceived,
+  Traffic,
+} from '../BusTable.ts';
+import { clusterOf, type ClusterState } from '../ClusterState.ts';
+import { isAsleep, onHeartbeatArrive } from '../expectedHeartbeat.ts';
+import { receiveOnQuietNode } from './receiveOnQuietNode.ts';
+import { isKnownHeader, noteKnownHeader } from '../knownHeaders.ts';
+import { MessageType } from '../message.ts';
+import { isAt } from '../nodeAddress.ts';
+import { learnEpochs, learnOfSender, onPong } from '../packets.ts';
+import { endQuiet } from '../quietNode.ts';
+import { readGossip, WIDE } from '../readAhead.ts';
+import { applyRowGossip } from './applyRowGossip.ts';
+import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
+import {
+  HeartbeatField,
+  HEARTBEAT_TIMES,
+  HEARTBEAT_FIELDS,
+  HeartbeatTime,
+  HeartbeatStage,
+  type HeartbeatTemplate,
+} from './HeartbeatRows.ts';
+import { Link } from './Link.ts';
+import { pongSocketless, linkCellOf } from './sendHeartbeatRow.ts';
+import { mayStayUnanswered } from './unanswered.ts';
+import { createSocketsForHeartbeat } from './createSockets.ts';
+
+/** Handler of `beatArrive`. */
+export function onHeartbeatRowArrive(world: World, to: number, from: number, beat: number): void {
+  const { words, times } = world.resting.beats;
+  const row = beat * HEARTBEAT_FIELDS;
+  if (words[row + HeartbeatField.stage] === HeartbeatStage.woken)
+    return arriveAsSegment(world, beat);
+  if (world.bus.stride >= WIDE) readGossip(world, to);
+  const process = world.processes[to] as Process;
+  const here = process.host;
+  const there = (world.processes[from] as Process).host;
+  const isAlone = words[row + HeartbeatField.link] === Link.alone;
+  if (isAlone || world.net.faults.length > 0) {
+    const isLost = !isReachable(world, there, here, 'bus');
+    if (isLost || isAlone || !isReachable(world, here, there, 'bus'))
+      return miss(world, beat, from, isLost ? medianDelayUs(world.net, there, here) : NO_COLUMN);
+  }
+  if (words[row + HeartbeatField.type] === MessageType.ping) {
+    const leavesUs = ackLeavesUs(world.nowUs, words[row + HeartbeatField.link] === Link.resting);
+    times[beat * HEARTBEAT_TIMES + HeartbeatTime.ackUs] =
+      leavesUs + medianDelayUs(world.net, here, there);
+  }
+  const server = world.servers[to] as ServerState;
+  if ((server.idle & QUIET) !== 0 && isAsleep(world.nowUs, process, server))
+    if (receiveOnQuietNode(world, server, process, beat)) return;
+  // The row arrays may have been reallocated in the meantime.
+  world.resting.beats.words[row + HeartbeatField.stage] = HeartbeatStage.waiting;
+  notifyProcess(world, process, SOCKETLESS_MESSAGE + beat);
+}
+
+/**
+ * @param delayUs latency of the path on which the heartbeat was lost; `NO_COLUMN` if it arrived but
+ *   something else is wrong
+ */
+function miss(world: World, beat: number, from: number, delayUs: number): void {
+  const { words, times } = world.resting.beats;
+  const isPing = words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] === MessageType.ping;
+  if (delayUs === NO_COLUMN || !isPing || !mayStayUnanswered(world.servers[from] as ServerState)) {
+    createSocketsForHeartbeat(world, beat);
+    return arriveAsSegment(world, beat);
+  }
+  words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage] = HeartbeatStage.lost;
+  times[beat * HEARTBEAT_TIMES + HeartbeatTime.ackUs] = world.nowUs + RTO_MIN_US + 2 * delayUs;
+}
+
+function arriveAsSegment(world: World, beat: number): void {
+  const { beats } = world.resting;
+  const row = beat * HEARTBEAT_FIELDS;
+  const socket = beats.words[row + HeartbeatField.socket] as number;
+  const generation = beats.words[row + HeartbeatField.generation] as number;
+  const segment = beats.words[row + HeartbeatField.segment] as number;
+  beats.giveBack(beat);
+  onHeartbeatArrive(world, socket, generation, segment);
+}
+
+/** Hook that processes the heartbeat in its receiver's loop, in order with the ready sockets. */
+export function onHeartbeatRowReady(world: World, server: ServerState, beat: number): void {
+  const { beats } = world.resting;
+  if (beats.stageOf(beat) === HeartbeatStage.waiting) {
+    if (receiveHeartbeatRow(world, server, clusterOf(server), beat)) return beats.giveBack(beat);
+    createSocketsForHeartbeat(world, beat);
+  }
+  const socket = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.socket] as number;
+  const generation = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.generation] as number;
+  beats.giveBack(beat);
+  if (generationOf(world.net, socket) === generation) handleIfOurs(world, server, socket ^ 1);
+}
+
+/** @returns false, without changing anything, if the link needs sockets */
+function receiveHeartbeatRow(
+  world: World,
+  server: ServerState,
+  cluster: ClusterState,
+  beat: number,
+): boolean {
+  const { bus } = world;
+  const { beats } = world.resting;
+  const voice = beats.voices[beat] as HeartbeatTemplate;
+  const cell = cellOf(bus, server.process, voice.sender);
+  const isOld = isKnownHeader(world, cluster, voice, cell);
+  if (!isOrdinary(world, server, cluster) || !(isOld || isAtRecordedAddress(world, server, voice)))
+    return false;
+  const type = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] as number;
+  const isPing = type === MessageType.ping;
+  // The reply must carry the epoch learned here. If the general path takes over, it applies the
+  // same update again.
+  if (!isOld) {
+    endQuiet(server);
+    learnEpochs(server, bus, cell, voice);
+  }
+  world.cause = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] as number;
+  const pong = isPing ? writeHeartbeatRow(world, server, cluster) : beat;
+  if (pong === NO_COLUMN) return false;
+  const profile = machineProfile(server.machine);
+  server.cpuUs += profile.readUs + profile.busPacketUs;
+  countMessage(bus, server.process, type, Traffic.received);
+  const offset = beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.offset] as number;
+  notePacketReceived(bus, cell, serverMs(world, server), offset);
+  if (isPing) {
+    pongSocketless(world, server, beat, pong);
+    cluster.outbox.push(pong);
+  } else {
+    bus.outLink[linkCellOf(world, beat)] = beats.words[
+      beat * HEARTBEAT_FIELDS + HeartbeatField.link
+    ] as number;
+    onPong(world, server, voice.sender);
+  }
+  if (!isOld) {
+    learnOfSender(world, server, voice);
+    noteKnownHeader(world, server, voice);
+  }
+  applyRowGossip(world, server, cluster, beat);
+  return true;
+}
+
+/**
+ * Whether the node knows its own address and has no manual failover in progress, which would need
+ * the offsets.
+ */
+function isOrdinary({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
+  if ((server.idle & QUIET) !== 0) return true;
+  return cluster.manual.endMs === 0 && addressOf(bus, server.process, cluster.myself).ip !== '';
+}
+
+/** Whether the sender is at its recorded address. */
+function isAtRecordedAddress(world: World, server: ServerState, voice: HeartbeatTemplate): boolean {
+  const process = world.processes[
+    world.bus.identities[voice.sender]?.process ?? NO_COLUMN
+  ] as Process;
+  return isAt(world, server, voice, world.hosts[process.host]?.ip ?? '');
+}

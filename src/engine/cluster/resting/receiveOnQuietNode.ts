@@ -1,0 +1,82 @@
+/**
+ * The fast path of `expectedHeartbeat.ts` for a link without sockets: a full loop iteration of a
+ * quiet, sleeping server.
+ */
+import type { Host } from '../../kernel/Host.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { machineProfile } from '../../server/MachineProfile.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import {
+  cellOf,
+  countMessage,
+  NEAR,
+  Near,
+  NO_COLUMN,
+  notePacketReceived,
+  notePong,
+  Traffic,
+} from '../BusTable.ts';
+import { clusterOf } from '../ClusterState.ts';
+import { headerNote } from '../knownHeaders.ts';
+import { MessageType } from '../message.ts';
+import { latestSecond } from '../processGossipSection.ts';
+import {
+  HeartbeatField,
+  HEARTBEAT_TIMES,
+  HEARTBEAT_FIELDS,
+  HeartbeatTime,
+  type HeartbeatTemplate,
+} from './HeartbeatRows.ts';
+import { applyAges } from './applyRowGossip.ts';
+import { pongSocketless, transmitHeartbeatRow } from './sendHeartbeatRow.ts';
+import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
+
+/** @returns false, without changing anything, if the fast path does not apply */
+export function receiveOnQuietNode(
+  world: World,
+  server: ServerState,
+  process: Process,
+  beat: number,
+): boolean {
+  const { bus, nowUs } = world;
+  const { beats } = world.resting;
+  const cluster = clusterOf(server);
+  const profile = machineProfile(server.machine);
+  const voice = beats.voices[beat] as HeartbeatTemplate;
+  const cell = cellOf(bus, server.process, voice.sender);
+  const row = beat * HEARTBEAT_FIELDS;
+  if (bus.near[cell * NEAR + Near.heard] !== headerNote(cluster, voice)) return false;
+  if (beats.words[row + HeartbeatField.isPlain] !== 1 || profile.wakeJitterUs > 0) return false;
+  if (cluster.elsewhere > 0) return false;
+  const type = beats.words[row + HeartbeatField.type] as number;
+  const isPing = type === MessageType.ping;
+  world.cause = beats.words[row + HeartbeatField.cause] as number;
+  const pong = isPing ? writeHeartbeatRow(world, server, cluster) : beat;
+  if (pong === NO_COLUMN) return false;
+  server.loopStartUs = nowUs;
+  server.cpuUs = profile.wakeUs + profile.readUs + profile.busPacketUs;
+  countMessage(bus, server.process, type, Traffic.received);
+  const clockUs = world.startWallUs + (world.hosts[process.host] as Host).wallOffsetUs + nowUs;
+  const heardMs = Math.floor((clockUs + Math.ceil(server.cpuUs)) / 1000);
+  notePacketReceived(
+    bus,
+    cell,
+    heardMs,
+    beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.offset] as number,
+  );
+  if (isPing) pongSocketless(world, server, beat, pong);
+  else {
+    bus.outLink[cell] = beats.words[row + HeartbeatField.link] as number;
+    notePong(bus, cell, heardMs);
+  }
+  applyAges(world, server.process, beat, latestSecond(bus, clockUs + Math.ceil(server.cpuUs)));
+  if (isPing) server.cpuUs += profile.writeUs;
+  const endUs = nowUs + Math.ceil(server.cpuUs);
+  if (isPing) transmitHeartbeatRow(world, server.process, pong, endUs);
+  beats.giveBack(beat);
+  server.stats.cpuUs += server.cpuUs;
+  server.sleptUs = endUs;
+  process.busyUntilUs = endUs > nowUs ? endUs : nowUs + 1;
+  return true;
+}

@@ -1,0 +1,124 @@
+/**
+ * Sends a heartbeat on a link without sockets, with the same costs and random numbers as if it had
+ * them.
+ */
+import { EventKind } from '../../kernel/EventKind.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { sampleDelayUs, medianDelayUs } from '../../network/latency.ts';
+import { DELAYED_ACK_US, secondOf } from '../../network/transmit.ts';
+import { machineProfile } from '../../server/MachineProfile.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import { cellOf, countMessage, NO_COLUMN, processOf, Traffic } from '../BusTable.ts';
+import type { ClusterState } from '../ClusterState.ts';
+import { MessageType } from '../message.ts';
+import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
+import {
+  HeartbeatField,
+  HEARTBEAT_TIMES,
+  HEARTBEAT_FIELDS,
+  HeartbeatTime,
+  HeartbeatStage,
+  type HeartbeatTemplate,
+} from './HeartbeatRows.ts';
+import { Link, linkOfHeartbeat } from './Link.ts';
+import { noteSent, sentKey } from './SocketlessLinks.ts';
+
+/**
+ * Queues a PING on our idle, socketless link to a node.
+ *
+ * @returns false if the link needs sockets
+ */
+export function pingSocketless(
+  world: World,
+  server: ServerState,
+  cluster: ClusterState,
+  column: number,
+): boolean {
+  const { bus } = world;
+  const beat = writeHeartbeatRow(world, server, cluster);
+  if (beat === NO_COLUMN) return false;
+  const { words } = world.resting.beats;
+  const row = beat * HEARTBEAT_FIELDS;
+  const cell = cellOf(bus, server.process, column);
+  words[row + HeartbeatField.initiator] = server.process;
+  words[row + HeartbeatField.acceptor] = processOf(world, column);
+  words[row + HeartbeatField.column] = column;
+  words[row + HeartbeatField.link] = bus.outLink[cell] as number;
+  putOnLink(world, server, beat, MessageType.ping);
+  cluster.outbox.push(beat);
+  return true;
+}
+
+/** Replaces a PING on its link with the row `pong`. */
+export function pongSocketless(
+  world: World,
+  server: ServerState,
+  ping: number,
+  pong: number,
+): void {
+  const { words, times } = world.resting.beats;
+  for (let word: number = HeartbeatField.initiator; word <= HeartbeatField.link; word++)
+    words[pong * HEARTBEAT_FIELDS + word] = words[ping * HEARTBEAT_FIELDS + word] as number;
+  for (let time: number = HeartbeatTime.arrivalUs; time <= HeartbeatTime.ackUs; time++)
+    times[pong * HEARTBEAT_TIMES + time] = times[ping * HEARTBEAT_TIMES + time] as number;
+  putOnLink(world, server, pong, MessageType.pong);
+}
+
+function putOnLink(world: World, server: ServerState, beat: number, type: number): void {
+  const { bus } = world;
+  const { words } = world.resting.beats;
+  const row = beat * HEARTBEAT_FIELDS;
+  words[row + HeartbeatField.stage] = HeartbeatStage.owed;
+  words[row + HeartbeatField.type] = type;
+  bus.outLink[linkCellOf(world, beat)] = linkOfHeartbeat(beat);
+  server.cpuUs += machineProfile(server.machine).busBuildUs;
+  countMessage(bus, server.process, type, Traffic.sent);
+}
+
+/** The cell of `outLink` that a heartbeat's link occupies, or used to occupy. */
+export function linkCellOf({ bus, resting }: World, beat: number): number {
+  const { words } = resting.beats;
+  const row = beat * HEARTBEAT_FIELDS;
+  return cellOf(
+    bus,
+    words[row + HeartbeatField.initiator] as number,
+    words[row + HeartbeatField.column] as number,
+  );
+}
+
+function receiverOf({ resting }: World, beat: number): number {
+  const { words } = resting.beats;
+  const isPing = words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] === MessageType.ping;
+  return words[
+    beat * HEARTBEAT_FIELDS + (isPing ? HeartbeatField.acceptor : HeartbeatField.initiator)
+  ] as number;
+}
+
+/** Transmits the heartbeat, as `send` would. */
+export function transmitHeartbeatRow(world: World, from: number, beat: number, atUs: number): void {
+  const { processes } = world;
+  const { words, times, voices } = world.resting.beats;
+  const row = beat * HEARTBEAT_FIELDS;
+  const at = beat * HEARTBEAT_TIMES;
+  const to = receiverOf(world, beat);
+  const here = (processes[from] as Process).host;
+  const there = (processes[to] as Process).host;
+  const isPong = words[row + HeartbeatField.type] === MessageType.pong;
+  if (isPong) {
+    // The PONG carries the PING's ACK. An end that replies promptly is expected to do so again.
+    const ackUs = atUs + medianDelayUs(world.net, here, there);
+    if (ackUs < (times[at + HeartbeatTime.ackUs] as number))
+      times[at + HeartbeatTime.ackUs] = ackUs;
+    if (atUs - (times[at + HeartbeatTime.arrivalUs] as number) < DELAYED_ACK_US)
+      words[row + HeartbeatField.link] = Link.resting;
+  }
+  const arrivalUs =
+    atUs + sampleDelayUs(world, here, there, (voices[beat] as HeartbeatTemplate).bytes);
+  words[row + HeartbeatField.stage] = HeartbeatStage.flying;
+  times[at + HeartbeatTime.sentUs] = atUs;
+  times[at + HeartbeatTime.arrivalUs] = arrivalUs;
+  world.net.segmentsSent++;
+  noteSent(world, secondOf(atUs), sentKey(from, to, isPong));
+  world.wheel.push(arrivalUs, EventKind.beatArrive, to, from, beat);
+}

@@ -1,0 +1,176 @@
+/**
+ * Writes a heartbeat into a row. Its gossip covers the nodes that `wideGossip.ts` would choose,
+ * each stored as the age of its last pong in whole seconds.
+ */
+import { nextUint32, peekUint32 } from '../../../base/random.ts';
+import { wallUs } from '../../kernel/Host.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { replicationOffset } from '../../replication/role.ts';
+import { QUIET } from '../../server/loop.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import {
+  NO_COLUMN,
+  NodeFlag,
+  GOSSIP_SKIPPED,
+  gossipExcludedFlags,
+  type BusTable,
+} from '../BusTable.ts';
+import { censusOf } from '../census.ts';
+import type { ClusterState } from '../ClusterState.ts';
+import { freshDict } from '../dict.ts';
+import { gossipEntriesWanted, takesSample } from '../gossip.ts';
+import { firstOfSample, layOutSample } from '../gossipSample.ts';
+import { headingOf } from '../knownHeaders.ts';
+import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MessageFlag } from '../message.ts';
+import {
+  Age,
+  AGES,
+  HeartbeatField,
+  HEARTBEAT_TIMES,
+  HEARTBEAT_FIELDS,
+  HeartbeatTime,
+  type HeartbeatTemplate,
+} from './HeartbeatRows.ts';
+
+/**
+ * Creates the row for our next heartbeat, with its header and gossip.
+ *
+ * @returns `NO_COLUMN`, without changing anything, if the heartbeat cannot be stored as a row
+ */
+export function writeHeartbeatRow(
+  world: World,
+  server: ServerState,
+  cluster: ClusterState,
+): number {
+  const { beats } = world.resting;
+  const voice = templateOf(world, server, cluster);
+  if (voice === null) return NO_COLUMN;
+  const first = firstOfSample(voice.sample, voice.wanted, peekUint32(world.random, server.random));
+  const beat = beats.take(voice);
+  const { words } = beats;
+  const row = beat * HEARTBEAT_FIELDS;
+  const isPlain = areAllEligible(world, server, cluster);
+  const second = wallSecondOf(world, server);
+  words[row + HeartbeatField.first] = first;
+  // A gossiped pong time may be up to half a second in the future.
+  words[row + HeartbeatField.second] = second + 1;
+  words[row + HeartbeatField.isPlain] = +isPlain;
+  words[row + HeartbeatField.cause] = world.cause;
+  beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.offset] = replicationOffset(server);
+  const bits = isPlain
+    ? writeAges(world.bus, server.process, voice, first, second + 1, beats.ages, beat * AGES)
+    : writeEach(world, server, voice, beat);
+  if (bits >>> 0 > Age.most) {
+    beats.giveBack(beat);
+    return NO_COLUMN;
+  }
+  nextUint32(world.random, server.random);
+  return beat;
+}
+
+/**
+ * The shared content of our heartbeats, or null if a row cannot represent it. Any change to our
+ * header either sets a `todo` flag or clears the cached value.
+ */
+function templateOf(
+  world: World,
+  server: ServerState,
+  cluster: ClusterState,
+): HeartbeatTemplate | null {
+  const known = cluster.voice.shared;
+  if (known !== null && (server.idle & QUIET) !== 0) return known;
+  if (cluster.elsewhere > 0 || !takesSample(cluster) || cluster.manual.replica !== NO_COLUMN)
+    return null;
+  const isSettled = !cluster.todo.saveConfig && !cluster.todo.updateState;
+  if (isSettled && known?.heading.currentEpoch === cluster.currentEpoch) return known;
+  const wanted = gossipEntriesWanted(cluster.known.length);
+  if (wanted > AGES) return null;
+  const layout = freshDict(world, cluster);
+  const { myself, extensionBytes } = cluster;
+  const heading = headingOf(world, server);
+  return (cluster.voice.shared = {
+    sender: myself,
+    heading,
+    stateOk: cluster.state === 'ok',
+    bytes: HEADER_BYTES + wanted * GOSSIP_ENTRY_BYTES + extensionBytes,
+    messageFlags: extensionBytes > 0 ? MessageFlag.extData : 0,
+    sample: (layout.sample ??= layOutSample(layout, wanted)),
+    wanted,
+  });
+}
+
+/** Whether every node is healthy and eligible for gossip. */
+function areAllEligible(world: World, server: ServerState, cluster: ClusterState): boolean {
+  if ((server.idle & QUIET) !== 0) return censusOf(world, server).addressless === 0;
+  const { pfailFlags, failTimeMs, unlinked, refused } = cluster;
+  return (
+    pfailFlags + failTimeMs.size + unlinked + refused === 0 &&
+    censusOf(world, server).addressless === 0
+  );
+}
+
+/** A server's wall-clock second, relative to the table's base. */
+function wallSecondOf(world: World, server: ServerState): number {
+  const { host } = world.processes[server.process] as Process;
+  return (Math.floor(wallUs(world, host, world.nowUs) / 1_000_000) - world.bus.baseSec) | 0;
+}
+
+/** Age in seconds relative to `second`. The shifts remove the `PENDING` bit. */
+function ageOf(second: number, gossipSec: number): number {
+  return ((second - gossipSec) << 2) >> 2;
+}
+
+/** @returns the bitwise OR of all ages */
+function writeAges(
+  { gossipSec, stride }: BusTable,
+  row: number,
+  { sample, wanted, sender }: HeartbeatTemplate,
+  first: number,
+  second: number,
+  ages: Uint8Array,
+  at: number,
+): number {
+  const base = Math.imul(row, stride);
+  // Readers skip the sender's own byte, but its age must not make the range check fail.
+  const own = gossipSec[base + sender] as number;
+  gossipSec[base + sender] = second;
+  let bits = 0;
+  for (let k = 0; k < wanted; k = (k + 1) | 0) {
+    const cell = (base + (sample[(first + k) | 0] as number)) | 0;
+    const age = ageOf(second, gossipSec[cell] as number);
+    ages[(at + k) | 0] = age;
+    bits |= age;
+  }
+  gossipSec[base + sender] = own;
+  return bits;
+}
+
+/** Like `writeAges`, for the case that some nodes are FAIL or excluded from gossip. */
+function writeEach(
+  world: World,
+  server: ServerState,
+  voice: HeartbeatTemplate,
+  beat: number,
+): number {
+  const { gossipSec, flags, stride } = world.bus;
+  const { words, ages } = world.resting.beats;
+  const { sample, wanted } = voice;
+  const base = Math.imul(server.process, stride);
+  const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
+  const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
+  const untold = GOSSIP_SKIPPED | gossipExcludedFlags(server);
+  const at = beat * AGES;
+  let bits = 0;
+  for (let k = 0; k < wanted; k = (k + 1) | 0) {
+    const cell = (base + (sample[(first + k) | 0] as number)) | 0;
+    const its = flags[cell] as number;
+    // Masks of all ones or all zeros avoid branches that would often be mispredicted.
+    const isUntold = (0 - (its & untold)) >> 31;
+    const hasNoAge = (0 - (its & (untold | NodeFlag.fail))) >> 31;
+    const age = ageOf(second, gossipSec[cell] as number) & ~hasNoAge;
+    ages[(at + k) | 0] = age | (Age.failed & hasNoAge) | (Age.untold & isUntold);
+    bits |= age;
+  }
+  return bits;
+}

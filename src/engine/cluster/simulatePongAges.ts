@@ -1,0 +1,130 @@
+/**
+ * Estimates the age of every node's last pong from every other node in a long-running cluster.
+ *
+ * Pong times spread through gossip in waves, and a node that gets no update for half a node timeout
+ * sends a PING. Initial ages that are merely plausible would synchronize these waves for minutes.
+ * So gossip about a few nodes (the subjects) is simulated, with the heartbeat rate of the whole
+ * cluster, and snapshots from different seconds supply the ages for the other nodes.
+ */
+import { nextBelow, nextUint32 } from '../../base/random.ts';
+import type { World } from '../kernel/World.ts';
+import { PERIOD_MS, RANDOM_PING_DRAWS } from './cron.ts';
+import { gossipEntriesWanted } from './gossip.ts';
+
+const SUBJECTS_MAX = 32;
+const TICKS = 1_000 / PERIOD_MS;
+/**
+ * Seconds of warm-up, and seconds during which ages are sampled. The latter exceeds the number of
+ * nodes for each subject.
+ */
+const WARM_SECONDS = 40;
+const TAKEN_SECONDS = 40;
+/**
+ * A tick's heartbeat rate is the mean of the PINGs of this many earlier seconds, because a few
+ * subjects produce much larger waves than all nodes would.
+ */
+const MEAN_OF = 8;
+/** Maximum PINGs from one node in a tick. More would spread no new information. */
+const PINGS_MAX = 30;
+
+export interface PongAgeOptions {
+  readonly nodes: number;
+  /** Half the node timeout. */
+  readonly patienceMs: number;
+  /** The wall clock's offset within the current second. */
+  readonly phaseMs: number;
+  /** The random stream to use. */
+  readonly stream: number;
+}
+
+/** Every node's pong times for the subjects, in ms since a whole second of the wall clock. */
+interface Tables extends PongAgeOptions {
+  readonly random: World['random'];
+  readonly subjects: number;
+  readonly pongMs: Int32Array;
+}
+
+/** @returns ages in ms, at `observer * nodes + subject` */
+export function simulatePongAges({ random }: World, rehearsal: PongAgeOptions): Int32Array {
+  const { nodes, patienceMs, phaseMs } = rehearsal;
+  const subjects = Math.min(nodes, SUBJECTS_MAX);
+  const tables = { ...rehearsal, random, subjects, pongMs: new Int32Array(nodes * subjects) };
+  const spreadMs = Math.min(patienceMs, WARM_SECONDS * 1_000) / subjects;
+  for (let cell = 0; cell < nodes * subjects; cell++)
+    tables.pongMs[cell] = -(cell % subjects) * spreadMs;
+  const ages = new Int32Array(nodes * nodes);
+  const pings = new Float64Array(TICKS);
+  let nowMs = phaseMs;
+  for (let second = -WARM_SECONDS; second < TAKEN_SECONDS; second++) {
+    const weight = 1 / Math.min(MEAN_OF, second + WARM_SECONDS + 1);
+    for (let tick = 0; tick < TICKS; tick++, nowMs += PERIOD_MS) {
+      const mean = pings[tick] as number;
+      pings[tick] = mean + (playTick(tables, nowMs, mean) - mean) * weight;
+    }
+    if (second >= 0) takeAges(tables, nowMs, ages, second);
+  }
+  return ages;
+}
+
+/**
+ * @param pings the number that each node sends in this tick
+ * @returns the number of pings that the pong times made necessary
+ */
+function playTick(tables: Tables, fromMs: number, pings: number): number {
+  const { nodes, subjects, pongMs, patienceMs, random, stream } = tables;
+  let asked = 0;
+  let owed = 0;
+  for (let node = 0; node < nodes; node++) {
+    const nowMs = fromMs + Math.floor((node * PERIOD_MS) / nodes);
+    for (let cell = node * subjects; cell < (node + 1) * subjects; cell++) {
+      if (nowMs - (pongMs[cell] as number) <= patienceMs) continue;
+      pongMs[cell] = nowMs;
+      asked++;
+    }
+    if (nextBelow(random, stream, nodes * TICKS) < subjects) pingOldest(tables, node, nowMs);
+    for (owed += Math.min(pings, PINGS_MAX); owed >= 1; owed--) {
+      const peer = nextBelow(random, stream, nodes);
+      simulateHeartbeat(tables, node, peer);
+      simulateHeartbeat(tables, peer, node);
+    }
+  }
+  return asked / subjects + 1 / TICKS;
+}
+
+/** Sends a node's random PING of this second to one of the subjects. */
+function pingOldest({ subjects, pongMs, random, stream }: Tables, node: number, ms: number): void {
+  const draw = (): number => node * subjects + nextBelow(random, stream, subjects);
+  let oldest = draw();
+  for (let drawn = 1; drawn < RANDOM_PING_DRAWS; drawn++) {
+    const cell = draw();
+    if ((pongMs[cell] as number) < (pongMs[oldest] as number)) oldest = cell;
+  }
+  pongMs[oldest] = ms;
+}
+
+/**
+ * Simulates one heartbeat. Each subject is as likely to be included as any node, with its time in
+ * whole seconds.
+ */
+function simulateHeartbeat(
+  { nodes, subjects, pongMs, random, stream }: Tables,
+  from: number,
+  to: number,
+): void {
+  const draw = nextUint32(random, stream);
+  const count = (subjects * gossipEntriesWanted(nodes)) / nodes + (draw & 0xffff) / 0x1_0000;
+  for (let told = 1; told <= count; told++) {
+    const subject = ((draw >>> 16) + told) % subjects;
+    const ms = Math.floor((pongMs[from * subjects + subject] as number) / 1_000) * 1_000;
+    if (ms > (pongMs[to * subjects + subject] as number)) pongMs[to * subjects + subject] = ms;
+  }
+}
+
+/** Samples the subjects' ages for the part of the nodes that belongs to this second. */
+function takeAges(tables: Tables, nowMs: number, ages: Int32Array, second: number): void {
+  const { nodes, subjects, pongMs } = tables;
+  const firstOf = (part: number): number => Math.floor((part * nodes) / TAKEN_SECONDS);
+  for (let other = firstOf(second); other < firstOf(second + 1); other++)
+    for (let node = 0; node < nodes; node++)
+      ages[node * nodes + other] = nowMs - (pongMs[node * subjects + (other % subjects)] as number);
+}

@@ -1,0 +1,206 @@
+/**
+ * Directives of 7.0.15 that are accepted, validated and stored but have no effect here. Each group
+ * states why.
+ *
+ * Source: redis 7.0.15, config.c, static_configs.
+ */
+import { fail, ok, type Result } from '../../../base/Result.ts';
+import { readCLong } from '../../server/cLong.ts';
+import type { ConfigSpec } from '../../server/config.ts';
+import {
+  choice,
+  FIXED,
+  int,
+  long,
+  memory,
+  text,
+  yesNo,
+  type ConfigMore,
+} from '../../server/configRows.ts';
+import { splitAtSpaces } from '../../server/configValue.ts';
+
+function remarked(remark: string, ...rows: readonly ConfigSpec[]): ConfigSpec[] {
+  return rows.map((row) => ({ ...row, remark }));
+}
+
+/** Validates three integers in a small range. Source: setConfigOOMScoreAdjValuesOption. */
+function checkOomScores(value: string): Result<string> {
+  const words = splitAtSpaces(value);
+  if (words.length !== 3) return fail('wrong number of arguments');
+  const numbers = words.map(readCLong);
+  if (!numbers.every((n) => n !== null && n >= -2000n && n <= 2000n))
+    return fail('Invalid oom-score-adj-values, elements must be between -2000 and 2000.');
+  return ok(numbers.join(' '));
+}
+
+const ADJUSTMENTS = ['no', 'yes', 'relative', 'absolute'];
+
+/** `relative` is a synonym for `yes`. */
+function checkAdjustment(value: string): Result<string> {
+  const word = value.toLowerCase();
+  if (ADJUSTMENTS.includes(word)) return ok(word === 'relative' ? 'yes' : word);
+  return fail(`argument(s) must be one of the following: ${ADJUSTMENTS.join(', ')}`);
+}
+
+/** Values of the variables in the process title template. Some are always empty. */
+const VARIABLES: Readonly<Record<string, string>> = {
+  title: '',
+  'listen-addr': '*',
+  'server-mode': '',
+  port: '0',
+  'tls-port': '0',
+  'config-file': '-',
+  unixsocket: '',
+};
+
+/** `{{` is a brace, `{name}` a variable. Source: isValidProcTitleTemplate; sds.c, sdstemplate. */
+function checkTitle(value: string): Result<string> {
+  let isRight = true;
+  const title = value.replaceAll(/\{\{|\{([^}]*)\}?/g, (whole, name: string | undefined) => {
+    if (name === undefined) return '{';
+    const text = whole.endsWith('}') ? VARIABLES[name] : undefined;
+    isRight &&= text !== undefined;
+    return text ?? '';
+  });
+  return isRight && title.trim() !== ''
+    ? ok(value)
+    : fail('template format is invalid or contains unknown variables');
+}
+
+/** Only the process's working directory exists. */
+function checkFolder(value: string, current: string): Result<string> {
+  return value === current ? ok(value) : fail('No such file or directory');
+}
+
+const process = remarked(
+  'the operating system process is not simulated',
+  text('dir', '/var/lib/redis', { check: checkFolder, isProtected: true }),
+  text('logfile', '', FIXED),
+  text('pidfile', '', FIXED),
+  yesNo('daemonize', 'no', FIXED),
+  choice('supervised', 'no', ['upstart', 'systemd', 'auto', 'no'], FIXED),
+  yesNo('set-proc-title', 'yes', FIXED),
+  text('proc-title-template', '{title} {listen-addr} {server-mode}', { check: checkTitle }),
+  yesNo('always-show-logo', 'no', FIXED),
+  text('ignore-warnings', ''),
+  yesNo('crash-log-enabled', 'yes'),
+  yesNo('crash-memcheck-enabled', 'yes'),
+  yesNo('disable-thp', 'yes', FIXED),
+  yesNo('jemalloc-bg-thread', 'yes'),
+  text('oom-score-adj', 'no', { check: checkAdjustment }),
+  text('oom-score-adj-values', '0 200 800', { isBinary: true, check: checkOomScores }),
+  int('io-threads', 1, 1, 128, FIXED),
+  yesNo('io-threads-do-reads', 'no', FIXED),
+  text('server_cpulist', '', FIXED),
+  text('bio_cpulist', '', FIXED),
+  text('aof_rewrite_cpulist', '', FIXED),
+  text('bgsave_cpulist', '', FIXED),
+  yesNo('syslog-enabled', 'no', FIXED),
+  text('syslog-ident', 'redis', FIXED),
+  text('syslog-facility', 'local0', FIXED),
+);
+
+const SIGNALS = ['default', 'save', 'nosave', 'now', 'force'];
+
+/** Source: isValidShutdownOnSigFlags. */
+function flags(name: string): ConfigSpec {
+  return { name, kind: 'flags', initial: 'default', values: SIGNALS, check: checkSaving };
+}
+
+function checkSaving(value: string): Result<string> {
+  return value.startsWith('save nosave')
+    ? fail("shutdown options SAVE and NOSAVE can't be used simultaneously")
+    : ok(value);
+}
+
+const loop = remarked(
+  'the simulation frees memory and rehashes immediately',
+  yesNo('activerehashing', 'yes'),
+  yesNo('lazyfree-lazy-server-del', 'no'),
+  yesNo('activedefrag', 'no', { refuse: refuseDefrag }),
+  memory('active-defrag-ignore-bytes', 104_857_600, 1),
+  int('active-defrag-threshold-lower', 10, 0, 1000),
+  int('active-defrag-threshold-upper', 100, 0, 1000),
+  int('active-defrag-cycle-min', 1, 1, 99),
+  int('active-defrag-cycle-max', 25, 1, 99),
+  long('active-defrag-max-scan-fields', 1000, 1),
+  flags('shutdown-on-sigterm'),
+  flags('shutdown-on-sigint'),
+);
+
+function refuseDefrag(): string {
+  return (
+    'Active defragmentation cannot be enabled: it requires a Redis server compiled with a modified ' +
+    'Jemalloc like the one shipped by default with the Redis source distribution'
+  );
+}
+
+/** Validates an octal file mode. Source: numericParseString, OCTAL_CONFIG. */
+function checkMode(value: string): Result<string> {
+  if (!/^(\s*[+-]?[0-7]+)?$/.test(value))
+    return fail("argument couldn't be parsed as an octal number");
+  const mode = value === '' ? 0 : Number.parseInt(value, 8);
+  if (mode < 0 || mode > 0o777) return fail('argument must be between 0 and 777 inclusive');
+  return ok(mode.toString(8));
+}
+
+const network = remarked(
+  'simulated connections do not use it',
+  text('bind-source-addr', ''),
+  int('tcp-backlog', 511, 0, 2_147_483_647, FIXED),
+  int('tcp-keepalive', 300),
+  int('socket-mark-id', 0, 0, 4_294_967_295, FIXED),
+  text('unixsocket', '', FIXED),
+  text('unixsocketperm', '0', { ...FIXED, check: checkMode }),
+);
+
+/** TLS cannot be enabled, because there are no certificates. */
+function refuseTls(value: string): string | null {
+  if (value === 'no' || value === '0') return null;
+  return 'Unable to update TLS configuration. Check server logs.';
+}
+
+const tls = remarked(
+  'TLS is not simulated',
+  int('tls-port', 0, 0, 65_535, { refuse: refuseTls }),
+  int('tls-session-cache-size', 20_480),
+  int('tls-session-cache-timeout', 300),
+  yesNo('tls-cluster', 'no', { refuse: refuseTls }),
+  yesNo('tls-replication', 'no', { refuse: refuseTls }),
+  choice('tls-auth-clients', 'yes', ['no', 'yes', 'optional']),
+  yesNo('tls-prefer-server-ciphers', 'no'),
+  yesNo('tls-session-caching', 'yes'),
+  ...[
+    'tls-cert-file',
+    'tls-key-file',
+    'tls-key-file-pass',
+    'tls-client-cert-file',
+    'tls-client-key-file',
+    'tls-client-key-file-pass',
+    'tls-dh-params-file',
+    'tls-ca-cert-file',
+    'tls-ca-cert-dir',
+    'tls-protocols',
+    'tls-ciphers',
+    'tls-ciphersuites',
+  ].map((name) => text(name, '')),
+);
+
+const absent = remarked(
+  'this feature is not simulated',
+  choice('propagation-error-behavior', 'ignore', ['ignore', 'panic', 'panic-on-replicas']),
+  choice('sanitize-dump-payload', 'no', ['no', 'yes', 'clients']),
+);
+
+const HIDDEN: ConfigMore = { isHidden: true };
+
+const hidden = remarked(
+  "it is for Redis's own tests",
+  yesNo('use-exit-on-panic', 'no', HIDDEN),
+  int('watchdog-period', 0, 0, 2_147_483_647, HIDDEN),
+);
+
+export const noEffectConfigs: readonly ConfigSpec[] = [...process, ...loop, ...network, ...tls];
+
+/** These directives come last in a full listing. */
+export const lastNoEffectConfigs: readonly ConfigSpec[] = [...absent, ...hidden];

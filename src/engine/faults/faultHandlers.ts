@@ -1,0 +1,250 @@
+/**
+ * The handler that applies each fault to a world. A fault's data is its row in
+ * `protocol/faults/faults.table.ts`, and the compiler requires a handler for every row.
+ */
+import { fail, ok, type Result } from '../../base/Result.ts';
+import { FAULT_ROWS, type FaultInput } from '../../protocol/faults/faults.table.ts';
+import { NEEDS, type Need } from '../../protocol/faults/FaultRow.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
+import { noteNetChange } from '../cluster/resting/unanswered.ts';
+import { noteConfigBlocks } from '../cluster/savedConfig.ts';
+import { diskOf, wipeFiles } from '../disk/Disk.ts';
+import { losePower } from '../disk/durable.ts';
+import { clockErrorUs, hostOf } from '../kernel/Host.ts';
+import type { Process } from '../kernel/Process.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import { lacksFile, corruptFile, truncateFile } from './damageFiles.ts';
+import { moveClock } from './moveClock.ts';
+import { move, whyNotMove } from './move.ts';
+import { start } from './start.ts';
+import { addFault, healFault } from '../network/faults.ts';
+import { nodeState } from '../observers/liveNodes.ts';
+import { removeLog } from '../server/logFile.ts';
+import { readStartArguments } from '../server/startArguments.ts';
+import { killServer, pauseServer, resumeServer } from '../server/process.ts';
+
+type Outcome = Result<null, RequestError>;
+
+/**
+ * Faults of a process or its machine. The process's state has been validated before the handler
+ * runs.
+ */
+type NodeChange = Extract<FaultInput, { readonly node: NodeIndex }>;
+type LinkChange = Exclude<FaultInput, NodeChange>;
+
+const NODE_HANDLERS: {
+  readonly [T in NodeChange['type']]: (
+    world: World,
+    process: Process,
+    input: FaultInput<T>,
+  ) => void;
+} = {
+  'node.kill': (world, process) => killServer(world, process, false),
+  'node.restart': (world, process, { files, directives = '', address, port }) => {
+    killServer(world, process, false);
+    if (files === 'lost') {
+      world.nodesConf[process.index] = { shared: null };
+      wipeFiles(world, process.host, process.index);
+      removeLog(world, process);
+    }
+    if (address === 'new') move(world, process, port);
+    const read = readStartArguments(directives);
+    start(world, process, read.ok ? read.value : {});
+  },
+  'node.pause': (_world, process) => pauseServer(process),
+  'node.resume': resumeServer,
+  'host.powerCut': (world, process) => {
+    for (const each of onMachineOf(world, process)) killServer(world, each, true);
+    losePower(world, process.host);
+    hostOf(world, process).isUp = false;
+  },
+  'host.powerOn': (world, process) => {
+    hostOf(world, process).isUp = true;
+    for (const each of onMachineOf(world, process)) start(world, each);
+  },
+  'disk.fill': (world, process) => {
+    diskOf(world, process.host).isFull = true;
+    for (const { index } of onMachineOf(world, process)) {
+      const server = world.servers[index];
+      if (server) noteConfigBlocks(world, server);
+    }
+  },
+  'disk.slow': (world, process, { addedUs }) => {
+    diskOf(world, process.host).addedSyncUs = addedUs;
+  },
+  'disk.free': (world, process) => {
+    const disk = diskOf(world, process.host);
+    disk.isFull = false;
+    disk.addedSyncUs = 0;
+  },
+  'disk.tear': (world, process, { bytes }) => truncateFile(world, process, bytes),
+  'disk.spoil': (world, process, { file }) => corruptFile(world, process, file),
+  // Nothing to do here: name lookups check `nodeFaults` (`network/names.ts`).
+  'name.lose': () => undefined,
+  'name.back': () => undefined,
+  'clock.jump': (world, process, { byUs }) => moveClock(world, hostOf(world, process), byUs),
+  'clock.right': (world, process) =>
+    moveClock(world, hostOf(world, process), -clockErrorUs(world, process.host)),
+};
+
+const LINK_HANDLERS: {
+  readonly [T in LinkChange['type']]: (world: World, input: FaultInput<T>) => Outcome;
+} = {
+  'link.cut': (world, input) => addLinkFault(world, { ...input, kind: 'cut', amount: 0 }),
+  'link.slow': (world, { from, to, addedUs }) =>
+    addLinkFault(world, { ...BOTH_WAYS, from, to, kind: 'slow', amount: addedUs }),
+  'link.lossy': (world, { from, to, lossPermille }) =>
+    addLinkFault(world, { ...BOTH_WAYS, from, to, kind: 'lossy', amount: lossPermille }),
+  'link.heal': (world, { fault }) => {
+    if (!healFault(world, fault)) {
+      return fail({ code: 'input.noSuchFault', text: 'there is no such link fault to heal' });
+    }
+    emit(world, NO_NODE, 'fault.heal', { fault: fault === 'all' ? NO_NODE : fault });
+    return ok(null);
+  },
+};
+
+const BOTH_WAYS = { ways: 'both', clients: false } as const;
+const NO_NODE = -1;
+
+/** Applies a fault now, or returns why it cannot be applied. */
+export function applyFault(world: World, input: FaultInput): Outcome {
+  const outcome = 'node' in input ? applyToNode(world, input) : changeLinks(world, input);
+  if (outcome.ok) noteNetChange(world);
+  return outcome;
+}
+
+export function isFault(input: { readonly type: string }): input is FaultInput {
+  return Object.hasOwn(FAULT_ROWS, input.type);
+}
+
+function changeLinks<T extends LinkChange['type']>(
+  world: World,
+  input: FaultInput<T> & { readonly type: T },
+): Outcome {
+  return LINK_HANDLERS[input.type](world, input);
+}
+
+function applyToNode(world: World, input: NodeChange): Outcome {
+  const process = world.processes[input.node];
+  if (process === undefined) return noSuchNode(world, input.node);
+  const { needs, undoneBy, trace, isOfMachine } = FAULT_ROWS[input.type];
+  if (needs !== undefined && !holds(world, process, needs)) return isNot(process, needs);
+  const refusal = whyNot(world, process, input);
+  if (refusal !== null) return fail({ code: 'input.impossible', text: refusal });
+  const { type: _type, node: _node, ...facts } = input;
+  // A machine fault also affects the other processes on that machine.
+  const concerned = isOfMachine === true ? onMachineOf(world, process) : [process];
+  for (const { index } of concerned) {
+    const seq = emit(world, index, trace, facts);
+    if (index === input.node) world.cause = seq;
+    if (undoneBy !== undefined) noteFault(world, [index], seq);
+    updateActiveFaults(world, { ...input, node: index });
+  }
+  changeNode(world, process, input);
+  return ok(null);
+}
+
+/** Checks what the fault's row cannot, such as an unknown directive or a missing file. */
+function whyNot(world: World, process: Process, input: NodeChange): string | null {
+  if (input.type === 'disk.tear') return lacksFile(world, process, 'aof');
+  if (input.type === 'disk.spoil') return lacksFile(world, process, input.file);
+  if (input.type !== 'node.restart') return null;
+  const read = readStartArguments(input.directives ?? '');
+  if (!read.ok) return read.error;
+  return input.address === 'new' ? whyNotMove(world, process, input.port) : null;
+}
+
+/** Updates the list of active machine faults, as the fault's row specifies. */
+function updateActiveFaults(world: World, input: NodeChange): void {
+  const { type, node } = input;
+  const { lasts } = FAULT_ROWS[type];
+  const same = world.nodeFaults.find((fault) => fault.type === type && fault.node === node);
+  world.nodeFaults = world.nodeFaults.filter(
+    (fault) => fault !== same && (fault.node !== node || FAULT_ROWS[fault.type].undoneBy !== type),
+  );
+  if (lasts === undefined) return;
+  const given = Object.entries(input).find(([name]) => name.endsWith('Us'))?.[1] ?? 0;
+  const amount = lasts === 'adds' ? Number(given) + (same?.amount ?? 0) : Number(given);
+  if (lasts === 'adds' && amount === 0) return;
+  world.nodeFaults.push({ type, node, amount, sinceUs: world.nowUs });
+}
+
+function changeNode<T extends NodeChange['type']>(
+  world: World,
+  process: Process,
+  input: FaultInput<T> & { readonly type: T },
+): void {
+  NODE_HANDLERS[input.type](world, process, input);
+}
+
+export function noSuchNode(world: World, node: NodeIndex): Outcome {
+  const last = world.servers.length - 1;
+  const text = `there is no node ${node}; nodes are 0..${last}`;
+  return fail({ code: 'input.noSuchNode', text, params: { node, last } });
+}
+
+function isNot({ index, name }: Process, needs: Need): Outcome {
+  const text = `node ${name} is not ${needs}`;
+  return fail({ code: `input.not.${needs}`, text, params: { node: index, name } });
+}
+
+function holds(world: World, process: Process, needs: Need): boolean {
+  const states: readonly string[] = NEEDS[needs];
+  return states.includes(nodeState(world, process.index));
+}
+
+/** All processes on this process's machine, starting with the process itself. */
+function onMachineOf({ processes }: World, process: Process): readonly Process[] {
+  const others = processes.filter((other) => other !== process && other.host === process.host);
+  return [process, ...others];
+}
+
+const AMOUNT_MAX: Readonly<Record<LinkFault['kind'], number>> = {
+  cut: 0,
+  slow: 600_000_000,
+  lossy: 1000,
+};
+
+export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>): Outcome {
+  const nodes = world.servers.length;
+  const { kind, from, to, ways, clients, amount, plane } = fault;
+  const isNode = (node: number): boolean => Number.isInteger(node) && node >= 0 && node < nodes;
+  if (from.length === 0 || (to.length === 0 && !clients) || ![...from, ...to].every(isNode)) {
+    const text = `a link fault needs nodes 0..${nodes - 1} on both sides`;
+    return fail({ code: 'input.badGroups', text, params: { last: nodes - 1 } });
+  }
+  if (from.some((node) => to.includes(node))) {
+    return fail({
+      code: 'input.groupsOverlap',
+      text: 'a node cannot stand on both sides of a link fault',
+    });
+  }
+  if (!Number.isInteger(amount) || amount < 0 || amount > AMOUNT_MAX[kind]) {
+    const text = `amount must be a whole number 0..${AMOUNT_MAX[kind]}`;
+    return fail({ code: 'input.badAmount', text, params: { max: AMOUNT_MAX[kind] } });
+  }
+  const id = addFault(world, {
+    kind,
+    from: [...from],
+    to: [...to],
+    ways,
+    clients,
+    amount,
+    ...(plane === undefined ? {} : { plane }),
+  });
+  const facts = { fault: id, ways, from: from.join(','), to: to.join(','), amount };
+  noteFault(world, [...from, ...to], emit(world, NO_NODE, `fault.${kind}`, facts));
+  return ok(null);
+}
+
+/**
+ * Records the latest fault that affected these nodes, so that later trace events can cite it as
+ * their cause.
+ */
+function noteFault(world: World, nodes: readonly NodeIndex[], seq: number): number {
+  for (const node of nodes) world.faultSeq[node] = seq;
+  return seq;
+}

@@ -1,0 +1,153 @@
+/**
+ * Tracks errors that clients get repeatedly instead of being served: which node sends them, and
+ * whether the clients react.
+ *
+ * External clients, consoles and simulated clients all count. MOVED and ASK are harmless to a
+ * client that follows them, as simulated clients do, so they count only if the client does not
+ * arrive at the target. `ERR` is ignored, because it concerns one command and says nothing about
+ * how a client uses its server.
+ */
+import { withCopyLayout } from '../../base/stateCopy.ts';
+import { ConnUse } from '../connections/Connection.ts';
+import { keySlot } from '../keyspace/keySlot.ts';
+import type { World } from '../kernel/World.ts';
+import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
+import type { Call, CommandSpec } from '../server/CommandSpec.ts';
+import { keyPositions } from '../server/commandKeys.ts';
+import { nowMs } from './roleTerms.ts';
+
+/** A series of errors with one code from one node, without a long gap. */
+export interface ErrorSeries {
+  readonly node: number;
+  /** The error code, such as `MOVED`. */
+  readonly error: string;
+  readonly sinceMs: number;
+  lastMs: number;
+  times: number;
+}
+
+/** A redirection whose client has not arrived at the target yet. */
+interface Redirection {
+  readonly node: number;
+  readonly error: string;
+  readonly atMs: number;
+}
+
+export interface RepeatedErrors {
+  /** Error series by node and error code. */
+  known: Map<string, ErrorSeries>;
+  /** Pending redirections by slot. */
+  sent: Map<number, Redirection>;
+}
+
+/** After a gap of this many ms, a new series starts. */
+const BREAK_MS = 5_000;
+/**
+ * A client that follows a redirection does so within `FOLLOWING_MS`. A command repeated within
+ * `IN_FLIGHT_MS` was sent before the reply arrived.
+ */
+const FOLLOWING_MS = 1_000;
+const IN_FLIGHT_MS = 50;
+/** A series with fewer errors or a shorter duration is incidental, or the client has adapted. */
+const TIMES_MIN = 5;
+const LASTS_MIN_MS = 2_000;
+/** A series counts as over after this many ms without an error. */
+const OVER_MS = 2_000;
+
+export function createRepeatedErrors(): RepeatedErrors {
+  return { known: new Map(), sent: new Map() };
+}
+
+/**
+ * Connections that carry application traffic, as opposed to a client library's or an operator
+ * program's own commands.
+ */
+const APPLICATION_USES: ReadonlySet<number> = new Set([
+  ConnUse.workload,
+  ConnUse.console,
+  ConnUse.paced,
+  ConnUse.bound,
+  ConnUse.replay,
+  ConnUse.mixed,
+]);
+
+/**
+ * Errors that waiting does not resolve. Simulated clients correctly retry all others after a delay.
+ */
+const LASTING: ReadonlySet<string> = new Set(['NOAUTH', 'NOPERM', 'CROSSSLOT']);
+
+type Caller = 'person' | 'simulated' | 'none';
+
+/**
+ * Classifies the caller. A user's client may or may not follow redirections, whereas simulated
+ * clients always do.
+ */
+function callerOf({ world, client }: Call): Caller {
+  if (client.outside !== null) return 'person';
+  const { net, clients } = world;
+  const row = (client.socket ^ 1) * SOCKET_FIELDS;
+  if (client.socket < 0 || net.words[row + SocketField.process] !== clients.process) return 'none';
+  const use = clients.conns[net.words[row + SocketField.ref] as number]?.use ?? -1;
+  if (use === ConnUse.console) return 'person';
+  return APPLICATION_USES.has(use) ? 'simulated' : 'none';
+}
+
+/** Records that a server rejected a command. */
+export function noteRejection(call: Call, text: string): void {
+  const [error = '', slot = ''] = text.split(' ', 2);
+  if (error === 'ERR' || error === 'EXECABORT') return;
+  const caller = callerOf(call);
+  if (caller === 'none') return;
+  const { world, server } = call;
+  if (caller === 'simulated' && !LASTING.has(error)) return;
+  if (error !== 'MOVED' && error !== 'ASK') return count(world, server.process, error);
+  noteRedirection(world, server.process, error, Number(slot));
+}
+
+function noteRedirection(world: World, node: number, error: string, slot: number): void {
+  const { sent } = world.ledger.refusals;
+  const now = nowMs(world);
+  for (const [each, one] of sent) {
+    const isAgain = each === slot && one.node === node;
+    const ageMs = now - one.atMs;
+    if (ageMs < (isAgain ? IN_FLIGHT_MS : FOLLOWING_MS)) continue;
+    sent.delete(each);
+    if (ageMs < BREAK_MS) count(world, one.node, one.error);
+  }
+  sent.set(slot, withCopyLayout({ node, error, atMs: now }));
+}
+
+/**
+ * Called when a command executes. If its client was redirected here, the redirection counts as
+ * followed.
+ */
+export function noteArrival(call: Call, spec: CommandSpec): void {
+  const { world, server, argv } = call;
+  const { sent } = world.ledger.refusals;
+  if (sent.size === 0 || callerOf(call) !== 'person') return;
+  const key = argv[keyPositions(spec, argv)[0] ?? -1];
+  const slot = key === undefined ? -1 : keySlot(key);
+  if (sent.get(slot)?.node !== server.process) sent.delete(slot);
+}
+
+function count(world: World, node: number, error: string): void {
+  const { known } = world.ledger.refusals;
+  const now = nowMs(world);
+  const name = `${node} ${error}`;
+  const one = known.get(name);
+  if (one === undefined || now - one.lastMs > BREAK_MS)
+    known.set(name, withCopyLayout({ node, error, sinceMs: now, lastMs: now, times: 1 }));
+  else {
+    one.lastMs = now;
+    one.times++;
+  }
+}
+
+/** The error series that are ongoing and that the client has not adapted to. */
+export function ongoingErrorSeries(world: World): readonly ErrorSeries[] {
+  const now = nowMs(world);
+  return [...world.ledger.refusals.known.values()].filter(
+    ({ sinceMs, lastMs, times }) =>
+      times >= TIMES_MIN && lastMs - sinceMs >= LASTS_MIN_MS && now - lastMs < OVER_MS,
+  );
+}

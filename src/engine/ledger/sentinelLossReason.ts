@@ -1,0 +1,59 @@
+/**
+ * Explains a lost write in a deployment with Sentinels. Sentinels promote a replica and leave the old master as it is
+ * until they notice that it still reports the master role.
+ */
+import type { WriteLossReason } from '../../protocol/Writes.ts';
+import type { World } from '../kernel/World.ts';
+import { nodeAt, type Address } from '../sentinel/addresses.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import type { ExecutedWrite, RoleTerm } from './roleTerms.ts';
+import { shardOf } from '../topology/identity.ts';
+
+/** Whether a running Sentinel reports this server as the master, or is promoting it. */
+export function isMasterToSentinels(world: World, { process }: ServerState): boolean {
+  const isThere = (one: Address | null): boolean => one !== null && nodeAt(world, one) === process;
+  return world.servers.some((other) =>
+    other?.sentinel?.masters.some((master) => isThere(master) || isThere(master.promoted)),
+  );
+}
+
+/**
+ * @param term the term in which the write was executed
+ * @param owner the current master's term
+ */
+export function sentinelLossReason(
+  world: World,
+  { atMs, isCut }: ExecutedWrite,
+  term: RoleTerm,
+  owner: RoleTerm,
+): WriteLossReason {
+  const successor = firstSuccessor(world, term, owner, atMs);
+  // A partitioned master that died before it was replaced was never on a minority side.
+  if (isCut && (successor !== undefined || term.ended !== 'died')) return 'minorityMaster';
+  if (successor === undefined) return owner.began === 'boot' ? 'emptyRestart' : 'asyncReplication';
+  if (term.began === 'boot' && successor.startMs <= term.startMs) return 'isolatedRestart';
+  const pausedMs = world.ledger.terms.pausedMs[term.process] as number;
+  return pausedMs >= successor.startMs ? 'resumedMaster' : 'replacedMaster';
+}
+
+/** The first master that had replaced the writer by `atMs`. It may have been replaced in turn since. */
+function firstSuccessor(
+  world: World,
+  term: RoleTerm,
+  owner: RoleTerm,
+  atMs: number,
+): RoleTerm | undefined {
+  const isSuccessor = (other: RoleTerm): boolean =>
+    other.isMaster &&
+    other.process !== term.process &&
+    shardOf(world, other.process) === shardOf(world, term.process) &&
+    (other.began === 'promoted' || other === owner) &&
+    other.startMs <= atMs &&
+    (other.ended === 'no' || other.endMs >= term.startMs) &&
+    // The master that the writer itself replaced does not count, unless the Sentinels failed back
+    // to it.
+    (term.began !== 'promoted' ||
+      other.number > term.number ||
+      (other === owner && term.ended === 'demoted'));
+  return [...world.ledger.terms.known.values()].find(isSuccessor);
+}

@@ -1,0 +1,62 @@
+/** Finds clients that get the same error repeatedly, and what they need to change. */
+import {
+  CAUSE_IDS,
+  CAUSE_ROWS,
+  type ExternalClientCause,
+  type WriteCause,
+} from '../../protocol/causes/causes.table.ts';
+import type { ActiveCause } from '../../protocol/Summary.ts';
+import { ongoingErrorSeries, type ErrorSeries } from '../ledger/repeatedErrors.ts';
+import type { World } from '../kernel/World.ts';
+import { masterNodeOf } from '../topology/identity.ts';
+
+/**
+ * @param told the known causes for nodes that reject all clients, which are not a client's fault
+ */
+export function clientErrorCauses(
+  world: World,
+  told: readonly ActiveCause[],
+): readonly ActiveCause[] {
+  const found = new Map<string, ActiveCause & { readonly nodes: number[] }>();
+  for (const refusal of ongoingErrorSeries(world)) {
+    if (told.some((cause) => explains(cause, refusal))) continue;
+    const { error, node } = refusal;
+    const known = found.get(error);
+    if (known !== undefined) known.nodes.push(node);
+    else found.set(error, causeOf(world, refusal));
+  }
+  return [...found.values()];
+}
+
+function explains({ id, nodes }: ActiveCause, { error, node }: ErrorSeries): boolean {
+  return nodes.includes(node) && errorOf(id as WriteCause) === error;
+}
+
+function errorOf(id: WriteCause): string | undefined {
+  const row = CAUSE_ROWS[id];
+  return row.stops === 'write' ? row.error : undefined;
+}
+
+function causeOf(world: World, { error, node }: ErrorSeries) {
+  return {
+    id: rowOf(error),
+    stops: 'program' as const,
+    nodes: [node],
+    master: masterNodeOf(world, node),
+    command: '',
+    have: 0,
+    need: 0,
+    error,
+    name: '',
+  };
+}
+
+/** ASK has the same remedy as MOVED. */
+function rowOf(error: string): ExternalClientCause {
+  const word = error === 'ASK' ? 'MOVED' : error;
+  const own = CAUSE_IDS.find((id) => {
+    const row = CAUSE_ROWS[id];
+    return row.stops === 'program' && row.error === word;
+  });
+  return (own as ExternalClientCause | undefined) ?? 'unheeded';
+}

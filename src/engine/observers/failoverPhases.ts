@@ -1,0 +1,103 @@
+/**
+ * A failover case in the form that the page shows: its timestamps, the decisive attempt and the
+ * causal chain.
+ */
+import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
+import { chainOf, type BySeq } from './chainOf.ts';
+import type { Attempt, FailoverCase } from './FailoverCase.ts';
+import { failoverWait, isCleared, mostReports } from './failoverWait.ts';
+import { num, outSinceUs } from './activeFaults.ts';
+import type { ClusterSnapshot } from './ClusterSnapshot.ts';
+import { timeoutOfOthersMs } from './timeoutOfOthers.ts';
+import { shardOf } from '../topology/identity.ts';
+import { hasMasterEnded } from './hasMasterEnded.ts';
+
+/** Obstacles that waiting does not resolve. */
+const IMPOSSIBLE: ReadonlySet<FailoverWait['kind']> = new Set([
+  'noMajority',
+  'apart',
+  'noReplica',
+  'alone',
+]);
+
+export function failoverPhases(
+  roll: ClusterSnapshot,
+  one: FailoverCase,
+  bySeq: BySeq,
+): ClusterFailover {
+  const isBack = one.won === null && (one.returned !== null || isCleared(roll, one));
+  const isRunning = one.won === null && !isBack;
+  const waitingFor = isRunning ? failoverWait(roll, one) : null;
+  const cannot = waitingFor !== null && IMPOSSIBLE.has(waitingFor.kind);
+  const attempt = attemptOf(one);
+  const nodeTimeoutMs = timeoutOfOthersMs(roll, one);
+  return {
+    by: 'cluster',
+    id: one.id,
+    master: one.master,
+    shard: shardOf(roll.world, one.master),
+    hasMasterEnded: hasMasterEnded(roll.world, one.master, one, nodeTimeoutMs),
+    isForced: one.isForced,
+    winner: one.won?.node ?? -1,
+    epoch: num(one.won ?? attempt?.started ?? one.fault, 'epoch'),
+    outcome: one.won ? 'won' : isBack ? 'returned' : cannot ? 'noFailover' : 'running',
+    faultAtUs: outSinceUs(one.fault, one.firstPfail),
+    faultKind: one.fault.kind,
+    command: String(one.fault.facts['command'] ?? ''),
+    nodeTimeoutMs,
+    firstPfailAtUs: one.firstPfail?.atUs ?? -1,
+    failAtUs: one.fail?.atUs ?? -1,
+    scheduledAtUs: attempt?.scheduled.atUs ?? -1,
+    delayMs: attempt?.delayMs ?? -1,
+    rank: attempt?.rank ?? -1,
+    startedAtUs: attempt?.started?.atUs ?? -1,
+    wonAtUs: one.won?.atUs ?? -1,
+    spreadAtUs: one.spread?.atUs ?? -1,
+    writeOkAtUs: one.recovered?.atUs ?? -1,
+    ...countsOf(roll, one, attempt),
+    votingMasters: votingMastersOf(roll, one),
+    waitingFor,
+    chain: chainOf(one.fault, milestonesOf(one, attempt), bySeq),
+  };
+}
+
+function countsOf(
+  roll: ClusterSnapshot,
+  one: FailoverCase,
+  attempt: Attempt | undefined,
+): Pick<ClusterFailover, 'votes' | 'votesNeeded' | 'reports' | 'reportsNeeded'> {
+  return {
+    votes: one.won === null ? (attempt?.votes ?? 0) : Math.max(0, num(one.won, 'votes')),
+    votesNeeded: attempt?.votesNeeded ?? 0,
+    reports:
+      one.fail === null ? mostReports(roll, one.suspecting, one.master) : num(one.fail, 'reports'),
+    reportsNeeded: one.fail === null ? 0 : num(one.fail, 'needed'),
+  };
+}
+
+/** The cluster may have been resized since the FAIL, so only a size that has the majority of that time is used. */
+function votingMastersOf({ world }: ClusterSnapshot, { fail }: FailoverCase): number {
+  const needed = fail === null ? 0 : num(fail, 'needed');
+  const fits = (size: number): boolean =>
+    size > 0 && (needed === 0 || Math.floor(size / 2) + 1 === needed);
+  const witness = world.servers.find((server) => fits(server?.cluster?.size ?? 0));
+  return witness?.cluster?.size ?? Math.max(0, 2 * needed - 1);
+}
+
+/**
+ * The winner's last attempt (none after TAKEOVER), or else the most advanced attempt in progress.
+ */
+function attemptOf({ attempts, won }: FailoverCase): Attempt | undefined {
+  if (won?.kind === 'failover.ordered') return undefined;
+  if (won !== null) return attempts.findLast(({ candidate }) => candidate === won.node);
+  const started = attempts.findLast((one) => one.started !== null);
+  if (started !== undefined) return started;
+  const startsUs = (one: Attempt): number => one.scheduled.atUs + one.delayMs * 1_000;
+  return attempts.toSorted((a, b) => startsUs(a) - startsUs(b))[0];
+}
+
+function milestonesOf(one: FailoverCase, attempt: Attempt | undefined) {
+  const { fault, firstPfail, fail, won, lastAccepted, returned, recovered } = one;
+  const tried = [attempt?.scheduled, attempt?.started];
+  return [fault, firstPfail, fail, ...tried, won, lastAccepted, returned, recovered];
+}

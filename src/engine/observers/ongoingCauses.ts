@@ -1,0 +1,170 @@
+/**
+ * The current reasons why replicas are not in sync, masters reject writes, nodes mark each other as
+ * failed, and clients are not served. Every summary includes them.
+ */
+import {
+  CAUSE_IDS,
+  CAUSE_ROWS,
+  type SyncCause,
+  type WriteCause,
+} from '../../protocol/causes/causes.table.ts';
+import type { MasterState } from '../../protocol/causes/CauseRow.ts';
+import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
+import type { ActiveCause } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { holdsData } from '../../protocol/deployment.ts';
+import { rejectsClients } from '../clients/logins.ts';
+import { nodeAt } from '../connections/endpoints.ts';
+import { whyDown } from '../cluster/clusterStatus.ts';
+import type { World } from '../kernel/World.ts';
+import { isAofStuck, isMisconfigured } from '../persistence/save.ts';
+import { isStillLoading, syncCause } from '../replication/linkNow.ts';
+import { isMinReplicasOn } from '../replication/replicas.ts';
+import { secondsSinceMasterInteraction } from '../replication/role.ts';
+import { isKnown } from '../replication/syncFailure.ts';
+import { configBool, configNumber } from '../server/config.ts';
+import { isPaused } from '../server/pause.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { roundTripCauses } from './roundTripTimes.ts';
+import { hasLostItsIdentity } from './filesGone.ts';
+import { clusterAt, isAlive, masterNodeOf, nodeCountOf, ownCell } from '../topology/identity.ts';
+import { hasForgottenOwners } from './ownersForgotten.ts';
+import { havePeersMoved } from './peersMoved.ts';
+import { clientErrorCauses } from './clientErrorCauses.ts';
+import { redirectCauses } from './redirectCauses.ts';
+import { replicationLag } from './replicationLag.ts';
+
+/** The command that is blocking a node, or undefined if the node is responsive. */
+export type CommandOf = (node: NodeIndex) => string | undefined;
+
+/**
+ * Returns one entry for each reason, with all affected nodes. Reasons that explain others come
+ * first.
+ */
+export function ongoingCauses(
+  world: World,
+  commandOf: CommandOf,
+  sentinels: readonly SentinelView[] = [],
+): readonly ActiveCause[] {
+  const found = new Map<string, ActiveCause & { readonly nodes: NodeIndex[] }>();
+  for (let node = 0; node < nodeCountOf(world); node++) {
+    const server = world.servers[node] ?? null;
+    if (server === null || !holdsData(server) || !isAlive(world, node)) continue;
+    const cause =
+      writeCause(world, server, commandOf(node)) ??
+      (server.isReplica ? syncFailureOf(world, server) : null);
+    if (cause === null) continue;
+    const same = found.get(cause);
+    if (same !== undefined) same.nodes.push(node);
+    else
+      found.set(cause, { id: cause, nodes: [node], ...factsOf(world, server, cause, commandOf) });
+  }
+  const all = [...found.values()];
+  const byNodes = [...roundTripCauses(world, sentinels), ...all, ...redirectCauses(world, all)];
+  return [...byNodes, ...clientErrorCauses(world, all)].toSorted(
+    (a, b) => RANK.indexOf(a.stops) - RANK.indexOf(b.stops),
+  );
+}
+
+const RANK: readonly ActiveCause['stops'][] = ['trust', 'write', 'redirect', 'program', 'sync'];
+
+/**
+ * Why a replica is not in sync after a failed attempt; null if it is in sync or making progress. If
+ * its master dies, the earlier reason is kept.
+ */
+export function syncFailureOf(world: World, server: ServerState): SyncCause | null {
+  const { link, trouble } = server.replication;
+  if (link === 'connected') return isStalled(world, server) ? 'streamStalled' : null;
+  if (trouble === null || isKnown(trouble)) return null;
+  const cause = syncCause(world, server);
+  return cause !== null && isKnown(cause) ? trouble : cause;
+}
+
+/** The margin, in seconds, after which a master's periodic ping counts as late. */
+const LATE_SECONDS = 2;
+
+/**
+ * Whether nothing arrives although the master is running and reachable. Data lost in a partition is
+ * resent only when TCP's back-off expires.
+ */
+function isStalled(world: World, server: ServerState): boolean {
+  const master = masterNodeOf(world, server.process);
+  const source = isAlive(world, master) ? world.servers[master] : null;
+  if (!source) return false;
+  const period = configNumber(source, 'repl-ping-replica-period');
+  const isLate = secondsSinceMasterInteraction(server) > period + LATE_SECONDS;
+  // A master that is a replica itself sends no pings of its own.
+  return isLate && replicationLag(world, server).bytes > 0 && syncCause(world, server) === null;
+}
+
+function factsOf(
+  world: World,
+  server: ServerState,
+  cause: SyncCause | WriteCause,
+  commandOf: CommandOf,
+): Omit<ActiveCause, 'id' | 'nodes'> {
+  return {
+    stops: CAUSE_ROWS[cause].stops === 'write' ? 'write' : 'sync',
+    master: masterNodeOf(world, server.process),
+    command: commandOf(server.process) ?? '',
+    have: server.replication.goodReplicas,
+    need: configNumber(server, 'min-replicas-to-write'),
+    error: '',
+    name: '',
+  };
+}
+
+function writeCause(
+  world: World,
+  server: ServerState,
+  command: string | undefined,
+): WriteCause | null {
+  if (!isWrittenTo(world, server)) return null;
+  const now = masterNow(world, server, command);
+  const cause = CAUSE_IDS.find((id) => {
+    const row = CAUSE_ROWS[id];
+    return row.stops === 'write' && row.holds(now);
+  });
+  return (cause as WriteCause | undefined) ?? null;
+}
+
+/**
+ * Whether clients write to this node. In a Cluster, that is every master with slots. Otherwise it
+ * is every master, and any node that was one when its clients connected.
+ */
+function isWrittenTo(world: World, server: ServerState): boolean {
+  const { process, isReplica } = server;
+  if (isReplica) return isReplicaWrittenTo(world, process);
+  const cell = clusterAt(world, process) === null ? -1 : ownCell(world, process);
+  return cell < 0 || (world.bus.numSlots[cell] as number) > 0 || hasLostItsIdentity(world, server);
+}
+
+/** Whether clients with a single fixed address are still writing to this replica. */
+function isReplicaWrittenTo(world: World, node: NodeIndex): boolean {
+  const { cache, asksSentinels, load } = world.clients;
+  const { library, fixedAddress, readPercent } = load.setup;
+  const hasOneAddress = !asksSentinels && (library !== undefined || fixedAddress === true);
+  if (!hasOneAddress || readPercent === 100 || clusterAt(world, node) !== null) return false;
+  return cache.groups.some(({ master }) => nodeAt(world, master) === node);
+}
+
+function masterNow(world: World, server: ServerState, command: string | undefined): MasterState {
+  const { replication, eviction } = server;
+  const wanted = configNumber(server, 'min-replicas-to-write');
+  const cluster = server.cluster === null ? 'ok' : whyDown(world, server);
+  return {
+    isForgetful: server.cluster !== null && hasLostItsIdentity(world, server),
+    isReplica: server.isReplica && configBool(server, 'replica-read-only'),
+    isBusy: command !== undefined,
+    isLoading: isStillLoading(world, server.process),
+    wantsPassword: rejectsClients(world, server) && world.clients.load.setup.clients > 0,
+    cluster,
+    hasForgottenOwners: cluster === 'uncovered' && hasForgottenOwners(world, server),
+    havePeersMoved: cluster === 'minority' && havePeersMoved(world, server),
+    isOutOfMemory: eviction.limitBytes > 0 && eviction.exceededSinceUs >= 0,
+    isMisconfigured: isMisconfigured(server),
+    isAofStuck: isAofStuck(server),
+    lacksReplicas: isMinReplicasOn(server) && replication.goodReplicas < wanted,
+    isPaused: isPaused(server),
+  };
+}

@@ -1,0 +1,33 @@
+/** Summaries of nodes and shards, with their names. */
+import type { NodeSummary, ShardSummary } from '../../protocol/Summary.ts';
+import { nodeId } from '../cluster/BusTable.ts';
+import type { World } from '../kernel/World.ts';
+import { columnAt } from '../topology/identity.ts';
+
+export function nodeSummaries(world: World): readonly NodeSummary[] {
+  return world.shared.processes.map(({ kind, shard }, index) => {
+    const process = world.processes[index];
+    return {
+      index,
+      kind,
+      name: process?.name ?? '',
+      id: nodeId(world, columnAt(world, index)),
+      ip: world.hosts[process?.host ?? -1]?.ip ?? '',
+      port: process?.port ?? 0,
+      shard,
+    };
+  });
+}
+
+/** The shards as they were at the start. A node without a shard forms its own. */
+export function shardSummaries(world: World): readonly ShardSummary[] {
+  const nodes: number[][] = [];
+  world.shared.processes.forEach(({ shard }, index) => {
+    if (shard >= 0) (nodes[shard] ??= []).push(index);
+  });
+  return nodes.map((members, index) => ({
+    index,
+    letter: world.processes[members[0] ?? -1]?.name ?? '',
+    nodes: members,
+  }));
+}

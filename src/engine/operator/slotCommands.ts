@@ -1,0 +1,95 @@
+/** Single commands on one slot, with their error reporting. */
+import type { Member } from './Member.ts';
+import { errorIn, isFine, listIn, type Program } from './Program.ts';
+import { ask, expectFine, sendExpectingOk, printNodeError, type Session } from './Session.ts';
+
+/** Whether a step succeeded, and its error if not. */
+export interface Outcome {
+  readonly isDone: boolean;
+  readonly error: string | null;
+}
+
+export const DONE: Outcome = { isDone: true, error: null };
+
+export type SlotState = 'importing' | 'migrating' | 'node' | 'NODE' | 'IMPORTING';
+
+/** @param isTold whether errors are printed instead of returned */
+export function* setSlot(
+  at: Member,
+  slot: number,
+  state: SlotState,
+  other: Member,
+  isTold: boolean,
+): Program<Outcome> {
+  const answer = yield* ask(at, 'CLUSTER', 'SETSLOT', String(slot), state, other.id);
+  if (isFine(answer)) return DONE;
+  const error = errorIn(answer);
+  if (isTold && error !== null) yield* printNodeError(at, error);
+  return { isDone: false, error: isTold ? null : (error ?? 'CLUSTER SETSLOT failed to run') };
+}
+
+export function* closeSlot(at: Member, slot: number): Program<boolean> {
+  return yield* sendExpectingOk(at, 'CLUSTER', 'SETSLOT', String(slot), 'STABLE');
+}
+
+/** Number of keys in a slot, or null if the query failed. */
+export function* countKeys(at: Member, slot: number): Program<number | null> {
+  const answer = yield* ask(at, 'CLUSTER', 'COUNTKEYSINSLOT', String(slot));
+  return (yield* expectFine(at, answer)) && typeof answer === 'number' ? answer : null;
+}
+
+/** Whether a node has no owner for the slot. An error is printed and counts as false. */
+export function* isUnowned(session: Session, at: Member, slot: number): Program<boolean> {
+  const answer = yield* ask(at, 'CLUSTER', 'SLOTS');
+  if (!(yield* expectFine(at, answer))) return false;
+  return !listIn(answer).some((range) => {
+    const [from, to, owner] = listIn(range);
+    const id = listIn(owner)[2];
+    const isWithin = Number(from) <= slot && slot <= Number(to);
+    return isWithin && session.members.some((member) => member.id === id);
+  });
+}
+
+/** Removes a slot from a node. It is not an error if the slot was unassigned. */
+export function* dropSlot(session: Session, at: Member, slot: number): Program<boolean> {
+  const answer = yield* ask(at, 'CLUSTER', 'DELSLOTS', String(slot));
+  const error = errorIn(answer);
+  if (isFine(answer)) return true;
+  if (error !== null && (yield* isUnowned(session, at, slot))) return true;
+  if (error !== null) yield* printNodeError(at, error);
+  return false;
+}
+
+/** Assigns a slot to a node with a new epoch, in one transaction. Only ADDSLOTS must succeed. */
+export function* assignSlot(
+  session: Session,
+  to: Member,
+  slot: number,
+  isClosed = false,
+): Program<boolean> {
+  if (!(yield* sendExpectingOk(to, 'MULTI'))) return false;
+  yield* dropSlot(session, to, slot);
+  yield* sendExpectingOk(to, 'CLUSTER', 'ADDSLOTS', String(slot));
+  if (isClosed) yield* closeSlot(to, slot);
+  yield* sendExpectingOk(to, 'CLUSTER', 'BUMPEPOCH');
+  const answer = yield* ask(to, 'EXEC');
+  if (!(yield* expectFine(to, answer))) return false;
+  const error = errorIn(listIn(answer)[1]);
+  if (error !== null) yield* printNodeError(to, error);
+  return error === null;
+}
+
+/** The first master with the most keys in a slot, or null if one did not reply. */
+export function* fullest(members: readonly Member[], slot: number): Program<Member | null> {
+  let found: Member | null = null;
+  let most = 0;
+  for (const member of members) {
+    if (member.isReplica || member.follows !== null) continue;
+    const keys = yield* countKeys(member, slot);
+    if (keys === null) return null;
+    if (found !== null && keys <= most) continue;
+    found = member;
+    most = keys;
+  }
+  return found;
+}

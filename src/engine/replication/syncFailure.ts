@@ -1,0 +1,36 @@
+/**
+ * Traces why a replica fails to sync, once for each reason. The server log reports every attempt.
+ */
+import { CAUSE_ROWS, type SyncCause } from '../../protocol/causes/causes.table.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { syncCause } from './linkNow.ts';
+import { causeNow, masterProcess } from './masterProcess.ts';
+import { wasEverInSync } from './ReplicationState.ts';
+
+/** Records a failed attempt. If the master dies, the reason from before its death is kept. */
+export function noteSyncFailure(world: World, server: ServerState): void {
+  const { replication } = server;
+  const reason = syncCause(world, server);
+  if (reason === null || reason === replication.trouble) return;
+  // A newly started replica may be up before its master.
+  if (isKnown(reason) && (replication.trouble !== null || !wasEverInSync(server))) return;
+  replication.trouble = reason;
+  const facts = { master: masterProcess(world, server), reason };
+  emit(world, server.process, 'repl.failed', facts, causeNow(world, replication));
+}
+
+/**
+ * Whether the last attempts failed for a persistent reason. As in Redis, some are retried hundreds
+ * of times a second, so only the first is traced.
+ */
+export function isStuck({ replication: { trouble } }: ServerState): boolean {
+  return trouble !== null && !isKnown(trouble);
+}
+
+/** Whether the reason is a fault or process death that has its own trace event. */
+export function isKnown(reason: SyncCause): boolean {
+  const row = CAUSE_ROWS[reason];
+  return row.stops === 'sync' && row.isKnown === true;
+}

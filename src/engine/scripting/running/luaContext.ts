@@ -1,0 +1,48 @@
+/**
+ * The current Lua execution context and its cost accounting. It is empty between events, so it is
+ * not part of the state.
+ */
+import { afterFailure } from '../../kernel/failure.ts';
+import type { World } from '../../kernel/World.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import { meter } from '../lua/meter.ts';
+import type { LibraryFunction, ScriptRun } from '../ScriptingState.ts';
+
+/** One time slice of a script. */
+export interface Turn {
+  readonly world: World;
+  readonly server: ServerState;
+  readonly run: ScriptRun;
+  /** The cost of a step, in µs. */
+  readonly stepUs: number;
+  /** `meter.left` when the server was last charged. */
+  charged: number;
+}
+
+/** The context while a library's code is being run. */
+export interface Registration {
+  readonly server: ServerState;
+  readonly functions: Map<string, LibraryFunction>;
+}
+
+export const luaContext: { turn: Turn | null; registration: Registration | null } = {
+  turn: null,
+  registration: null,
+};
+
+afterFailure(() => {
+  luaContext.turn = null;
+  luaContext.registration = null;
+});
+
+/**
+ * The duration of a Lua step on the reference machine, in µs. `for i = 1, 1e8 do x = x + i end`
+ * takes 2e8 steps.
+ */
+export const STEP_US = 0.004;
+
+/** Charges the server's CPU time for the steps taken so far. */
+export function chargeSteps(turn: Turn): void {
+  turn.server.cpuUs += (turn.charged - meter.left) * turn.stepUs;
+  turn.charged = meter.left;
+}

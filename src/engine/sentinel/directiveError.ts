@@ -1,0 +1,47 @@
+/**
+ * Validates a line of a Sentinel's configuration file on a dummy Sentinel that knows only its
+ * master and whether host names are resolved.
+ */
+import { createTraceSink } from '../kernel/TraceSink.ts';
+import { createProcess } from '../kernel/Process.ts';
+import { createKernel } from '../kernel/World.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { argumentsOf } from './directiveName.ts';
+import { handleConfiguration } from './directives.ts';
+import { createSentinel, type Sentinel } from './SentinelState.ts';
+
+/**
+ * The English error with which Redis would refuse to start because of this line, or null if it is
+ * valid.
+ */
+export function directiveError(
+  name: string,
+  value: string,
+  file: Readonly<Record<string, string>>,
+): string | null {
+  const me = dummySentinel();
+  const words = argumentsOf(name, value);
+  const masterName = words[1] ?? '';
+  const names = file['sentinel resolve-hostnames'];
+  if (names !== undefined) handleConfiguration(me, ['resolve-hostnames', names]);
+  const monitor = `sentinel monitor ${masterName}`;
+  if (words[0] !== 'monitor' && file[monitor] !== undefined)
+    handleConfiguration(me, ['monitor', masterName, '127.0.0.1', '6379', '1']);
+  return handleConfiguration(me, words);
+}
+
+/** A dummy Sentinel that never runs, in its own world. */
+function dummySentinel(): Sentinel {
+  const world = createKernel(0, createTraceSink());
+  world.hosts = [{ index: 0, ip: '127.0.0.1', isUp: true, wallOffsetUs: 0 }];
+  world.processes = [createProcess(0, '', 'sentinel', 0, 0)];
+  const config: ReadonlyMap<string, string> = new Map();
+  const server = {
+    process: 0,
+    loopStartUs: 0,
+    cpuUs: 0,
+    config,
+    log: [],
+  } as unknown as ServerState;
+  return { world, server, state: createSentinel(world, server) };
+}

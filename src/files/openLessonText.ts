@@ -1,0 +1,33 @@
+import type { Lesson } from '../formats/lessons/Lesson.ts';
+import { readLesson } from '../formats/lessons/readLesson.ts';
+import { setupsOf } from '../formats/lessons/setupOf.ts';
+import { askHost } from '../store/link/link.ts';
+import { notify } from '../store/notices.ts';
+import { playLesson } from '../store/lesson/playLesson.ts';
+
+/**
+ * Opens a user-supplied lesson.
+ *
+ * @returns false if the lesson is invalid, in which case the reason is shown
+ */
+export async function openLessonText(text: string): Promise<boolean> {
+  const lesson = readLesson(text);
+  const why = typeof lesson === 'string' ? lesson : await findSetupError(lesson);
+  if (why === null && typeof lesson !== 'string') return playLesson(lesson);
+  notify('lessonBad', 'bad', { why: why ?? '' });
+  return false;
+}
+
+/**
+ * Validates the lesson's settings with the host, which alone knows the supported directives and
+ * values.
+ *
+ * @returns the first error, or null
+ */
+async function findSetupError(lesson: Lesson): Promise<string | null> {
+  for (const [place, setup] of setupsOf(lesson)) {
+    const tried = await askHost('run.try', { setup, inputs: [], untilUs: 0 });
+    if (!tried.ok) return `${place}: ${tried.error.text}`;
+  }
+  return null;
+}

@@ -1,0 +1,48 @@
+/** Reads uploaded files from a real server: plain, in a tar archive, or gzipped. */
+import { readTar } from '../base/tar.ts';
+import { GIVEN_BYTES_MAX } from '../protocol/limits.ts';
+import type { UploadedFile } from '../protocol/WorldInput.ts';
+
+/**
+ * Returns the files in a tar archive, or the file itself. An oversized file is truncated to a
+ * length that is still over the limit.
+ */
+export async function readUpload(file: File): Promise<readonly UploadedFile[]> {
+  const text = (await unpack(file)) ?? (await readText(file.stream()));
+  const folder = text.length > GIVEN_BYTES_MAX ? null : readTar(text);
+  return folder ?? [{ name: file.name.replace(/\.gz$/, ''), text }];
+}
+
+/** Whether a file is gzipped, in which case its size does not show the size of its contents. */
+export async function isPacked(file: Blob): Promise<boolean> {
+  const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  return first === 0x1f && second === 0x8b;
+}
+
+/** @returns null if the file is not gzipped or is corrupt */
+async function unpack(file: Blob): Promise<string | null> {
+  if (!(await isPacked(file))) return null;
+  try {
+    return await readText(file.stream().pipeThrough(new DecompressionStream('gzip')));
+  } catch {
+    return null;
+  }
+}
+
+/** Reads a stream as a binary string. It stops once the size limit is exceeded. */
+async function readText(stream: ReadableStream<Uint8Array>): Promise<string> {
+  const reader = stream.getReader();
+  const parts: string[] = [];
+  for (let length = 0; length <= GIVEN_BYTES_MAX;) {
+    const { done, value } = await reader.read();
+    if (done) return parts.join('');
+    // Widening each byte and decoding as UTF-16 is many times faster than building the string
+    // character by character.
+    parts.push(wide.decode(new Uint16Array(value)));
+    length += value.length;
+  }
+  await reader.cancel();
+  return parts.join('');
+}
+
+const wide = new TextDecoder('utf-16le');

@@ -1,0 +1,33 @@
+import type { ReplayCommand } from '../../protocol/RunSetup.ts';
+
+/** Tracks the database of each recorded connection, and marks the commands at which it changes. */
+export class DatabaseTracker {
+  /** Whether any command uses a database other than 0. */
+  hasOthers = false;
+  /**
+   * The database that the replay will have selected on each connection. A missing entry means 0.
+   */
+  readonly #known = new Map<number, number>();
+
+  /**
+   * Returns the command, tagged with its database if the replay has to switch to it.
+   *
+   * @param db null if unknown, in which case the previous command's database is kept
+   */
+  mark(command: ReplayCommand, db: number | null): ReplayCommand {
+    const { client, argv } = command;
+    const [name = '', index] = argv;
+    if (/^(?:select|reset)$/i.test(name)) {
+      this.hasOthers ||= Number(index) > 0;
+      // The replay target may reject SELECT, so the next command must carry its own database.
+      this.#known.set(client, UNKNOWN);
+      return command;
+    }
+    if (db === null || db === (this.#known.get(client) ?? 0)) return command;
+    this.hasOthers ||= db > 0;
+    this.#known.set(client, db);
+    return { ...command, db };
+  }
+}
+
+const UNKNOWN = -1;

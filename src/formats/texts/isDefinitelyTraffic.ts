@@ -1,0 +1,18 @@
+/**
+ * Whether a text is definitely traffic: MONITOR output, or a session with commands other than
+ * diagnostic queries.
+ */
+import { isMonitorLine } from '../replay/MonitorReader.ts';
+import { PROMPT } from '../replay/prompts.ts';
+import type { InputText } from './InputText.ts';
+
+/** Diagnostic commands, and commands that redis-cli handles itself. */
+const QUESTION =
+  /^(?:$|info|slowlog|cluster (?:info|nodes|slots|shards|links|myid|replicas|slaves|countkeysinslot|keyslot)|config get|sentinel|role|client|latency|memory|auth|hello|select|ping|dbsize|time|lastsave|command|acl|readonly|exit|quit|clear|help|monitor|\?)(?:\s|$)/i;
+
+export function isDefinitelyTraffic({ lines }: InputText): boolean {
+  return lines.some((line) => {
+    const typed = PROMPT.exec(line.trim())?.at(-1);
+    return (typed !== undefined && !QUESTION.test(typed.trim())) || isMonitorLine(line);
+  });
+}

@@ -1,0 +1,76 @@
+/**
+ * Strips line prefixes that are not part of the content: email quote marks, container names and
+ * line numbers.
+ */
+
+interface LinePrefix {
+  readonly mark: RegExp;
+  /** Minimum number of prefixed lines. Fewer lines could start that way by coincidence. */
+  readonly linesMin: number;
+}
+
+const LINE_PREFIXES: readonly LinePrefix[] = [
+  { mark: /^ {0,3}> ?/, linesMin: 1 },
+  // Docker Compose prefixes the container name. Old email clients quote with the bar alone.
+  { mark: /^ *(?:[\w./-]+ *)?\|(?: |$)/, linesMin: 2 },
+  // kubectl logs --prefix
+  { mark: /^\[pod\/[^\]]+\] /, linesMin: 2 },
+  // kubectl logs --timestamps, and the files in /var/log/containers
+  {
+    mark: /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d) (?:(?:stdout|stderr) [FP] )?/,
+    linesMin: 2,
+  },
+];
+
+/** Maximum depth of nested prefixes, as in a chain of quoted emails. */
+const DEPTH_MAX = 4;
+
+export function stripLinePrefixes(lines: readonly string[]): readonly string[] {
+  let now = lines;
+  for (let depth = 0; depth < DEPTH_MAX; depth++) {
+    const before = now;
+    for (const carrier of LINE_PREFIXES) now = without(now, carrier);
+    now = withoutNumbers(now);
+    if (now === before) break;
+  }
+  return now;
+}
+
+/**
+ * The lines before and after a block, such as an introduction or a signature, may lack the prefix.
+ * Every line within the block must have it.
+ */
+function without(lines: readonly string[], { mark, linesMin }: LinePrefix): readonly string[] {
+  const first = lines.findIndex((line) => mark.test(line));
+  if (first < 0) return lines;
+  const last = lines.findLastIndex((line) => mark.test(line));
+  const carried = lines.slice(first, last + 1);
+  if (!carried.every((line) => line.trim() === '' || mark.test(line))) return lines;
+  const count = countText(carried);
+  if (count < linesMin || count * 2 <= countText(lines)) return lines;
+  return lines.map((line, at) => (at < first || at > last ? line : line.replace(mark, '')));
+}
+
+function countText(lines: readonly string[]): number {
+  return lines.reduce((sum, line) => sum + (line.trim() === '' ? 0 : 1), 0);
+}
+
+const NUMBERED = /^\s*(\d+)(?:[:.|] ?|\t| {1,2})(?!\))/;
+
+/** Strips line numbers, which must be consecutive. `nl` does not number blank lines. */
+function withoutNumbers(lines: readonly string[]): readonly string[] {
+  let former: { readonly number: number; readonly index: number } | null = null;
+  let count = 0;
+  for (const [index, line] of lines.entries()) {
+    if (line.trim() === '') continue;
+    const number = Number(NUMBERED.exec(line)?.[1] ?? Number.NaN);
+    const isNext =
+      former === null ||
+      number === former.number + 1 ||
+      number - former.number === index - former.index;
+    if (Number.isNaN(number) || !isNext) return lines;
+    former = { number, index };
+    count++;
+  }
+  return count < 2 ? lines : lines.map((line) => line.replace(NUMBERED, ''));
+}

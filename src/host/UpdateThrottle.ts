@@ -1,0 +1,47 @@
+/**
+ * Rate limiter for updates to the page. It enforces a minimum interval, and lengthens it when an
+ * update is expensive to build, so that most of the time is left for the simulation.
+ */
+
+/**
+ * Building updates may use at most 1/`SHARE` of the wall-clock time, or 1/`SHARE_BEHIND` while the
+ * run is falling behind.
+ */
+const SHARE = 8;
+const SHARE_BEHIND = 16;
+/** Upper limit on the interval, however expensive the update was. */
+const GAP_MS_MAX = 1_000;
+
+export class UpdateThrottle {
+  /** Whether there is a change to send. */
+  isWanted = true;
+  private nextMs = -Infinity;
+  private begunMs = 0;
+  private lastCostMs = 0;
+
+  /** The time at which the next update is due, or Infinity if there is nothing to send. */
+  get dueMs(): number {
+    return this.isWanted ? this.nextMs : Infinity;
+  }
+
+  /**
+   * Records the start of an update. If the update then fails, it is not retried until something
+   * changes.
+   */
+  noteBegun(nowMs: number, gapMsMin: number): void {
+    this.isWanted = false;
+    this.begunMs = nowMs;
+    this.nextMs = nowMs + gapMsMin;
+  }
+
+  /**
+   * Records the end of an update. Uses the lower of the last two costs, to ignore outliers such as
+   * JIT warm-up.
+   */
+  noteDone(nowMs: number, isBehind: boolean): void {
+    const costMs = Math.min(nowMs - this.begunMs, this.lastCostMs);
+    this.lastCostMs = nowMs - this.begunMs;
+    const gapMs = costMs * (isBehind ? SHARE_BEHIND : SHARE);
+    this.nextMs = Math.max(this.nextMs, this.begunMs + Math.min(GAP_MS_MAX, gapMs));
+  }
+}

@@ -1,0 +1,33 @@
+/**
+ * Isolates errors in observers. Observers do not change the world, so an exception loses only that
+ * observer's output. The run continues, and the error is reported once.
+ */
+import type { Observers } from '../engine/Engine.ts';
+
+/** An error thrown by an observer while reading the world. */
+export class ObserverError extends Error {
+  override readonly name = 'LookFailure';
+}
+
+/**
+ * Wraps the observers so that they throw `ObserverError`. Each distinct error is reported to `tell`
+ * once.
+ */
+export function guardObservers(look: Observers, tell: (text: string) => void): Observers {
+  const told = new Set<string>();
+  const guarded = Object.entries(look).map(([name, see]) => [
+    name,
+    (...args: unknown[]): unknown => {
+      try {
+        return (see as (...args: unknown[]) => unknown)(...args);
+      } catch (thrown) {
+        const reason = thrown instanceof Error ? thrown.message : String(thrown);
+        const text = `${name}: ${reason}`;
+        if (!told.has(text)) tell(text);
+        told.add(text);
+        throw new ObserverError(text, { cause: thrown });
+      }
+    },
+  ]);
+  return Object.fromEntries(guarded) as Observers;
+}

@@ -1,0 +1,31 @@
+/**
+ * Copies two settings from the nodes' configuration to each Sentinel: the password for the nodes,
+ * and this machine's `maxclients` limit. Other node directives do not apply, because Sentinel has
+ * its own configuration file.
+ */
+import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
+import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
+
+export function configureSentinels(setup: RunSetup): RunSetup {
+  const processes = setup.processes.map((process) =>
+    isSentinel(process)
+      ? { ...process, config: { ...process.config, ...neededFor(process, setup.config) } }
+      : process,
+  );
+  return { ...setup, processes };
+}
+
+type Directives = Readonly<Record<string, string>>;
+
+function neededFor({ config }: ProcessSetup, ofNodes: Directives): Directives {
+  const { maxclients, requirepass = '' } = ofNodes;
+  const passwords = mastersNamed(config).map(({ name }) => [
+    `sentinel auth-pass ${name}`,
+    requirepass,
+  ]);
+  return {
+    ...(maxclients === undefined ? {} : { maxclients }),
+    ...(requirepass === '' ? {} : Object.fromEntries(passwords)),
+  };
+}

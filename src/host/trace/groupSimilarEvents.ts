@@ -1,0 +1,102 @@
+/**
+ * Groups the trace of a large run for the page. Identical events from many nodes are merged into
+ * the first one, which lists the other nodes. No node is omitted, and changes in one node's view of
+ * another keep their order.
+ */
+import type { TraceEvent } from '../../protocol/Trace.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { TraceLog } from '../TraceLog.ts';
+import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
+
+/** Grouping moves an event back in time by at most this much. */
+const GROUP_WINDOW_US = 500_000;
+
+interface EventGroup {
+  readonly first: TraceEvent;
+  readonly alike: NodeIndex[];
+}
+
+/** The events that concern the same subject. */
+interface Thread {
+  /** The latest group for each distinct event about this subject. */
+  readonly open: EventGroup[];
+  /** For each node, the sequence number of the group that contains its latest event. */
+  readonly heldBy: Map<NodeIndex, number>;
+}
+
+/** Groups the retained events from `fromSeq` (inclusive) to `toSeq` (exclusive). */
+export function groupSimilarEvents(log: TraceLog, fromSeq: number, toSeq: number): TraceEvent[] {
+  const folds: EventGroup[] = [];
+  const threads = new Map<number, Thread>();
+  for (let seq = Math.max(fromSeq, log.droppedBefore); seq < toSeq; seq++) {
+    const event = log.bySeq(seq);
+    if (event === undefined) break;
+    const names = GROUPED_BY[event.kind];
+    // A node loses its cluster view when it stops, so its later events must not be merged into
+    // earlier groups.
+    if (names === undefined && isTurningPoint(event)) threads.clear();
+    const fold =
+      names === undefined ? { first: event, alike: [] } : join(threadOf(threads, event), event);
+    if (fold.first === event) folds.push(fold);
+  }
+  return folds.map(({ first, alike }) => (alike.length > 0 ? { ...first, alike } : first));
+}
+
+function isTurningPoint({ kind }: TraceEvent): boolean {
+  return kind.startsWith('fault.') || kind === 'node.exited' || kind === 'node.crashed';
+}
+
+/**
+ * Events about a node's state, votes for it and its slots share one thread. Cluster state events
+ * have their own.
+ */
+function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
+  const about = factOf(event, GROUPED_BY[event.kind]?.[0] ?? '');
+  const key = typeof about === 'number' ? about : -1;
+  let thread = threads.get(key);
+  if (thread === undefined) threads.set(key, (thread = { open: [], heldBy: new Map() }));
+  return thread;
+}
+
+/** @returns the group that now contains the event */
+function join({ open, heldBy }: Thread, event: TraceEvent): EventGroup {
+  const place = open.findIndex(({ first }) => isAlike(first, event));
+  let fold = open[place];
+  // A failure report does not change any node's view, so its order does not matter.
+  const isOrdered = event.kind !== 'node.reported';
+  const afterSeq = isOrdered ? (heldBy.get(event.node) ?? -1) : -1;
+  if (fold && event.atUs - fold.first.atUs <= GROUP_WINDOW_US && fold.first.seq >= afterSeq)
+    fold.alike.push(event.node);
+  else open[place < 0 ? open.length : place] = fold = { first: event, alike: [] };
+  if (isOrdered) heldBy.set(event.node, fold.first.seq);
+  return fold;
+}
+
+function isAlike(a: TraceEvent, b: TraceEvent): boolean {
+  if (a.kind !== b.kind) return false;
+  for (const name of GROUPED_BY[a.kind] ?? [])
+    if (factOf(a, name) !== factOf(b, name)) return false;
+  return true;
+}
+
+function factOf(event: TraceEvent, name: string): number | string | undefined {
+  return name === 'node' ? event.node : event.facts[name];
+}
+
+/**
+ * Returns the causes of these events that grouping may have removed. The page needs them to follow
+ * causal chains.
+ */
+export function groupedCauses(log: TraceLog, events: readonly TraceEvent[]): TraceEvent[] {
+  const known = new Set(events.map(({ seq }) => seq));
+  const causes: TraceEvent[] = [];
+  for (const event of events) {
+    let cause = known.has(event.cause) ? undefined : log.bySeq(event.cause);
+    while (cause !== undefined && GROUPED_BY[cause.kind] !== undefined && !known.has(cause.seq)) {
+      known.add(cause.seq);
+      causes.push(cause);
+      cause = log.bySeq(cause.cause);
+    }
+  }
+  return causes;
+}

@@ -1,0 +1,194 @@
+/** Manages a lesson's run: opens it, tracks its inputs, and returns to earlier positions in it. */
+import type { Claim } from '../protocol/claims/Claim.ts';
+import type { RunFacts } from '../protocol/claims/RunFacts.ts';
+import type { Lookahead } from '../protocol/messages.ts';
+import type { RunSetup } from '../protocol/RunSetup.ts';
+import type { TimedInput } from '../protocol/WorldInput.ts';
+import type { Lesson, LessonWorld } from '../formats/lessons/Lesson.ts';
+import type { LessonHost } from './LessonHost.ts';
+import { NodeDirectory } from '../formats/faults/NodeDirectory.ts';
+import { readAction, readScript } from '../formats/faults/readFaults.ts';
+import { setupOf } from '../formats/lessons/setupOf.ts';
+
+export interface LessonPosition {
+  readonly setup: RunSetup;
+  /** All inputs at that position, both applied and scheduled. */
+  readonly inputs: readonly TimedInput[];
+  readonly atUs: number;
+  /** The lesson's opening time. */
+  readonly opensAtUs: number;
+  readonly changes: LessonWorld;
+}
+
+const US_PER_S = 1_000_000;
+/** Time allowed for a node to reply to a command. */
+const ANSWER_US = 200_000;
+
+export class LessonRun {
+  nowUs = 0;
+  private readonly host: LessonHost;
+  private setup: RunSetup | null = null;
+  private inputs: readonly TimedInput[] = [];
+  private opensAtUs = 0;
+  /** The changes that actions have made to the lesson's world. */
+  private changes: LessonWorld = {};
+
+  constructor(host: LessonHost) {
+    this.host = host;
+  }
+
+  /**
+   * Opens the run at the lesson's opening time.
+   *
+   * @param script the faults that then occur automatically
+   * @param changes changes to the world; defaults to the current ones
+   */
+  async open(
+    lesson: Lesson,
+    seed: number,
+    script: readonly string[],
+    changes: LessonWorld = this.changes,
+  ): Promise<RunFacts | null> {
+    const setup = setupOf(lesson, changes, seed);
+    const inputs = readScript(script, new NodeDirectory(setup));
+    const atUs = Math.round(lesson.opensAtS * US_PER_S);
+    const isThere = await this.goTo({ setup, inputs, atUs, opensAtUs: atUs, changes });
+    if (!isThere) return null;
+    const answer = await this.host.ask('run.ahead', { waits: [], withinUs: 0 });
+    if (!answer.ok) return null;
+    const { summary } = answer.value;
+    return { setup, summary, sinceUs: this.opensAtUs, events: [], replies: [] };
+  }
+
+  get place(): LessonPosition {
+    const { setup, inputs, nowUs: atUs, opensAtUs, changes } = this;
+    if (setup === null) throw new Error('No lesson is open.');
+    return { setup, inputs, atUs, opensAtUs, changes };
+  }
+
+  /**
+   * Records that a different run was opened elsewhere, so that the next `goTo` reopens the lesson's
+   * run.
+   */
+  forget(): void {
+    this.setup = null;
+  }
+
+  /** Returns to a position. Within the same world, other histories are kept as branches. */
+  async goTo(place: LessonPosition): Promise<boolean> {
+    const isThere =
+      ((await this.isAt(place)) && (await this.again(place))) || (await this.reopen(place));
+    if (!isThere) return false;
+    const { setup, inputs, atUs, opensAtUs, changes } = place;
+    this.setup = setup;
+    [this.inputs, this.nowUs, this.opensAtUs, this.changes] = [inputs, atUs, opensAtUs, changes];
+    return true;
+  }
+
+  /**
+   * Whether the open run has the position's setup and the same history up to the lesson's opening.
+   * Lesson actions come after the opening, but a user who rewound may have acted before it.
+   */
+  private async isAt({ setup, inputs, opensAtUs }: LessonPosition): Promise<boolean> {
+    if (JSON.stringify(setup) !== JSON.stringify(this.setup)) return false;
+    await this.look();
+    const before = (all: readonly TimedInput[]): string =>
+      JSON.stringify(all.filter(({ atUs }) => atUs < opensAtUs));
+    return before(inputs) === before(this.inputs);
+  }
+
+  private async again({ inputs, atUs, opensAtUs }: LessonPosition): Promise<boolean> {
+    const later = inputs.filter((input) => input.atUs >= opensAtUs);
+    const left = await this.host.ask('run.again', { atUs: opensAtUs, inputs: later });
+    if (!left.ok || atUs === opensAtUs) return left.ok;
+    return (await this.host.ask('transport.seek', { atUs })).ok;
+  }
+
+  private async reopen({ setup, inputs, atUs }: LessonPosition): Promise<boolean> {
+    const answer = await this.host.ask('run.open', { setup, inputs, atUs });
+    if (answer.ok) this.host.opened(answer.value);
+    return answer.ok;
+  }
+
+  /**
+   * Seeks back to the step's time if playback has moved on, because lesson actions must apply at
+   * that time.
+   */
+  async comeBack(): Promise<void> {
+    const nowUs = await this.look();
+    if (nowUs !== null && nowUs !== this.nowUs)
+      await this.host.ask('transport.seek', { atUs: this.nowUs });
+  }
+
+  /**
+   * Refreshes the inputs, which may have changed outside the lesson.
+   *
+   * @returns the run's current time
+   */
+  private async look(): Promise<number | null> {
+    const here = await this.host.ask('run.ahead', { waits: [], withinUs: 0 });
+    if (!here.ok) return null;
+    this.inputs = here.value.inputs;
+    return here.value.nowUs;
+  }
+
+  /**
+   * Applies one line of an action now. Its later steps, such as the end of `pause A for 3 s`, are
+   * scheduled.
+   */
+  async give(line: string): Promise<void> {
+    const { setup, inputs, atUs: nowUs } = this.place;
+    const past = inputs.filter(({ atUs }) => atUs <= nowUs).map(({ input }) => input);
+    const steps = readAction(line, NodeDirectory.after(setup, past));
+    // The host accepts a change of network latency only as a scheduled input.
+    const later = steps.filter(({ atUs, input }) => atUs > 0 || input.type === 'network.latency');
+    for (const step of steps)
+      if (!later.includes(step)) await this.host.ask('input.give', step.input);
+    await this.look();
+    if (later.length === 0) return;
+    const schedule = [
+      ...this.inputs.filter(({ atUs }) => atUs >= nowUs),
+      ...later.map(({ atUs, input }) => ({ atUs: nowUs + atUs, input })),
+    ];
+    await this.host.ask('run.again', {
+      atUs: nowUs,
+      inputs: schedule.toSorted((a, b) => a.atUs - b.atUs),
+    });
+    await this.look();
+  }
+
+  /**
+   * Whether the command that was just typed makes a claim true. If not, the run advances until the
+   * reply arrives.
+   */
+  async isReachedByLine(claim: Claim | undefined): Promise<boolean> {
+    const waits = claim === undefined ? [] : [claim];
+    const ahead = await this.host.ask('run.ahead', { waits, withinUs: ANSWER_US });
+    if (!ahead.ok) return false;
+    if (ahead.value.foundUs.length === waits.length) return true;
+    [this.inputs, this.nowUs] = [ahead.value.inputs, ahead.value.nowUs];
+    await this.host.ask('transport.seek', { atUs: this.nowUs });
+    return false;
+  }
+
+  /**
+   * Returns the run's facts at the end of a look-ahead. Events from before a restart or rewind are
+   * discarded.
+   */
+  factsOf({ summary, events, replies }: Lookahead, former: RunFacts): RunFacts {
+    const { setup, opensAtUs } = this;
+    const isOther = setup !== former.setup || (events[0]?.atUs ?? Infinity) < lastOf(former);
+    const before = isOther ? [] : former.events;
+    return {
+      setup: setup ?? former.setup,
+      summary,
+      sinceUs: opensAtUs,
+      events: [...before, ...events].filter(({ atUs }) => atUs >= opensAtUs),
+      replies: isOther ? replies : [...former.replies, ...replies],
+    };
+  }
+}
+
+function lastOf({ events }: RunFacts): number {
+  return events.at(-1)?.atUs ?? 0;
+}

@@ -1,0 +1,45 @@
+/** Formats a step's text with metrics from the run. */
+import { CLAIM_METRICS, type ClaimMetric } from '../analysis/claims/claimMetrics.ts';
+import type { RunFacts } from '../protocol/claims/RunFacts.ts';
+import type { LocalizedText } from '../formats/lessons/Lesson.ts';
+import type { ClaimMetricName } from '../protocol/claims/metricNames.table.ts';
+import { placeholdersIn, REPLY } from '../formats/lessons/placeholders.ts';
+
+/** Formats a metric's value with its unit. */
+export type FormatMetric = (value: number, unit: ClaimMetric['unit']) => string;
+
+/** An unknown metric is shown as a dash. */
+export function formatStep(
+  said: LocalizedText,
+  language: keyof LocalizedText,
+  facts: RunFacts,
+  say: FormatMetric,
+): string {
+  return said[language].replaceAll(/\{(\w+)\}/g, (_, name: string) => {
+    if (name === REPLY) return lastReply(facts);
+    const figure = CLAIM_METRICS[name as ClaimMetricName] as ClaimMetric | undefined;
+    const value = figure?.read(facts) ?? null;
+    return figure === undefined || value === null ? '–' : say(value, figure.unit);
+  });
+}
+
+function lastReply({ replies }: RunFacts): string {
+  const text = replies.at(-1)?.text.trim() ?? '–';
+  return text.replace(/^\((?:integer|error)\) /, '').replace(/^"(.*)"$/, '$1');
+}
+
+/**
+ * Returns the range of the sentence's last metric that differs between runs, falling back to the
+ * elapsed time, or null if the runs are identical.
+ */
+export function spreadIn(sentence: string, runs: readonly RunFacts[], say: FormatMetric) {
+  for (const name of ['elapsed', ...placeholdersIn(sentence)].toReversed()) {
+    if (name === REPLY) return null;
+    const { read, unit }: ClaimMetric = CLAIM_METRICS[name as ClaimMetricName];
+    const values = runs.flatMap((facts) => read(facts) ?? []);
+    if (values.length === 0) continue;
+    const [least, most] = [say(Math.min(...values), unit), say(Math.max(...values), unit)];
+    if (least !== most) return { least, most, isElapsed: name === 'elapsed' };
+  }
+  return null;
+}

@@ -1,0 +1,174 @@
+/**
+ * Plans slow motion. A span of a run is split at its important events, and each segment gets enough
+ * screen time to watch and read. A 1.6 ms vote gets 8 s, and a 15 s timeout gets 4 s.
+ */
+import type { PlaybackSegment } from '../protocol/messages.ts';
+import type { TraceEvent } from '../protocol/Trace.ts';
+
+export type SlowSegmentName =
+  | 'detect'
+  | 'agree'
+  // Cluster phases
+  | 'delay'
+  | 'vote'
+  | 'spread'
+  // Sentinel phases
+  | 'elect'
+  | 'choose'
+  | 'promote'
+  | 'switch'
+  | 'write'
+  /** Any other wait. */
+  | 'pass'
+  /** A replay of the whole span at real speed. */
+  | 'real';
+
+export interface SlowSegment extends PlaybackSegment {
+  readonly name: SlowSegmentName;
+}
+
+interface Mark {
+  readonly name: SlowSegmentName;
+  /** Duration on screen. */
+  readonly seconds: number;
+  /**
+   * The kind of the event that ends the segment (for Sentinel events, the event name), or a number
+   * of µs after the first Sentinel voted for another.
+   */
+  readonly ends: string | number;
+  /** How many of these seconds show the triggering message in flight. */
+  readonly flies?: number;
+  /** The event must occur within this many µs, or it belongs to something else. */
+  readonly withinUs?: number;
+  /** The segment ends at the last matching event instead of the first. */
+  readonly isLast?: true;
+}
+
+/** By this time every node has learned of a new master. */
+const PROPAGATION_US = 1_000_000;
+
+/** The segments in order. A segment whose event does not occur is skipped. */
+const MARKS: readonly Mark[] = [
+  { name: 'detect', seconds: 4, ends: 'node.pfail' },
+  { name: 'agree', seconds: 4, ends: 'node.fail', flies: 2 },
+  { name: 'agree', seconds: 2, ends: 'node.fail', isLast: true },
+  { name: 'delay', seconds: 3, ends: 'failover.started' },
+  { name: 'vote', seconds: 3.5, ends: 'failover.voted', flies: 3 },
+  { name: 'vote', seconds: 4.5, ends: 'failover.won', flies: 3.5 },
+  { name: 'spread', seconds: 3, ends: 'slots.taken', flies: 2.5, withinUs: PROPAGATION_US },
+  { name: 'spread', seconds: 1, ends: 'slots.taken', isLast: true, withinUs: PROPAGATION_US },
+  { name: 'detect', seconds: 4, ends: '+sdown' },
+  { name: 'agree', seconds: 4, ends: '+try-failover' },
+  { name: 'elect', seconds: 4, ends: '+vote-for-leader', flies: 3 },
+  // A vote is written to disk before it is sent, and the candidate counts the votes at its next
+  // tick.
+  { name: 'elect', seconds: 0.5, ends: 2_500 },
+  { name: 'elect', seconds: 3.5, ends: 3_300 },
+  { name: 'elect', seconds: 1, ends: '+elected-leader' },
+  { name: 'choose', seconds: 3, ends: '+selected-slave' },
+  { name: 'promote', seconds: 3, ends: 'repl.promoted', flies: 2 },
+  { name: 'switch', seconds: 3, ends: '+switch-master', isLast: true },
+  { name: 'write', seconds: 2, ends: 'client.recovered' },
+];
+
+/**
+ * Speed limits in virtual seconds per second. Slower looks like a pause, and faster looks like a
+ * jump.
+ */
+const SLOWEST = 1 / 10_000;
+const FASTEST = 20;
+
+export interface Span {
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** Events of the span, oldest first. */
+  readonly events: readonly TraceEvent[];
+  /** Median one-way latency of the network. */
+  readonly latencyUs: number;
+}
+
+/** @param restS screen time for the remainder after the last mark */
+export function planSlowSegments(span: Span, restS: number): readonly SlowSegment[] {
+  const beats: SlowSegment[] = [];
+  let startUs = span.fromUs;
+  for (const mark of MARKS) {
+    const endUs = endOf(mark, span, startUs);
+    if (endUs === undefined) continue;
+    beats.push(...partsOf(mark, startUs, endUs, span.latencyUs));
+    startUs = endUs;
+  }
+  if (startUs < span.untilUs) beats.push(beat('pass', startUs, span.untilUs, restS));
+  return beats;
+}
+
+function endOf(
+  { ends, isLast, withinUs = Infinity }: Mark,
+  span: Span,
+  startUs: number,
+): number | undefined {
+  const { untilUs } = span;
+  const events = span.events.filter(({ atUs }) => atUs <= untilUs);
+  if (typeof ends === 'number') {
+    const votes = events.filter((event) => nameOf(event) === '+vote-for-leader');
+    const vote = votes.find(({ node, facts }) => node !== facts['candidate']);
+    const endUs = (vote?.atUs ?? Infinity) + ends;
+    return endUs > startUs && endUs < untilUs ? endUs : undefined;
+  }
+  const found = events.filter(
+    (event) => nameOf(event) === ends && event.atUs > startUs && event.atUs <= startUs + withinUs,
+  );
+  return (isLast ? found.at(-1) : found[0])?.atUs;
+}
+
+/** Slightly longer than a message's flight time, so that the flight is seen from its start. */
+const FLIGHTS = 1.4;
+
+function partsOf(
+  { name, seconds, flies = 0 }: Mark,
+  fromUs: number,
+  untilUs: number,
+  latencyUs: number,
+): readonly SlowSegment[] {
+  const leavesUs = Math.round(untilUs - latencyUs * FLIGHTS);
+  if (flies === 0 || leavesUs <= fromUs) return [beat(name, fromUs, untilUs, seconds)];
+  return [beat(name, fromUs, leavesUs, seconds - flies), beat(name, leavesUs, untilUs, flies)];
+}
+
+/** A segment at real speed. After slow motion, it shows which phases really took long. */
+export function realTimeSegment(fromUs: number, untilUs: number): SlowSegment {
+  return { name: 'real', untilUs, seconds: (untilUs - fromUs) / 1_000_000 };
+}
+
+/** Speeds up all segments equally so that they fit in the given time. */
+export function shortened(beats: readonly SlowSegment[], seconds: number): readonly SlowSegment[] {
+  const all = beats.reduce((sum, one) => sum + one.seconds, 0);
+  const share = Math.min(1, seconds / all);
+  return beats.map((one) => ({ ...one, seconds: one.seconds * share }));
+}
+
+function nameOf({ kind, facts }: TraceEvent): string {
+  return kind === 'sentinel.event' ? String(facts['event']) : kind;
+}
+
+function beat(
+  name: SlowSegmentName,
+  fromUs: number,
+  untilUs: number,
+  seconds: number,
+): SlowSegment {
+  const virtualS = (untilUs - fromUs) / 1_000_000;
+  const least = virtualS / FASTEST;
+  const most = virtualS / SLOWEST;
+  return { name, untilUs, seconds: Math.max(least, Math.min(most, seconds)) };
+}
+
+/** Segments shorter than this show a message in flight. */
+const FLIGHT_US = 1_000;
+
+/**
+ * Returns the still frame of a segment for reduced motion: the middle of a flight, otherwise the
+ * end.
+ */
+export function stillOf(fromUs: number, { untilUs }: SlowSegment): number {
+  return untilUs - fromUs < FLIGHT_US ? Math.round((fromUs + untilUs) / 2) : untilUs;
+}

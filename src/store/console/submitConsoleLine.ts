@@ -1,0 +1,88 @@
+/**
+ * Handles Enter in the console: validates the line as redis-cli would, and sends it to the engine.
+ */
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { giveInput } from '../actions.ts';
+import {
+  appendEntry,
+  clearConsole,
+  consoleStore,
+  rememberLine,
+  setConsoleNode,
+  setPendingCommand,
+} from './consoleLog.ts';
+import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
+import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
+import { runStore } from '../run.ts';
+import { splitWords } from '../../base/splitWords.ts';
+import { toBytes } from '../../formats/toBytes.ts';
+
+const REPEATS_MAX = 100;
+/** Commands that stream messages until they are interrupted. */
+const LISTENING = ['monitor', 'subscribe', 'psubscribe', 'ssubscribe'];
+
+export type LineRefusal = 'tooLong' | 'noSuchEndpoint' | 'tooManyRepeats';
+
+export async function submitConsoleLine(line: string, prompt: string): Promise<LineRefusal | null> {
+  const bytes = toBytes(line);
+  if (bytes.length > COMMAND_BYTES_MAX) return 'tooLong';
+  if (line.trim() === '') return null;
+  rememberLine(line);
+  appendEntry('prompt', line, prompt);
+  const argv = splitWords(bytes);
+  if (!argv) appendEntry('note', 'Invalid argument(s)');
+  if (!argv || argv.length === 0) return null;
+  return runArguments(argv);
+}
+
+/** Enters a line in the console for the given node, as if the user had typed it. */
+export async function typeAt(node: NodeIndex, line: string): Promise<void> {
+  const card = runStore.getState().summary?.nodes[node];
+  if (card === undefined) return;
+  setConsoleNode(node);
+  await submitConsoleLine(line, `${card.ip}:${card.port}> `);
+}
+
+async function runArguments(argv: readonly string[]): Promise<LineRefusal | null> {
+  const word = argv[0]?.toLowerCase();
+  // A response to a program's prompt must not be interpreted as a command.
+  if (consoleStore.getState().underWay === 'program') return send(argv);
+  if (word === 'clear') clearConsole();
+  else if (word === 'connect' && argv.length === 3) return connect(argv[1] ?? '', argv[2] ?? '');
+  else if (word !== 'quit' && word !== 'exit') return send(argv);
+  return null;
+}
+
+/** Sends a command. As in redis-cli, a leading number repeats it. */
+async function send(argv: readonly string[]): Promise<LineRefusal | null> {
+  const { node, isFollowing, underWay } = consoleStore.getState();
+  if (underWay === 'program' || isOperatorLine(argv)) {
+    setPendingCommand('program');
+    await giveInput({ type: 'console.command', console: 0, node, argv, follow: isFollowing });
+    return null;
+  }
+  const isRepeated = argv.length > 1 && /^[1-9]\d*$/.test(argv[0] ?? '');
+  const times = isRepeated ? Number(argv[0]) : 1;
+  if (times > REPEATS_MAX) return 'tooManyRepeats';
+  const command = isRepeated ? argv.slice(1) : argv;
+  setPendingCommand(LISTENING.includes(command[0]?.toLowerCase() ?? '') ? 'messages' : 'answer');
+  for (let i = 0; i < times; i++)
+    await giveInput({
+      type: 'console.command',
+      console: 0,
+      node,
+      argv: command,
+      follow: isFollowing,
+    });
+  return null;
+}
+
+function connect(ip: string, port: string): LineRefusal | null {
+  const nodes = runStore.getState().summary?.nodes ?? [];
+  const found: NodeIndex | undefined = nodes.find(
+    (one) => one.ip === ip && String(one.port) === port,
+  )?.index;
+  if (found === undefined) return 'noSuchEndpoint';
+  setConsoleNode(found);
+  return null;
+}

@@ -1,0 +1,34 @@
+/** Types for the runs saved in this browser, and for their storage. */
+import type { Miniature } from '../../protocol/Miniature.ts';
+
+/** The metadata of a saved run that the list displays. The run's file is stored separately. */
+export interface SavedRun {
+  /** A checksum of the setup and the inputs, so that identical runs are saved only once. */
+  readonly key: string;
+  /** Empty for an unnamed run, which may be evicted to make room for newer ones. */
+  readonly name: string;
+  readonly scenario: string;
+  /** The simulated time at which the run opens. */
+  readonly atUs: number;
+  /** The time of saving in ms since the Unix epoch, or 0 if unknown. */
+  readonly keptAtMs: number;
+  /** The thumbnail, or null if the stored one is damaged. */
+  readonly miniature: Miniature | null;
+}
+
+export interface StorageChange {
+  readonly put?: SavedRun;
+  /** The file contents for `put`. Absent if the file is already stored. */
+  readonly text?: string;
+  readonly remove?: readonly string[];
+}
+
+/** Storage for saved runs. Every operation can fail, because storage may be full or disabled. */
+export interface RunStorage {
+  readonly list: () => Promise<readonly SavedRun[]>;
+  readonly textOf: (key: string) => Promise<string | null>;
+  /** Applies the change atomically. */
+  readonly change: (change: StorageChange) => Promise<void>;
+  /** Asks the browser not to evict the storage when the disk is low on space. The browser may decline. */
+  readonly requestPersistence: () => void;
+}

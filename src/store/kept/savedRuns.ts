@@ -1,0 +1,117 @@
+/** The store for the list of runs saved in this browser, and the actions on them. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { notify } from '../notices.ts';
+import { oneAtATime } from '../oneAtATime.ts';
+import { browserStorage } from './browserStorage.ts';
+import type { SavedRun } from './SavedRun.ts';
+import { newestFirst, RunSaver } from './RunSaver.ts';
+
+export interface SavedRuns {
+  /** Newest first. */
+  readonly runs: readonly SavedRun[];
+  /** Why the last change could not be saved. */
+  readonly trouble: 'full' | 'forbidden' | null;
+  /** The most recently deleted run. It can be restored until the page is closed. */
+  readonly deleted: { readonly run: SavedRun; readonly undo: () => Promise<void> } | null;
+}
+
+const savedRunsStore = createStore<SavedRuns>()(() => ({ runs: [], trouble: null, deleted: null }));
+export const keeper = new RunSaver(browserStorage);
+const inTurn = oneAtATime();
+
+export function useKept<T>(select: (kept: SavedRuns) => T): T {
+  return useStore(savedRunsStore, select);
+}
+
+/** Tabs announce their changes to each other on this channel. */
+const CHANNEL = 'slotscope.savedRuns';
+
+/** Why the last change failed. Reading the list successfully does not clear it. */
+let changeTrouble: SavedRuns['trouble'] = null;
+
+/** @param change if absent, the list is only reloaded, since another tab may have changed it */
+export function changeSavedRuns(change?: () => Promise<void>): Promise<void> {
+  return inTurn(async () => {
+    if (change !== undefined) changeTrouble = await applyChange(change);
+    try {
+      savedRunsStore.setState({
+        runs: newestFirst(await browserStorage.list()),
+        trouble: changeTrouble,
+      });
+    } catch {
+      savedRunsStore.setState({ trouble: changeTrouble ?? 'forbidden' });
+    }
+  });
+}
+
+async function applyChange(change: () => Promise<void>): Promise<SavedRuns['trouble']> {
+  try {
+    await change();
+    const channel = new BroadcastChannel(CHANNEL);
+    channel.postMessage(null);
+    channel.close();
+    return null;
+  } catch (thrown) {
+    const isFull = thrown instanceof Error && thrown.name === 'QuotaExceededError';
+    // Warn only about a full quota: a user who disabled storage does not expect saving.
+    if (isFull && changeTrouble === null) notify('storageFull', 'bad');
+    return isFull ? 'full' : 'forbidden';
+  }
+}
+
+/**
+ * Reloads the list when another tab has changed it. Also reloads when this tab becomes visible,
+ * because a frozen tab misses messages.
+ *
+ * @returns a function that unsubscribes
+ */
+export function followOtherTabs(): () => void {
+  const refresh = (): void => {
+    if (!document.hidden) void changeSavedRuns();
+  };
+  const channel = new BroadcastChannel(CHANNEL);
+  channel.addEventListener('message', refresh);
+  document.addEventListener('visibilitychange', refresh);
+  return () => {
+    channel.close();
+    document.removeEventListener('visibilitychange', refresh);
+  };
+}
+
+export function renameKept({ key }: SavedRun, name: string): Promise<void> {
+  return changeSavedRuns(() => keeper.rename(key, name));
+}
+
+export function deleteKept(run: SavedRun): Promise<void> {
+  return changeSavedRuns(async () => {
+    const bringBack = await keeper.delete(run);
+    const undo = (): Promise<void> =>
+      changeSavedRuns(async () => {
+        await bringBack();
+        savedRunsStore.setState({ deleted: null });
+      });
+    savedRunsStore.setState({ deleted: { run, undo } });
+  });
+}
+
+/** @returns null, with a notice, when the run no longer exists */
+export async function fileOfSavedRun(run: SavedRun): Promise<string | null> {
+  const text = (await fileAt(run.key)) ?? (await fileOfSuccessor(run));
+  if (text === null) notify('keptGone', 'bad');
+  return text;
+}
+
+function fileAt(key: string): Promise<string | null> {
+  return browserStorage.textOf(key).catch(() => null);
+}
+
+/** A named run that continues in another tab is stored under a new key with the same name. */
+async function fileOfSuccessor({ name }: SavedRun): Promise<string | null> {
+  const listed = new Set(savedRunsStore.getState().runs.map(({ key }) => key));
+  await changeSavedRuns();
+  const successor = savedRunsStore
+    .getState()
+    .runs.find((run) => name !== '' && run.name === name && !listed.has(run.key));
+  return successor === undefined ? null : fileAt(successor.key);
+}

@@ -1,0 +1,40 @@
+/**
+ * Requests what-if simulations of the open run in its current state, from the background worker or,
+ * for a live world, from the bridge.
+ */
+import type { Answer } from '../../protocol/messages.ts';
+import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
+import { notify } from '../notices.ts';
+import { inputsOfBranch, runStore } from '../run.ts';
+import { askInBackground } from './backgroundHost.ts';
+import { findingListeners, type Finding, type FindingListeners } from './findings.ts';
+import { askHost } from './link.ts';
+
+const REQUESTS = { diagnosis: 'run.diagnose', survey: 'run.survey' } as const;
+
+/**
+ * Whether the open run is small enough for what-if simulations. @param isTold whether to show a
+ * notice if it is not
+ */
+export function canRunWhatIfs(isTold = false): boolean {
+  const refusal = tooLargeToTry(runStore.getState().setup?.processes.length ?? 0);
+  if (refusal !== null && isTold)
+    notify('error.tooLargeToTry', 'calm', refusal.params, refusal.text);
+  return refusal === null;
+}
+
+/** @param hear receives partial results as they arrive */
+export function requestWhatIfs<K extends Finding>(
+  finding: K,
+  hear: FindingListeners[K],
+): Promise<Answer<null>> {
+  const { setup, isLive, transport } = runStore.getState();
+  const name: (typeof REQUESTS)[Finding] = REQUESTS[finding];
+  findingListeners[finding] = hear;
+  if (isLive || setup === null) return askHost(name, null);
+  return askInBackground(name, {
+    setup,
+    inputs: inputsOfBranch(),
+    atUs: Math.floor(transport.nowUs),
+  });
+}

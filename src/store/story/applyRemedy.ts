@@ -1,0 +1,16 @@
+/**
+ * Applies a remedy with exactly the inputs that were simulated. Commands are entered visibly in the
+ * console.
+ */
+import type { RemedyResult } from '../../protocol/Diagnosis.ts';
+import { giveTogether } from '../actions.ts';
+import { typeAt } from '../console/submitConsoleLine.ts';
+import { quoteArgument } from '../../base/splitWords.ts';
+
+export async function applyRemedy({ inputs }: Pick<RemedyResult, 'inputs'>): Promise<void> {
+  const others = inputs.filter(({ type }) => type !== 'console.command');
+  if (others.length > 0) await giveTogether(others);
+  for (const input of inputs)
+    if (input.type === 'console.command')
+      await typeAt(input.node, input.argv.map(quoteArgument).join(' '));
+}

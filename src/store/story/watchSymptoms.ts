@@ -1,0 +1,122 @@
+/**
+ * Requests a diagnosis when clients of the open run show symptoms, and again after each action or
+ * after some time. The diagnosis is computed in the background while the run continues.
+ */
+import type { Diagnosis } from '../../protocol/Diagnosis.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
+import { requestWhatIfs, canRunWhatIfs } from '../link/requestWhatIfs.ts';
+import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
+
+/** Time to wait after an action, so that its effect is visible to clients and to the user. */
+const SETTLED_US = 2_000_000;
+/** Minimum duration of a symptom. A shorter one may just be a gap in client traffic. */
+const LASTING_US = 1_000_000;
+/**
+ * The diagnosis is repeated after this time, because the state may have changed without any action.
+ */
+const AGAIN_US = 10_000_000;
+/**
+ * A failover, automatic or manual, counts as recent for this long, because another one may follow.
+ */
+const RECENT_US = 30_000_000;
+/**
+ * The tolerated ratio of errors to successful replies. Redirections and an occasional slow reply
+ * are not a problem.
+ */
+const ERRORS_MAX = 0.05;
+
+interface Asked {
+  readonly deeds: string;
+  readonly atUs: number;
+}
+
+let asked: (Asked & { readonly signs: string }) | null = null;
+/** The start of the current uninterrupted period of symptoms, or null if there are none. */
+let suffering: Asked | null = null;
+
+/** @returns a function that stops watching */
+export function watchSymptoms(): () => void {
+  return runStore.subscribe((run, former) => {
+    if (run.summary !== former.summary || run.transport !== former.transport) consider(run);
+  });
+}
+
+function consider(run: RunState): void {
+  const { summary, setup, diagnosis, transport } = run;
+  const deeds = historyKeyOf(run);
+  const { nowUs } = transport;
+  const isOfNow = asked?.deeds === deeds && nowUs >= asked.atUs;
+  if (!isOfNow) {
+    asked = null;
+    if (diagnosis !== null) runStore.setState({ diagnosis: null });
+  }
+  if (isOfNow && nowUs < (asked?.atUs ?? 0) + AGAIN_US) return;
+  if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
+  // A live world is diagnosed in its current state, so skip the diagnosis while the page is
+  // rewound.
+  if (run.isLive && !transport.playing) return;
+  const signs = symptomsKeyOf(summary);
+  if (isOfNow && asked?.signs === signs && isNothingToSay(diagnosis)) return;
+  const inputs = inputsOfBranch();
+  const lastUs = inputs.at(-1)?.atUs ?? 0;
+  // Wait until all inputs scheduled by a script or link have taken effect, so that the diagnosis
+  // does not spoil them.
+  if (lastUs + SETTLED_US > nowUs || transport.seeking) return;
+  if (!hasSymptoms(summary)) {
+    suffering = null;
+    if (diagnosis !== null) runStore.setState({ diagnosis: null });
+    return;
+  }
+  // Require the symptoms to persist, because a newly opened run has not served any requests yet.
+  if (suffering?.deeds !== deeds || suffering.atUs > nowUs) suffering = { deeds, atUs: nowUs };
+  if (nowUs - suffering.atUs < LASTING_US) return;
+  asked = { deeds, atUs: nowUs, signs };
+  if (!canRunWhatIfs()) return;
+  const own = asked;
+  const hear = (known: Diagnosis): void => {
+    // Partial results are shown as they arrive, unless an earlier search has already found more.
+    const former = runStore.getState().diagnosis;
+    const isWorse =
+      former !== null && !known.isComplete && (former.isComplete || former.toTry > known.toTry);
+    if (asked === own && !isWorse) runStore.setState({ diagnosis: known });
+  };
+  void requestWhatIfs('diagnosis', hear);
+}
+
+/**
+ * Returns a fingerprint of the symptoms. A run that was found healthy is not diagnosed again until
+ * it changes.
+ */
+function symptomsKeyOf({ causes, ledger, clients, failovers }: RunSummary): string {
+  const ids = causes.map(({ id }) => id);
+  return [...ids, ledger.lost, clients.errors, failovers.length].join();
+}
+
+function isNothingToSay(diagnosis: Diagnosis | null): boolean {
+  return (
+    diagnosis?.isComplete === true && diagnosis.harm === null && diagnosis.repairs.length === 0
+  );
+}
+
+/**
+ * A cheap check for possible symptoms. The diagnosis determines whether there is a real problem.
+ */
+function hasSymptoms(summary: RunSummary): boolean {
+  const { clients, causes, ledger, nodeFaults, faults, failovers, handovers, nowUs } = summary;
+  const { errorsPerSecond, okPerSecond, shardOk } = clients;
+  return (
+    (clients.clients > 0 && okPerSecond === 0) ||
+    errorsPerSecond > okPerSecond * ERRORS_MAX ||
+    shardOk.includes(0) ||
+    causes.length > 0 ||
+    ledger.lost > 0 ||
+    nodeFaults.length + faults.length > 0 ||
+    failovers.some(({ waitingFor, wonAtUs }) => waitingFor !== null || isRecent(wonAtUs, nowUs)) ||
+    handovers.some(({ wonAtUs, orderedAtUs }) => wonAtUs < 0 && isRecent(orderedAtUs, nowUs))
+  );
+}
+
+function isRecent(atUs: number, nowUs: number): boolean {
+  return atUs >= 0 && nowUs - atUs < RECENT_US;
+}

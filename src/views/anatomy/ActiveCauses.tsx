@@ -1,0 +1,18 @@
+import { useT } from '../../i18n/useT.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { runStore, useRun } from '../../store/run.ts';
+import styles from './Anatomy.module.css';
+import { activeCauseSentence } from './activeCauseSentence.ts';
+
+/** Shows the current obstacles to the next failover or to writes. */
+export function ActiveCauses() {
+  const t = useT();
+  // Select a string, so that this re-renders when a cause changes and not on every summary.
+  useRun(({ summary }) => JSON.stringify(summary?.causes ?? []));
+  const { summary } = runStore.getState();
+  return summary?.causes.map((cause) => (
+    <p key={cause.id} className={styles.cause}>
+      {activeCauseSentence(cause, nameOf, t)}
+    </p>
+  ));
+}

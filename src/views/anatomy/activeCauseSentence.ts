@@ -1,0 +1,39 @@
+/**
+ * Describes an active cause and its fix: why replicas could not take over, or why masters reject
+ * writes.
+ */
+import type { T } from '../../i18n/useT.ts';
+import type { ActiveCause } from '../../protocol/Summary.ts';
+import { factsOfCause } from '../factsOfCause.ts';
+import { adviceFor } from '../causeAdvice.ts';
+import { describeCause, type TranslateCause } from '../describeCause.ts';
+
+/** Maximum number of additional nodes that are listed by name. */
+const NAMED_MAX = 5;
+
+const KEYS = {
+  write: 'anatomy.causeWrite',
+  sync: 'anatomy.causeSync',
+  program: 'anatomy.causeProgram',
+  redirect: 'anatomy.causeRedirect',
+  trust: 'anatomy.causeTrust',
+} as const;
+
+export function activeCauseSentence(
+  cause: ActiveCause,
+  nameOf: (node: number) => string,
+  t: T,
+): string {
+  const { id, stops, nodes } = cause;
+  const say: TranslateCause = (key, params) => t(key, params);
+  const others = nodes.slice(1);
+  const about = factsOfCause(cause, nameOf);
+  const told = t(KEYS[stops], { ...about, reason: describeCause(say, id, about) });
+  const names = others.slice(0, NAMED_MAX).map(nameOf).join(', ');
+  const more = others.length > NAMED_MAX ? `${names}, …` : names;
+  const sentence =
+    others.length === 0 || stops === 'trust'
+      ? told
+      : t('anatomy.causeMore', { sentence: told, names: more });
+  return [sentence, adviceFor(say, id, about)].join(' ').trim();
+}

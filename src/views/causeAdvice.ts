@@ -1,0 +1,28 @@
+/** Returns advice for a cause. The advice table is loaded after the first paint. */
+import type { CauseId } from '../protocol/causes/causes.table.ts';
+import {
+  ENGLISH_CAUSES,
+  type AdvisedCause,
+  type ForeseeableCause,
+} from '../i18n/causes/english.table.ts';
+import type { CauseFacts, TranslateCause } from './describeCause.ts';
+
+/** Returns the fix and its possible cost, or an empty string if only waiting helps. */
+export function adviceFor(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
+  return isAdvised(id) ? say(`cause.advice_${id}`, { ...facts }) : '';
+}
+
+/** Returns the fix that applies before anything has failed. */
+export function preventionFor(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
+  return isForeseeable(id)
+    ? say(`cause.beforehand_${id}`, { ...facts })
+    : adviceFor(say, id, facts);
+}
+
+function isForeseeable(id: CauseId): id is ForeseeableCause {
+  return 'beforehand' in ENGLISH_CAUSES[id];
+}
+
+function isAdvised(id: CauseId): id is AdvisedCause {
+  return 'advice' in ENGLISH_CAUSES[id];
+}

@@ -1,0 +1,38 @@
+import { useT } from '../../i18n/useT.ts';
+import { setWorkload } from '../../store/actions.ts';
+import { useRun } from '../../store/run.ts';
+import { Button } from '../../ui/Button.tsx';
+import { behaviourTexts, pathText } from './behaviourTexts.ts';
+import styles from './Clients.module.css';
+import { workloadWith } from '../../store/presentWorkload.ts';
+
+/**
+ * Shows the library that the clients imitate, the master that Sentinels directed them to, and the
+ * option of a fixed address.
+ */
+export function ClientBehaviour() {
+  const t = useT();
+  const conduct = useRun(({ summary }) =>
+    summary === null ? '' : behaviourTexts(t, summary.clients).join(' '),
+  );
+  const path = useRun(({ summary }) => (summary === null ? null : pathText(t, summary)));
+  const isFixed = useRun(({ summary }) => summary?.clients.hasFixedAddress ?? false);
+  return (
+    <div className={styles.conduct}>
+      <p>{conduct}</p>
+      {path !== null && (
+        <p>
+          {path}{' '}
+          <Button onClick={() => void addressBy(!isFixed)}>
+            {t(isFixed ? 'clients.letAsk' : 'clients.letNotAsk')}
+          </Button>
+        </p>
+      )}
+    </div>
+  );
+}
+
+async function addressBy(isFixed: boolean): Promise<void> {
+  const workload = workloadWith(isFixed);
+  if (workload !== null) await setWorkload(workload);
+}

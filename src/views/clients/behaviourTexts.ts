@@ -1,0 +1,43 @@
+/** Describes the clients' behaviour and how they find their master. */
+import type { T } from '../../i18n/useT.ts';
+import type { ClientsSummary, MasterPath, RunSummary } from '../../protocol/Summary.ts';
+import { nameAt } from '../../protocol/deployment.ts';
+import { LIBRARY_NAMES } from '../libraryNames.ts';
+
+type Shown = Pick<ClientsSummary, 'library' | 'hasFixedAddress' | 'masters'>;
+
+/** The effect of a master's failure depends on how the clients discover the next master. */
+export function behaviourTexts(
+  t: T,
+  { library, hasFixedAddress, masters }: Shown,
+): readonly string[] {
+  const whose = library === null ? [] : [t('clients.conductOf', { name: LIBRARY_NAMES[library] })];
+  if (hasFixedAddress) return [...whose, t('clients.fixed')];
+  const part = masters.length === 0 ? 'conduct' : 'watched';
+  if (library === null) return [t(`clients.${part}Ours`)];
+  return [...whose, t(`clients.${part}_${library}`)];
+}
+
+/** Returns null if there are no Sentinels or no clients. */
+export function pathText(
+  t: T,
+  { clients, nodes }: Pick<RunSummary, 'clients' | 'nodes'>,
+): string | null {
+  const { masters, hasFixedAddress } = clients;
+  if (masters.length === 0) return null;
+  const nameOf = (node: number): string => nameAt(nodes, node, '');
+  const isSought = ({ isSearching, node }: MasterPath): boolean => isSearching || node < 0;
+  const sought = masters.filter(isSought);
+  const found = masters.filter((master) => !isSought(master));
+  const told = [...new Set(found.map(({ toldBy }) => toldBy))].map((teller) => {
+    const theirs = found.filter(({ toldBy }) => toldBy === teller);
+    const node = theirs.map((master) => nameOf(master.node)).join(', ');
+    if (hasFixedAddress) return t('clients.pathFixed', { node });
+    return t('clients.pathTold', { node, sentinel: nameOf(teller) });
+  });
+  if (sought.length === 0) return told.join(' ');
+  const names = sought.map(({ name }) => name).join(', ');
+  const seeking =
+    masters.length === 1 ? t('clients.pathSearched') : t('clients.pathSought', { names });
+  return [...told, seeking].join(' ');
+}

@@ -1,0 +1,26 @@
+import type { Statement } from '../../../charts/beliefs/statementsOf.ts';
+import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
+import { formatPercent } from '../../../charts/formatQuantity.ts';
+import type { T } from '../../../i18n/useT.ts';
+import { describeGroup } from '../describeGroup.ts';
+
+/** Formats a statement: which sites or nodes have which flag, and for what fraction of the camp. */
+export function formatStatement(t: T, crowd: LargeCluster, statement: Statement): string {
+  const { verdict, subjects, scope, share } = statement;
+  const isSite =
+    crowd.by !== 'none' &&
+    crowd.sites.some(
+      ({ nodes }) =>
+        nodes.length === subjects.length &&
+        nodes[0] === subjects[0] &&
+        nodes.at(-1) === subjects.at(-1),
+    );
+  const who = scope === 'rest' ? t('beliefs.rest') : describeGroup(t, crowd, subjects);
+  const count = scope === 'rest' || isSite ? 1 : subjects.length;
+  const said = t('beliefs.said', { who, count, verdict: t(`beliefs.${verdict}`) });
+  if (share === 1) return said;
+  return t(scope === 'named' ? 'beliefs.bySome' : 'beliefs.inPart', {
+    said,
+    share: formatPercent(share),
+  });
+}

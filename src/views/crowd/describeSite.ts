@@ -1,0 +1,53 @@
+/** A brief description of a site's status. */
+import type { LargeCluster, SiteGroup } from '../../charts/crowd/groupCrowd.ts';
+import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
+import type { T } from '../../i18n/useT.ts';
+import type { LinkFault } from '../../protocol/WorldInput.ts';
+
+export interface SiteNote {
+  readonly text: string;
+  readonly tone: 'suspect' | 'plain';
+}
+
+/** The active link faults, and the current time in whole seconds. */
+interface Now {
+  readonly faults: readonly LinkFault[];
+  readonly second: number;
+}
+
+/** Returns null if all of the site's nodes are running and reachable. */
+export function describeSiteTrouble(t: T, site: SiteGroup, standing: ClusterStatus): string | null {
+  const { out = 0, cutOff = 0 } = standing.sites[site.index] ?? {};
+  if (out === site.nodes.length) return t('crowd.look_out');
+  if (cutOff === site.nodes.length) return t('crowd.cutOff');
+  if (out > 0) return t('crowd.someDown', { count: out });
+  return cutOff > 0 ? t('crowd.someCut', { count: cutOff }) : null;
+}
+
+export function describeSite(t: T, site: SiteGroup, standing: ClusterStatus, now: Now): SiteNote {
+  const { out = 0, cutOff = 0, masters = 0, gained = 0 } = standing.sites[site.index] ?? {};
+  const { length } = site.nodes;
+  if (out === length) return { text: t('crowd.look_out'), tone: 'suspect' };
+  const cuts = now.faults.filter(({ kind }) => kind === 'cut');
+  if (cutOff === length) {
+    // The duration is shown only for a single partition, because with several the start is
+    // ambiguous.
+    const seconds = Math.max(0, Math.floor(now.second - (cuts[0]?.sinceUs ?? 0) / 1_000_000));
+    const text = cuts.length === 1 ? t('crowd.cutFor', { seconds }) : t('crowd.cutOff');
+    return { text, tone: 'suspect' };
+  }
+  const all = t('crowd.masters', { count: masters });
+  const text = gained === 0 ? all : t('crowd.gained', { all, own: masters - gained, gained });
+  const trouble = describeSiteTrouble(t, site, standing);
+  return { text: trouble === null ? text : `${text} · ${trouble}`, tone: 'plain' };
+}
+
+/** Returns the site that consists of exactly these nodes, or null. */
+export function siteOfGroup(
+  { sites, siteOf }: LargeCluster,
+  group: readonly number[],
+): SiteGroup | null {
+  const site = sites[siteOf[group[0] ?? -1] ?? -1];
+  const isWhole = site?.nodes.length === group.length;
+  return isWhole && group.every((node) => siteOf[node] === site.index) ? site : null;
+}

@@ -1,0 +1,71 @@
+/**
+ * Describes a mass failure in one line: what is affected, how far it has recovered, and whether it
+ * needs manual action.
+ */
+import type {
+  MassFailureAftermath,
+  RecoveryAction,
+  MassFailure,
+} from '../../charts/crowd/crowdStory.ts';
+import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
+import type { T } from '../../i18n/useT.ts';
+import { nameAt } from '../../protocol/deployment.ts';
+import { siteOfGroup } from './describeSite.ts';
+import { siteName } from './siteName.ts';
+
+export function formatMassFailure(
+  t: T,
+  crowd: LargeCluster,
+  story: MassFailure | MassFailureAftermath,
+): string {
+  if (story.kind === 'back') {
+    const count = story.unaware > 0 ? story.unaware : story.moved;
+    return t(story.unaware > 0 ? 'crowd.backUnaware' : 'crowd.back', { count });
+  }
+  const [who, masters] = [sayWho(t, crowd, story), describeMasters(t, story)];
+  return [
+    masters === null ? t('crowd.told', { who }) : t('crowd.toldWith', { who, masters }),
+    story.others > 0 ? t('crowd.others', { count: story.others }) : '',
+    sayVerdict(t, crowd, story),
+    story.isNobodyServing ? t('crowd.nobodyServes') : '',
+  ].join('');
+}
+
+function sayWho(t: T, crowd: LargeCluster, { kind, sites, nodes }: MassFailure): string {
+  const [first, second] = sites.map((site) => siteName(t, crowd, site));
+  if (first === undefined || sites.length > 2 || sites.length === crowd.sites.length)
+    return t(`crowd.nodes_${kind}`, { count: nodes });
+  return t(second === undefined ? `crowd.site_${kind}` : `crowd.sites_${kind}`, { first, second });
+}
+
+/** Returns null if the verdict already says everything about the masters. */
+function describeMasters(t: T, { masters, replaced, waiting, sites }: MassFailure): string | null {
+  if (masters === 0) return t('crowd.noMasters');
+  if (replaced === 0 && waiting === 0) return null;
+  const whose = t(sites.length === 1 ? 'crowd.its' : 'crowd.their');
+  const how = replaced === 0 ? 'noneReplaced' : replaced === masters ? 'allReplaced' : null;
+  return how === null
+    ? t('crowd.someReplaced', { whose, masters, count: replaced })
+    : t(`crowd.${how}`, { whose, count: masters });
+}
+
+function sayVerdict(t: T, { cards }: LargeCluster, { stuck, minority }: MassFailure): string {
+  if (stuck.length === 0) return t('crowd.noHelp');
+  const [first, second] = stuck.map((node) => nameAt(cards, node));
+  const many = stuck.length > 2 ? t('crowd.masters', { count: stuck.length }) : null;
+  const names = many ?? (second === undefined ? first : t('crowd.either', { first, second }));
+  return t(minority === null ? 'crowd.stuck' : 'crowd.minority', { names, ...minority });
+}
+
+/** Returns the label of the button that acts on several nodes. */
+export function formatRecoveryAction(
+  t: T,
+  crowd: LargeCluster,
+  { action, nodes }: RecoveryAction,
+): string {
+  if (action === 'heal') return t('story.offerHeal');
+  const site = siteOfGroup(crowd, nodes);
+  return site === null
+    ? t(`crowd.deed_${action}`, { count: nodes.length })
+    : t('crowd.deed_site', { site: siteName(t, crowd, site) });
+}

@@ -1,0 +1,27 @@
+import type { ShardStatus } from '../../charts/crowd/ClusterStatus.ts';
+import { shardMark, type ShardMark } from '../../charts/shardMark.ts';
+import type { Surface } from '../../ui/LiveCanvas.tsx';
+import { patternFill } from '../../ui/patternFill.ts';
+import { withAlpha } from '../../ui/withAlpha.ts';
+
+export type Fill = CanvasPattern | string;
+
+/**
+ * Returns the fill for an area of shards: solid while served, pale while waiting, striped while
+ * their masters see the cluster as down, and red only if manual action is needed.
+ *
+ * @param mark the mark of the site in which the shards started
+ */
+export function statusFill(
+  { context: c, palette }: Surface,
+  mark: ShardMark | undefined,
+  standing: ShardStatus['standing'],
+): Fill {
+  const { colour } = palette;
+  const { hue, pattern } = mark ?? shardMark(-1);
+  const own = palette.shard[hue] ?? colour.ink;
+  if (standing === 'stuck') return colour.failed;
+  if (standing === 'waits') return withAlpha(own, 0.28);
+  if (standing === 'refused') return patternFill(c, 'columns', colour.paper, own, 0.75);
+  return patternFill(c, pattern, own, withAlpha(colour.paper, 0.4), 0.75);
+}

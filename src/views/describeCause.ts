@@ -1,0 +1,37 @@
+/** Formats a cause from its table. Every part of the page that explains a cause uses this. */
+import type { CauseId } from '../protocol/causes/causes.table.ts';
+import type { AdvisedCause, ForeseeableCause } from '../i18n/causes/english.table.ts';
+
+/** The names and numbers that a cause's sentences can interpolate. */
+export interface CauseFacts {
+  /** The names of the affected node and its master. */
+  readonly node: string;
+  readonly master: string;
+  readonly command?: string;
+  readonly have?: number;
+  readonly need?: number;
+  readonly keys?: number;
+  readonly age?: string;
+  /** A Sentinel's name, and its name for the master. */
+  readonly sentinel?: string;
+  readonly name?: string;
+  /** First word of an error. */
+  readonly error?: string;
+  /** A sufficient timeout, in ms. */
+  readonly enough?: number;
+}
+
+type Key =
+  | `cause.why_${CauseId}`
+  | `cause.advice_${AdvisedCause}`
+  | `cause.beforehand_${ForeseeableCause}`;
+/** A translate function for the current language, or for a test. */
+export type TranslateCause = (
+  key: Key,
+  params: Readonly<Record<string, string | number>>,
+) => string;
+
+/** Returns the clause that ends a sentence, without a full stop. */
+export function describeCause(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
+  return say(`cause.why_${id}`, { ...facts });
+}

@@ -1,0 +1,81 @@
+import { useT } from '../../i18n/useT.ts';
+import type { Step } from '../../formats/lessons/Lesson.ts';
+import { ownAnswer, correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
+import { formatStep } from '../../lessons/formatStep.ts';
+import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import styles from './LessonBar.module.css';
+import { sayFigure, useLocalized } from '../useLocalized.ts';
+import { placeholdersIn, REPLY } from '../../formats/lessons/placeholders.ts';
+
+/** Shows the learner's answer next to what happened, without a score or a failure colour. */
+export function PredictionResult({ state }: { readonly state: LessonState }) {
+  const t = useT();
+  const say = useLocalized();
+  const { lesson, at, facts, first, others } = state;
+  if (first !== null) return <Compared state={state} first={first} />;
+  const own = ownAnswer(state);
+  const option = correctOptionOf(state, facts);
+  if (option === undefined) return null;
+  const truth = say(option.says);
+  const key = own === option ? 'lesson.youWereRight' : 'lesson.youSaid';
+  const told = differingMetric(lesson.steps[at], facts, others);
+  return (
+    <p className={styles.quiet}>
+      {own === undefined ? t('lesson.itWas', { truth }) : t(key, { said: say(own.says), truth })}{' '}
+      {told !== null &&
+        t(told.isTime ? 'lesson.elsewhereTook' : 'lesson.elsewhere', {
+          here: told.here,
+          others: told.others,
+        })}
+    </p>
+  );
+}
+
+/** Shows another seed's outcome next to that of the lesson's own run. */
+function Compared({ state, first }: { readonly state: LessonState; readonly first: RunFacts }) {
+  const t = useT();
+  const say = useLocalized();
+  const { lesson, at, phase, facts } = state;
+  if (phase !== 'told') return null;
+  const option = correctOptionOf(state, facts);
+  const truth = option === undefined ? '–' : say(option.says);
+  const told = differingMetric(lesson.steps[at], facts, [first]);
+  return (
+    <p className={styles.quiet}>
+      {t(option === correctOptionOf(state, first) ? 'lesson.soAgain' : 'lesson.soNow', { truth })}{' '}
+      {told !== null &&
+        t(told.isTime ? 'lesson.otherTook' : 'lesson.other', {
+          here: told.here,
+          first: told.others,
+        })}
+    </p>
+  );
+}
+
+interface MetricInRuns {
+  readonly here: string;
+  readonly others: string;
+  readonly isTime: boolean;
+}
+
+/**
+ * Returns the sentence's last metric that differs between runs, falling back to the elapsed time,
+ * or null if the runs are identical.
+ */
+function differingMetric(
+  step: Step | undefined,
+  facts: RunFacts,
+  others: readonly RunFacts[],
+): MetricInRuns | null {
+  const inSentence = placeholdersIn(step?.says.en ?? '');
+  const names = inSentence.includes(REPLY) ? inSentence : ['elapsed', ...inSentence];
+  for (const name of names.toReversed()) {
+    const figure = { en: `{${name}}`, zh: `{${name}}` };
+    const read = (run: RunFacts): string => formatStep(figure, 'en', run, sayFigure);
+    const here = read(facts);
+    const texts = others.map(read);
+    if (texts.some((text) => text !== here))
+      return { here, others: texts.join(', '), isTime: name === 'elapsed' };
+  }
+  return null;
+}

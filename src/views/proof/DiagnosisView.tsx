@@ -1,0 +1,57 @@
+import { formatClock } from '../../charts/time/formatTime.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { Cause } from '../../protocol/Diagnosis.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { useRun } from '../../store/run.ts';
+import { describeDiagnosis, sayElement } from '../diagnosisWords.ts';
+import { WhatIfColumn, TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
+import { TimeoutComparison } from './TimeoutComparison.tsx';
+import { ClientFixes } from './ClientFixes.tsx';
+import styles from './DiagnosisView.module.css';
+import { Remedies } from './Remedies.tsx';
+import { SearchProgress } from './SearchProgress.tsx';
+
+/** The problem that clients have, its root cause, and the remedies that were tested. */
+export function DiagnosisView() {
+  const t = useT();
+  const diagnosis = useRun((run) => run.diagnosis);
+  if (diagnosis === null || diagnosis.harm === null) return null;
+  const { harm, cause, asked } = diagnosis;
+  const [named] = cause?.named ?? [];
+  return (
+    <WhatIfColumn title={t('proof.tab')} sentence={describeDiagnosis(diagnosis, nameOf, t)}>
+      {harm.kind === 'unserved' && (
+        <TriedNote>
+          {harm.answer === '' ? t('proof.silence') : t('proof.answer', { answer: harm.answer })}
+        </TriedNote>
+      )}
+      {named?.kind === 'impatience' && <TimeoutComparison {...named} />}
+      {cause !== null && <Chain cause={cause} />}
+      {!diagnosis.isComplete && <SearchProgress diagnosis={diagnosis} />}
+      {named?.kind === 'program' ? (
+        <ClientFixes {...named} asked={asked} />
+      ) : (
+        <Remedies diagnosis={diagnosis} />
+      )}
+    </WhatIfColumn>
+  );
+}
+
+/** Lists the contributing factors. A single factor is already explained in the summary sentence. */
+function Chain({ cause }: { readonly cause: Cause }) {
+  const t = useT();
+  if (cause.chain.length < 2) return null;
+  return (
+    <>
+      <TriedTitle>{t('proof.chain')}</TriedTitle>
+      <ol className={styles.chain}>
+        {cause.chain.map((element) => (
+          <li key={JSON.stringify(element)}>
+            <time>{'atUs' in element ? formatClock(element.atUs) : ''}</time>
+            {sayElement(element, nameOf, t)}
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+/**
+ * Describes the basis of the results: the deployment, directives and workload before any choice is
+ * applied.
+ */
+import { formatInteger } from '../../charts/formatQuantity.ts';
+import type { T } from '../../i18n/translate.ts';
+import { directivesOf } from '../../formats/settings/directivesOf.ts';
+import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { findSetting, splitSettings } from '../../formats/settings/Setting.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
+import { describeDeployment } from './describeQuestion.ts';
+
+export function describeBasis(t: T, question: Question): readonly string[] {
+  const setup = deployedBy(question);
+  const directives = directivesOf(setup).join('; ');
+  const mbit = setup.network.bandwidthBps / 1e6;
+  return [
+    t('runs.basis', { deployment: describeDeployment(t, question) }),
+    directives === '' ? t('runs.basisDefaults') : t('runs.basisDirectives', { directives }),
+    ...(mbit > 0 ? [t('runs.basisBandwidth', { mbit })] : []),
+    ...sayLoad(t, question),
+  ];
+}
+
+function sayLoad(t: T, question: Question): readonly string[] {
+  const { clients, readPercent, valueBytes, keySpace, waitMs, replay } =
+    deployedBy(question).workload;
+  if (clients === 0) return [];
+  if (replay !== null) return [t('runs.basisReplay')];
+  const isFilled = findSetting(splitSettings(question.given), 'keys') !== undefined;
+  return [
+    t('runs.basisLoad', { clients, reads: readPercent, bytes: formatInteger(valueBytes) }),
+    ...(waitMs === undefined ? [] : [t('runs.basisWait', { ms: waitMs })]),
+    t(isFilled ? 'runs.basisFilled' : 'runs.basisEmpty', { keys: formatInteger(keySpace) }),
+  ];
+}
+
+/**
+ * Explains which writes count as unwritten, and how many are expected if all choices have the same
+ * steady workload.
+ */
+export function describeUnwritten(t: T, { choices }: ManyRuns): string {
+  const [due = 0, ...others] = new Set(
+    choices.map(({ setup: { workload } }) =>
+      workload.clients === 0 || workload.replay !== null
+        ? 0
+        : Math.round((workload.ratePerSecond * (100 - workload.readPercent)) / 100),
+    ),
+  );
+  const scale =
+    due > 0 && others.length === 0 ? t('runs.unwrittenDue', { due: formatInteger(due) }) : '';
+  return t('runs.unwrittenNote', { scale });
+}

@@ -1,0 +1,62 @@
+/** Describes which part of an experiment did not happen, and in how many runs. */
+import type { Problem } from '../../analysis/experiments/requirements.ts';
+import { shorten } from '../../base/shorten.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { passwordsOf } from '../../formats/questions/redactQuestion.ts';
+import { redact } from '../../formats/redact.ts';
+import type { T } from '../../i18n/translate.ts';
+import { describeCase, sayChoice } from './describeQuestion.ts';
+
+const LINE_CHARS = 70;
+
+/**
+ * Returns one sentence per problem. A problem shared by all choices is reported once, with their
+ * runs combined.
+ */
+export function describeProblems(
+  t: T,
+  question: Question,
+  problems: readonly Problem[],
+): readonly string[] {
+  const sentences = groupsOf(problems).flatMap((group) => {
+    const [first] = group;
+    if (first !== undefined && group.length === question.choices.length) {
+      const sum = (key: 'runs' | 'ofRuns'): number =>
+        group.reduce((total, one) => total + one[key], 0);
+      return sayProblem(t, question, { ...first, runs: sum('runs'), ofRuns: sum('ofRuns') });
+    }
+    return group.map((problem) =>
+      t('runs.problemOfChoice', {
+        choice: sayChoice(t, question.choices[problem.choice] ?? ''),
+        problem: sayProblem(t, question, problem),
+      }),
+    );
+  });
+  // Remove duplicates, because the workload before the first fault is the same in every case.
+  return [...new Set(sentences)];
+}
+
+function groupsOf(problems: readonly Problem[]): readonly (readonly Problem[])[] {
+  const groups = new Map<string, Problem[]>();
+  for (const problem of problems) {
+    const key = `${problem.case} ${problem.kind} ${problem.line}`;
+    groups.set(key, [...(groups.get(key) ?? []), problem]);
+  }
+  return [...groups.values()];
+}
+
+function sayProblem(t: T, question: Question, problem: Problem): string {
+  const passwords = passwordsOf(question);
+  const { kind, runs, ofRuns } = problem;
+  const said = t(`runs.problem_${kind}`, {
+    line: shorten(redact(redact(problem.line), passwords), LINE_CHARS),
+    why: redact(problem.text, passwords).replace(/\.$/, ''),
+    runs: t('runs.problemRuns', { runs, count: ofRuns }),
+  });
+  const one = question.cases[problem.case];
+  // An unnamed case is labelled with its lines, so naming a one-line case would repeat that line.
+  const isNamed = one !== undefined && (one.name !== '' || one.faults.length > 1);
+  if (problem.line === '' || question.cases.length === 1 || !isNamed) return said;
+  const name = describeCase(t, one, question);
+  return t('runs.problemInCase', { problem: said, case: name });
+}

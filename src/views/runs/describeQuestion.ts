@@ -1,0 +1,158 @@
+/** Formats the parts of a question and its metrics, for the page and the command line. */
+import { shorten } from '../../base/shorten.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
+import type { T } from '../../i18n/translate.ts';
+import { holdsData, isSentinel } from '../../protocol/deployment.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { directivesOf } from '../../formats/settings/directivesOf.ts';
+import { sitesOf } from '../../analysis/experiments/editQuestion.ts';
+import { METRICS, type MetricName, type Distribution } from '../../formats/questions/metrics.ts';
+import type { FaultSequence } from '../../analysis/experiments/searchFaults.ts';
+import type { Case, Question } from '../../formats/questions/Question.ts';
+import { redactCase } from '../../formats/questions/redactQuestion.ts';
+import { redact } from '../../formats/redact.ts';
+import { splitSettings } from '../../formats/settings/Setting.ts';
+import { kindOf } from '../../analysis/experiments/defaultCases.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
+import { modeOf } from '../../formats/settings/withTopology.ts';
+
+const LABEL_CHARS = 70;
+/** A caption is a single line that determines the image's width, so it is limited. */
+const DIRECTIVES_CHARS = 120;
+
+export function describeDeployment(t: T, question: Question): string {
+  const setup = deployedBy(question);
+  const { shards: masters, processes, workload } = setup;
+  const counts = {
+    masters,
+    replicas: processes.filter((one) => holdsData(one) && one.shard < masters).length - masters,
+    sentinels: processes.filter(isSentinel).length,
+  };
+  const nodes = t(`runs.deployed_${modeOf(setup)}`, counts);
+  const sites = sitesOf(question).names.length;
+  const deployment = sites > 1 ? t('runs.deployedSites', { deployment: nodes, sites }) : nodes;
+  const rate = workload.clients === 0 ? 0 : workload.ratePerSecond || '∞';
+  return t('runs.deployedLoad', { deployment, rate });
+}
+
+export function sayChoice(t: T, choice: string): string {
+  return (
+    shorten(
+      splitSettings(redact(choice))
+        .map(({ text }) => text)
+        .join(', '),
+      LABEL_CHARS,
+    ) || t('runs.asItIs')
+  );
+}
+
+/**
+ * Returns the choices' labels. If they all vary one setting, the labels are just the values, and
+ * the second result is the setting's name.
+ */
+export function describeChoices(
+  t: T,
+  choices: readonly string[],
+): readonly [readonly string[], string] {
+  const settings = choices.map((choice) => splitSettings(redact(choice)));
+  const first = settings[0]?.[0];
+  const isOne =
+    choices.length > 1 && settings.every((all) => all.length === 1 && all[0]?.name === first?.name);
+  if (!isOne) return [choices.map((choice) => sayChoice(t, choice)), ''];
+  return [
+    settings.map(([one]) => shorten(one?.value ?? '', LABEL_CHARS)),
+    first?.text.split(' ')[0] ?? '',
+  ];
+}
+
+/** @param deployed `deployedBy(question)`, if the caller has it already */
+export function describeCase(
+  t: T,
+  one: Case | undefined,
+  question: Question,
+  deployed: RunSetup = deployedBy(question),
+): string {
+  const shown = one && redactCase(one, question);
+  const name = shown?.name.trim().replaceAll(/\s*[\r\n]\s*/g, ' ') ?? '';
+  const faults = (shown?.faults ?? [])
+    .map((line) => line.trim())
+    .filter((line) => /^[^#]/.test(line));
+  const usual = kindOf(faults, deployed);
+  if (name !== '' || faults.length === 0) return name || t('runs.caseCalm');
+  return usual
+    ? t(`runs.case_${usual.kind}`, usual)
+    : `“${shorten(faults.join(', '), LABEL_CHARS)}”`;
+}
+
+/** Formats a value without its unit. */
+function formatValue(t: T, figure: MetricName, value: number): string {
+  if (!Number.isFinite(value)) return t('runs.never');
+  const { unit } = METRICS[figure];
+  if (value === 0 || value >= 100 || (unit !== 's' && unit !== 'ms')) return formatInteger(value);
+  return value.toFixed(value < 1 ? 2 : 1);
+}
+
+export function sayWithUnit(t: T, figure: MetricName, value: number): string {
+  const { unit } = METRICS[figure];
+  const hasUnit = Number.isFinite(value) && (unit === 's' || unit === 'ms');
+  return hasUnit ? `${formatValue(t, figure, value)} ${unit}` : formatValue(t, figure, value);
+}
+
+/**
+ * Formats the median and the 5th–95th percentile range or, for a metric that counts runs, the
+ * number of affected runs out of the total.
+ */
+export function formatDistribution(
+  t: T,
+  figure: MetricName,
+  spread: Distribution,
+): readonly [string, string] {
+  const { runs, some, low, median, high, most } = spread;
+  if (runs === 0) return ['', ''];
+  if (METRICS[figure].unit === 'runs') return [formatInteger(some), t('runs.ofRuns', { runs })];
+  const say = (value: number): string => formatValue(t, figure, value);
+  // An event too rare to show in the range must not look as if it never happened.
+  if (high === 0 && most > 0)
+    return [say(median), t('runs.rarely', { some, runs, most: say(most) })];
+  return [say(median), say(low) === say(high) ? '' : `${say(low)}–${say(high)}`];
+}
+
+/** Formats the median with its range in parentheses. */
+export function formatDistributionInline(t: T, figure: MetricName, spread: Distribution): string {
+  return withRange(formatDistribution(t, figure, spread));
+}
+
+export function withRange([median, range]: readonly [string, string]): string {
+  return range === '' ? median : `${median} (${range})`;
+}
+
+export function sayRow(t: T, row: FaultSequence): string {
+  return row.reduce((said, { act, who, second }, at) => {
+    const [, site] = /^site (\d)$/.exec(who) ?? [];
+    const fault = t(`runs.act_${act}`, {
+      who: site === undefined ? who : t('runs.site', { site }),
+    });
+    const seconds = second - (row[at - 1]?.second ?? 0);
+    return at === 0 ? fault : t('runs.later', { row: said, seconds, act: fault });
+  }, '');
+}
+
+/** Returns the caption of an exported image. */
+export function captionOf(t: T, question: Question): string {
+  const { firstSeed: first, seeds, given } = question;
+  const setup = deployedBy(question);
+  const settings = splitSettings(redact(given));
+  const directives = directivesOf(setup).filter((line) =>
+    settings.every(({ text }) => text !== line),
+  );
+  const isEmpty = setup.workload.clients > 0 && settings.every(({ name }) => name !== 'keys');
+  const deployment = [
+    describeDeployment(t, question),
+    shorten(directives.join('; '), DIRECTIVES_CHARS),
+    settings.map(({ text }) => text).join('; '),
+    isEmpty ? t('runs.captionEmpty') : '',
+  ]
+    .filter((part) => part !== '')
+    .join(' · ');
+  return t('runs.caption', { deployment, first, last: first + seeds - 1 });
+}

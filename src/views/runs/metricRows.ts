@@ -1,0 +1,42 @@
+/** Tabulates every metric of every case and choice, for the page and the command line. */
+import type { T } from '../../i18n/translate.ts';
+import { METRIC_NAMES, distributionOf, type MetricName } from '../../formats/questions/metrics.ts';
+import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
+import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
+import { describeCase, sayChoice, formatDistribution } from './describeQuestion.ts';
+
+export interface MetricRows {
+  readonly figures: readonly MetricName[];
+  readonly cases: readonly {
+    readonly name: string;
+    /** For each choice, the median and range of each metric. */
+    readonly choices: readonly {
+      readonly name: string;
+      readonly cells: readonly (readonly [string, string])[];
+    }[];
+  }[];
+}
+
+const ALWAYS: readonly MetricName[] = ['outage', 'replaced', 'lost', 'atRisk', 'unwritten'];
+
+export function metricRows(t: T, many: ManyRuns): MetricRows {
+  const { question } = many;
+  const asked = [
+    ...question.cases.flatMap((one) => one.figures),
+    ...question.must.map(({ figure }) => figure),
+  ];
+  const figures = METRIC_NAMES.filter(
+    (figure) => ALWAYS.includes(figure) || asked.includes(figure),
+  );
+  const deployed = deployedBy(question);
+  const cases = question.cases.map((one, inCase) => ({
+    name: describeCase(t, one, question, deployed),
+    choices: question.choices.map((choice, index) => ({
+      name: sayChoice(t, choice),
+      cells: figures.map((figure) =>
+        formatDistribution(t, figure, distributionOf(many.values(index, inCase, figure))),
+      ),
+    })),
+  }));
+  return { figures, cases };
+}

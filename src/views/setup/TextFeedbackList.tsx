@@ -1,0 +1,22 @@
+import { translateCode, useT } from '../../i18n/useT.ts';
+import type { TextFeedback } from '../../formats/texts/gather.ts';
+import styles from './SetupDialog.module.css';
+
+/**
+ * Feedback on imported texts that are not settings: what each is, what it shows, and what to paste
+ * instead.
+ */
+export function TextFeedbackList({ sayings }: { readonly sayings: readonly TextFeedback[] }) {
+  // Re-render when the language changes.
+  useT();
+  return sayings.map(({ kind, facts }) => (
+    <section key={kind} className={styles.file} aria-label={kind}>
+      <strong>{translateCode(`texts.is_${kind}`, {}, kind)}</strong>
+      {facts.map(({ code, params }) => (
+        <p key={`${code} ${Object.values(params).join(' ')}`}>
+          {translateCode(`texts.${code}`, params, code)}
+        </p>
+      ))}
+    </section>
+  ));
+}

@@ -1,0 +1,142 @@
+import type { MouseEvent, PointerEvent } from 'react';
+import { panBy, zoomAt, type CrowdView } from '../../../charts/crowd/camera.ts';
+import type { CrowdLayout } from '../../../charts/crowd/crowdLayout.ts';
+import { nearestNode, tappedNode } from '../../../charts/crowd/exceptions.ts';
+import type { Point } from '../../../charts/stage/stagePick.ts';
+import { layoutStore } from '../../../store/layout.ts';
+import {
+  hoverNode,
+  selectClickedNode,
+  selectionStore,
+  selectNode,
+} from '../../../store/selection.ts';
+import { clusterStatusNow } from '../../crowd/crowdNow.ts';
+import type { MenuTarget } from '../StageMenu.tsx';
+import type { StagePen } from '../StagePen.ts';
+import {
+  continueDrag,
+  DRAG_MIN_PX,
+  endDrag,
+  pickFault,
+  pointOf,
+  type Drag,
+  type StageTipAt,
+} from '../useStagePointer.ts';
+import { chooseNode } from './chooseNode.ts';
+import type { MoveCamera } from './useCamera.ts';
+
+/** The state that gestures operate on. It changes with every camera move, even during a gesture. */
+export interface GestureContext {
+  readonly layout: CrowdLayout;
+  readonly view: CrowdView;
+  readonly pen: StagePen;
+  readonly move: MoveCamera;
+  readonly showTip: (tip: StageTipAt | null) => void;
+}
+
+type Pointer = PointerEvent<HTMLElement>;
+
+/**
+ * Mouse and touch handling for a large cluster. A click selects, a tap picks the nearest abnormal
+ * node, and a pinch zooms. A drag draws a lasso or a partition, as in a small cluster; when zoomed
+ * in, it pans instead, and Shift draws the lasso.
+ */
+export class CrowdGestures {
+  readonly #down = new Map<number, Point>();
+  #drag: Drag | null = null;
+  #isPanning = false;
+
+  onDown({ pen, view, showTip }: GestureContext, event: Pointer): void {
+    if (event.button !== 0) return;
+    const start = pointOf(event);
+    this.#down.set(event.pointerId, start);
+    event.currentTarget.setPointerCapture(event.pointerId);
+    showTip(null);
+    pen.draw(null);
+    this.#isPanning = false;
+    this.#drag =
+      this.#down.size > 1 ? null : { start, node: null, fault: faultAt(pen, view, start) };
+  }
+
+  onMove(ground: GestureContext, event: Pointer): void {
+    const { layout, view, pen, move } = ground;
+    const [at, before, drag] = [pointOf(event), this.#down.get(event.pointerId), this.#drag];
+    if (before === undefined) return hover(ground, at);
+    this.#down.set(event.pointerId, at);
+    const [, other] = [...this.#down].find(([id]) => id !== event.pointerId) ?? [];
+    if (other !== undefined) {
+      // Zoom around the stationary finger.
+      const factor = distance(at, other) / Math.max(1, distance(before, other));
+      return move((camera) => zoomAt(layout, camera, other, factor));
+    }
+    if (drag === null) return undefined;
+    const isDrawing = event.shiftKey || layoutStore.getState().isDrawingWall || pen.stroke !== null;
+    if (view.pitch === layout.pitch || isDrawing || drag.fault !== null)
+      return continueDrag(pen, drag, at);
+    this.#isPanning ||= distance(at, drag.start) >= DRAG_MIN_PX;
+    if (this.#isPanning) move((camera) => panBy(layout, camera, at.x - before.x, at.y - before.y));
+    return undefined;
+  }
+
+  onUp({ pen, view }: GestureContext, event: Pointer): void {
+    const [drag, at] = [this.#drag, pointOf(event)];
+    this.#down.delete(event.pointerId);
+    this.#drag = null;
+    if (drag === null || this.#isPanning) return;
+    if (pen.stroke !== null || drag.fault !== null) return endDrag(pen, view, drag, at, false);
+    const standing = clusterStatusNow();
+    const isTap = event.pointerType === 'touch' && !view.isNear && standing !== null;
+    const node = isTap ? tappedNode(view.places, standing, at) : nodeAt(view, at);
+    chooseNode(node, event.shiftKey);
+    if (node !== null && !event.shiftKey) selectClickedNode(node);
+  }
+
+  onLeave({ pen, showTip }: GestureContext, event: Pointer): void {
+    this.#down.delete(event.pointerId);
+    this.#drag = null;
+    pen.draw(null);
+    hoverNode(null);
+    showTip(null);
+  }
+}
+
+/**
+ * Selects the context menu's target.
+ *
+ * @returns the link or fault under the pointer
+ */
+export function menuTargetAt(
+  { pen, view }: GestureContext,
+  event: MouseEvent<HTMLElement>,
+): MenuTarget {
+  // When opened by keyboard, the menu applies to the focused node, which is already selected.
+  const isByKey = event.target instanceof Element && event.target.closest('[data-node]') !== null;
+  const at = pointOf(event);
+  const fault = isByKey ? null : faultAt(pen, view, at);
+  const node = isByKey || fault !== null ? null : nodeAt(view, at);
+  if (node !== null && !selectionStore.getState().group.includes(node)) selectNode(node);
+  return { fault, link: null };
+}
+
+function distance(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y);
+}
+
+function nodeAt({ inView, pitch }: CrowdView, at: Point): number | null {
+  return nearestNode(inView, at, Math.max(6, Math.min(44, pitch * 0.72)));
+}
+
+/** Partition lines run close to dots, so a pointer directly on a dot targets the dot. */
+function faultAt(pen: StagePen, { inView, pitch }: CrowdView, at: Point): number | null {
+  const isOnHandle = pen.scene?.walls.some(({ wall }) => distance(wall.handle, at) <= 10) === true;
+  return isOnHandle || nearestNode(inView, at, pitch * 0.4) === null ? pickFault(pen, at) : null;
+}
+
+function hover({ pen, view, showTip }: GestureContext, at: Point): void {
+  const fault = faultAt(pen, view, at);
+  const node = fault === null ? nodeAt(view, at) : null;
+  pen.hover(fault);
+  if (node === selectionStore.getState().hoverNode) return;
+  hoverNode(node);
+  showTip(node === null ? null : { ...at, node, packet: null, link: null });
+}

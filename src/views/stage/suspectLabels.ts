@@ -1,0 +1,74 @@
+/**
+ * Labels each cluster node with the nodes that it has marked PFAIL or FAIL. Its ring shows the same
+ * information as symbols.
+ */
+import { beliefAt } from '../../base/Beliefs.ts';
+import {
+  Belief,
+  BELIEF_MASK,
+  ElectionPhase,
+  NodeField,
+  NodeRole,
+  ProcessState,
+} from '../../protocol/Frame.ts';
+import { nameAt } from '../../protocol/deployment.ts';
+import { field, type Label, type Scene } from './Scene.ts';
+import type { Labels } from './watchLabels.ts';
+
+const NONE: Labels = new Map();
+/** Further nodes are shown as a count. */
+const NAMES_MAX = 2;
+
+/**
+ * Only suspects that own slots are named, so a master disappears from the labels once it is
+ * replaced.
+ */
+export function suspectLabels(scene: Scene): Labels {
+  const { frame, layout, seenBy } = scene;
+  if (seenBy >= 0 || frame.beliefs.length === 0) return NONE;
+  const missed = layout.places.flatMap(({ index }) =>
+    field(scene, index, NodeField.slots) > 0 ? [index] : [],
+  );
+  return new Map(
+    layout.places.flatMap(({ index }) => {
+      const labels = saysOf(scene, index, missed);
+      return labels.length === 0 ? [] : [[index, labels] as const];
+    }),
+  );
+}
+
+function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly Label[] {
+  const isBusy = field(scene, node, NodeField.election) !== ElectionPhase.none;
+  if (field(scene, node, NodeField.state) !== ProcessState.up || isBusy) return [];
+  const { frame, nodeCount, words } = scene;
+  const held = (belief: number): readonly number[] =>
+    missed.filter(
+      (one) => (beliefAt(frame.beliefs, nodeCount, node, one) & BELIEF_MASK) === belief,
+    );
+  const [failed, suspects] = [held(Belief.fail), held(Belief.pfail)];
+  if (failed.length + suspects.length === 0) return [];
+  if (failed.length > 0)
+    return [
+      {
+        text: words.say('stage.saysFailed', { names: namesOf(scene, failed) }),
+        short: words.say('stage.seesFail'),
+        tone: 'failed',
+      },
+    ];
+  const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
+  // Being unable to reach a majority matters more than which nodes are suspected.
+  if (isMaster && field(scene, node, NodeField.clusterOk) === 0)
+    return [{ text: words.clusterDown, short: words.say('stage.rejects'), tone: 'failed' }];
+  return [
+    {
+      text: words.say('stage.suspects', { names: namesOf(scene, suspects) }),
+      short: words.say('stage.seesPfail'),
+      tone: 'suspect',
+    },
+  ];
+}
+
+function namesOf({ summary, words }: Scene, nodes: readonly number[]): string {
+  if (nodes.length > NAMES_MAX) return words.say('stage.manyNodes', { count: nodes.length });
+  return nodes.map((node) => nameAt(summary.nodes, node)).join(', ');
+}

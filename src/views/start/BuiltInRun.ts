@@ -1,0 +1,27 @@
+/** A built-in run on the start sheet, as the app describes it. */
+import type { RunThumbnail } from '../../protocol/Miniature.ts';
+import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
+import type { ProcessSetup } from '../../protocol/RunSetup.ts';
+
+/** `course` is for runs added by a custom build. */
+export const RUN_KINDS = ['course', 'toBreak', 'cluster', 'replication', 'sentinel'] as const;
+export type RunKind = (typeof RUN_KINDS)[number];
+
+export interface BuiltInRun {
+  readonly name: string;
+  /** The title in the current language. */
+  readonly title: string;
+  readonly kind: RunKind;
+  /** `topbar.group_<group>` */
+  readonly group: string;
+  readonly about: LocalizedText | undefined;
+  /**
+   * The run's thumbnail. Null if it has no scripted inputs, in which case its nodes are drawn
+   * instead.
+   */
+  readonly picture: Pick<RunThumbnail, 'miniature' | 'errors'> | null;
+  readonly nodes: readonly ProcessSetup[];
+  /** Search data: the label, settings and inputs of each option of the scenario's switch. */
+  readonly runs: readonly unknown[];
+  readonly open: () => Promise<unknown>;
+}

@@ -1,0 +1,132 @@
+/**
+ * Saves the open run in the browser, immediately after each action and periodically while its
+ * effects play out. A built-in run is saved only after the user has changed or named it.
+ */
+import type { Miniature } from '../../protocol/Miniature.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { changeSavedRuns, keeper } from '../../store/kept/savedRuns.ts';
+import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
+import { askHost } from '../../store/link/link.ts';
+import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../../store/run.ts';
+import { manyRunsStore } from '../../store/runs/manyRuns.ts';
+import { traceStore } from '../../store/trace.ts';
+import { miniatureOf } from './miniatureOf.ts';
+
+/**
+ * How much time after the last action is saved. Opening a run replays it, so a long idle period is
+ * left out.
+ */
+const AFTERMATH_US = 60_000_000;
+const PERIOD_MS_MIN = 3_000;
+/** Serializing a large world is slow, so saving may use at most a fiftieth of the time. */
+const PERIOD_PER_COST = 50;
+
+/** Whether a run with this setup and number of inputs is a built-in one. */
+export type IsBuiltIn = (setup: RunSetup, inputs: number) => boolean;
+
+let isOffered: IsBuiltIn = () => true;
+/** The action fingerprint and time of the last saved state. */
+let savedActions = '';
+let savedUs = -1;
+let costMs = 0;
+let isWaiting = false;
+
+/** @returns a function that stops saving */
+export function startAutosave(offers: IsBuiltIn): () => void {
+  isOffered = offers;
+  let timer: ReturnType<typeof setTimeout>;
+  const tick = (): void => {
+    if (runStore.getState().transport.playing) void saveOpenRun();
+    timer = setTimeout(tick, Math.max(PERIOD_MS_MIN, costMs * PERIOD_PER_COST));
+  };
+  const keep = (): void => void saveOpenRun();
+  const ends = [
+    runStore.subscribe((run, former) => {
+      const hasStopped = former.transport.playing && !run.transport.playing;
+      if (hasStopped || historyKeyOf(run) !== historyKeyOf(former)) keep();
+    }),
+    lessonStore.subscribe((now, former) => {
+      if (isLessonOpen(former) && !isLessonOpen(now)) keep();
+    }),
+    () => document.removeEventListener('visibilitychange', keep),
+    () => clearTimeout(timer),
+  ];
+  document.addEventListener('visibilitychange', keep);
+  tick();
+  keep();
+  void changeSavedRuns();
+  return () => ends.forEach((end) => end());
+}
+
+/** Saves the open run now if it has changed. */
+export async function saveOpenRun(): Promise<void> {
+  if (isWaiting || !isOwn() || !hasChanged()) return;
+  isWaiting = true;
+  await changeSavedRuns(async () => {
+    isWaiting = false;
+    await saveState();
+  });
+}
+
+export function nameOpenRun(name: string): Promise<void> {
+  return changeSavedRuns(() => saveState(name));
+}
+
+/** Returns null if the open run is not saved. */
+export function keyOfOpenRun(): string | null {
+  return keeper.keyOf(lineOf(runStore.getState()));
+}
+
+export function miniatureOfOpenRun(): Miniature | null {
+  const { summary, setup } = runStore.getState();
+  if (summary === null || setup === null) return null;
+  return miniatureOf(setup, summary, traceStore.getState().list.events);
+}
+
+async function saveState(name?: string): Promise<void> {
+  const asked = runStore.getState();
+  const askedMs = performance.now();
+  const file = await askHost('run.file', null);
+  costMs = performance.now() - askedMs;
+  const run = runStore.getState();
+  const miniature = miniatureOfOpenRun();
+  const isWanted = lineOf(run) === lineOf(asked) && (name !== undefined || isOwn());
+  if (!file.ok || !isWanted || miniature === null) return;
+  const atUs = run.transport.nowUs;
+  const facts = { scenario: run.setup?.scenario ?? '', atUs, keptAtMs: Date.now(), miniature };
+  await keeper.keep({ ...facts, line: lineOf(run), text: file.value }, name);
+  [savedActions, savedUs] = [historyKeyOf(asked), atUs];
+}
+
+function isOwn(): boolean {
+  const { phase, isLive, setup, transport } = runStore.getState();
+  if (phase !== 'running' || isLive || setup === null) return false;
+  if (isLessonOpen(lessonStore.getState()) || isOnlyLookedAt()) return false;
+  return transport.branch > 0 || !isOffered(setup, inputsOfBranch().length);
+}
+
+/**
+ * Whether this is an unmodified run from *Many runs*. These are not saved, so that browsing twenty
+ * of them does not evict the user's own.
+ */
+function isOnlyLookedAt(): boolean {
+  const { generation, transport } = runStore.getState();
+  const { openedGeneration, openedInputs } = manyRunsStore.getState();
+  return (
+    generation === openedGeneration &&
+    transport.branch === 0 &&
+    inputsOfBranch().length <= openedInputs
+  );
+}
+
+function hasChanged(): boolean {
+  const run = runStore.getState();
+  const untilUs = (inputsOfBranch().at(-1)?.atUs ?? 0) + AFTERMATH_US;
+  const { nowUs } = run.transport;
+  const isLater = nowUs > savedUs && savedUs < untilUs && nowUs < untilUs + AFTERMATH_US;
+  return historyKeyOf(run) !== savedActions || isLater;
+}
+
+function lineOf({ generation, transport }: RunState): string {
+  return `${generation}/${transport.branch}`;
+}

@@ -1,0 +1,144 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+import { useT, type T } from '../../i18n/useT.ts';
+import type { Diagnosis, RemedyResult } from '../../protocol/Diagnosis.ts';
+import { coverSide } from '../../store/layout.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { useRun } from '../../store/run.ts';
+import { isLasting, trialOf } from '../../analysis/story/findings.ts';
+import type { Suggestion } from '../../analysis/story/suggestions.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Kbd } from '../../ui/Kbd.tsx';
+import { describeDiagnosis, describeProgress, sayRemedy } from '../diagnosisWords.ts';
+import { RemedyButton } from '../RemedyButton.tsx';
+import styles from './StoryLine.module.css';
+import { Headline } from './Headline.tsx';
+import { SuggestionButton, useAim } from './SuggestionButton.tsx';
+import { formatSuggestion } from './storyWords.ts';
+
+interface DiagnosedHeadlineProps {
+  /** The headline's own sentence if it explains the cause, or null to use the diagnosis. */
+  readonly told: string | null;
+  readonly offers: readonly Suggestion[];
+  readonly children?: ReactNode;
+}
+
+/** Suggestions that undo a fault or lead to its repair. */
+const REPAIRS: ReadonlySet<Suggestion['deed']> = new Set([
+  'restart',
+  'resume',
+  'powerOn',
+  'heal',
+  'openSlot',
+]);
+
+/**
+ * Shows why clients fail, and the tested remedy. The obvious repair is shown next to it, and also
+ * during the search. If a test shows that the repair loses writes, its button says so and asks for
+ * confirmation.
+ */
+export function DiagnosedHeadline({ told, offers, children }: DiagnosedHeadlineProps) {
+  const t = useT();
+  const diagnosis = useRun((run) => run.diagnosis);
+  const repairs = offers.filter(({ deed }) => REPAIRS.has(deed));
+  const harmOf = (offer: Suggestion): RemedyResult | undefined => {
+    const trial = diagnosis === null ? undefined : trialOf(offer, diagnosis);
+    return trial !== undefined && trial.costs > 0 ? trial : undefined;
+  };
+  useAim(repairs.filter((offer) => harmOf(offer) === undefined));
+  if (diagnosis === null) return null;
+  const [best] = diagnosis.trials;
+  const isCure = diagnosis.isComplete && best?.helps === true && best.remedy.kind !== 'wait';
+  const others = repairs.filter((offer) => !isCure || trialOf(offer, diagnosis) !== best);
+  const isObvious = others.length < repairs.length;
+  return (
+    <Headline
+      text={told ?? describeDiagnosis(diagnosis, nameOf, t)}
+      note={<span>{sayProof(diagnosis, t)}</span>}
+    >
+      {children}
+      {isCure && !isObvious && <Cure trial={best} />}
+      <Button onClick={() => coverSide('proof')}>{t('proof.why')}</Button>
+      {others.map((offer) => {
+        const [key, harm] = [`${offer.deed}/${offer.node}`, harmOf(offer)];
+        return harm === undefined ? (
+          <SuggestionButton key={key} offer={offer} isSecondary={isCure} />
+        ) : (
+          <RemedyButton key={key} trial={harm}>
+            {t('proof.andLose', {
+              remedy: formatSuggestion(offer, 0, { nameOf }, t),
+              count: harm.costs,
+            })}
+          </RemedyButton>
+        );
+      })}
+      {isCure && isObvious && <Cure trial={best} />}
+    </Headline>
+  );
+}
+
+function Cure({ trial }: { readonly trial: RemedyResult }) {
+  const t = useT();
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    // If another element has the focus, Enter belongs to that element.
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const isOurs =
+        event.target === document.body || event.target === button.current?.closest('section');
+      if (event.key !== 'Enter' || event.repeat || !isOurs) return;
+      event.preventDefault();
+      button.current?.click();
+    };
+    addEventListener('keydown', onKeyDown);
+    return () => removeEventListener('keydown', onKeyDown);
+  }, []);
+  const remedy = sayRemedy(trial.remedy, nameOf, t);
+  return (
+    <RemedyButton ref={button} look="strong" trial={trial}>
+      {trial.costs > 0 ? t('proof.andLose', { remedy, count: trial.costs }) : remedy}
+      <Kbd keys="↵" />
+    </RemedyButton>
+  );
+}
+
+/**
+ * Links to the cause of a persistent symptom. Lost writes have their own link in the status line.
+ */
+export function Why() {
+  const t = useT();
+  const isExplained = useRun(
+    ({ diagnosis, summary }) =>
+      isLasting(diagnosis) && diagnosis?.cause !== null && summary?.ledger.lost === 0,
+  );
+  return isExplained && <Button onClick={() => coverSide('proof')}>{t('proof.why')}</Button>;
+}
+
+/** Warns if the primary suggestion did harm, or did not help, in a what-if simulation. */
+export function SuggestionWarning({ offers }: { readonly offers: readonly Suggestion[] }) {
+  const t = useT();
+  const diagnosis = useRun((run) => run.diagnosis);
+  const offer = offers.at(-1);
+  const trial = offer && diagnosis && trialOf(offer, diagnosis);
+  const result = trial && sayPrice(trial, t);
+  if (!result) return null;
+  return (
+    <span className={styles.proof} data-lost={trial.costs + trial.atRisk > 0 || undefined}>
+      {t('story.price', { action: formatSuggestion(offer, 0, { nameOf }, t), result })}
+    </span>
+  );
+}
+
+function sayPrice({ costs, atRisk, servedAfterUs }: RemedyResult, t: T): string | null {
+  if (costs > 0) return t('proof.provenCosts', { count: costs });
+  if (servedAfterUs < 0) return t('proof.provenUseless');
+  return atRisk > 0 ? t('proof.provenAtRisk', { count: atRisk }) : null;
+}
+
+function sayProof({ isComplete, trials, toTry, harm }: Diagnosis, t: T): string {
+  if (!isComplete) return describeProgress(trials.length, toTry, t);
+  const [best] = trials;
+  if (best?.helps !== true) return t('proof.nothingHelps');
+  const seconds = best.servedAfterUs / 1_000_000;
+  if (best.remedy.kind === 'wait') return t('proof.passes', { seconds });
+  if (harm?.kind !== 'unserved') return t('proof.provenKeeps');
+  return seconds === 0 ? t('proof.provenAtOnce') : t('proof.provenAfter', { seconds });
+}

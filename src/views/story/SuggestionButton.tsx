@@ -1,0 +1,73 @@
+/** The headline's action buttons and their shortcuts. */
+import { useEffect } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { showCentreTab } from '../../store/layout.ts';
+import { useRun } from '../../store/run.ts';
+import { runFault } from '../../store/runFault.ts';
+import { targetsOf, suggestFaultOn, useSelection } from '../../store/selection.ts';
+import { showLoss } from '../../store/showLoss.ts';
+import { FORM_STEPS, type FormStep } from '../../analysis/story/formCommands.ts';
+import { formCluster } from '../../store/story/formCluster.ts';
+import type { Suggestion } from '../../analysis/story/suggestions.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Kbd } from '../../ui/Kbd.tsx';
+import { formatSuggestion } from './storyWords.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+
+/**
+ * While nothing is selected, points the fault shortcut at the target of the first button that has
+ * one.
+ */
+export function useAim(offers: readonly Suggestion[]): void {
+  const aimed = offers.find(({ deed, node }) => node >= 0 && KEYS[deed] !== undefined);
+  const node = aimed?.node ?? -1;
+  const keys = (aimed && KEYS[aimed.deed]) ?? '';
+  useEffect(() => {
+    suggestFaultOn(node, keys);
+    return () => suggestFaultOn(-1, '');
+  }, [node, keys]);
+}
+
+function isFormStep(deed: Suggestion['deed']): deed is FormStep {
+  return FORM_STEPS.some((step) => step === deed);
+}
+
+const KEYS: Partial<Record<Suggestion['deed'], string>> = { kill: 'K', restart: 'R', heal: 'H' };
+
+interface SuggestionProps {
+  readonly offer: Suggestion;
+  /** Whether another button is the primary one. */
+  readonly isSecondary?: boolean;
+}
+
+export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps) {
+  const t = useT();
+  const { deed, node } = offer;
+  const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
+  const own = KEYS[deed] ?? '';
+  // The shortcut acts on the selection, so show it only when it would do the same as the button.
+  const isAimed = useSelection((selection) => {
+    const [first, ...others] = targetsOf(selection, own);
+    return node < 0 || (first === node && others.length === 0);
+  });
+  const keys = isAimed ? KEYS[deed] : undefined;
+  const act = (): void => {
+    if (deed === 'why') showLoss();
+    else if (deed === 'openSlot') showCentreTab('slots');
+    else if (isFormStep(deed)) void formCluster(deed);
+    else void runFault(deed, node < 0 ? undefined : [node]);
+  };
+  return (
+    <Button
+      look={deed === 'kill' ? 'danger' : isSecondary ? 'plain' : 'strong'}
+      onClick={({ currentTarget }) => {
+        // The button may be removed, so move the focus to keep a keyboard user's position.
+        currentTarget.closest('section')?.focus();
+        act();
+      }}
+    >
+      {formatSuggestion(offer, lost, { nameOf }, t)}
+      {keys !== undefined && <Kbd keys={keys} />}
+    </Button>
+  );
+}

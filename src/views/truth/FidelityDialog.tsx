@@ -1,0 +1,22 @@
+import { useT } from '../../i18n/useT.ts';
+import { openDialog, useLayout } from '../../store/layout.ts';
+import { Modal } from '../../ui/Modal.tsx';
+import { FidelityReport } from './FidelityReport.tsx';
+
+/** The fidelity dialog. Its recordings are fetched when it opens. */
+export function FidelityDialog() {
+  const t = useT();
+  const isOpen = useLayout((layout) => layout.dialog === 'truth');
+  return (
+    <Modal
+      open={isOpen}
+      onClose={() => openDialog(null)}
+      title={t('truth.title')}
+      intro={t('truth.intro')}
+      closeLabel={t('app.close')}
+      width={980}
+    >
+      <FidelityReport />
+    </Modal>
+  );
+}

@@ -1,0 +1,130 @@
+import { useEffect, useState } from 'react';
+import { formatInteger } from '../../charts/formatQuantity.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { ComparedExperiment } from '../../protocol/Comparison.ts';
+import { Button } from '../../ui/Button.tsx';
+import { countFigures, countRuns, fetchComparison, withOnly } from './comparison.ts';
+import { Experiment } from './Experiment.tsx';
+import styles from './FidelityReport.module.css';
+import { describeExperiment } from './truthWords.ts';
+
+type Experiments = readonly ComparedExperiment[];
+
+/**
+ * Compares every recording of a real redis-server with simulated runs, listing disagreements first.
+ */
+export function FidelityReport() {
+  const t = useT();
+  const [all, setAll] = useState<Experiments | 'loading' | 'failed'>('loading');
+  useEffect(() => {
+    if (all === 'loading') fetchComparison().then(setAll, () => setAll('failed'));
+  }, [all]);
+  if (typeof all !== 'string') return <Comparison all={all} />;
+  return (
+    <p>
+      <output>{t(`truth.${all}`)}</output>{' '}
+      {all === 'failed' && <Button onClick={() => setAll('loading')}>{t('truth.again')}</Button>}
+    </p>
+  );
+}
+
+function Comparison({ all }: { readonly all: Experiments }) {
+  const t = useT();
+  const [differing, uncertain] = [withOnly(all, 'differs'), withOnly(all, 'uncertain')];
+  const tooFew = withOnly(all, 'tooFewRecordings');
+  const counts = {
+    tooFew: countFigures(tooFew),
+    differs: countFigures(differing),
+    uncertain: countFigures(uncertain),
+    agrees: countFigures(withOnly(all, 'agrees')),
+  };
+  const judged = counts.differs + counts.uncertain + counts.agrees;
+  const runs = formatInteger(countRuns(all));
+  const scenarios = [...new Set(all.map(({ scenario }) => scenario))];
+  return (
+    <div className={styles.truth}>
+      <p className={styles.summary}>
+        {t('truth.summary', { ...counts, judged, runs, experiments: all.length })}
+      </p>
+      <Legend />
+      {counts.differs > 0 && <h3>{t('truth.differs')}</h3>}
+      <List experiments={differing} />
+      <h3>{t('truth.uncertain')}</h3>
+      <Folded
+        title={t('truth.uncertainNote')}
+        note={t('truth.figures', { count: counts.uncertain })}
+        experiments={uncertain}
+      />
+      <h3>{t('truth.tooFew')}</h3>
+      <Folded
+        title={t('truth.tooFewNote')}
+        note={t('truth.figures', { count: counts.tooFew })}
+        experiments={tooFew}
+      />
+      <h3>{t('truth.all')}</h3>
+      {scenarios.map((scenario) => {
+        const own = all.filter((one) => one.scenario === scenario);
+        const note = t('truth.runs', { count: countRuns(own) });
+        return (
+          <Folded
+            key={scenario}
+            title={describeExperiment(scenario)}
+            note={note}
+            experiments={own}
+          />
+        );
+      })}
+      <p className={styles.rule}>{t('truth.rule')}</p>
+      <p className={styles.rule}>
+        {t('truth.repeat')} <code>npm run fidelity</code>
+      </p>
+    </div>
+  );
+}
+
+const MARKS = ['real', 'simulated', 'stalled'] as const;
+
+function Legend() {
+  const t = useT();
+  return (
+    <ul className={styles.legend}>
+      {MARKS.map((mark) => (
+        <li key={mark}>
+          <svg width={8} height={8} aria-hidden>
+            <circle className={styles[mark]} cx={4} cy={4} r={2.8} />
+          </svg>
+          {t(`truth.${mark}`)}
+        </li>
+      ))}
+      <li>
+        <svg width={8} height={12} aria-hidden>
+          <path className={styles.middle} d="M4 0V12" />
+        </svg>
+        {t('truth.median')}
+      </li>
+    </ul>
+  );
+}
+
+function List({ experiments }: { readonly experiments: Experiments }) {
+  return experiments.map((experiment, at) => <Experiment key={at} experiment={experiment} />);
+}
+
+interface FoldedProps {
+  readonly title: string;
+  readonly note: string;
+  readonly experiments: Experiments;
+}
+
+/** A collapsible section whose hundreds of plots are rendered only when it is opened. */
+function Folded({ title, note, experiments }: FoldedProps) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className={styles.folded} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>
+        {title} <small>{note}</small>
+      </summary>
+      {isOpen && <List experiments={experiments} />}
+    </details>
+  );
+}

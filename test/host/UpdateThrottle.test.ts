@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { UpdateThrottle } from '../../src/host/UpdateThrottle.ts';
+
+/** The gap that follows each, if they cost so much. */
+function gapsAfter(costsMs: readonly number[], isBehind = false): number[] {
+  const cadence = new UpdateThrottle();
+  return costsMs.map((costMs) => {
+    cadence.noteBegun(0, 15);
+    cadence.noteDone(costMs, isBehind);
+    expect(cadence.dueMs).toBe(Infinity);
+    cadence.isWanted = true;
+    return cadence.dueMs;
+  });
+}
+
+test('what is cheap, or dear once, keeps its beat', () => {
+  expect(gapsAfter([1, 1, 40, 1, 1])).toEqual([15, 15, 15, 15, 15]);
+});
+
+test('what stays dear takes an eighth of the time, and comes once a second at least', () => {
+  expect(gapsAfter([10, 10, 500, 500, 1])).toEqual([15, 80, 80, 1_000, 15]);
+  expect(gapsAfter([10, 10], true)).toEqual([15, 160]);
+});

@@ -1,0 +1,26 @@
+/** Checks a diagnosis by applying its advice to the run and waiting as long as it predicts. */
+import type { Scene } from './Scene.ts';
+
+/** Extra time allowed beyond the prediction. */
+const GRACE_US = 5_000_000;
+
+/**
+ * Returns why the diagnosis is false, null if it is true, or undefined if it makes no testable
+ * prediction.
+ */
+export function checkDiagnosis(scene: Scene): string | null | undefined {
+  const { harm, passesAfterUs, trials } = scene.diagnosis();
+  if (harm === null)
+    return scene.unserved() > 0 ? `${scene.unserved()} slots are not served` : null;
+  if (harm.kind !== 'unserved') return undefined;
+  if (passesAfterUs >= 0) return leftAfter(scene.later(passesAfterUs + GRACE_US), 'waiting');
+  const [best] = trials;
+  if (best?.helps !== true) return undefined;
+  const after = scene.later(best.servedAfterUs + GRACE_US, ...best.inputs);
+  return leftAfter(after, JSON.stringify(best.remedy));
+}
+
+function leftAfter(scene: Scene, remedy: string): string | null {
+  const left = scene.unserved();
+  return left === 0 ? null : `after ${remedy} ${left} slots are not served`;
+}

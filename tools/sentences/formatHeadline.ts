@@ -1,0 +1,23 @@
+/**
+ * Formats the page's headline with node names. Causes, whose text the page keeps elsewhere, appear
+ * as their codes.
+ */
+import { english } from '../../src/views/story/english.ts';
+import type { Scene } from './Scene.ts';
+
+export function formatHeadline(scene: Scene): string {
+  const { code, failover, node, cause, isNobodyServing, isPartlyUnserved } = scene.story;
+  const texts: Readonly<Record<string, string>> = english;
+  const text = texts[code ?? ''] ?? texts[`${code}_one`] ?? '';
+  const wait = failover?.waitingFor;
+  const values: Readonly<Record<string, string>> = {
+    master: scene.nameOf(failover?.master ?? cause?.master ?? node),
+    winner: scene.nameOf(node >= 0 ? node : (failover?.winner ?? -1)),
+    candidate: scene.nameOf(wait?.candidate ?? -1),
+    node: scene.nameOf(cause?.nodes[0] ?? node),
+    reason: cause?.id ?? wait?.block ?? '',
+  };
+  const said = text.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => values[name] ?? '…');
+  if (isNobodyServing) return said + english.meanwhile;
+  return isPartlyUnserved ? said + english.meanwhileUnserved : said;
+}
