@@ -29,6 +29,7 @@ import {
 import { RETRIES_MAX, retryLater } from './retransmission.ts';
 import { SOCKET_BUFFER_BYTES, generationOf, isOpen, peerHost, raise, sendEnd } from './sockets.ts';
 import { appendSegment, freeSegment, takeSegment } from './table.ts';
+import { countSent } from './segmentCounts.ts';
 
 /** Linux's delayed-acknowledgement time (TCP_DELACK_MIN = HZ/25). */
 export const DELAYED_ACK_US = 40_000;
@@ -68,34 +69,6 @@ export function send(
   noteSent(world, socket, atUs);
   if (mustHold(net, socket, atUs)) hold(world, socket, seg);
   else launch(world, socket, seg, atUs);
-}
-
-/**
- * Cache of the last computed second, which saves a division for each segment. Not part of the
- * state.
- */
-let second = 0;
-let secondEndsUs = 0;
-
-export function secondOf(us: number): number {
-  if (us >= secondEndsUs || us < secondEndsUs - 1_000_000) {
-    second = Math.floor(us / 1_000_000);
-    secondEndsUs = (second + 1) * 1_000_000;
-  }
-  return second;
-}
-
-/** Counts the segments of the current and the previous virtual second, for display. */
-function countSent(words: Int32Array, row: number, atUs: number): void {
-  const now = secondOf(atUs);
-  const former = words[row + SocketField.sentSecond] as number;
-  if (now !== former) {
-    const before = words[row + SocketField.sentThisSecond] as number;
-    words[row + SocketField.sentLastSecond] = now === former + 1 ? before : 0;
-    words[row + SocketField.sentThisSecond] = 0;
-    words[row + SocketField.sentSecond] = now;
-  }
-  words[row + SocketField.sentThisSecond] = (words[row + SocketField.sentThisSecond] as number) + 1;
 }
 
 /** Outgoing data also carries the ACK for the data received so far. */

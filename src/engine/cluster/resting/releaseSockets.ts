@@ -5,10 +5,11 @@ import { ConnState, NONE, SOCKET_TIMES, SOCKET_FIELDS } from '../../network/Netw
 import { SocketBit, Time, SocketField } from '../../network/Network.ts';
 import { generationOf, isOpen } from '../../network/sockets.ts';
 import { freeConnection } from '../../network/table.ts';
-import { DELAYED_ACK_US, isUnanswered, secondOf } from '../../network/transmit.ts';
+import { DELAYED_ACK_US, isUnanswered } from '../../network/transmit.ts';
 import { cellOf, processOf } from '../BusTable.ts';
 import { Link } from './Link.ts';
 import { noteSent, sentKey } from './SocketlessLinks.ts';
+import { secondOf } from '../../network/segmentCounts.ts';
 
 /**
  * Delay before the first idle check, which exceeds the delayed-ACK timeout. The delay doubles while

@@ -6,7 +6,7 @@ import { EventKind } from '../../kernel/EventKind.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { sampleDelayUs, medianDelayUs } from '../../network/latency.ts';
-import { DELAYED_ACK_US, secondOf } from '../../network/transmit.ts';
+import { DELAYED_ACK_US } from '../../network/transmit.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { cellOf, countMessage, NO_COLUMN, processOf, Traffic } from '../BusTable.ts';
@@ -23,6 +23,7 @@ import {
 } from './HeartbeatRows.ts';
 import { Link, linkOfHeartbeat } from './Link.ts';
 import { noteSent, sentKey } from './SocketlessLinks.ts';
+import { secondOf } from '../../network/segmentCounts.ts';
 
 /**
  * Queues a PING on our idle, socketless link to a node.
