@@ -25,7 +25,9 @@ for (const { name, text, read } of KEPT_FILES) {
     await dropFile(page, text);
 
     const form = page.getByRole('dialog', { name: 'New cluster' });
-    await expect(form.getByText(read, { exact: true })).toBeVisible();
+    // The counts, duration and format must be the same; only the wording around them has changed.
+    const reworded = read.replace(' of ', ' from ').replace(' 1 clients ', ' 1 client ');
+    await expect(form.getByText(reworded, { exact: true })).toBeVisible();
     await form.getByRole('button', { name: 'Start', exact: true }).click();
     await expect(form).toBeHidden();
   });

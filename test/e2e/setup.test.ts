@@ -34,7 +34,9 @@ test('numbers out of range are named, kept as typed, and start nothing', async (
   await masters.fill('2');
   await expect(form.getByText('With two masters, no majority is left')).toBeVisible();
   await form.getByLabel('Node timeout (ms)').fill('-1');
-  await expect(form.getByText(/Node timeout \(ms\): a whole number from 0 to/)).toBeVisible();
+  await expect(
+    form.getByText(/Node timeout \(ms\) must be a whole number from 0 to/),
+  ).toBeVisible();
 
   await page.keyboard.press('Escape');
   await expect(form).toBeHidden();

@@ -16,7 +16,7 @@ test('a vote of two ms is slowed down, and a clicker leads through the failover'
   // Once only: what follows comes by itself, and one press too many would pass over the vote.
   await page.keyboard.press('PageDown');
   await expect(story).toContainText(
-    /asks the masters for their votes.*Slow motion 1 s here = \d+ µs/s,
+    /is asking the masters for their votes.*Slow motion 1 s here = \d+ µs/s,
   );
   await expect(async () => {
     await page.keyboard.press('PageDown');

@@ -41,7 +41,7 @@ test('a scenario to watch plays by itself and is told meanwhile', async ({ page 
   // On a busy machine the promotion would be over before its menu is open.
   await page.keyboard.press('Space');
   await runUntil(page, 'promotion');
-  await expect(story).toContainText('A/1 replaced A as master. A still thinks it is the master');
+  await expect(story).toContainText('A/1 replaced A as master. A does not know yet');
   // The script heals the network itself: nothing is suggested but to let it go on.
   await expect(story.getByRole('button')).toHaveText([
     /at risk/,

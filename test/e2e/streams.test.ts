@@ -32,7 +32,7 @@ test('a queue that is made in the console can be watched in the inspector', asyn
 
   await expect(replies(page)).toContainText('"2-0"');
   await expect(shown).toContainText(/1 done.*1 pending.*1 unread/);
-  await expect(shown.getByRole('row', { name: /^2-0 with ann 1 / })).toBeVisible();
+  await expect(shown.getByRole('row', { name: /^2-0 held by ann 1 / })).toBeVisible();
   await expect(shown).toContainText(/邮件 李.*mail <b>kim<\/b>/);
 });
 

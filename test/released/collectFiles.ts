@@ -20,7 +20,7 @@ async function collectFile(page: Page, name: string, text: string): Promise<void
   await openRunning(page);
   await dropFile(page, text);
   const form = page.getByRole('dialog', { name: /^Your own (cluster|setup)$/ });
-  const read = await form.getByText(/^[\d,]+ commands of \d+ clients/).innerText();
+  const read = await form.getByText(/^[\d,]+ commands (of|from) \d+ client/).innerText();
   await form.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form).toBeHidden();
   await waitForClock(page, 4);
