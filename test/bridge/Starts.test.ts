@@ -1,10 +1,10 @@
-/** A node that comes back at another port, where the system has its say. */
+/** Tests a node that restarts on another port, which the operating system may refuse. */
 import { expect, test } from 'vitest';
 import { Listeners, PortRefused } from '../../src/bridge/Listeners.ts';
 import { Starts } from '../../src/bridge/Starts.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 
-/** Every port that there is belongs to somebody. */
+/** Simulates a machine on which every other port is in use. */
 class FullDoors extends Listeners {
   override listen(_node: number, port: number): Promise<never> {
     if (port > 65_535) return Promise.reject(new RangeError(`there is no port ${port}`));

@@ -4,9 +4,10 @@ import { WallClock } from '../../src/bridge/WallClock.ts';
 const STEP_MS = 2.2837;
 
 /**
- * Looks again and again, first when the true clock ticks, at a clock that is off by `trueUs(ms)`.
+ * Polls the wall clock repeatedly, starting at a tick of the true clock, with an offset of
+ * `trueUs(ms)`.
  *
- * @returns the offset in force at the end of each second
+ * @returns the offset in effect at the end of each second
  */
 function watch(trueUs: (ms: number) => number, seconds: number): number[] {
   const wall = new WallClock();

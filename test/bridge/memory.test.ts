@@ -11,12 +11,12 @@ test('maxmemory of all nodes fits into the heap, and many nodes have room for so
   expect(memoryNotice(6, '0', 4_000)).toContain('the largest node is killed if it runs out');
 });
 
-/** A heap of 100 bytes, of which something is in use; the rest is garbage until it is collected. */
+/** A fake heap of 100 bytes, with live data and garbage that stays until it is collected. */
 class FakeHeap implements Heap {
   used = 0;
   garbage = 0;
   collections = 0;
-  /** What is given back when the past is forgotten and nodes end. */
+  /** The bytes freed by dropping the history and by stopping nodes. */
   readonly free: number[] = [];
 
   limitBytes = (): number => 100;

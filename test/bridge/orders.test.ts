@@ -1,4 +1,7 @@
-/** Orders over real sockets: given twice, two at once, and to nodes that programs are connected to. */
+/**
+ * Tests control commands over real sockets: repeated, concurrent, and aimed at nodes with connected
+ * clients.
+ */
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
@@ -21,7 +24,7 @@ async function start(options: Partial<SocketOptions> = {}): Promise<SocketBench>
   return bench;
 }
 
-/** Another program that has a port. */
+/** Occupies a port, as another program would. */
 async function occupy(port: number): Promise<Server> {
   const server = createServer().listen(port, '127.0.0.1');
   await once(server, 'listening');
@@ -29,7 +32,7 @@ async function occupy(port: number): Promise<Server> {
   return server;
 }
 
-/** By an end or a reset. */
+/** Resolves when the socket closes, by FIN or by reset. */
 function endOf(socket: Socket): Promise<void> {
   return new Promise((resolve) => socket.once('close', () => resolve()));
 }
@@ -123,7 +126,7 @@ test('a node comes back at another port, keeps it, and is called by it', async (
 
 test('a page that names no port gets the next that nobody has', async () => {
   const bench = await start();
-  // The control port stands behind the nodes' ports.
+  // The control port follows the nodes' ports.
   const next = bench.port + 3;
   const isFree = await occupy(next).catch(() => null);
   const input = { type: 'node.restart', node: 0, files: 'kept', address: 'new' } as const;
@@ -233,7 +236,7 @@ test('a link that is cut, healed and cut again is cut; cut twice, it is healed o
   };
 
   expect(await linkAfter(70_000, 'CUT #0 #1', 'HEAL', 'CUT #0 #1')).toMatch(/^down \d+ s$/);
-  // The last SYN before the healing may have been the one that is repeated after half a minute.
+  // After the heal, the next SYN retransmission can be half a minute away.
   expect(await linkAfter(70_000, 'CUT #0 #1', 'HEAL 2')).toMatch(/^up lag \d+$/);
   expect(await bench.order('STATUS')).not.toContain('fault');
 });

@@ -1,7 +1,8 @@
 /**
- * Seeded choices for generated commands: mostly sensible words, now and then the edges.
+ * Seeded random choices for generating commands: mostly valid arguments, with occasional edge
+ * cases.
  *
- * Same seed, same commands: a difference is repeated by its seed alone.
+ * The same seed gives the same commands, so a seed is enough to reproduce a difference.
  */
 import {
   createRandomStreams,
@@ -10,7 +11,7 @@ import {
   type RandomStreams,
 } from '../../src/base/random.ts';
 
-/** Families whose keys may be drawn: a key of another family gives WRONGTYPE. */
+/** The kinds of key that can be generated. Using a key of another kind gives WRONGTYPE. */
 export type KeyKind = 'string' | 'bits' | 'list' | 'hash' | 'set' | 'zset' | 'hll' | 'geo';
 
 const KINDS: readonly KeyKind[] = ['string', 'bits', 'list', 'hash', 'set', 'zset', 'hll', 'geo'];
@@ -129,7 +130,7 @@ const TEXTS = [
   '"quoted"',
 ];
 
-/** What patterns are made of, whole and broken. */
+/** Valid and malformed fragments of glob patterns. */
 const GLOB_PIECES = [
   '*',
   '*',
@@ -151,7 +152,7 @@ const GLOB_PIECES = [
   '\xff',
   '[\x80-a]',
 ];
-/** Whoever recurses, or goes back, does it at each of these. */
+/** Fragments that make a parser recurse or backtrack. */
 const NESTED_PIECES = ['*?', '*k', '**', '[', '[^', '\\', '?', '(', '"', '-', '0', '*->', '{'];
 
 export class Draw {
@@ -163,17 +164,17 @@ export class Draw {
     this.#stream = randomStream(this.#random, 'conformance');
   }
 
-  /** 0 .. bound - 1. */
+  /** A random integer from 0 to bound - 1. */
   below(bound: number): number {
     return nextBelow(this.#random, this.#stream, bound);
   }
 
-  /** min .. max, inclusive. */
+  /** A random integer from min to max, inclusive. */
   between(min: number, max: number): number {
     return min + this.below(max - min + 1);
   }
 
-  /** True `percent` times of a hundred. */
+  /** Returns true with a probability of `percent` %. */
   chance(percent: number): boolean {
     return this.below(100) < percent;
   }
@@ -182,12 +183,14 @@ export class Draw {
     return items[this.below(items.length)] as T;
   }
 
-  /** `min` to `max` things. */
+  /** Generates between `min` and `max` items. */
   many<T>(min: number, max: number, make: () => T): T[] {
     return Array.from({ length: this.between(min, max) }, make);
   }
 
-  /** Each part with this chance, in random order: the options of a command. */
+  /**
+   * Generates a command's options: each part is included with this probability, in random order.
+   */
   options(percent: number, ...parts: readonly (readonly string[])[]): string[] {
     const taken = parts.filter(() => this.chance(percent));
     for (let i = taken.length - 1; i > 0; i--) {
@@ -197,21 +200,23 @@ export class Draw {
     return taken.flat().map((word) => this.ended(this.cased(word)));
   }
 
-  /** Options end at a zero byte, as C's strings do. */
+  /** Occasionally appends a zero byte, at which Redis ends an option as a C string. */
   private ended(word: string): string {
     return this.chance(1) ? `${word}\0${this.pick(['', 'z'])}` : word;
   }
 
-  /** A word in any case. */
+  /** Occasionally changes the case of a word. */
   cased(word: string): string {
     if (this.chance(80)) return word;
-    // Letters of ASCII only: a byte must stay a byte.
+    // Change only ASCII letters, so that each character stays one byte.
     return this.chance(50)
       ? word.replace(/[A-Z]/g, (letter) => letter.toLowerCase())
       : word.replace(/[a-z]/g, (letter) => letter.toUpperCase());
   }
 
-  /** A key that usually holds this kind; seldom one of another, or none. */
+  /**
+   * A key that usually holds this kind of value. Rarely it holds another kind or does not exist.
+   */
   key(kind: KeyKind): string {
     const of = this.chance(96) ? kind : this.pick(KINDS);
     return this.chance(97)
@@ -223,29 +228,29 @@ export class Draw {
     return this.key(this.pick(KINDS));
   }
 
-  /** Short binary strings, few enough to meet again. */
+  /** A short binary string, from a set small enough that values repeat. */
   text(): string {
     if (this.chance(60)) return `m${this.below(30)}`;
     if (this.chance(4)) return 'x'.repeat(this.between(60, 300));
     return this.pick(TEXTS);
   }
 
-  /** A pattern of KEYS, SCAN and the like; seldom a very long one. */
+  /** A pattern for KEYS, SCAN and similar commands. Rarely it is very long. */
   glob(): string {
     return this.chance(4) ? this.nested() : this.many(0, 5, () => this.pick(GLOB_PIECES)).join('');
   }
 
-  /** One piece thousands of times: deeper and longer than any sensible word. */
+  /** One fragment repeated thousands of times, far deeper and longer than any normal argument. */
   nested(): string {
     return this.pick(NESTED_PIECES).repeat(this.between(5_000, 30_000));
   }
 
-  /** A field or member: as `text`, integers more often. */
+  /** A field or member. Like `text`, but more often an integer. */
   member(): string {
     return this.chance(35) ? String(this.between(-20, 200)) : this.text();
   }
 
-  /** An integer in text, mostly between the bounds, seldom an edge or no integer. */
+  /** An integer as text, usually within the bounds. Rarely it is an edge case or not an integer. */
   integer(min = -12, max = 30): string {
     if (this.chance(90)) return String(this.between(min, max));
     return this.pick(this.chance(75) ? INTEGERS : NOT_INTEGERS);

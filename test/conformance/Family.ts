@@ -1,19 +1,17 @@
-/**
- * What one family of commands contributes to the comparison with a real server.
- */
+/** Defines a family of commands for the comparison with a real server. */
 import type { Draw } from './Draw.ts';
 
 export type Argv = readonly string[];
 
 /**
- * How far two replies may differ.
+ * How two replies may differ.
  *
- * `exact`: not at all. `unordered`: the elements of the outermost array may come in any order (hash
- * tables); `unorderedPairs`: so may its pairs. `near`: numbers within 2000 of each other (clocks).
- * `moments`: only times of day may be so near, all else is the same.
- * `words`: the words of each text may come in any order (rules found in the order of a
- * hash table), but for numbers and facts about a client, `name=value`;
- * `shape`: types, array lengths and null alike (random choices). `any`: not compared; say why.
+ * `exact`: not at all. `unordered`: the elements of the outermost array may be in any order (hash
+ * tables). `unorderedPairs`: its pairs may be in any order. `near`: numbers may differ by up to
+ * 2000 (clocks). `moments`: only timestamps may differ by that much. `words`: the words of each
+ * string may be in any order (rules listed in hash table order), and numbers and `name=value`
+ * client fields are ignored. `shape`: only types, array lengths and nulls must match (random
+ * choices). `any`: not compared; give the reason in a comment.
  */
 export type Rule =
   | 'exact'
@@ -25,13 +23,13 @@ export type Rule =
   | 'shape'
   | 'any';
 
-/** What a rule may ask about the moment before the command. */
+/** Queries on the state before the command, for use by a rule. */
 export interface Looking {
-  /** As OBJECT ENCODING; null = no such key. */
+  /** The key's OBJECT ENCODING, or null if it does not exist. */
   encoding(key: string): string | null;
-  /** Elements of a collection; 0 = no such key. */
+  /** The number of elements in a collection, or 0 if the key does not exist. */
   size(key: string): number;
-  /** Until the key expires; null = it does not, or is not there. */
+  /** The key's remaining TTL, or null if it has none or does not exist. */
   leftMs(key: string): number | null;
 }
 
@@ -39,12 +37,12 @@ export interface Family {
   readonly name: string;
   /** The next command, or several that belong together. */
   readonly next: (draw: Draw) => readonly Argv[];
-  /** Rule for a reply that need not be the same; undefined = `exact`. `argv[0]` is as drawn: any case. */
+  /** The comparison rule for a reply, or undefined for `exact`. `argv[0]` can be in any case. */
   readonly rule?: (argv: Argv, look: Looking) => Rule | undefined;
   /**
-   * For commands that choose at random and change data (SPOP): what the simulated server runs instead so
-   * that both hold the same afterwards. `reply` is the real server's, parsed: strings, numbers, null,
-   * arrays; errors as `{error}`. undefined = run the command itself.
+   * For commands that change data at random (SPOP), returns the commands that the simulated server
+   * runs instead, so that both servers end with the same data. `reply` is the real server's parsed
+   * reply, with errors as `{error}`. Return undefined to run the command itself.
    */
   readonly mirror?: (argv: Argv, reply: Plain, look: Looking) => readonly Argv[] | undefined;
 }

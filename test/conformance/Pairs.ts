@@ -1,7 +1,7 @@
 /**
- * Several clients, each on a real server and on a simulated one.
+ * Several clients, each connected to both a real and a simulated server.
  *
- * Only one connection speaks at a time, and none that waits, so that the order of things is the same on both
+ * Only one unblocked connection sends at a time, so that commands run in the same order on both
  * sides.
  */
 import type { Argv } from './Family.ts';
@@ -12,20 +12,20 @@ interface Pair {
   readonly client: RealClient;
   readonly realId: string;
   isWaiting: boolean;
-  /** What the real server will send it. */
+  /** The pending reply from the real server. */
   reply: Promise<string[]>;
 }
 
-/** What every client was answered by now, on both sides; '' = it waits. */
+/** Each client's replies so far, on both sides. An empty string means that it is blocked. */
 export interface Answers {
   readonly real: readonly string[];
   readonly simulated: readonly string[];
 }
 
-/** Orders to one side, given the identifiers that its clients have there. */
+/** Builds a command for one side, given the client IDs on that side. */
 export type Orders = (idOf: (index: number) => string, side: 'real' | 'simulated') => Argv;
 
-/** A real server has answered by then, if it answers at all. */
+/** The time within which a real server replies, if it replies at all. */
 const PATIENCE_MS = 2_000;
 
 export class Pairs {
@@ -49,22 +49,23 @@ export class Pairs {
     return pairs;
   }
 
-  /** Those that do not wait. */
+  /** The clients that are not blocked. */
   free(): number[] {
     return this.#pairs.flatMap(({ isWaiting }, index) => (isWaiting ? [] : [index]));
   }
 
-  /** Gives one client its orders. */
+  /** Sends a command as one client, on both sides. */
   async order(index: number, orders: Orders): Promise<void> {
     const pair = this.#pairs[index] as Pair;
     const words = orders((at) => (this.#pairs[at] as Pair).realId, 'real');
     Object.assign(pair, { reply: pair.client.send([words]), isWaiting: true });
-    // When others have been answered, whoever was to hear of it has.
+    // Once these PINGs are answered, the real server has also served any client that the command
+    // unblocked.
     await this.#control.send([['PING'], ['PING']]);
     this.#simulated.begin(index, this.#named(orders));
   }
 
-  /** Orders of somebody outside; both replies. */
+  /** Sends a command from a separate control connection, and returns both replies. */
   async control(orders: Orders): Promise<[real: string, simulated: string]> {
     const words = orders((at) => (this.#pairs[at] as Pair).realId, 'real');
     const [real = ''] = await this.#control.send([words]);
@@ -75,7 +76,7 @@ export class Pairs {
     return orders((at) => this.#simulated.idOf(at), 'simulated');
   }
 
-  /** What has been answered since last asked. */
+  /** Takes the replies received since the last call. */
   async take(): Promise<Answers> {
     const simulated = this.#pairs.map((_pair, at) => this.#simulated.takeOf(at));
     const real: string[] = [];

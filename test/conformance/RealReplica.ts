@@ -1,6 +1,4 @@
-/**
- * A replica of a real master that only listens: what the master propagates, command by command.
- */
+/** A passive replica of a real master, which records each propagated command. */
 import { connect, type Socket } from 'node:net';
 import type { Argv } from './Family.ts';
 import { plainReply, replyEnd } from './replies.ts';
@@ -12,7 +10,10 @@ export interface Propagated {
   readonly argv: Argv;
 }
 
-/** `SELECT`, the master's PINGs and its questions for acknowledgements are the stream's own. */
+/**
+ * Commands that belong to the replication protocol: SELECT, the master's PINGs and its ACK
+ * requests.
+ */
 const OWN = /^(ping|replconf|select)$/i;
 
 export class RealReplica {
@@ -44,7 +45,7 @@ export class RealReplica {
     return replica;
   }
 
-  /** What came up to a command whose words end in `mark`, which is left out. */
+  /** Returns the commands that precede the one whose last argument is `mark`. */
   async takeUntil(mark: string): Promise<readonly Propagated[]> {
     const at = (): number => this.#taken.findIndex(({ argv }) => argv.at(-1) === mark);
     await this.#until(() => at() >= 0);
@@ -62,7 +63,7 @@ export class RealReplica {
       });
   }
 
-  /** `+FULLRESYNC …`, empty lines while it saves, `$length` and the dataset. */
+  /** Skips `+FULLRESYNC …`, the keepalive newlines, `$length` and the RDB payload. */
   #skipDataset(): boolean {
     const header = /\$(\d+)\r\n/.exec(this.#bytes);
     if (header === null) return false;
@@ -91,7 +92,7 @@ export class RealReplica {
   }
 }
 
-/** Words as the replicas of both would act on them: clocks within two seconds are one moment. */
+/** Whether two replication streams are equivalent. Timestamps within two seconds count as equal. */
 export function streamsAgree(
   real: readonly Propagated[],
   simulated: readonly Propagated[],

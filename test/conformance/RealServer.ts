@@ -1,5 +1,6 @@
 /**
- * A real redis-server of one's own: started on a free port in a new folder, ended with its owner.
+ * A real redis-server that is started on a free port in a temporary folder, and stopped by its
+ * owner.
  */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,7 +12,10 @@ import { replyEnd } from './replies.ts';
 
 export const REDIS_VERSION = '7.0.15';
 
-/** One plain instruction when the real programs are missing or of another version; null = all is there. */
+/**
+ * Returns installation advice if the Redis programs are missing or have another version, and
+ * otherwise null.
+ */
 export function missingRedis(): string | null {
   const found = spawnSync('redis-server', ['--version'], { encoding: 'utf8' });
   const instruction = `Install Redis ${REDIS_VERSION} (Debian: apt-get install redis-server redis-tools) and run again.`;
@@ -22,7 +26,7 @@ export function missingRedis(): string | null {
   return cli.error === undefined ? null : `redis-cli is not on the PATH. ${instruction}`;
 }
 
-/** A TCP port that nobody listened on a moment ago. */
+/** A TCP port that was free a moment ago. */
 export function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const probe = createServer();
@@ -47,8 +51,8 @@ export class RealServer {
   }
 
   /**
-   * @param config directives, name to value; several words for a directive that takes them apart
-   * @param files what its folder holds when it starts
+   * @param config directives by name; use an array for a directive with several arguments
+   * @param files the initial contents of the server's folder
    */
   static async start(
     config: Readonly<Record<string, string | readonly string[]>> = {},
@@ -87,7 +91,7 @@ export class RealServer {
     return readFileSync(join(this.#folder, path), 'latin1');
   }
 
-  /** Names in a folder of its folder. */
+  /** The file names in a subfolder of the server's folder. */
   names(path: string): string[] {
     return readdirSync(join(this.#folder, path));
   }
@@ -100,7 +104,7 @@ export class RealServer {
   }
 }
 
-/** One connection; replies come as their bytes. */
+/** One connection, which returns replies as raw bytes. */
 export class RealClient {
   readonly #socket: Socket;
   #bytes = '';
@@ -123,7 +127,7 @@ export class RealClient {
     });
   }
 
-  /** Sends all at once and waits for one reply each. */
+  /** Pipelines the commands and waits for one reply to each. */
   send(commands: readonly Argv[]): Promise<string[]> {
     this.#wanted = commands.length;
     this.#replies = [];

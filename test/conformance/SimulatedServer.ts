@@ -1,5 +1,6 @@
 /**
- * One simulated standalone node, driven command by command without a network; replies as bytes.
+ * One simulated standalone node, driven command by command without a network. Replies are raw
+ * bytes.
  */
 import { assert } from '../../src/base/assert.ts';
 import { createWorld } from '../../src/engine/createWorld.ts';
@@ -28,12 +29,12 @@ import type { Argv, Looking } from './Family.ts';
 import type { Propagated } from './RealReplica.ts';
 import { plainReply } from './replies.ts';
 
-/** A socket number that nobody has opened, as those of the connections. */
+/** A socket number that is not open, like those of the other clients here. */
 const ASIDE_SOCKET = 99_998;
-/** By then the one process has started. */
+/** The process has started by this time. */
 const START_US = 1_000_000;
 
-/** One node that knows nobody, and nobody who asks it anything. */
+/** A setup with a single isolated node and no workload. */
 function setupOf(seed: number, config: Readonly<Record<string, string>>): CountedSetup {
   return {
     engineVersion: ENGINE_VERSION,
@@ -60,7 +61,7 @@ export class SimulatedServer implements Looking {
   readonly #others = new Map<number, Client>();
   readonly #propagated: Propagated[] = [];
 
-  /** @param change makes another process of the server that knows nobody */
+  /** @param change modifies the setup, to run another kind of process */
   constructor(
     seed: number,
     config: Readonly<Record<string, string>> = {},
@@ -85,19 +86,19 @@ export class SimulatedServer implements Looking {
   }
 
   #connect(): Client {
-    // A socket number that nobody has opened: replies stay in the client's output.
+    // The socket number is not open, so replies stay in the client's output buffer.
     const client = createClient(this.#server.nextClientId++, 100_000, this.#world.nowUs);
     client.authenticated = true;
     this.#server.clients.set(client.id, client);
     return client;
   }
 
-  /** Its dump and append-only files: path and bytes. */
+  /** The server's RDB and AOF files, as path and bytes. */
   files(): readonly (readonly [string, string])[] {
     return savedFiles(this.#world, 0);
   }
 
-  /** Gives it files of a real server; the refusal, or null when it has loaded them. */
+  /** Loads files from a real server. Returns the error, or null on success. */
   giveFiles(files: readonly UploadedFile[]): string | null {
     const given = giveInput(this.#world, { type: 'files.give', node: 0, files });
     if (!given.ok) return given.error.text;
@@ -107,7 +108,7 @@ export class SimulatedServer implements Looking {
     return null;
   }
 
-  /** The bytes that answer this command; '' = none yet (blocked). */
+  /** Runs a command and returns the reply's bytes, or an empty string if the client is blocked. */
   run(argv: Argv): string {
     const client = this.#client;
     let { resp } = client;
@@ -117,7 +118,10 @@ export class SimulatedServer implements Looking {
     return this.#take(client, resp);
   }
 
-  /** Runs commands of nobody in the first connection's database: its transaction and watched keys stay. */
+  /**
+   * Runs commands as a temporary client in the first connection's database, without affecting that
+   * connection's transaction or watched keys.
+   */
   runAside(orders: readonly Argv[]): void {
     const client = createClient(0, ASIDE_SOCKET, this.#world.nowUs);
     client.authenticated = true;
@@ -126,12 +130,12 @@ export class SimulatedServer implements Looking {
     this.#take(client, 2);
   }
 
-  /** Runs a command on another connection, the n-th of those beside the first. */
+  /** Runs a command on the n-th additional connection. */
   begin(index: number, argv: Argv): void {
     this.#start(this.#other(index), argv);
   }
 
-  /** What another connection was answered since it was last asked. */
+  /** Takes the unread replies of an additional connection. */
   takeOf(index: number): string {
     return this.#take(this.#other(index), 2);
   }
@@ -155,10 +159,11 @@ export class SimulatedServer implements Looking {
     const server = this.#server;
     server.loopStartUs = this.#world.nowUs;
     server.cpuUs = 0;
-    // A Sentinel with a slow disk writes its file each time, others once before their event loop goes to sleep.
+    // With a slow disk a Sentinel writes its config file on every change, rather than once before
+    // its event loop sleeps.
     if (server.sentinel) diskOf(this.#world, 0).addedSyncUs = 1;
     runCommand(this.#world, server, client, { argv, bytes: commandBytes(argv) });
-    // A long script goes on in events of its own.
+    // A long script continues in separate events.
     while (client.blocked?.kind === 'script') runEvents(this.#world, Infinity, 1);
   }
 
@@ -170,7 +175,7 @@ export class SimulatedServer implements Looking {
     return text;
   }
 
-  /** What was propagated since last asked. */
+  /** Takes the commands propagated since the last call. */
   takePropagated(): readonly Propagated[] {
     return this.#propagated.splice(0);
   }
@@ -191,7 +196,7 @@ export class SimulatedServer implements Looking {
     return entry.expireMs - wallMs(this.#world, 0, this.#world.nowUs);
   }
 
-  /** Moves the moment at which a key expires, which nobody is told. */
+  /** Changes a key's expiry time without propagating or notifying. */
   expireIn(key: string, ms: number): void {
     const db = this.#server.keyspace.databases[this.#client.db];
     const entry = db?.get(key);
@@ -212,7 +217,7 @@ export class SimulatedServer implements Looking {
     return [...rdbFilePieces(captureRdb(this.#server).shared)].join('');
   }
 
-  /** What stands in its configuration file, a line each. */
+  /** The lines of the server's configuration file. */
   directives(): string[] {
     return [...this.#server.config].map((line) => line.join(' ').trimEnd());
   }

@@ -1,7 +1,7 @@
 /**
- * Clients that wait for keys, several at once: who is served with what, against a real server.
+ * Compares with a real server which of several blocked clients is served with which element.
  *
- * SWAPDB is left out: the order in which it wakes clients of several keys is that of a hash table.
+ * SWAPDB is excluded, because it wakes clients of several keys in hash table order.
  */
 import { expect, onTestFinished, test } from 'vitest';
 import { Draw } from './Draw.ts';
@@ -12,7 +12,7 @@ import { SimulatedServer } from './SimulatedServer.ts';
 
 const CLIENTS = 5;
 const STEPS = 3000;
-/** Stands for the identifier of a client, which differs between the two. */
+/** A placeholder for a client ID, which differs between the two servers. */
 const ID = /^#(\d)$/;
 
 const key = (draw: Draw): string => `k${draw.below(4)}`;
@@ -131,7 +131,7 @@ test.each([
 
     for (let step = 0; step < STEPS; step++) {
       const free = pairs.free();
-      // When all wait, somebody outside lets one go.
+      // If every client is blocked, the control connection unblocks one.
       const index = free.length === 0 ? -1 : draw.pick(free);
       const argv = index < 0 ? ['CLIENT', 'UNBLOCK', '#0'] : command(draw, streams);
       history.push(`${index}: ${argv.join(' ')}`);
@@ -139,7 +139,7 @@ test.each([
         argv.map((word) => word.replace(ID, (_all, at: string) => idOf(Number(at))));
       await (index < 0 ? pairs.control(named) : pairs.order(index, named));
       const { real: seen, simulated: expected } = await pairs.take();
-      // The last orders make a difference readable.
+      // Include the latest commands to make a difference readable.
       expect([...history.slice(-40), ...seen]).toEqual([...history.slice(-40), ...expected]);
     }
     const [digest, own] = await pairs.control(() => ['DEBUG', 'DIGEST']);

@@ -1,7 +1,7 @@
 /**
- * `npm run conformance -- --family lists,hashes --seeds 2 --commands 20000`: the differential run alone,
- * for the families named, or for all. With `--steps 30`, a cluster beside a real one instead; with `--sentinel`, a
- * Sentinel.
+ * `npm run conformance -- --family lists,hashes --seeds 2 --commands 20000` runs only the
+ * differential test, for the named families or for all. With `--steps 30` it compares a cluster
+ * with a real one instead, and with `--sentinel` a Sentinel.
  */
 import { readOptions } from '../../src/cli/arguments.ts';
 import '../../src/engine/lua.ts';

@@ -1,15 +1,15 @@
 /**
- * EXPIRE and PEXPIRE with GT or LT, of a time that is within a moment of the key's own: which of the two is
- * later depends on the millisecond in which each server was asked.
+ * Handles EXPIRE and PEXPIRE with GT or LT when the new time is very close to the key's current
+ * expiry. The outcome then depends on the millisecond in which each server ran the command.
  */
 import type { Argv, Looking, Plain } from './Family.ts';
 
-/** The servers' clocks are nearer to each other than this. */
+/** The servers' clocks differ by less than this. */
 const CLOSE_MS = 2_000;
 
 /**
- * Until the simulated server's key should expire, in ms, so that it decides as the real one did; null = it
- * decides by itself.
+ * The TTL in ms to give the simulated key so that the command has the real server's outcome, or
+ * null if no adjustment is needed.
  */
 export function tieOfTimes(argv: Argv, reply: Plain, look: Looking): number | null {
   const [name = '', key = '', amount = '', ...options] = argv;

@@ -1,6 +1,6 @@
 /**
- * The whole table of commands beside a real server's. That each of them is also run beside the
- * real one, or tested elsewhere, `differ.test.ts` holds.
+ * Compares the whole command table with a real server's. `differ.test.ts` checks that each command
+ * is also run against the real server or tested elsewhere.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { withoutHelpProse } from '../support/helpProse.ts';

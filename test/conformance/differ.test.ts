@@ -9,7 +9,7 @@ const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const CLUSTER_SEEDS = [11, 12];
 const COMMANDS = 20_000;
 
-/** Name to times answered without an error, all seeds together. */
+/** The number of successful replies per command, over all seeds. */
 const answered = new Map<string, number>();
 const all = { commands: 0 };
 

@@ -1,10 +1,10 @@
 /**
- * The differential run: the same generated commands to a real server and to a simulated one, replies
- * compared byte by byte, except for the descriptions in HELP and COMMAND DOCS.
+ * The differential test sends the same generated commands to a real and a simulated server and
+ * compares the replies byte by byte, except for the descriptions in HELP and COMMAND DOCS.
  *
- * Commands go in batches: the real server gets a batch at once, the simulated one command by command. At
- * the end of each batch both datasets are compared by DEBUG DIGEST, and what was sent to replicas. After a difference both start empty
- * again, so that one cause is reported once.
+ * Commands are sent in batches, pipelined to the real server and one by one to the simulated one.
+ * After each batch the test compares both datasets with DEBUG DIGEST, and both replication streams.
+ * After a difference both servers are emptied, so that one cause is reported only once.
  */
 import { withoutHelpProse } from '../support/helpProse.ts';
 import { tieOfTimes } from './closeTimes.ts';
@@ -17,7 +17,9 @@ import { SimulatedServer } from './SimulatedServer.ts';
 
 export interface Difference {
   readonly seed: number;
-  /** Commands before it on the same keys, since both were empty, and the command itself. */
+  /**
+   * The command, preceded by the commands on the same keys since both servers were last emptied.
+   */
   readonly history: readonly Argv[];
   readonly real: string;
   readonly simulated: string;
@@ -34,10 +36,12 @@ export interface DifferOptions {
   readonly seed: number;
   readonly commands: number;
   readonly families: readonly Family[];
-  /** Differences after which the run gives up. */
+  /** The number of differences after which the run stops. */
   readonly differencesMax?: number;
   readonly config?: Readonly<Record<string, string>>;
-  /** Both are cluster nodes that own the lower half of the slots; nobody owns the rest. */
+  /**
+   * Whether both are cluster nodes that own the lower half of the slots, with the rest unassigned.
+   */
   readonly isCluster?: boolean;
 }
 
@@ -48,10 +52,13 @@ const CLUSTER_READY_MS = 3000;
 
 const BATCH = 250;
 const DATABASES = 16;
-/** Batches after which both are emptied, so that keys stay of a size and kinds change. */
+/**
+ * The number of batches after which both servers are emptied, so that values stay small and key
+ * types vary.
+ */
 const BATCHES_PER_LIFE = 12;
 
-/** Last word of the command that ends a batch in the stream to replicas. */
+/** The last argument of the command that marks the end of a batch in the replication stream. */
 const STREAM_MARK = 'end of batch';
 /** Its slot is in the lower half. */
 const MARK: Argv = ['SET', '{b}conformance', STREAM_MARK];
@@ -93,7 +100,7 @@ class Run {
   readonly #names: ReadonlySet<string>;
   readonly #hello: Argv;
   #life: Argv[] = [];
-  /** Where virtual time stands on the real clock. */
+  /** The real time up to which virtual time has been advanced. */
   #followedMs = performance.now();
   #done = 0;
 
@@ -161,14 +168,15 @@ class Run {
     this.#follow();
     for (const [at, drawn] of batch.entries()) {
       if (this.#compare(drawn, replies[at] as string)) continue;
-      // The real server has run the rest as well: directives that it sets must be set here.
+      // The real server has also run the rest of the batch, so its configuration changes must be
+      // applied here.
       for (const { argv } of batch.slice(at + 1)) this.#attempt(argv);
       return false;
     }
     return (await this.#compareDigests()) && (await this.#compareStreams());
   }
 
-  /** Virtual time goes on as far as the real clock did, whatever the time was spent on. */
+  /** Advances virtual time by all the real time that has passed. */
   #follow(): void {
     const ms = Math.round(performance.now() - this.#followedMs);
     if (ms <= 0) return;
@@ -207,7 +215,7 @@ class Run {
     const order: Argv = ['DEBUG', 'DIGEST'];
     const [real = ''] = await this.#real.send([order]);
     const simulated = this.#attempt(order);
-    // In a transaction, or subscribed, both answer alike something else.
+    // In a transaction or a subscription, both servers give the same different reply.
     if (real === simulated || simulated.startsWith('-ERR unknown subcommand')) return true;
     this.#life.push(order);
     const [ofReal, ofSimulated] = [
@@ -242,7 +250,10 @@ class Run {
     return lines;
   }
 
-  /** Both masters must have told their replicas the same. A RESET first: the mark is no part of anything. */
+  /**
+   * Compares both replication streams. A RESET comes first, so that the marker is not part of a
+   * transaction.
+   */
   async #compareStreams(): Promise<boolean> {
     const orders: Argv[] = [['RESET'], this.#hello, MARK];
     await this.#real.send(orders);
@@ -288,7 +299,7 @@ class Run {
   }
 }
 
-/** A difference as text: the way there, and both replies. */
+/** Formats a difference with the commands that led to it and both replies. */
 export function describeDifference({ seed, history, real, simulated }: Difference): string {
   const shown = (text: string): string =>
     JSON.stringify(text.length > 1500 ? `${text.slice(0, 1500)}…` : text);

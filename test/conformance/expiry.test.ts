@@ -1,10 +1,10 @@
 /**
- * What ends while time passes, against a real server on its own clock: keys of every type, read and looked
- * through at once or not until long after, options of EXPIRE, watched keys, and clients that wait for a
- * limited time.
+ * Compares expiry with a real server running in real time: keys of every type, read or scanned at
+ * once or much later, the options of EXPIRE, watched keys, and blocking timeouts.
  *
- * Time goes on in steps. Nothing ends near one, so that both sides agree on what is over at each. A machine too busy for
- * that shows differences that do not come again: the same commands are then run anew, and more slowly if a step was late.
+ * Time advances in steps. Nothing expires near a step, so both sides agree on what has expired at
+ * each one. A busy machine can cause differences that do not recur. The same commands are then
+ * rerun, more slowly if a step was late.
  */
 import { expect, test } from 'vitest';
 import { Draw } from './Draw.ts';
@@ -18,32 +18,35 @@ const STEPS = 14;
 const STEP_MS = 200;
 const COMMANDS = 30;
 const CLIENTS = 5;
-/** Differences that count: no step was late. */
+/** The number of attempts that must differ without a late step. */
 const ATTEMPTS = 4;
-/** How much slower time may go on for a busy machine. */
+/** The maximum factor by which the test slows down on a busy machine. */
 const PACE_MAX = 16;
-/** What is over is noticed at the next tick of the cron; and the real server has to find the time. */
+/** Expiry is detected at the next cron tick, so a high hz gives the real server enough ticks. */
 const CONFIG = { hz: '100' };
-/** Numbers of ms may differ by what a step's commands take. */
+/** Millisecond values may differ by the time that a step's commands take. */
 const NEAR_MS = 90;
 
-/** Spans of time end so long after a step, and moments so long: later than any span that began in its step. */
+/**
+ * Relative and absolute expiry times fall this long after a step. An absolute time is later than
+ * any relative one set in its step.
+ */
 const SPAN_MS = 60;
 const MOMENT_MS = 170;
 
 const steps = (draw: Draw): number => draw.pick([0, 0, 1, 1, 2, 3, 5, 9]) * STEP_MS;
-/** Stands for so many ms. */
+/** A placeholder for a duration in ms. */
 const span = (draw: Draw): string => `+${steps(draw) + SPAN_MS}`;
-/** Stands for a moment so many ms from the step's beginning, as Unix ms. */
+/** A placeholder for a Unix time in ms, relative to the start of the step. */
 const moment = (draw: Draw): string => `@${draw.chance(10) ? -1000 : steps(draw) + MOMENT_MS}`;
 const seconds = (draw: Draw): string => `${span(draw)}s`;
 const key = (draw: Draw): string => `k${draw.below(8)}`;
-/** Spans are not compared with each other: which of two is longer may hang on a ms. */
+/** GT and LT are not used with durations, because the outcome could depend on a single ms. */
 const present = (draw: Draw): string[] => (draw.chance(50) ? [] : [draw.pick(['NX', 'XX'])]);
 const option = (draw: Draw): string[] =>
   draw.chance(40) ? present(draw) : [draw.pick(['GT', 'LT'])];
 
-/** Values of every type, and what takes an expiry along or drops it. */
+/** Creates values of every type, and runs commands that keep or drop a TTL. */
 const write = (draw: Draw): Argv =>
   draw.pick<() => Argv>([
     () => ['SET', key(draw), 'v'],
@@ -128,7 +131,7 @@ function command(draw: Draw): Argv {
   return draw.pick([['MULTI'], ['EXEC'], ['EXEC'], ['DISCARD'], ['UNWATCH']]);
 }
 
-/** Whose replies' order, or clock, is free. */
+/** Commands whose replies may differ in order or in time. */
 const FREE: ReadonlySet<string> = new Set(['KEYS', 'SCAN', 'PTTL']);
 
 function agree(argv: Argv, real: string, simulated: string, nearMs: number): boolean {
@@ -151,9 +154,9 @@ class Run {
   /** Unix ms of both sides when the run began. */
   #startMs = { real: 0, simulated: 0 };
   #step = 0;
-  /** So much slower than written does time go on. */
+  /** The factor by which all times are stretched. */
   readonly #pace: number;
-  /** Some step took so long that what ends after it had ended. */
+  /** Whether a step took so long that keys expired before it ended. */
   isLate = false;
 
   constructor(seed: number, pace: number, pairs: Pairs, simulated: SimulatedServer) {
@@ -197,7 +200,10 @@ class Run {
     return difference;
   }
 
-  /** In a transaction nothing whose reply is free: EXEC's is compared as a whole. */
+  /**
+   * Inside a transaction, avoids commands whose replies may differ, because EXEC's reply is
+   * compared as a whole.
+   */
   #drawFor(index: number): Argv {
     const drawn = command(this.#draw);
     const [name = ''] = drawn;
@@ -206,7 +212,9 @@ class Run {
     return this.#queueing.has(index) && FREE.has(name) ? ['DBSIZE'] : drawn;
   }
 
-  /** With moments as each side's clock has them, and spans at this pace. */
+  /**
+   * Replaces the placeholders with times on each side's clock and durations at the current pace.
+   */
   #dated(argv: Argv): Orders {
     return (_idOf, side) => {
       const nowMs = this.#startMs[side] + this.#step * STEP_MS * this.#pace;
@@ -250,9 +258,9 @@ function unixMs(reply: string): number {
 }
 
 interface Attempt {
-  /** The first one; null = none. */
+  /** The first difference, or null. */
   readonly difference: string | null;
-  /** It may be the machine's. */
+  /** Whether a step was late, in which case the machine may have caused the difference. */
   readonly isLate: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The families that there are: every file of the folder, by name. */
+/** Loads the command families: one for each file in the folder, by name. */
 import type { Family } from './Family.ts';
 
 const files = import.meta.glob<Record<string, unknown>>('./families/*.ts', { eager: true });

@@ -1,4 +1,7 @@
-/** Dumps and append-only folders on their way between real and simulated servers: both hold the same afterwards. */
+/**
+ * Transfers RDB files and AOF directories between real and simulated servers, and checks that both
+ * end with the same data.
+ */
 import { afterEach, describe, expect, test } from 'vitest';
 import { crc64 } from '../../src/base/crc64.ts';
 import { rdbLength, rdbString } from '../../src/engine/keyspace/rdbString.ts';
@@ -62,7 +65,8 @@ async function loadedBy(files: readonly UploadedFile[]): Promise<readonly [strin
 const filesOf = (server: SimulatedServer): UploadedFile[] =>
   server.files().map(([path, text]) => ({ name: path.slice(FOLDER.length + 1), text }));
 
-// Scores take another form on their way through commands, for the real server too: only an RDB keeps the digest.
+// Scores change form when they pass through commands, on a real server too, so only an RDB file
+// preserves the digest.
 describe.each(SEEDS)('seed %i', (seed) => {
   test.each(['yes', 'no'])('a simulated append-only folder, preamble %s', async (preamble) => {
     const simulated = filled(seed, { ...AOF, 'aof-use-rdb-preamble': preamble });

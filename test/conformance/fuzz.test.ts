@@ -1,6 +1,7 @@
 /**
- * Tens of millions of fuzzed bytes: to a simulated node alone, which must stay whole and polite, and a part of them
- * to a bridge and to a real redis-server, which must say the same.
+ * Sends tens of millions of fuzzed bytes to a simulated node, which must stay up and reply with
+ * valid RESP. Some are also sent to a bridge and a real redis-server, which must give the same
+ * replies.
  */
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -11,7 +12,7 @@ import { Draw } from './Draw.ts';
 import { FAMILIES } from './families.ts';
 import { RealServer } from './RealServer.ts';
 
-/** What would stop, change or slow the server for everybody, as it may. */
+/** Commands that can legitimately stop, reconfigure or slow the server for all clients. */
 const NOT_SENT: ReadonlySet<string> = new Set(
   (
     'debug shutdown client config replicaof slaveof failover psync sync replconf acl save bgsave ' +
@@ -64,7 +65,8 @@ describe('the same bytes to a bridge and to a real server', () => {
   test.each([11, 12, 13])('get the same replies, seed %i', async (seed) => {
     const traffic = new FuzzTraffic(seed);
     for (let session = 0; session < 400; session++) {
-      // Less than one read: what a server has not read when it closes makes TCP forget its last words.
+      // Send less than one read's worth. If a server closes with unread data, TCP discards its last
+      // reply.
       const bytes = traffic.session(2_000);
       const said = [await saidBy(bridge.port, bytes), await saidBy(real.port, bytes)];
 
@@ -73,7 +75,7 @@ describe('the same bytes to a bridge and to a real server', () => {
   });
 });
 
-/** Everything that a server says to these bytes before it closes. */
+/** Everything that a server replies to these bytes before it closes the connection. */
 function saidBy(port: number, bytes: string): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true });

@@ -1,4 +1,7 @@
-/** The latency monitor beside a real server's. A real sleep lasts as long as the machine likes, so figures are left out. */
+/**
+ * Compares the latency monitor with a real server's. The numbers are ignored, because real sleep
+ * times vary.
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { latencyGraph } from '../../src/engine/commands/latency/latencyGraph.ts';
 import type { LatencySample } from '../../src/engine/server/latency.ts';
@@ -20,7 +23,7 @@ beforeAll(async () => {
   real = await RealServer.start(config);
   client = await real.open();
   simulated = new SimulatedServer(1, config);
-  // Each ends in a second of its own.
+  // Each sleep ends in a different second.
   for (const seconds of ['0.3', '1.4', '1']) {
     await both('DEBUG', 'SLEEP', seconds);
     simulated.catchUp(Number(seconds) * 1000);

@@ -1,4 +1,4 @@
-/** MEMORY USAGE of large values beside a real server's, and the programs that ask for it. */
+/** Compares MEMORY USAGE of large values with a real server's, and tests the tools that use it. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { RunningBridge } from './bridge/RunningBridge.ts';
 import { runProgram } from './bridge/runProgram.ts';
@@ -10,7 +10,7 @@ import { SimulatedServer } from './SimulatedServer.ts';
 const texts = (count: number, bytes: number): string[] =>
   Array.from({ length: count }, (_, at) => `m${at}`.padEnd(bytes, '.'));
 
-/** A table that has grown is two for a while; each look at it moves a bucket over. */
+/** A grown table is rehashed incrementally, one bucket per lookup. */
 const settled = (look: Argv): Argv[] => Array.from({ length: 3000 }, () => look);
 
 const FILLING: readonly Argv[] = [
@@ -83,7 +83,7 @@ test('MEMORY DOCTOR says the same of little data, of enough, and after a peak', 
   for (const step of steps) {
     await both(...step);
     simulated.catchUp(200);
-    // What the allocator keeps is the machine's.
+    // The allocator's overhead depends on the machine.
     const [wanted = '', found] = (await both('MEMORY', 'DOCTOR')).map((bytes) =>
       (plainReply(bytes) as string)
         .replaceAll(/ \* High .*\n\n/g, '')

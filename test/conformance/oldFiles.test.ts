@@ -1,4 +1,7 @@
-/** Every form of dump and append-only file that redis-server 7.0.15 loads, or refuses: a simulated node does the same. */
+/**
+ * Checks that a simulated node loads or rejects every form of RDB and AOF file as redis-server
+ * 7.0.15 does.
+ */
 import { expect, test } from 'vitest';
 import { crc64 } from '../../src/base/crc64.ts';
 import { rdbLength, rdbString } from '../../src/engine/keyspace/rdbString.ts';
@@ -16,7 +19,7 @@ const SET = command('SET', 'a', '1');
 const MORE = command('APPEND', 'a', '2') + command('RPUSH', 'list', 'x', 'y');
 const named = (name: string): string => rdbString(name, false);
 
-/** An RDB with this behind its header. */
+/** An RDB file with this body after its header. */
 function rdb(version: number, body: string, sum = crc64): string {
   const text = `REDIS${String(version).padStart(4, '0')}\xfe\0${body}\xff`;
   return version < 5 ? text : text + sum(text);

@@ -1,6 +1,4 @@
-/**
- * Reading replies out of bytes, and judging two of them by a rule.
- */
+/** Parses replies from bytes, and compares two replies by a rule. */
 import type { Plain, Rule } from './Family.ts';
 
 /** A reply as a tree. */
@@ -79,7 +77,7 @@ export function repliesAgree(real: string, simulated: string, rule: Rule): boole
 function sorted(node: ReplyNode, width: number): string {
   if (node.items === null) return textOf(node);
   const groups: string[] = [];
-  // A cursor and its elements: the order of the elements is what is free.
+  // For a cursor and its elements, only the order of the elements may differ.
   const { items } = node;
   if (items.length === 2 && items[1]?.items && items[0]?.mark === '$')
     return textOf(items[0]) + sorted(items[1], width);

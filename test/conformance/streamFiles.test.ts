@@ -1,6 +1,6 @@
 /**
- * Streams on their way between a real and a simulated server, in dumps and append-only files. DEBUG DIGEST knows nothing
- * of groups, so everything that XINFO tells is compared.
+ * Transfers streams between a real and a simulated server in RDB and AOF files. DEBUG DIGEST
+ * ignores groups, so the full XINFO output is compared.
  */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { crc64 } from '../../src/base/crc64.ts';
@@ -27,7 +27,7 @@ async function real(config: Config = {}, files: Files = []): Promise<[RealServer
   return [server, await server.open()];
 }
 
-/** Generated commands, then some that leave entries pending whatever those came to. */
+/** Generated commands, followed by some that always leave pending entries. */
 function commandsOf(seed: number): Argv[] {
   const draw = new Draw(seed);
   const ending = KEYS.flatMap((key) => [
@@ -38,7 +38,7 @@ function commandsOf(seed: number): Argv[] {
   return [...draw.many(600, 600, () => streams.next(draw)).flat(), ...ending];
 }
 
-/** What a real and a simulated server tell when they have started with these files. */
+/** The replies of a real and a simulated server after starting with these files. */
 async function loadedByBoth(
   config: Config,
   files: Files,
@@ -71,7 +71,10 @@ test.each([1, 2, 3])(
   },
 );
 
-/** Consumers are seen when a file makes them, which is not at the same moment. */
+/**
+ * A consumer's seen-time is set when a file creates it, which happens at different times on the two
+ * servers.
+ */
 async function expectBothLoad(files: Files): Promise<void> {
   const questions = [...FULL, ['DEBUG', 'DIGEST']];
   const [theirs, ours] = await loadedByBoth(AOF, files, questions);
@@ -87,7 +90,8 @@ test.each([
 ])('both load the append-only files of both, seed %i, preamble %s', async (seed, preamble) => {
   const config = { ...AOF, 'aof-use-rdb-preamble': preamble };
   const [server, client] = await real(config);
-  // Its clock starts a minute behind: it runs faster than life, and a delivery that is dated ahead of who loads it counts as made then.
+  // The simulated clock starts a minute behind. It runs faster than real time, and a delivery time
+  // in the loader's future would be reset to the time of loading.
   const earlierMs = Date.now() - 60_000;
   vi.spyOn(Date, 'now').mockReturnValueOnce(earlierMs);
   const simulated = new SimulatedServer(seed, config);

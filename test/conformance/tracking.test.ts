@@ -1,6 +1,7 @@
 /**
- * Several clients that track keys, at a bridge and at a real server: each must hear the same messages, at the same
- * places among its replies. The data commands of all families show that every change is told, and nothing else.
+ * Several clients track keys on a bridge and on a real server. Each must receive the same messages
+ * at the same positions among its replies. Data commands from all families check that every change
+ * is notified, and nothing else.
  */
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
@@ -15,13 +16,16 @@ import { readNode } from './replies.ts';
 
 const CLIENTS = 5;
 /**
- * The others get what is redirected, and change no data: whether a message about that stands before or after the
- * reply depends on the command in Redis, and not here.
+ * The remaining clients receive redirected messages and change no data. In Redis, but not here, the
+ * command determines whether such a message precedes or follows the reply.
  */
 const WORKERS = 3;
 const STEPS = 2500;
 
-/** Ends what a client says in one step; as a subcommand of CLIENT it leaves CLIENT CACHING in force. */
+/**
+ * Marks the end of a client's commands in one step. As a CLIENT subcommand, it leaves CLIENT
+ * CACHING in effect.
+ */
 const END: Argv = ['CLIENT', 'LIST', 'TYPE', 'end'];
 const IS_END = /^-ERR (Unknown client type 'end'|Can't execute 'client\|list')/;
 
@@ -67,7 +71,7 @@ class Connection {
 const DATA = familiesNamed(
   'strings keys lists hashes sets zsets bits hyperloglog geo sorting dump streams'.split(' '),
 );
-/** They wait, or let chance or clocks decide what changes. */
+/** Commands that block, or whose effect depends on chance or the clock. */
 const UNFIT =
   /^(b[lrz]|xread|xclaim|xautoclaim|spop|select|flush|swapdb|debug|config|multi|exec)|expire|etex$/i;
 const ENDS = /^p?[ex]x(at)?(\0|$)/i;
@@ -148,7 +152,7 @@ const IS_MESSAGE = /^(>|\*3\r\n\$7\r\nmessage\r\n)/;
 const OF_TRACKING =
   /tracking_\w+:\d+|flags=\w+|redir=\S+|^-ERR (Prefix|CLIENT|You).*|^..\r\n\$5\r\nflags[^]*/g;
 
-/** @param ids of the clients so far, in the order of their coming */
+/** @param ids the client IDs so far, in connection order */
 function comparable(heard: readonly string[], ids: readonly string[]): string[] {
   const named = (text: string): string =>
     text.replaceAll(/(?<=redir=|\n:)\d+/g, (id) => (id === '0' ? id : `#${ids.indexOf(id)}`));
@@ -162,7 +166,7 @@ function comparable(heard: readonly string[], ids: readonly string[]): string[] 
   );
 }
 
-/** What the speaker of each step heard. */
+/** Returns what the sending client received in each step. */
 async function play(port: number, seed: number): Promise<string[][]> {
   const draw = new Draw(seed);
   const ids: string[] = [];

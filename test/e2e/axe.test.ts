@@ -10,7 +10,7 @@ const DIALOGS = [
   ['Help and shortcuts', 'Help'],
 ] as const;
 
-/** @param part a selector; what is outside has been looked at already */
+/** @param part a selector; everything outside it has already been checked */
 async function findingsIn(page: Page, part: string, hasOnlyColours: boolean): Promise<string[]> {
   const axe = new AxeBuilder({ page }).include(part);
   if (hasOnlyColours) axe.withRules(['color-contrast']);

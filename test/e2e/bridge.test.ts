@@ -13,7 +13,7 @@ import {
 } from './controls.ts';
 import { test as base } from './fixtures.ts';
 
-/** A page attached to a bridge of one's own. */
+/** A page attached to a bridge that the test starts. */
 interface Attached {
   /** What the bridge hosts: nodes, and further flags. */
   readonly world: { readonly nodes: number; readonly flags: readonly string[] };
@@ -30,7 +30,7 @@ const test = base.extend<Attached>({
       await page.goto(`http://127.0.0.1:${ui}/`);
       await expect(page.locator('[data-node="0"]')).toBeAttached();
       await use(bridge);
-      // Before the bridge, or it complains of the lost connection.
+      // Leave the page before stopping the bridge, or it reports the lost connection.
       await page.goto('about:blank');
       await bridge.stop();
     },
@@ -38,7 +38,7 @@ const test = base.extend<Attached>({
   ],
 });
 
-/** A control of the top bar cannot act here, and says why. */
+/** Checks that a top bar control is unavailable and shows the reason. */
 async function expectWhyNot(page: Page, name: string | RegExp, reason: string): Promise<void> {
   const button = page.getByRole('banner').getByRole('button', { name });
   await expect(button).toHaveAttribute('aria-disabled', 'true');
@@ -86,7 +86,7 @@ test('a live world can be looked back at, not paused, slowed or branched', async
   await expect(page.getByText('viewing the past', { exact: true })).toBeVisible();
   await expect.poll(() => clockOf(page)).toBeGreaterThan(30);
   await expect(page.getByText('the live session is still running')).toBeVisible();
-  // On a busy machine the last picture of the live world comes later than the words.
+  // On a busy machine the live world's last frame arrives after the text.
   let then = 0;
   const passed = async (): Promise<number> => -then + (then = await clockOf(page));
   await expect.poll(passed).toBe(0);

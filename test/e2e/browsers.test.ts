@@ -1,7 +1,8 @@
 /**
- * The page in the browsers that half of a class has: open it, kill a master, see it replaced, look back.
+ * A smoke test in Firefox and WebKit: open the page, kill a master, watch the failover and rewind.
  *
- * Playwright drives Chromium, and of the others builds of its own only: each file of `browsers` says what it needs.
+ * Playwright drives only its own builds of these browsers, so each file in `browsers` sets up
+ * another driver and lists its requirements.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,7 +34,7 @@ async function visit(visitor: Visitor): Promise<void> {
     await visitor.open(process.env['SLOTSCOPE_URL'] ?? '');
     await expectNode(visitor, 'B', /master, 5462 slots, up/);
     await expectNode(visitor, 'B/1', /replica of B, up/);
-    // Panels that come after the first picture may still move the node.
+    // Panels that load after first paint may still move the node.
     await expect(async () => {
       const [x, y] = await visitor.ask(centreOf, 'B');
       await visitor.click(x, y);
@@ -53,7 +54,7 @@ async function visit(visitor: Visitor): Promise<void> {
   }
 }
 
-/** Lua is fetched for the engine that is running, and comes to the same state as in Node. */
+/** Checks that Lua loads into the running engine and reaches the same state as in Node. */
 async function expectScriptsAlike(visitor: Visitor): Promise<void> {
   const script = 'return redis.call("set", "b", math.sin(1) ^ math.log(3) .. cjson.encode({0.1}))';
   const input = {
@@ -77,7 +78,7 @@ function expectNode(visitor: Visitor, name: string, text: RegExp): Promise<void>
   return expect.poll(() => visitor.ask(textOf, name), { timeout: 60_000 }).toMatch(text);
 }
 
-// What follows runs in the page: each function stands alone.
+// The functions below run in the page, so each must be self-contained.
 
 /** @param question the worker's address and what it is to open, as JSON */
 function hashOfRun(question: string): Promise<unknown> {

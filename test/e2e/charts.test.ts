@@ -2,7 +2,10 @@ import { expect } from '@playwright/test';
 import { command, cursorOf, kill, listEvents, openRunning, pause, runUntil } from './controls.ts';
 import { test } from './fixtures.ts';
 
-/** What the charts tell of a real failover, by words and keys: a canvas alone would prove nothing. */
+/**
+ * Tests the charts of a failover through their text and keyboard controls, because a canvas alone
+ * proves nothing.
+ */
 
 test.beforeEach(({ page }) => openRunning(page));
 
@@ -70,7 +73,8 @@ test('the list of events shows the newest ones of another run, wherever it was l
 });
 
 test('slots, beliefs, replication and clients tell the same story', async ({ page }) => {
-  // They disagree for a few hundred milliseconds only: the run stops there, however slow the machine.
+  // The nodes disagree for only a few hundred milliseconds, so the run is stopped there regardless
+  // of the machine's speed.
   await pause(page);
   await kill(page, 'B');
   await page.getByRole('tab', { name: 'Failure detection' }).click();

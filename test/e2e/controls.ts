@@ -1,7 +1,10 @@
-/** How a person works the page, in words that tests share. Everything waits for what it causes. */
+/** Shared helpers that operate the page as a user would. Each waits for its effect. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** Opens the page on a link (or the default cluster) and waits until it is in motion or at its moment. */
+/**
+ * Opens the page on a link, or on the default cluster, and waits until it is playing or has reached
+ * the link's time.
+ */
 export async function openPage(page: Page, link = ''): Promise<void> {
   await page.goto(link === '' ? './' : `./#${link}`);
   await expect(page.locator('[data-node="0"]')).toBeAttached();
@@ -41,7 +44,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** Where a node stands on the page. */
+/** The position of a node on the page. */
 export async function centreOf(page: Page, name: string): Promise<Point> {
   const box = await nodeOf(page, name).boundingBox();
   if (!box) throw new Error(`${name} is not on the topology`);
@@ -68,7 +71,7 @@ export async function command(page: Page, name: string): Promise<void> {
   await expect(box).toBeHidden();
 }
 
-/** Opens the sheet of lessons and runs by its button. */
+/** Opens the dialog of lessons and scenarios with its button. */
 export async function openSheet(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: /^Scenarios:/ }).click();
   const sheet = page.getByRole('dialog', { name: 'Scenarios and lessons' });
@@ -76,7 +79,7 @@ export async function openSheet(page: Page): Promise<Locator> {
   return sheet;
 }
 
-/** Opens an offered run by its card. */
+/** Opens a built-in scenario from its card. */
 export async function chooseRun(page: Page, name: string): Promise<void> {
   const sheet = await openSheet(page);
   await sheet.getByRole('region', { name: 'Scenarios' }).getByRole('button', { name }).click();
@@ -157,13 +160,15 @@ export async function listEvents(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Show events' }).click();
 }
 
-/** Waits until an event that the filter leaves reads like this. */
+/** Filters the event list and waits for an event with this text. */
 export async function expectEvent(page: Page, filter: string, text: RegExp): Promise<void> {
   await page.getByRole('searchbox', { name: 'Filter events' }).fill(filter);
   await expect(page.getByRole('button', { name: text }).first()).toBeVisible();
 }
 
-/** PFAIL, FAIL, election and promotion of the only replica, as the list of events tells them. */
+/**
+ * Checks that the event list shows PFAIL, FAIL, the election and the promotion of the only replica.
+ */
 export async function expectFailover(page: Page, master: string): Promise<void> {
   const winner = `${master}/1`;
   await listEvents(page);
@@ -242,7 +247,10 @@ export async function scrubBackUntil(page: Page, isThere: () => Promise<void>): 
   await expect(page.getByText(/your next action starts a new branch here/)).toBeVisible();
 }
 
-/** Opens the share dialog, which holds the run still until it is closed; the link opens at this moment. */
+/**
+ * Opens the share dialog, which pauses the run until it is closed. The link opens at the current
+ * time.
+ */
 export async function share(page: Page): Promise<{ link: string; hash: string; at: number }> {
   await page.getByRole('button', { name: 'Share this run' }).click();
   const link = page.locator('#share-link');

@@ -1,4 +1,6 @@
-/** The topology, the list and the story line of a run with more nodes than have names. */
+/**
+ * Tests the topology, the node list and the status line of a cluster too large to label every node.
+ */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import {
@@ -60,7 +62,7 @@ test('a site is cut off and a master killed: the page names the one that needs a
   await pause(page);
   await expect(list.getByRole('heading', { name: 'Recent failovers 11' })).toBeVisible();
 
-  // Slot 600 is B's, whose replica stands in site 3.
+  // Slot 600 belongs to B, whose replica is in site 3.
   const search = list.getByRole('searchbox', { name: 'Find a node' });
   await search.fill('600');
   await expect(list.getByRole('button', { name: 'B slot 600' })).toBeVisible();
@@ -77,7 +79,7 @@ test('a site is cut off and a master killed: the page names the one that needs a
   await expect(nodeOf(page, 'C')).toBeFocused();
   await expect(nodeOf(page, 'C')).toContainText('replaced master');
 
-  // What lies under the pointer stays there, and the others move away.
+  // The node under the pointer stays in place, and the others move away.
   const [b, c] = [await centreOf(page, 'B'), await centreOf(page, 'C')];
   await page.mouse.move(b.x, b.y);
   await page.mouse.wheel(0, -240);

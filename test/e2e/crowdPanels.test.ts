@@ -8,7 +8,7 @@ import { MadeCrowd } from '../support/MadeCrowd.ts';
 import { command, listEvents } from './controls.ts';
 import { test } from './fixtures.ts';
 
-/** To a moment at which all of them are FAIL. */
+/** A link to a time at which all killed nodes are marked FAIL. */
 function linkToTrouble(): string {
   const made = new MadeCrowd({ masters: 33 }, 3);
   const config = { ...made.setup.config, ...SETTINGS };

@@ -14,7 +14,10 @@ const COMMANDS = [
   'ZADD {bar}zset 1 one 2 two',
   'BGSAVE',
 ];
-/** A library with a variable, and a script without end: one of the moments lies in the middle of it. */
+/**
+ * A library with a variable, and an endless script. One of the compared times falls inside that
+ * script.
+ */
 const SCRIPTS: readonly (readonly [atUs: number, ...argv: string[]])[] = [
   [
     2_300_000,
@@ -60,7 +63,7 @@ const OPENING: Requests['run.open'][0] = {
 };
 const MOMENTS_US = [2_000_000, 6_543_210, 12_000_000, 4_000_000];
 
-/** Asks a worker of its own, made from the very file that the page runs. */
+/** Sends requests to a separate worker, created from the same file that the page uses. */
 async function askInBrowser(
   page: Page,
   url: string,

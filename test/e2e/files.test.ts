@@ -1,4 +1,4 @@
-/** Files as people bring them: each is read as it is meant, or refused with its cause. */
+/** Tests typical user files. Each is read correctly or rejected with a reason. */
 import { expect, type Page } from '@playwright/test';
 import { gzipSync } from 'node:zlib';
 import { dropFile, openRunning, paste, replies, storyOf, type } from './controls.ts';
@@ -17,7 +17,7 @@ const TRAFFIC = [
   ['a shell script', '$ redis-cli -p 7000 set a 1\nredis-cli -c -p 7000 get a\n', /2 commands/],
 ] as const;
 
-/** For a run that has just been opened: its nodes, and the traffic that it brings, come when they come. */
+/** Retries the command, because a newly opened run's nodes and traffic take time to start. */
 async function expectAnswer(page: Page, line: string, answer: string): Promise<void> {
   await expect(async () => {
     await type(page, line);

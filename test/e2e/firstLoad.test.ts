@@ -1,4 +1,4 @@
-/** What a first visit fetches before the cluster moves, and what comes after that. */
+/** Checks what a first visit loads before and after the simulation starts. */
 import { gzipSync } from 'node:zlib';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

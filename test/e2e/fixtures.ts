@@ -25,7 +25,7 @@ interface Options {
   readonly openDocks: readonly DockName[];
 }
 
-/** Stores the settings that the browser has none of yet. An empty page has no storage. */
+/** Stores the settings that are not set yet. A blank page has no storage. */
 function storeDefaults(settings: Options): void {
   if (location.protocol === 'about:') return;
   for (const [name, value] of Object.entries(settings))
@@ -33,12 +33,12 @@ function storeDefaults(settings: Options): void {
       localStorage.setItem(`slotscope.${name}`, JSON.stringify(value));
 }
 
-/** What Playwright says of `serviceWorkers: 'block'`. */
+/** Playwright's console message for `serviceWorkers: 'block'`. */
 const BLOCKED = 'Service Worker registration blocked';
 
-/** Playwright's test, failed by anything that the page, its worker or the network complains of. */
+/** Playwright's `test`, extended to fail on any error from the page, its worker or the network. */
 export const test = base.extend<{ complaints: string[] } & Options>({
-  // Failovers take as long as they take, unless a test is about their slow motion.
+  // Slow motion is off unless a test is about it.
   slowMotion: ['never', { option: true }],
   // Most tests use the node list, redis-cli or the lanes. A first visit has none of them open.
   openDocks: [['nodes', 'console', 'lanes'], { option: true }],
@@ -64,7 +64,9 @@ export const test = base.extend<{ complaints: string[] } & Options>({
   ],
 });
 
-/** The browser asks for the icon when all else is done, and gives it up when the page is left before it has come. */
+/**
+ * The browser requests the icon last, and aborts the request if the page is left before it arrives.
+ */
 function isLeftIcon(request: Request): boolean {
   return request.url().endsWith('/icon.svg') && request.failure()?.errorText === 'net::ERR_ABORTED';
 }

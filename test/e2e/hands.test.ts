@@ -1,4 +1,4 @@
-/** What the page's controls do when they are pressed, by mouse, finger and key. */
+/** Tests the page's controls with mouse, touch and keyboard. */
 import { expect } from '@playwright/test';
 import { centreOf, clickNode, nodeOf, openPage, openRunning, replies, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';

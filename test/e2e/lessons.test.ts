@@ -1,4 +1,4 @@
-/** Lessons as people meet them: a teacher with a clicker, a student with a phone, a user without a mouse. */
+/** Tests lessons as they are used: with a presentation remote, on a phone and without a mouse. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { dropFile } from './controls.ts';
@@ -17,8 +17,9 @@ async function expectAccessible(page: Page): Promise<void> {
 }
 
 /**
- * Presses until the lesson has come so far: every press ends a beat or tells the next step. At the end it would lead on: where
- * it may not, `isThere` waits long enough for a busy machine.
+ * Presses a key until the condition holds. Each press ends a slow-motion segment or advances a
+ * step. A press at the end would leave the lesson, so where that matters `isThere` must wait long
+ * enough for a busy machine.
  */
 async function pressUntil(page: Page, key: string, isThere: () => Promise<void>): Promise<void> {
   await expect(async () => {
@@ -45,7 +46,7 @@ test.describe('on a projector', () => {
     );
     await expect(page).toHaveURL(/#takeover\/5$/);
     await expect(page.getByText(/Slow motion: 1 s on screen = \d+ µs/)).toBeVisible();
-    // Some clickers send Escape to end a show: the lesson stays.
+    // Some presentation remotes send Escape to end a show. The lesson must stay open.
     await page.keyboard.press('Escape');
     await page.keyboard.press('PageUp');
     await expect(bar).toContainText('a majority agrees that A has failed');
@@ -64,7 +65,8 @@ test.describe('on a phone', () => {
   test('a student answers in Chinese, and sees what the run says', async ({ page }) => {
     const bar = await openLesson(page, 'cut-off?lang=zh');
     await bar.getByRole('button', { name: '立即拒绝' }).tap();
-    // It is about to turn from filled to plain: a fill that faded would hide its letters meanwhile.
+    // The button is about to change from filled to plain. A fading fill would hide its text
+    // meanwhile.
     await expect(bar.getByRole('button', { name: '隔离 A' })).toHaveCSS(
       'transition-property',
       'border-color',

@@ -1,4 +1,7 @@
-/** The longest sentences, questions and answers of all lessons, on every size and in a room: nothing leaves its place. */
+/**
+ * Checks that the longest sentences, questions and answers of all lessons fit at every size and in
+ * presentation mode.
+ */
 import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import type { LocalizedText, Step } from '../../src/formats/lessons/Lesson.ts';
@@ -11,12 +14,12 @@ const SIZES = [
   [1920, 1080],
   [390, 844],
 ] as const;
-/** Of each kind of step. */
+/** The number of longest texts tested for each kind of step. */
 const LONGEST = 6;
 
 type Language = keyof LocalizedText;
 
-/** Texts alone, in one language: nothing is awaited and nothing done. */
+/** Reduces a step to its texts in one language, without conditions or actions. */
 function bare(step: Step, language: Language): object {
   const text = (said: LocalizedText): string => said[language].replaceAll(/\{\w+\}/g, '2.01 s');
   const isTrue = { figure: 'served', atLeast: 0 };
@@ -45,7 +48,7 @@ function longest(language: Language): readonly object[] {
   );
 }
 
-/** Words of the lesson's bar that are cut short, or stand outside it. */
+/** The texts in the lesson bar that are clipped or overflow it. */
 function misfits(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const bar = document.querySelector('[aria-label="Lesson"], [aria-label="课程"]');

@@ -1,4 +1,7 @@
-/** Lessons that are left, interrupted and come back to: each address shows its own, and the free run is the visitor's. */
+/**
+ * Tests leaving, interrupting and resuming lessons. Each address shows its own lesson, and a run
+ * outside a lesson is under the user's control.
+ */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { kill, nodeOf, pause, rowOf, share, storyOf, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -7,7 +10,7 @@ function barOf(page: Page): Locator {
   return page.getByRole('region', { name: 'Lesson', exact: true });
 }
 
-/** The lesson's own words stand there, of this step. */
+/** Checks that the lesson bar shows this step. */
 async function expectStep(bar: Locator, step: number): Promise<void> {
   const dot = bar.getByRole('button', { name: new RegExp(`^Step ${step} of`) });
   await expect(dot).toHaveAttribute('aria-current', 'step');
@@ -62,7 +65,7 @@ test('each address shows its own, in any order', async ({ page }) => {
   await page.goBack();
   await expectStep(barOf(page), 3);
   await expect(page).toHaveURL(/#takeover\/3$/);
-  // Several at once: the last one counts.
+  // With several navigations in a row, the last one wins.
   await go(link);
   await go('patience');
   await go(link);

@@ -1,4 +1,7 @@
-/** A class in a room: what the wall shows for phones. The site has a name of its own here, as it has for others in a network. */
+/**
+ * Tests what presentation mode shows to a class with phones. The site has a hostname here, as it
+ * would for other devices on a network.
+ */
 import { expect, type Page } from '@playwright/test';
 import { CHROMIUM_FLAGS, findChromium } from '../../scripts/chromium.mjs';
 import { dropFile } from './controls.ts';
@@ -40,7 +43,7 @@ test('where phones cannot open the page or the lesson, the presentation says so'
   const lesson = { name: 'mine', title: 'Mine', opensAtS: 5, steps: [{ says: 'My own.' }] };
   await dropFile(page, JSON.stringify({ ...lesson, goal: { event: 'node.pfail' } }));
   await expect(page.getByText('This lesson comes from your own file')).toBeVisible();
-  // It has no address; the entry in the browser's history holds it.
+  // The lesson has no address, so it is stored in the browser's history entry.
   await expect(page).toHaveURL(/slotscope\/$/);
   await page.reload();
   await expect(page.getByText('My own.')).toBeVisible();

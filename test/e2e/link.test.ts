@@ -4,7 +4,7 @@ import { fnv1a } from '../../src/base/fnv.ts';
 import { clockOf, kill, openPage, openRunning, rowOf, share, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
 
-/** The same link with other content; its check fits. */
+/** Changes a link's content and updates its checksum. */
 function changed(link: string, change: (json: string) => string): string {
   const data = link.split('.')[2] ?? '';
   const json = change(inflateRawSync(Buffer.from(data, 'base64url')).toString('latin1'));
@@ -100,7 +100,7 @@ test('a malformed link says so, the default cluster starts, and the link stays t
   await share(page);
   await expect(page).toHaveURL(/#s1\.nonsense\.AAAA$/);
 
-  // What is done now has a link of its own; Back still leads to the refused one.
+  // The new input gets its own link, and Back still leads to the rejected one.
   await kill(page, 'A');
   await expect(page).toHaveURL(/#s2\./);
   await page.goBack();
@@ -147,7 +147,7 @@ test('that a link is damaged is said until another one is opened', async ({ page
   await openPage(page, 'zzz');
   const refusal = page.getByRole('alert').filter({ hasText: 'damaged' });
   await expect(refusal).toBeVisible();
-  // Its title would turn round whatever stands after it.
+  // The title has a bidirectional override that would reverse the text after it.
   await openPage(page, `${link}?title=${encodeURIComponent('Incident \u202eexe.pdf')}`);
   await expect(page.getByText('Incident \\u202eexe.pdf')).toBeVisible();
   await expect(refusal).toBeHidden();

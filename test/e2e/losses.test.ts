@@ -86,13 +86,13 @@ test('other settings are compared with the run as it was, alone and together, an
   expect(await lostWith(both)).toBeLessThan(before);
 
   await table.getByRole('button', { name: 'cluster-node-timeout 1000', exact: true }).click();
-  // The failover that is shown is measured by what this run promises.
+  // The failover is compared with this run's expected ranges.
   await expect(page.getByText('1500–3199 ms').last()).toBeVisible();
   await table.getByRole('button', { name: 'original settings' }).click();
   await expect(page.getByText('2500–5199 ms').last()).toBeVisible();
   expect(await lostWith('original settings')).toBe(before);
 
-  // It tells of a run to which nothing more was done.
+  // The comparison applies only until the run gets another input.
   await chooseFault(page, 'Kill a node', /^Kill C /);
   await expect(table).toBeHidden();
 });

@@ -1,4 +1,4 @@
-/** Many runs as a person asks for them, and as a script does. */
+/** Tests Many runs from the page and from a script. */
 import AxeBuilder from '@axe-core/playwright';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

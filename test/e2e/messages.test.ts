@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { command, kill, openRunning, pause, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 
-/** Who told whom: the list of messages through a real failover. */
+/** Tests the message list during a failover. */
 
 test('the votes of a failover are listed, and lead to their ends and their moment', async ({
   page,

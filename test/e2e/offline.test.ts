@@ -1,4 +1,6 @@
-/** One visit is enough to open the page without a network; a newer build replaces an older one whole. */
+/**
+ * One visit is enough to open the page offline, and a newer build replaces an older one completely.
+ */
 import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { tmpdir } from 'node:os';
@@ -8,7 +10,7 @@ import { DIST } from '../../scripts/buildPage.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 import { openPage } from './controls.ts';
 
-// Requests fail here on purpose, so no complaint is collected.
+// Requests fail here on purpose, so errors are not collected.
 test.use({ serviceWorkers: 'allow' });
 
 async function isKept(page: Page): Promise<void> {
@@ -24,7 +26,10 @@ test('the page opens with the network off after one visit', async ({ page, conte
   await expect(page.getByText('This is a simulated Redis Cluster. Kill a master.')).toBeVisible();
 });
 
-/** Looks for another build, and tells what became of it: `installed` and `activated` are kept whole. */
+/**
+ * Checks for a new build and returns its service worker's state. `installed` and `activated` mean
+ * that it is fully cached.
+ */
 async function stateOfNext(): Promise<string | undefined> {
   const registration = await navigator.serviceWorker.getRegistration();
   await registration?.update();
@@ -34,7 +39,7 @@ async function stateOfNext(): Promise<string | undefined> {
   return next?.state;
 }
 
-/** A copy of the build whose title tells its version, as a later deployment would differ. */
+/** Copies the build with a version in its title, to simulate a later deployment. */
 function deploy(folder: string, version: string): void {
   rmSync(folder, { recursive: true, force: true });
   cpSync(DIST, folder, { recursive: true });
@@ -64,7 +69,7 @@ test.describe('a new deployment', () => {
       await page.goto(host.url);
       await isKept(page);
       deploy(folder, 'new');
-      // Half a deployment: what the list names is not there yet.
+      // Simulate a partial deployment, in which a listed file is still missing.
       const assets = join(folder, 'assets');
       const missing = readdirSync(assets).find((name) => name.endsWith('.css')) ?? '';
       rmSync(join(assets, missing));
@@ -76,7 +81,8 @@ test.describe('a new deployment', () => {
 
       deploy(folder, 'new');
       await page.goto(host.url);
-      // The browser may have looked by itself before this visit: then it shows the new build already.
+      // The browser may have checked for updates before this visit, in which case it already shows
+      // the new build.
       if ((await buildOf(page)) === 'old')
         expect(await page.evaluate(stateOfNext)).toBe('installed');
       await page.goto(host.url);

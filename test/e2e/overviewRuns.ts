@@ -18,9 +18,9 @@ interface Moment {
 export interface OverviewRun {
   readonly kind: string;
   readonly scenario: string;
-  /** The position of the scenario's switch. */
+  /** The index of the scenario's variant. */
   readonly choice?: number;
-  /** They are added to the scenario's own. */
+  /** Inputs to add to the scenario's own. */
   readonly inputs?: readonly TimedInput[];
   readonly moments: readonly Moment[];
 }

@@ -20,7 +20,7 @@ import { expectFailover, nodeOf, openPage } from './controls.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
 const installed = join(folder, 'node_modules/slotscope');
-/** A project of somebody's, with the examples as its tests, and our own client libraries. */
+/** A sample user project, with the examples as its tests and this repository's client libraries. */
 const project = join(folder, 'project');
 const started: ChildProcess[] = [];
 
@@ -99,7 +99,7 @@ test('it is one package of 5 MB at most', () => {
   expect(stats.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(5 * 2 ** 20);
 });
 
-/** @returns what a program printed that has ended well */
+/** @returns the output of a program that exited successfully */
 async function passed(cwd: string, program: string, args: string[], env = {}): Promise<string> {
   const options = { cwd, env: { ...env, NO_COLOR: '1', npm_config_offline: 'true' } };
   const { stdout, stderr, code } = await runProgram(program, args, {

@@ -19,7 +19,7 @@ function meanOf(points: readonly Point[]): Point {
   return { x: sum.x / points.length, y: sum.y / points.length };
 }
 
-/** Drags a short stroke whose endless line parts these nodes from those. */
+/** Drags a short stroke whose extended line separates the two groups of nodes. */
 async function drawWall(page: Page, these: readonly string[], those: readonly string[]) {
   const near = await Promise.all(these.map((name) => centreOf(page, name)));
   const far = await Promise.all(those.map((name) => centreOf(page, name)));

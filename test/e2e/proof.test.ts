@@ -10,7 +10,7 @@ async function expectAccessible(page: Page, name: string): Promise<void> {
   expect(violations.map(({ id }) => id)).toEqual([]);
 }
 
-/** Notes every text that a canvas is given. */
+/** Records every text that is drawn on a canvas. */
 async function listenToCanvases(page: Page): Promise<() => Promise<readonly string[]>> {
   await page.evaluate(() => {
     const drawn = new Set<string>();
@@ -60,7 +60,7 @@ test('a setting that keeps clients from writing is found, and taken back by the 
 
   await story.focus();
   await page.keyboard.press('Enter');
-  // Nothing is left to prove: the panels that it covered are there again.
+  // The diagnosis closes, and the panels that it covered are visible again.
   await expect(proof).toBeHidden();
   await expect(cure).toBeHidden();
   await expect(replies(page)).toContainText('CONFIG SET maxmemory 0');

@@ -3,7 +3,7 @@ import { partsOf, partsOfPicture } from '../../tools/measure/pictureFacts.mjs';
 import { openRunning } from './controls.ts';
 import { test } from './fixtures.ts';
 
-/** Px: letters of another font are as much wider or narrower. */
+/** The tolerance in px for text that is wider or narrower in another font. */
 const NEAR = 12;
 
 test.use({ openDocks: [] });

@@ -1,4 +1,7 @@
-/** Charts as files: each picture is held against the pixels of the page, each table against the run. */
+/**
+ * Tests exporting charts. Each image is compared with the page's pixels, and each table with the
+ * run.
+ */
 import { readFileSync } from 'node:fs';
 import { Resvg } from '@resvg/resvg-js';
 import { expect, type Locator, type Page } from '@playwright/test';
@@ -20,7 +23,9 @@ async function save(page: Page, title: string, form: string): Promise<Buffer> {
   return readFileSync(await download.path());
 }
 
-/** Of the blocks of 4 × 4 pixels that are marked in either picture, the share that looks different in the other. */
+/**
+ * The fraction of 4 × 4 pixel blocks that differ, among those that are non-empty in either image.
+ */
 function shareUnlike(page: Page, saved: Buffer, shown: Buffer): Promise<number> {
   return page.evaluate(
     async ([savedPng = '', shownPng = '']) => {
@@ -55,7 +60,7 @@ interface Chart {
   readonly title: string;
   readonly tab?: string;
   readonly shown: (page: Page) => Locator;
-  /** Stands in the drawing as text. */
+  /** A string that must appear in the drawing as text. */
   readonly text: string;
   readonly rows: RegExp | null;
 }
@@ -135,7 +140,7 @@ test('every chart is saved as it shows, and with its figures', async ({ page }) 
       const svg = (await save(page, title, 'SVG')).toString();
       expect(svg).toContain(text);
       expect(svg).toMatch(/simulated by Slotscope · seed \d+/);
-      // A reader that is no browser takes it, too.
+      // A renderer other than a browser can read the file too.
       expect(new Resvg(svg, { font: { loadSystemFonts: false } }).width).toBeGreaterThan(300);
       expect(svg.match(/<text /g)?.length).toBeGreaterThan(8);
       if (rows !== null) expect((await save(page, title, 'CSV')).toString()).toMatch(rows);

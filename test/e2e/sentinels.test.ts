@@ -1,4 +1,4 @@
-/** A room to watch Sentinels in: the topology, what one of them believes, and what all of them tell. */
+/** Tests the Sentinel views: the topology, one Sentinel's view, and the events of all Sentinels. */
 import { expect, type Page } from '@playwright/test';
 import { SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
@@ -19,7 +19,7 @@ import { test } from './fixtures.ts';
 const S = 1_000_000;
 const KILLED_S = 14;
 
-/** A link to a run in which A was killed, when so much time has passed since. */
+/** A link to a run `seconds` after A was killed. */
 function linkAfter(seconds: number): string {
   const bench = new HostBench(engineApi);
   const inputs = [{ atUs: KILLED_S * S, input: { type: 'node.kill', node: 0 } }] as const;

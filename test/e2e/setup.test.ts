@@ -26,7 +26,7 @@ test('numbers out of range are named, kept as typed, and start nothing', async (
   for (const wrong of ['0', '1001', 'abc', '1.5', '']) {
     await masters.fill(wrong);
     await expect(form.getByText('Masters must be a whole number from 1 to 1000')).toBeVisible();
-    // It is grey, and says no more when pressed all the same.
+    // The button is disabled, and clicking it shows no further message.
     await expect(start).toHaveAttribute('aria-disabled', 'true');
     await start.click({ force: true });
     await expect(masters).toHaveValue(wrong);

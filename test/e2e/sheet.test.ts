@@ -1,4 +1,4 @@
-/** The sheet of lessons and runs: finding, at every size, by keys and by touch. */
+/** Tests the dialog of lessons and scenarios: search, every screen size, keyboard and touch. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { chooseMore, clockOf, openPage, openSheet, waitForClock } from './controls.ts';
@@ -82,7 +82,7 @@ test('a redis.conf is pasted into its field or into the search, a link opens, an
   await expect(sheet).toBeHidden();
 });
 
-/** What axe finds in the sheet, and whatever in it is wider than its room. */
+/** The accessibility violations in the dialog, and any element that overflows its container. */
 async function flawsIn(page: Page): Promise<readonly string[]> {
   const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
   const wide = await page
@@ -112,7 +112,7 @@ for (const [width, height, colorScheme, locale] of [
       await expect(sheet.getByRole('button', { name: /^(Back|返回)/ })).toBeInViewport({
         ratio: 1,
       });
-      // Cards are alike, and axe takes its time for each.
+      // Filter the cards, because they are all similar and axe is slow on each.
       if (width === 1920) await sheet.getByRole('searchbox').fill('appendfsync');
       else await sheet.getByRole('button', { name: /^(Replication|主从复制) \d/ }).click();
       expect(await flawsIn(page)).toEqual([]);

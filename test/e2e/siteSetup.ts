@@ -1,7 +1,10 @@
 import { DIST, ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 
-/** Serves the built page under a sub-path; returns what ends it. The address reaches the tests as `baseURL`. */
+/**
+ * Serves the built page under a sub-path and returns a function that stops the server. Tests get
+ * the address as `baseURL`.
+ */
 export default async function setup(): Promise<() => Promise<void>> {
   if (!(await ensurePageIsBuilt())) throw new Error('the page does not build');
   const server = await startStaticServer({ folder: DIST, basePath: '/slotscope/' });

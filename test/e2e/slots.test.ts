@@ -1,4 +1,7 @@
-/** Moving slots in the page: chosen on the map, weighed, moved, left open, repaired. */
+/**
+ * Tests slot migration in the page: selecting on the map, rebalancing, moving, leaving a slot open
+ * and repairing it.
+ */
 import { expect } from '@playwright/test';
 import { openRunning, pause } from './controls.ts';
 import { test } from './fixtures.ts';

@@ -1,4 +1,4 @@
-/** The first failover of a visit is shown in slow motion, and whoever knows it passes on. */
+/** The first failover of a visit is shown in slow motion, which the user can skip. */
 import { expect } from '@playwright/test';
 import { command, openRunning, rowOf, storyOf } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -13,7 +13,7 @@ test('a vote of two ms is slowed down, and a clicker leads through the failover'
   const story = storyOf(page);
   await expect(story).toContainText(/1 s here = /);
 
-  // Once only: what follows comes by itself, and one press too many would pass over the vote.
+  // Press only once. The rest plays automatically, and another press would skip the vote.
   await page.keyboard.press('PageDown');
   await expect(story).toContainText(
     /is asking the masters for their votes.*Slow motion 1 s here = \d+ µs/s,
@@ -25,7 +25,7 @@ test('a vote of two ms is slowed down, and a clicker leads through the failover'
   await expect(story.getByRole('button', { name: 'Next' })).toBeHidden();
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
-  // What took long is felt at real speed only; then the run goes on where it was.
+  // The replay runs at real speed to convey the duration. Then the run continues where it was.
   await story.getByRole('button', { name: 'Replay failover' }).click();
   await expect(story).toContainText(/A is down/);
   await expect(page.getByTestId('clock')).toContainText('viewing the past');

@@ -1,4 +1,4 @@
-/** Texts that tell of a deployment, as they stand in tickets and repositories. */
+/** Tests importing deployment descriptions as they appear in tickets and repositories. */
 import { expect } from '@playwright/test';
 import { dropAll, dropFile, openRunning, paste } from './controls.ts';
 import { test } from './fixtures.ts';

@@ -96,12 +96,12 @@ test('a step by message shows the next one before it arrives; back and again rep
   const next = page.getByRole('status').filter({ hasText: 'Next to arrive' });
 
   await page.keyboard.press('m');
-  // Some heartbeat may still be on its way before the news.
+  // A heartbeat may still arrive before the FAIL message.
   await expect(async () => {
     await page.keyboard.press('.');
     await expect(next).toContainText(/FAIL B, \S+ to \S+/, { timeout: 1_000 });
   }).toPass();
-  // The first try may still see an earlier step end; what it left has settled when the second begins.
+  // The first attempt may still see an earlier step finish. That has settled by the second attempt.
   await expect(async () => {
     const first = await next.innerText();
     await page.keyboard.press('.');

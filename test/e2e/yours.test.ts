@@ -1,4 +1,4 @@
-/** Runs that the browser keeps by itself. */
+/** Tests the runs that the browser saves automatically. */
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { KEPT_BROWSER } from '../released/keptRuns.ts';

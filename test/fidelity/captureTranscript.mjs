@@ -10,7 +10,7 @@ import { connect } from 'node:net';
 import { withoutHelpProse } from '../support/helpProse.ts';
 import { readReply, shown, splitOrder, withoutChance } from './transcript.mjs';
 
-/** Messages that do not come within this time do not come. */
+/** A message that has not arrived within this time is assumed never to arrive. */
 const PATIENCE_MS = 1_000;
 
 /** @param {number} port */

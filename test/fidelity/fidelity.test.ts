@@ -57,7 +57,7 @@ test.each([...FAILOVERS, ...WATCHED, ...OPERATED])(
   },
 );
 
-/** Phases whose medians differ by more than both medians' uncertainty explains. */
+/** The phases whose medians differ by more than their combined uncertainty. */
 function phasesApart(group: Group): string[] {
   const runs = trials(group);
   const apart: string[] = [];
@@ -75,8 +75,9 @@ function phasesApart(group: Group): string[] {
 }
 
 /**
- * One recording leaves a median uncertain by a fifth. The mean of all, as shares of the node-timeout, is known to 6 %:
- * whatever comes a tenth too late or too early in all of them shows here.
+ * One recording leaves a median uncertain by a fifth. The mean of all recordings, as a fraction of
+ * the node timeout, is known to 6 %, so this test detects a phase that is consistently 10 % early
+ * or late.
  */
 test.each([
   'pfail_first',
@@ -101,7 +102,7 @@ test.each([
   expect(Math.abs(difference)).toBeLessThan(QUANTILE_999 * Math.sqrt(variance));
 });
 
-/** Two-sided, of a normal distribution. */
+/** The two-sided 99.9 % quantile of the normal distribution. */
 const QUANTILE_999 = 3.291;
 
 function sharesOf(

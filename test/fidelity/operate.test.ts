@@ -1,4 +1,7 @@
-/** An operated cluster beside the recorded ones: what its nodes log, in which order, and what its clients meet. */
+/**
+ * Compares cluster operations with recordings: what the nodes log, in which order, and what the
+ * clients see.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
@@ -29,7 +32,7 @@ function trials({ options }: Group, count: number): ReturnType<typeof runOperate
 
 const SEEDS = 12;
 
-/** What one node logs, each thing by where it comes first; `a, then b` for each two. */
+/** The order of one node's log events by first occurrence, as `a, then b` for each pair. */
 function ordersOf(events: readonly RecordedEvent[], node: string): string[] {
   const own = events.filter(([, by, event]) => by === node && event.startsWith('l:'));
   const once = [...new Set(own.map(([, , event]) => event))];

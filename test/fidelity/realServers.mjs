@@ -7,7 +7,7 @@ import { Redis } from 'ioredis';
 
 /** Their bus ports, 10,000 above, lie below those that the system gives to clients. */
 const PORTS = { first: 20_000, count: 1_900 };
-/** Servers that are not there yet are tried again. */
+/** Client options that retry until a server is up. */
 const PATIENT = { retryStrategy: () => 50, maxRetriesPerRequest: null };
 
 /** @type {Set<import('node:child_process').ChildProcess>} */
@@ -17,10 +17,12 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exi
 let started = 0;
 
 /**
- * One right after the other, as the reference runs were started: their crons are in step.
+ * Starts the servers in quick succession, as in the reference runs, so that their crons are in
+ * step.
  *
  * @param {{ N: number, nt: number }} group `N` nodes, node-timeout `nt` ms
- * @param {(node: number, ports: number[]) => string} [nodesConfOf] absent: they know nobody
+ * @param {(node: number, ports: number[]) => string} [nodesConfOf] if absent, the nodes start
+ *   without peers
  */
 export async function startServers({ N, nt }, nodesConfOf) {
   const dir = await mkdtemp(join(tmpdir(), 'bus-'));

@@ -16,7 +16,7 @@ const POLL_MS = 25;
 const MEET_LIMIT_MS = 40_000;
 const WINDOWS = 4;
 const WINDOW_MS = 30_000;
-/** Servers that run at once: more would wait for a processor. */
+/** The maximum number of concurrent servers. More would compete for the CPU. */
 const SERVERS = 48;
 
 /** What one node believes: nodes it knows, whether it is linked to all, whether their epochs differ. @param {Redis} client */

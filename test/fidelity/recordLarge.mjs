@@ -16,7 +16,10 @@ import { sentBy, startServers } from './realServers.mjs';
 const WINDOW_MS = 30_000;
 /** A replica that was not elected tries again after so many node-timeouts. */
 const RETRY_TIMEOUTS = 4;
-/** The end of a run of `mass`, in node-timeouts: replicas are too stale by then to stand again. */
+/**
+ * The length of a `mass` run in node timeouts. By then the replicas' data is too old for another
+ * election.
+ */
 const MASS_TIMEOUTS = 16;
 
 const [kind = '', ...numbers] = process.argv.slice(2);
@@ -37,7 +40,10 @@ function nodesConfOf(self, ports) {
   return `${lines.join('')}vars currentEpoch ${masters} lastVoteEpoch 0\n`;
 }
 
-/** Until replicas have their copy, and the heartbeats that began together have drifted apart. */
+/**
+ * Starts the servers and waits until the replicas have synced and the heartbeats have drifted
+ * apart.
+ */
 async function startWarm() {
   const servers = await startServers({ N, nt }, nodesConfOf);
   await sleep(Math.max(20_000, nt * 4) + Math.random() * nt);
@@ -45,7 +51,7 @@ async function startWarm() {
 }
 
 /**
- * Ms after a moment at which each node first logged such a line, ascending.
+ * The ms from `fromMs` until each node first logged a matching line, in ascending order.
  *
  * @param {Servers} servers @param {RegExp} like @param {number} fromMs
  */

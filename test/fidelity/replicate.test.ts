@@ -1,4 +1,4 @@
-/** Servers that replicate each other without Cluster beside the recorded ones. */
+/** Compares standalone replication with recordings of real servers. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import {
@@ -42,7 +42,7 @@ test('replicas are emptied as fast as in the recording', () => {
 test('a cut is continued or not as in the recording, by what the backlog holds', () => {
   for (const group of recorded('i_psync_reset')) {
     const outcomes = new Set(group.runs.map(({ outcome }) => outcome));
-    // At 5 s some were continued, and most were not.
+    // At 5 s some recorded runs had a partial resync, and most did not.
     if (outcomes.size > 1 || group.options.cutMs > 6_000) continue;
     const expected = outcomes.has('CONTINUE') ? 1 : 0;
     for (const { phases } of trials(group, 1)) {
@@ -62,7 +62,7 @@ test('a full synchronisation of few keys takes as long as in the recording', () 
   }
 });
 
-/** Each group whose median is farther from the recorded one than chance allows. */
+/** The groups whose median differs from the recorded one by more than chance allows. */
 function astray(name: string, phase: string, count: number, shortMs: number): string[] {
   return recorded(name).flatMap((group) => {
     const theirs = valuesOf(group.runs, phase);

@@ -1,4 +1,7 @@
-/** What Sentinels publish during a failover, beside the recorded feeds of real ones: the same words in the same order. */
+/**
+ * Compares the events that Sentinels publish during a failover with recordings. Their text and
+ * order must match.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
@@ -26,7 +29,10 @@ function trial(scenario: 'sentinel-kill' | 'sentinel-stop', downAfterMs: number,
   return runSentinelTrial(options, scenario, seed);
 }
 
-/** Feeds of a run with a single failover, told by roles: L led it, P was promoted, O is the other replica. */
+/**
+ * The event feeds of a run with one failover, with nodes named by role: L is the leader, P the
+ * promoted replica and O the other replica.
+ */
 function feedsOf(events: readonly RecordedEvent[]): Feed[] {
   const published = events.filter(([, , event]) => event.startsWith('s:'));
   const find = (event: string): RecordedEvent | undefined =>
@@ -74,7 +80,8 @@ describe.each([
 
   test('has the lines of the recorded ones, and no others', () => {
     const linesOf = (feeds: typeof ours): string[] => [...new Set(feeds.flat())].toSorted();
-    // One of them may hear of the switch from the other first; no recorded run happened to.
+    // A Sentinel may learn of the switch from the other follower first, although no recorded run
+    // did.
     const isUsual = (line: string): boolean => !/config-update-from sentinel S/.test(line);
 
     expect(linesOf(ours).filter(isUsual)).toEqual(linesOf(theirs));

@@ -1,12 +1,13 @@
 /**
- * Reading transcripts: orders to a server, `----`, the replies it gave as RESP with JSON's escapes.
+ * Parses transcripts: commands to a server, `----`, and then its replies as RESP with JSON escapes.
  *
- * A connection's messages are read one by one: an order reads the next one after it was sent, `<` alone the
- * next one that has come (a message of pub/sub, the second answer to SUBSCRIBE); `(nothing)` when none did.
+ * A connection's messages are read one at a time. A command reads the next message after it was
+ * sent. `<` alone reads the next message that has arrived, such as a pub/sub message or a second
+ * SUBSCRIBE confirmation. `(nothing)` means that none arrived.
  */
 
 /**
- * What a server says of its clock and of its callers' ports, made the same for all.
+ * Normalizes the timestamps and client ports in a reply.
  *
  * @param {string} reply
  * @returns {string}

@@ -22,7 +22,7 @@ test.each([
 test('JSON below a comment is no traffic, and commands are no JSON', async () => {
   expect(await isJsonFile(new File([`// mine\n${TEXT}`], 'mine.json'))).toBe(true);
   expect(await isJsonFile(new File(['SET a {'], 'commands.txt'))).toBe(false);
-  // Each of these could begin a comment: trying all of them would never end.
+  // Each `//` could start a comment, so a backtracking parser would never finish.
   expect(await isJsonFile(new File(['// '.repeat(170)], 'commands.txt'))).toBe(false);
 });
 

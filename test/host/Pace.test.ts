@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { Pace } from '../../src/host/Pace.ts';
 
-/** Virtual ms after each wall second of a run that computes at once, but stands still while it is stalled. */
+/**
+ * The virtual ms after each wall-clock second, for a run that computes instantly except while it is
+ * stalled.
+ */
 function play(isHeavy: boolean, seconds: number, isStalled: (ms: number) => boolean): number[] {
   const pace = new Pace(isHeavy);
   pace.restart(1, 0, 0);

@@ -69,7 +69,8 @@ describe('a server whose code throws', () => {
   });
 
   test('crashes in every replay, also where the same code works', () => {
-    // Among the workload's traffic, with other events before and after it in its microsecond.
+    // The crash occurs among the workload's traffic, with other events before and after it in the
+    // same microsecond.
     const failsFrom = { atUs: TYPED_US };
     breakCommand('set', ({ world, server }) => {
       if (world.nowUs >= failsFrom.atUs && server.process === 0) throw new RangeError(TOO_DEEP);
@@ -102,7 +103,7 @@ test('a server that cannot even start stays down, and the others go on', () => {
   });
   const restart: WorldInput = { type: 'node.restart', node: 1, files: 'kept' };
   const run = go(start(), TYPED_US);
-  // What was before is gone through again on the way back.
+  // Rewinding replays the earlier events.
   extension.boot = (world, server) => {
     if (world.nowUs >= TYPED_US) throw new Error('no way to begin');
     boot?.(world, server);

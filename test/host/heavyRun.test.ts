@@ -1,4 +1,4 @@
-/** A run of many nodes whose copies are dear; the world is a toy that says it weighs 200 MB. */
+/** A large run with expensive checkpoints. Its toy world reports a size of 200 MB. */
 import { expect, test } from 'vitest';
 import type { Engine } from '../../src/engine/Engine.ts';
 import { crowdSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
@@ -27,7 +27,7 @@ function open(bytes = 2e8) {
   const bench = new HostBench(engine);
   bench.lookMs = 1;
   bench.get('run.open', { setup, inputs: [], atUs: 0 });
-  /** @returns the state there, and the events that it took */
+  /** @returns the state at that time, and the number of events needed to reach it */
   const seek = (seconds: number): readonly [string, number] => {
     const before = made.events;
     bench.get('transport.seek', { atUs: seconds * 1e6 });

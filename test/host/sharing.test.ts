@@ -7,7 +7,7 @@ import { toyEngine } from '../support/toyEngine.ts';
 
 const NEXT: Engine = { ...toyEngine, version: ENGINE_VERSION + 1 };
 
-/** A run with one deed in its past, at a moment between two events of a microsecond. */
+/** A run with one past input, paused between two events of the same microsecond. */
 function share(engine = toyEngine, config: Readonly<Record<string, string>> = {}) {
   const bench = new HostBench(engine);
   const setup = { ...DEFAULT_RUN, config: { ...DEFAULT_RUN.config, ...config } };

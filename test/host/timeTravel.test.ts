@@ -63,7 +63,7 @@ describe('seek', () => {
   });
 
   test('a short seek shows where it ends, never what lies on the way', () => {
-    // Returned buffers are written to again: this page keeps its frames.
+    // Returned buffers are reused, so this page keeps its frames.
     bench.returnsFrames = false;
     bench.lookMs = 6;
     bench.get('transport.seek', { atUs: SHORT_US });

@@ -20,7 +20,7 @@ export const Open = { a: 1 };
 export const WIDTH = 16;
 `;
 
-/** What a bundle of these files says, built as the engine is. */
+/** Bundles these files as the engine is built, and returns the output. */
 async function bundle(files: Readonly<Record<string, string>>): Promise<string> {
   const root = mkdtempSync(join(tmpdir(), 'fold-'));
   mkdirSync(join(root, 'src'));

@@ -1,4 +1,4 @@
-/** What chat programs read of a lesson: a page with its question, and a picture of its own. */
+/** Tests link previews of lessons: each has a page with its question and its own image. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { lessonPages } from '../../scripts/lessonPages.mjs';
 import { drawPreview } from '../../scripts/drawPreview.mjs';

@@ -1,4 +1,7 @@
-/** Who can open the page that is served: this machine, and others when they are let in. Only addresses of the loopback here. */
+/**
+ * Tests who can open the served page: this machine, and others if they are allowed. The tests use
+ * only loopback addresses.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';

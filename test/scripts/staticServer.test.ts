@@ -11,7 +11,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const TEXT = 'let a = 1;\n'.repeat(1_000);
 writeFileSync(join(folder, 'page.js'), TEXT);
 
-/** The answer as it travels: `fetch` would unpack it. */
+/** Returns the raw response, which `fetch` would decompress. */
 function get(url: string, accepted: string): Promise<{ encoding: unknown; body: Buffer }> {
   return new Promise((resolve, reject) => {
     request(url, { headers: { 'accept-encoding': accepted } }, (response) => {

@@ -90,7 +90,7 @@ test('a vote is shown while an election can count it', () => {
   }
   expect(seen).toMatch(/^ {2}mymaster at 7000 .* epoch 1 vote 700[345]/m);
 
-  // Nobody can be promoted: the election comes to nothing, and the master is back.
+  // No replica can be promoted, so the failover aborts and the master returns.
   order('KILL 7001');
   order('KILL 7002');
   order('RESUME 7000');

@@ -7,7 +7,7 @@ const OK = '+OK\r\n';
 let open: SocketBench | null = null;
 afterEach(() => open?.close());
 
-/** A and A/2 stand in the first site, A/1 and A/3 in the second. */
+/** A and A/2 are in the first site, and A/1 and A/3 in the second. */
 async function start(sites = 2): Promise<SocketBench> {
   open = await SocketBench.open({
     mode: 'standalone',

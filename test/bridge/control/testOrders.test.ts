@@ -1,4 +1,4 @@
-/** The words of the control port that tests use, in virtual time. */
+/** Tests the control port commands that test suites use, in virtual time. */
 import { describe, expect, test } from 'vitest';
 import {
   runControlCommand,

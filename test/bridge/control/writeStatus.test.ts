@@ -28,7 +28,10 @@ class Bench extends LiveBench {
     this.give({ type: 'link.cut', from: [node], to, ways: 'both', clients: false });
   }
 
-  /** Master 0 is cut off, takes these commands, is replaced, and rejoins as a replica. */
+  /**
+   * Partitions master 0, sends it these commands, waits for the failover and lets it rejoin as a
+   * replica.
+   */
   loseOnMinority(send: () => void): void {
     this.cut(0, [1, 2, 3, 4, 5]);
     send();

@@ -1,4 +1,7 @@
-/** The page of a live world over HTTP and WebSocket: who is let in, and nodes that it starts. */
+/**
+ * Tests serving a live world's page over HTTP and WebSocket: access control, and nodes that the
+ * page starts.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { once } from 'node:events';
@@ -39,7 +42,7 @@ async function got(url: string): Promise<string> {
   return `${response.status} ${await response.text()}`;
 }
 
-/** A page that has attached; @returns what asks it something */
+/** Attaches as a page would, and returns a function that sends a request. */
 async function attach(address: string) {
   const socket = new WebSocket(`ws://${address}/attach`);
   closing.push(() => socket.terminate());
@@ -60,7 +63,7 @@ test('without a token this machine is let in by its own name', async () => {
 
   const page = await got(`http://${address}/`);
   expect(page).toMatch(/^200 .*the page$/);
-  // It shows this world, not the first run.
+  // The page must show the live world, not the default run.
   expect(page).not.toContain('opening');
   expect(await got(`http://${address}/?token=of-another`)).toMatch(/^200 /);
 });

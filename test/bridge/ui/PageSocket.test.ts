@@ -6,7 +6,7 @@ import { PageSocket } from '../../../src/bridge/ui/PageSocket.ts';
 import { Starts } from '../../../src/bridge/Starts.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 
-/** A connection that leads nowhere, and keeps the answers. */
+/** A fake connection that records the replies. */
 class FakeSocket extends EventEmitter {
   readonly bufferedAmount = 0;
   readonly answers: { readonly ok: boolean }[] = [];

@@ -1,4 +1,4 @@
-/** A bridge of one's own, started as people start it, on free ports, ended with its owner. */
+/** A bridge that is started from the command line on free ports, and stopped by its owner. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createServer } from 'node:net';
 import { threadId } from 'node:worker_threads';
@@ -6,18 +6,18 @@ import { runProgram, type Ran, type RunOptions } from './runProgram.ts';
 
 export interface BridgeFlags {
   readonly nodes: number;
-  /** Without --port and --control-port, which are chosen. */
+  /** Extra flags. --port and --control-port are chosen automatically. */
   readonly flags?: readonly string[];
   readonly hasControl?: boolean;
 }
 
 /**
- * Ports below those that the system gives to outgoing connections, and between those of `cluster/freePorts.ts`, whose
- * servers leave theirs while they are dead and want them back.
+ * This range is below the system's ephemeral ports, and between the ranges of
+ * `cluster/freePorts.ts`, whose servers release their ports while killed and need them back.
  */
 const FIRST_PORT = 15_000;
 const LAST_PORT = 23_000;
-/** Files that are tested at once, in processes or threads, begin at different ones. */
+/** Test files that run concurrently, in processes or threads, start at different ports. */
 let nextPort = FIRST_PORT + ((process.pid + threadId * 37) % 80) * 100;
 
 async function isFree(port: number): Promise<boolean> {
@@ -28,7 +28,7 @@ async function isFree(port: number): Promise<boolean> {
   });
 }
 
-/** The first of `count` ports in a row that nobody listened on a moment ago. */
+/** The first of `count` consecutive ports that were free a moment ago. */
 export async function freePorts(count: number): Promise<number> {
   for (;;) {
     const first = nextPort;
@@ -67,7 +67,7 @@ export class RunningBridge {
     return new RunningBridge(port, controlPort, ready, child);
   }
 
-  /** Ports of all nodes. */
+  /** The port of a node. */
   portOf(node: number): number {
     return this.port + node;
   }
@@ -76,7 +76,7 @@ export class RunningBridge {
     return runProgram('redis-cli', ['-p', String(this.port), ...args], options);
   }
 
-  /** One word of the control port; what it printed. */
+  /** Runs one control port command and returns its output. */
   async control(...words: string[]): Promise<string> {
     const args = ['-p', String(this.controlPort), ...words];
     return (await runProgram('redis-cli', args)).stdout.trim();
@@ -88,13 +88,16 @@ export class RunningBridge {
   }
 }
 
-/** `scripts/runNode.mjs` and the bridge behind it. */
+/** Starts the bridge through `scripts/runNode.mjs`. */
 export function spawnBridge(args: readonly string[]): ChildProcess {
   const command = ['scripts/runNode.mjs', 'src/bridge/bridge.ts', ...args];
   return spawn(process.execPath, command, { stdio: ['ignore', 'pipe', 'pipe'] });
 }
 
-/** The first line like this that a program prints; it must go on running until then. */
+/**
+ * Resolves with the first matching line of a program's output. The program must keep running until
+ * then.
+ */
 export function lineOf(child: ChildProcess, line: RegExp): Promise<string> {
   return new Promise((resolve, reject) => {
     let text = '';

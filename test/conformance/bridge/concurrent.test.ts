@@ -1,8 +1,9 @@
 /**
- * Many clients at once: each has a database of its own, so its answers do not depend on when the others are
- * served; all send long pipelines cut at odd places, to a real server and to a bridge.
+ * Many concurrent clients send long pipelines, split at random offsets, to a real server and to a
+ * bridge. Each has its own database, so its replies do not depend on scheduling.
  *
- * They meet in one database, where a counter and a list must hold in the end what all of them did.
+ * They also share one database, where a counter and a list must end up reflecting all of their
+ * commands.
  */
 import { connect, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
@@ -20,14 +21,17 @@ const CLIENTS = 8;
 const COMMANDS = 1500;
 const COMMON_DB = '15';
 const FAMILIES: readonly Family[] = [strings, lists, zsets, bits];
-/** Commands that choose at random, that wait, whose replies hold a clock or the order of a hash table. */
+/**
+ * Commands that are random, that block, or whose replies depend on the clock or on hash table
+ * order.
+ */
 const LEFT_OUT = /^(?:zrandmember|zscan|b[lrz].*|.*ttl|.*expiretime|getex|multi|exec|discard)$/i;
 /** Longest piece of a pipeline. */
 const PIECE_BYTES = 40_000;
 
 interface Plan {
   readonly commands: readonly Argv[];
-  /** Places of commands whose replies the others have a part in. */
+  /** The indexes of the commands whose replies depend on other clients. */
   readonly common: ReadonlySet<number>;
 }
 
@@ -48,7 +52,7 @@ function planOf(draw: Draw, db: string): Plan {
   return { commands, common };
 }
 
-/** Sends everything in pieces, in between what others send, and takes as many replies. */
+/** Sends the commands in pieces, interleaved with other clients, and collects the replies. */
 async function talk(port: number, { commands }: Plan, draw: Draw): Promise<string[]> {
   const socket: Socket = connect(port, '127.0.0.1').setEncoding('latin1').setNoDelay();
   onTestFinished(() => void socket.destroy());
@@ -79,7 +83,7 @@ async function talk(port: number, { commands }: Plan, draw: Draw): Promise<strin
   return replies;
 }
 
-/** What every client was answered, and what they did together. */
+/** Returns every client's replies and the final shared data. */
 async function runAll(port: number, seed: number): Promise<string[][]> {
   const plans = Array.from({ length: CLIENTS }, (_, i) => planOf(new Draw(seed + i), String(i)));
   const cuts = new Draw(seed + CLIENTS);

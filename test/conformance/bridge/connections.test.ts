@@ -3,7 +3,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { asked, openSocket } from './rawSocket.ts';
 import { RunningBridge } from './RunningBridge.ts';
 
-/** As many as this process may open beside the bridge's, which has a limit of its own. */
+/**
+ * The number of connections that this process can open. The bridge has its own file descriptor
+ * limit.
+ */
 const IDLE = 4_000;
 
 let bridge: RunningBridge;
@@ -38,7 +41,7 @@ test('a program that does not read is closed at its limit, another one notices n
   await bridge.cli(['-x', 'set', 'big'], { input: 'x'.repeat(1_000_000) });
   const [slow, other] = [await open(), await open()];
   slow.pause();
-  // Writing to what was closed meanwhile is an error, and as good a sign.
+  // A write error also shows that the connection was closed.
   slow.on('error', () => undefined);
   const closed = new Promise((resolve) => slow.once('close', resolve));
   for (let i = 0; i < 200; i++) slow.write('GET big\r\n');
@@ -60,7 +63,7 @@ test('a program that reads slowly gets every byte', async () => {
   let read = 0;
   reader.on('data', (bytes: Buffer) => {
     read += bytes.length;
-    // Now and then it has something else to do.
+    // The reader pauses occasionally.
     if (read % 7 !== 0) return;
     reader.pause();
     setImmediate(() => reader.resume());

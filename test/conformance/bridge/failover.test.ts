@@ -1,13 +1,13 @@
 /**
- * Real client libraries read and write while a master dies by the control port: every write that was
- * acknowledged before or after is found again.
+ * Real client libraries read and write while a master is killed through the control port. Every
+ * write acknowledged before or after the kill must survive.
  */
 import { Cluster, Redis } from 'ioredis';
 import { createClient, createCluster } from 'redis';
 import { expect, test } from 'vitest';
 import { RunningBridge } from './RunningBridge.ts';
 
-/** What the tests ask of either library. */
+/** The operations that the tests need from either library. */
 interface Store {
   set(key: string, value: string): Promise<unknown>;
   get(key: string): Promise<string | null>;
@@ -24,7 +24,7 @@ async function readAll(store: Store): Promise<(string | null)[]> {
   return Promise.all(KEYS.map((key) => store.get(key)));
 }
 
-/** Writes one key after the other until the cluster has changed hands; a refused write is tried again. */
+/** Writes keys one by one until the failover is complete, and retries rejected writes. */
 async function writeThrough(store: Store, isOver: () => Promise<boolean>): Promise<void> {
   while (!(await isOver())) {
     for (const key of KEYS) await store.set(key, `${key} during`).catch(() => {});

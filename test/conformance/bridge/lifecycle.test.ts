@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { freePorts, RunningBridge, spawnBridge } from './RunningBridge.ts';
 import { runProgram } from './runProgram.ts';
 
-/** What the bridge said and how it ended. */
+/** Runs the bridge and returns its output and exit code. */
 async function outcomeOf(args: readonly string[]): Promise<{ code: number; text: string }> {
   const child = spawnBridge(args);
   let text = '';
@@ -57,7 +57,7 @@ test.each([
 });
 
 test('who listens for other machines is told what protected mode does', async () => {
-  // A directive that does not exist ends it at once.
+  // An unknown directive makes the bridge exit immediately.
   const { text } = await outcomeOf(['--host', '0.0.0.0', '--config', 'nonsense=1']);
 
   expect(text).toMatch(/^bridge: protected mode denies clients from other machines; give .*\n/);

@@ -1,6 +1,6 @@
 /**
- * A cluster of twelve is made, grown, resharded, handed over and shrunk by the real `redis-cli --cluster` while client
- * libraries write: no write that was acknowledged is missing in the end.
+ * The real `redis-cli --cluster` creates, grows, reshards, fails over and shrinks a cluster of
+ * twelve nodes while client libraries write. No acknowledged write may be missing at the end.
  */
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -35,7 +35,7 @@ class Writer {
       const key = `${this.#name}:${number}`;
       const answer = await this.#set(key).catch(() => null);
       if (answer === 'OK') this.acked.push(key);
-      // A client that refuses by itself does so at once, for ever, and would let nobody else act.
+      // A client that fails locally does so immediately, so yield to avoid starving the event loop.
       else await new Promise(setImmediate);
     }
   }
@@ -64,7 +64,7 @@ test('redis-cli --cluster operates twelve nodes under load, and nothing acknowle
     const lines = (await bridge.cli([...port, 'cluster', 'nodes'])).stdout.trim().split('\n');
     return lines.length === members.size && !lines.some((line) => line.includes('handshake'));
   };
-  /** Everybody has heard of the last change. */
+  /** Waits until every node has seen the last change. */
   const settle = async (): Promise<void> => {
     const check = async (): Promise<string> => {
       const known = await Promise.all([...members].map(knows));
@@ -93,7 +93,7 @@ test('redis-cli --cluster operates twelve nodes under load, and nothing acknowle
     new Writer('node-redis', (key) => node.set(key, key)).start(),
   ];
 
-  // It grows by two masters and two replicas of theirs.
+  // Add two masters and a replica for each.
   for (const newcomer of [8, 9]) {
     await operate('add-node', at(newcomer), at(0));
     members.add(newcomer);
@@ -137,7 +137,7 @@ test('redis-cli --cluster operates twelve nodes under load, and nothing acknowle
   expect((await bridge.cli(['-c', 'get', 'imported:2'])).stdout).toBe('b\n');
   source.stop();
 
-  // The last master that came leaves again, and its replica with it.
+  // Remove the last added master and its replica.
   const ninth = await idOf(9);
   await operate('rebalance', at(0), '--cluster-weight', `${ninth}=0`);
   await settle();

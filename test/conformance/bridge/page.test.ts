@@ -4,7 +4,7 @@ import { WebSocket } from 'ws';
 import type { ToPage } from '../../../src/protocol/messages.ts';
 import { freePorts, RunningBridge } from './RunningBridge.ts';
 
-/** A WebSocket to the bridge's page server and what it said. */
+/** A WebSocket to the bridge's page server, with the messages that it received. */
 class AttachedPage {
   readonly socket: WebSocket;
   readonly messages: ToPage[] = [];
@@ -51,7 +51,7 @@ afterAll(async () => {
   await guarded.stop();
 });
 
-/** Status and body of a GET, with a header of one's own. */
+/** Returns the status and body of a GET request with custom headers. */
 function get(port: number, path: string, headers = {}): Promise<{ status: number; body: string }> {
   return new Promise((resolve, reject) => {
     const options = { host: '127.0.0.1', port, path, headers };
@@ -113,7 +113,7 @@ test.each([
 test('a frame that breaks the protocol closes that page only', async () => {
   const bad = new AttachedPage(`ws://127.0.0.1:${ui}/attach`);
   await expect.poll(() => bad.messages.length, { timeout: 10_000 }).toBeGreaterThan(0);
-  // A frame with reserved bits set, below the library.
+  // Bypass the WebSocket library to send a frame with reserved bits set.
   const raw = (bad.socket as unknown as { _socket: { write(bytes: Buffer): void } })._socket;
   raw.write(Buffer.from([0xff, 0x80, 0, 0, 0, 0]));
 

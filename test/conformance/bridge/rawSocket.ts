@@ -1,4 +1,4 @@
-/** A connection of one's own to a bridge: bytes as they are. */
+/** Helpers for a raw TCP connection to a bridge. */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 

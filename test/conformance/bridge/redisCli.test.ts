@@ -143,7 +143,7 @@ test('--cluster create joins empty nodes', async () => {
   expect(code).toBe(0);
   expect(stdout).toContain('[OK] All nodes agree about slots configuration.');
   expect(stdout).toContain('[OK] All 16384 slots covered.');
-  // A master that was alone serves a few seconds after it has met a majority.
+  // A previously isolated master starts serving a few seconds after it reaches a majority.
   const set = async (): Promise<string> => (await bridge.cli(['-c', 'set', 'a', 'b'])).stdout;
   await expect.poll(set, { timeout: 30_000, interval: 200 }).toBe('OK\n');
   await bridge.stop();

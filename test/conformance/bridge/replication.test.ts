@@ -27,7 +27,7 @@ async function startBridge(...config: string[]): Promise<{ bridge: RunningBridge
   return { bridge, node: asker(await RealClient.open(bridge.port)) };
 }
 
-/** A real server that follows the port from its start. */
+/** Starts a real server as a replica of the given port. */
 async function startReplica(
   port: number,
   config: Readonly<Record<string, string>> = {},
@@ -51,7 +51,7 @@ async function field(of: Ask, section: string, name: string): Promise<string> {
 const isUp = async (replica: Ask): Promise<boolean> =>
   (await field(replica, 'replication', 'master_link_status')) === 'up';
 
-/** Both have executed the same bytes. */
+/** Waits until both servers have the same replication offset. */
 async function caughtUp(node: Ask, replica: Ask): Promise<void> {
   await until(() => isUp(replica));
   await until(
@@ -61,7 +61,10 @@ async function caughtUp(node: Ask, replica: Ask): Promise<void> {
   );
 }
 
-/** A key whose time runs out between two questions is gone at the one before the other hears of it. */
+/**
+ * A key that expires between the two queries can be gone on one server before the other receives
+ * the deletion.
+ */
 async function expectSame(node: Ask, replica: Ask): Promise<void> {
   const datasetOf = async (of: Ask): Promise<string> =>
     `${String(await of('DBSIZE'))} ${String(await of('DEBUG', 'DIGEST'))}`;
@@ -71,7 +74,7 @@ async function expectSame(node: Ask, replica: Ask): Promise<void> {
   });
 }
 
-/** Errors are answers too: some commands meet a value of another type. */
+/** Errors are expected, because some commands hit a value of another type. */
 async function fill(node: RealClient, commands: readonly Argv[]): Promise<void> {
   for (let at = 0; at < commands.length; at += 100) await node.send(commands.slice(at, at + 100));
 }
@@ -111,7 +114,7 @@ describe.each(['yes', 'no'])('with repl-diskless-sync %s, a real redis-server', 
   });
 });
 
-/** What replicas are told in other words than the client's. */
+/** Commands that are rewritten before they are propagated. */
 const WRITES: readonly Argv[] = [
   ['FLUSHALL'],
   ['SADD', 's', ...Array.from({ length: 50 }, (_, i) => `m${i}`)],
@@ -215,7 +218,7 @@ test('a node that is killed and comes back is followed again', async () => {
   const config = [
     'enable-debug-command=yes',
     'repl-diskless-sync-delay=0',
-    // Nothing shall be added to the stream after the dump.
+    // Prevents pings from extending the stream after the RDB file is saved.
     'repl-ping-replica-period=3600',
   ];
   const flags = ['--mode', 'standalone', ...config.flatMap((pair) => ['--config', pair])];
@@ -236,7 +239,7 @@ test('a node that is killed and comes back is followed again', async () => {
   await node('SET', 'after', 'x');
 
   await expectSame(node, replica);
-  // Its dump said where the history ended.
+  // The RDB file recorded the replication ID and offset.
   expect(await field(node, 'stats', 'sync_partial_ok')).toBe('1');
 });
 
@@ -310,7 +313,7 @@ describe('redis-cli', () => {
     });
     clearInterval(timer);
 
-    // The first command is lost: redis-cli takes it for the answer to its acknowledgement.
+    // The first command is lost, because redis-cli reads it as the reply to its ACK.
     expect(stdout).toMatch(/^(?:"SELECT","0"\n|"ping"\n)*"SET","via","replica","PXAT","\d{13}"\n/);
   });
 });

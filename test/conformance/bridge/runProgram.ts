@@ -1,23 +1,23 @@
-/** Runs a program to its end, or for a while, and tells what it printed. */
+/** Runs a program to completion or for a limited time, and returns its output. */
 import { spawn } from 'node:child_process';
 
 export interface Ran {
   readonly stdout: string;
   readonly stderr: string;
-  /** Null: it was stopped. */
+  /** The exit code, or null if the program was stopped. */
   readonly code: number | null;
 }
 
 export interface RunOptions {
   readonly input?: string;
   readonly cwd?: string;
-  /** Beside our own. */
+  /** Variables to add to this process's environment. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Stopped after this long, as a person presses Ctrl-C. */
+  /** Stops the program after this time, as Ctrl-C would. */
   readonly timeoutMs?: number;
-  /** Stopped when what it has printed satisfies this. */
+  /** Stops the program once its output satisfies this condition. */
   readonly until?: (stdout: string) => boolean;
-  /** Called once, when it has printed something. */
+  /** Called once, on the first output. */
   readonly onOutput?: () => void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Real client libraries find the master through the Sentinels, write, and write again after it was killed: nobody tells
- * them where its successor is.
+ * Real client libraries discover the master through the Sentinels, write, and keep writing after it
+ * is killed, without being given the new master's address.
  */
 import { spawnSync } from 'node:child_process';
 import { Redis } from 'ioredis';
@@ -19,13 +19,13 @@ function sentinelsOf(bridge: RunningBridge): { host: string; port: number }[] {
   return [3, 4, 5].map((node) => ({ host: '127.0.0.1', port: bridge.portOf(node) }));
 }
 
-/** What the tests ask of either library. */
+/** The operations that the tests need from either library. */
 interface Store {
   set(key: string, value: string): Promise<unknown>;
   get(key: string): Promise<string | null>;
 }
 
-/** What is written before the master dies has reached its replicas when it does. @returns what is there afterwards */
+/** Writes, waits for replication, kills the master and returns the values read afterwards. */
 async function writeThroughFailover(bridge: RunningBridge, store: Store): Promise<unknown[]> {
   await store.set('before', '1');
   expect((await bridge.cli(['wait', '2', '5000'])).stdout).toBe('2\n');
@@ -84,7 +84,7 @@ while answer is None or sentinel.discover_master('mymaster') == old:
 print(master.get('before'), master.get('after'))
 `;
 
-/** Debian's package is for Debian's own Python, which need not be the first on the path. */
+/** Debian's package is installed for Debian's Python, which may not be the first on the PATH. */
 const PYTHONS = ['python3', '/usr/bin/python3'];
 
 function hasRedisPy(python: string): boolean {

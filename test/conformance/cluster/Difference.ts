@@ -1,10 +1,10 @@
-/** What two sides said that should be one: the lines that only one of them has. */
+/** The lines that appear in only one of two outputs that should be equal. */
 export interface Difference {
   readonly real: string;
   readonly simulated: string;
 }
 
-/** Null = they agree. */
+/** Returns null if the outputs agree. */
 export function differenceOf(real: string, simulated: string): Difference | null {
   if (real === simulated) return null;
   const [a, b] = [real.split('\n'), simulated.split('\n')];

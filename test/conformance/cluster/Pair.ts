@@ -18,7 +18,7 @@ const LOOK_MS = 50;
 /** Shorter than the node timeout. */
 const BLINK_MS = NODE_TIMEOUT_MS / 3;
 
-/** The state in which a node must be. */
+/** The state that a node must be in for each action. */
 const NEEDED: Readonly<Record<Deed, State>> = {
   kill: 'up',
   pause: 'up',
@@ -61,7 +61,7 @@ export class Pair {
     return { states: this.#states, tables: this.#rest.tables };
   }
 
-  /** Gives both one step; what it was answered is compared at once. */
+  /** Applies one step to both clusters and compares the replies immediately. */
   async step(text: string): Promise<Difference | null> {
     const step = readStep(text, { firstPort: this.#firstPort, ids: this.#ids });
     if (step.kind === 'command') return this.#ask(step.node, step.argv);
@@ -74,7 +74,7 @@ export class Pair {
     return null;
   }
 
-  /** Waits until both rest, and compares what all nodes say. */
+  /** Waits until both clusters converge, and compares the views of all nodes. */
   async settle(): Promise<Difference | null> {
     this.#rest.begin(performance.now());
     while (true) {
@@ -88,7 +88,7 @@ export class Pair {
   }
 
   async #ask(node: number, argv: Argv): Promise<Difference | null> {
-    // A script that was shortened may ask who is not there any more.
+    // A shortened script may address a node that is not running.
     if (this.#states[node] !== 'up') return null;
     const [real = ''] = await this.#real.ask(node, [argv]);
     this.#catchUp();
@@ -106,7 +106,7 @@ export class Pair {
     return differenceOf(real as string, simulated as string);
   }
 
-  /** Without links, which are not loaded. */
+  /** Link states are omitted, because they are not loaded from the file. */
   #file(side: Side, node: number): string {
     const shown = this.#rest.areEpochsRanked ? { isLinked: true, epoch: '' } : { isLinked: true };
     const lines = readLines(side.savedConfig(node));
@@ -117,7 +117,7 @@ export class Pair {
   }
 
   async #do(deed: Deed, node: number): Promise<void> {
-    // A script that was shortened may end what has not begun.
+    // A shortened script may undo a fault that was never applied.
     if (this.#states[node] !== NEEDED[deed]) return;
     await this.#real.do(deed, node);
     this.#catchUp();
@@ -126,7 +126,10 @@ export class Pair {
     await this.#shareIds();
   }
 
-  /** IDs are drawn by chance, and compared in collisions: the simulated nodes take those of the real ones. */
+  /**
+   * Node IDs are random and decide epoch collisions, so the simulated nodes adopt the real nodes'
+   * IDs.
+   */
   async #shareIds(): Promise<void> {
     for (const [node, state] of this.#states.entries()) {
       if (state !== 'up') continue;
@@ -145,7 +148,7 @@ export class Pair {
     );
   }
 
-  /** As much virtual time passes as real time did. */
+  /** Advances virtual time by the real time that has passed. */
   #catchUp(): void {
     const nowMs = performance.now();
     this.#simulated.pass(nowMs - this.#passedAtMs);

@@ -1,4 +1,4 @@
-/** Real redis-servers that know nobody at the start, each in a folder of its own. */
+/** Real redis-servers that start without knowing each other, each in its own folder. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

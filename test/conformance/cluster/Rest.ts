@@ -1,4 +1,4 @@
-/** Whether two clusters that are looked at again and again have come to rest, and agree. */
+/** Decides from repeated polls whether two clusters have converged and agree. */
 import { differenceOf, type Difference } from './Difference.ts';
 import { NODE_TIMEOUT_MS } from './Scene.ts';
 import { isStanding, openMatters } from './openMatters.ts';
@@ -7,21 +7,30 @@ import { tablesText } from './tablesText.ts';
 
 type Tables = readonly (Table | null)[];
 
-/** So long must both agree and rest when nothing new is open: nearly a heartbeat. */
+/**
+ * How long both must agree and stay unchanged when no new disagreement is open: almost one
+ * heartbeat interval.
+ */
 const CALM_MS = 0.4 * NODE_TIMEOUT_MS;
-/** And when something is: until a silence is noticed, or a FAIL forgiven. */
+/** The same when a disagreement is open: long enough to detect a failure or clear a FAIL. */
 const OPEN_MS = 2.5 * NODE_TIMEOUT_MS;
-/** Longer than a failed election takes to be repeated: who still differs then will differ for ever. */
+/**
+ * Longer than the retry time of a failed election. A difference that remains after this is
+ * permanent.
+ */
 const PATIENCE_MS = 12 * NODE_TIMEOUT_MS;
-/** Who has not come to rest by now never will. */
+/** A cluster that has not converged by this time never will. */
 const RESTLESS_MS = 60 * NODE_TIMEOUT_MS;
-/** A replica that was not elected stands again after twice its time-out, which is 2 s at least. */
+/** A replica that was not elected retries after twice its auth timeout, which is at least 2 s. */
 const ELECTION_MS = 2 * Math.max(2 * NODE_TIMEOUT_MS, 2_000);
 
 export class Rest {
-  /** What the real nodes said when last they rested. */
+  /** The real nodes' views when they last converged. */
   tables: Tables = [];
-  /** Some election had to be repeated. How often it was is chance, and each time takes an epoch. */
+  /**
+   * Whether an election was retried. The number of retries is random and each uses an epoch, so
+   * epochs are then compared by rank.
+   */
   areEpochsRanked = false;
   #stillOpen: ReadonlySet<string> = new Set();
   #said = '';
@@ -29,13 +38,13 @@ export class Rest {
   #saidAtMs = 0;
   #standingSinceMs: number | null = null;
 
-  /** Something has been done to both. */
+  /** Starts a new wait after a step was applied to both clusters. */
   begin(nowMs: number): void {
     this.#said = '';
     this.#beganMs = this.#saidAtMs = nowMs;
   }
 
-  /** `wait` = look again; null = they agree. */
+  /** Returns `wait` if another poll is needed, and null if the clusters agree. */
   look(nowMs: number, real: Tables, simulated: Tables): Difference | null | 'wait' {
     this.#watchElections(nowMs, [...real, ...simulated]);
     const a = tablesText(real, this.areEpochsRanked);

@@ -1,8 +1,8 @@
-/** What differs between the scripts of two seeds: how many slots are in play, and how nodes are configured. */
+/** The parameters that vary by seed: the number of slots in use and the nodes' configuration. */
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';
 
 export interface Scene {
-  /** Slots in play: 0 to this, exclusive. */
+  /** The number of slots in use, starting from slot 0. */
   readonly slots: number;
   readonly keys: readonly string[];
   readonly directives: Readonly<Record<string, string>>;
@@ -15,7 +15,7 @@ const DIRECTIVES: Readonly<Record<string, string>> = {
   'cluster-node-timeout': String(NODE_TIMEOUT_MS),
   // Replica migration is not simulated; turned off, it would also keep emptied masters from following.
   'cluster-migration-barrier': '100',
-  // A replica is listed once it has announced an offset, which a first ping gives it.
+  // A replica is listed once it has a nonzero offset, which the first ping gives it.
   'repl-ping-replica-period': '1',
   'repl-diskless-sync-delay': '0',
   'enable-debug-command': 'yes',
@@ -23,7 +23,7 @@ const DIRECTIVES: Readonly<Record<string, string>> = {
 };
 
 const ALL = 16_384;
-/** So few that a master soon loses its last one. */
+/** Few enough slots that a master soon loses its last one. */
 const FEW = 6;
 
 const VARIANTS: readonly (readonly [slots: number, own: Readonly<Record<string, string>>])[] = [

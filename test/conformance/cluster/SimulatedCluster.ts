@@ -1,4 +1,4 @@
-/** The simulated nodes beside the real ones: same ports, same directives, same IDs. */
+/** The simulated counterpart of the real cluster, with the same ports, directives and IDs. */
 import { assert } from '../../../src/base/assert.ts';
 import { clusterOf } from '../../../src/engine/cluster/ClusterState.ts';
 import { createWorld } from '../../../src/engine/createWorld.ts';
@@ -20,11 +20,11 @@ import type { Argv } from '../Family.ts';
 import type { Scene } from './Scene.ts';
 import type { Deed, Side } from './Side.ts';
 
-/** A socket number that nobody has opened: replies stay in the client's output. */
+/** The socket number is not open, so replies stay in the client's output buffer. */
 const ASIDE_SOCKET = 99_998;
-/** A tenth of a second each: no program needs more. */
+/** The maximum number of 100 ms polls, which is enough for any redis-cli job. */
 const OPERATE_LOOKS_MAX = 6_000;
-/** By then a process has started. */
+/** A process has started by this time. */
 const START_MS = 200;
 
 /** All nodes on one machine, as the real ones. */
@@ -63,7 +63,7 @@ export class SimulatedCluster implements Side {
     this.pass(START_MS);
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   pass(ms: number): void {
     runEvents(this.#world, this.#world.nowUs + Math.round(ms * 1000), Infinity);
   }
@@ -82,7 +82,7 @@ export class SimulatedCluster implements Side {
     return savedText(this.#world, captureConfig(this.#world, this.#server(node)));
   }
 
-  /** What an operator's program prints until it ends, typed in a console with the answers to its questions. */
+  /** Runs a redis-cli job in a console, answers its prompts, and returns its output. */
   operate(words: readonly string[], answers: readonly string[] = []): string {
     const { trace } = this.#world;
     trace.isOn = true;
@@ -97,7 +97,7 @@ export class SimulatedCluster implements Side {
     return trace.replies.map(({ reply }) => reply.text).join('');
   }
 
-  /** A node drew its own ID: from now on everybody knows it by this one. */
+  /** Replaces a node's random ID with the given one, in every node's view. */
   rename(node: number, id: string): void {
     const { bus } = this.#world;
     const column = clusterOf(this.#server(node)).myself;

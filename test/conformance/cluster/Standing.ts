@@ -1,10 +1,10 @@
-/** How things stand between two steps. */
+/** The state of the cluster between two steps. */
 import type { Table } from './Table.ts';
 
 export type State = 'up' | 'dead' | 'paused';
 
 export interface Standing {
   readonly states: readonly State[];
-  /** What the nodes that run say. */
+  /** The views of the running nodes. */
   readonly tables: readonly (Table | null)[];
 }

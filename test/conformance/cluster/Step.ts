@@ -1,7 +1,8 @@
 /**
- * One step of a script, as text: `kill 2`, or a node and a command, `0: CLUSTER MEET 127.0.0.1 port3`.
+ * One step of a script, as text: a fault such as `kill 2`, or a node and a command such as `0:
+ * CLUSTER MEET 127.0.0.1 port3`.
  *
- * In a command `id3`, `former3` and `port3` stand for node 3's ID, the one that it had before, and its port.
+ * In a command, `id3`, `former3` and `port3` stand for node 3's ID, its previous ID and its port.
  */
 import type { Argv } from '../Family.ts';
 import type { Deed } from './Side.ts';

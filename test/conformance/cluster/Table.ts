@@ -1,4 +1,4 @@
-/** What one node says of the cluster, without what is a matter of clocks and chance. */
+/** One node's view of the cluster, without the parts that depend on time or chance. */
 import type { Argv, Plain } from '../Family.ts';
 import { plainReply } from '../replies.ts';
 
@@ -17,11 +17,13 @@ export interface Table {
   readonly lines: readonly Line[];
   /** CLUSTER INFO. */
   readonly info: Readonly<Record<string, string>>;
-  /** What CLUSTER SLOTS and SHARDS, the data and the link to a master say, a fact a line. */
+  /**
+   * The output of CLUSTER SLOTS and SHARDS, the data and the replication link, one item per line.
+   */
   readonly others: readonly string[];
 }
 
-/** The questions whose answers make a table. */
+/** The commands whose replies form a table. */
 export const QUESTIONS: readonly Argv[] = [
   ['CLUSTER', 'NODES'],
   ['CLUSTER', 'INFO'],
@@ -48,7 +50,7 @@ export function readTable(replies: readonly string[]): Table {
   };
 }
 
-/** A node that loads data refuses some of the questions, and is asked again. */
+/** A loading node rejects some of the commands, and is queried again. */
 function textOf(reply: Plain | undefined): string {
   return typeof reply === 'string' ? reply : '';
 }
@@ -78,7 +80,7 @@ export function readLines(text: string): Line[] {
     });
 }
 
-/** The link to a node that is suspected is made and dropped again all the time. */
+/** The link to a PFAIL node is constantly dropped and reconnected. */
 export function lineText({ id, address, flags, master, epoch, isLinked, slots }: Line): string {
   const isSuspected = flags.some((flag) => flag.startsWith('fail'));
   const link = isSuspected ? 'suspected' : isLinked ? 'connected' : 'disconnected';
@@ -90,7 +92,7 @@ function readFacts(text: string): Record<string, string> {
   return Object.fromEntries(pairs.filter((pair) => pair.length === 2) as [string, string][]);
 }
 
-/** Replicas stand in the order in which a node met them. */
+/** Replicas are listed in the order in which the node learned of them. */
 function rangeText(range: Plain): string {
   const [from, to, master, ...replicas] = range as readonly Plain[];
   const others = replicas.map((one) => JSON.stringify(one)).toSorted();
@@ -103,7 +105,7 @@ function shardText(shard: Plain): string {
   return `${JSON.stringify(slots)} ${members.join(' ')}`;
 }
 
-/** An offset counts pings, too: that there is one is what both must agree on. */
+/** Offsets include pings, so both sides need only agree on whether the offset is zero. */
 function memberText(member: readonly Plain[]): string {
   const at = member.indexOf('replication-offset') + 1;
   return JSON.stringify(member.with(at, Number(member[at]) > 0));

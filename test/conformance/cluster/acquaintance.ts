@@ -1,4 +1,4 @@
-/** Who could meet whom, by what the nodes said when last they rested. */
+/** Determines which nodes can meet, from their views when they last converged. */
 import { myself } from './openMatters.ts';
 import type { Standing } from './Standing.ts';
 import type { Table } from './Table.ts';
@@ -13,7 +13,10 @@ export function strangersOf({ tables }: Standing, node: number): number[] {
   });
 }
 
-/** When two clusters meet, who of several pairs of masters with one epoch takes which new one is chance. */
+/**
+ * When two clusters with several epoch collisions meet, the new epochs are assigned in random
+ * order.
+ */
 function sharedEpochs(one: Table, other: Table): number {
   const [a, b] = [one, other].map(({ lines }) =>
     lines.filter(({ flags }) => flags.includes('master')).map(({ epoch }) => epoch),

@@ -1,15 +1,17 @@
 /**
- * Random steps of one seed, to a real and to a simulated cluster.
+ * Applies one seed's random steps to a real and a simulated cluster.
  *
- * What may differ, because clocks and chance decide it:
- * - times, counts of messages, the order of nodes and of a master's replicas (`Table.ts`, `tablesText.ts`);
- * - offsets, as long as there is one or none on both sides (`Table.ts`);
- * - whether there is a link to a suspected node just now (`Table.ts`), and how many report it (`replyText.ts`);
- * - how many epochs failed elections have used up (`Rest.ts`).
+ * These may differ, because they depend on time or chance:
+ * - times, message counts, and the order of nodes and of a master's replicas (`Table.ts`,
+ *   `tablesText.ts`);
+ * - offsets, as long as both are zero or both are nonzero (`Table.ts`);
+ * - the current link state of a PFAIL node (`Table.ts`), and its failure report count
+ *   (`replyText.ts`);
+ * - the number of epochs that failed elections have used (`Rest.ts`).
  *
- * What is not drawn: the death of a master with several replicas, for any may be elected; a meeting of clusters with
- * several epochs in common (`acquaintance.ts`); slot migration, manual failover and replica migration, which
- * are not simulated.
+ * These are never generated: the failure of a master with several replicas, because any could be
+ * elected; a meeting of clusters that share several epochs (`acquaintance.ts`); and slot migration,
+ * manual failover and replica migration.
  */
 import type { Difference } from './Difference.ts';
 import { drawnSteps, runScript, type Outcome } from './runScript.ts';
@@ -17,13 +19,16 @@ import { shorten } from './shorten.ts';
 
 export interface Comparison {
   readonly steps: number;
-  /** What differed once and not when the same steps were repeated: a busy machine, or a narrow race. */
+  /**
+   * Differences that did not recur when the steps were repeated, caused by a busy machine or a
+   * narrow race.
+   */
   readonly unrepeated: readonly string[];
-  /** What differs whenever it is tried; '' = nothing. */
+  /** The reproducible difference, or an empty string if there is none. */
   readonly report: string;
 }
 
-/** So often is a seed begun anew because of what did not repeat. */
+/** How often a seed is restarted after a difference that did not recur. */
 const TRIES = 4;
 
 export async function compareSeed(

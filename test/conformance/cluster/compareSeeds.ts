@@ -10,7 +10,7 @@ export interface SeedsAsked {
   readonly steps: number;
 }
 
-/** @returns seeds that differ, whenever they are tried */
+/** @returns the seeds with a reproducible difference */
 export async function compareSeeds(
   { from, seeds, steps }: SeedsAsked,
   say: (text: string) => void,

@@ -1,4 +1,7 @@
-/** A command for a node that runs, drawn with an eye on how things stand, so that most of them do something. */
+/**
+ * Generates a command for a running node. It uses the current state, so that most commands have an
+ * effect.
+ */
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';
 import type { Draw } from '../Draw.ts';
 import { strangersOf } from './acquaintance.ts';
@@ -11,7 +14,7 @@ export interface Moment {
   readonly draw: Draw;
   readonly scene: Scene;
   readonly standing: Standing;
-  /** Who is given the command. */
+  /** The node that receives the command. */
   readonly node: number;
 }
 
@@ -52,7 +55,7 @@ const SETTINGS = [
   'cluster-allow-replica-migration',
   'cluster-allow-reads-when-down',
 ];
-/** No port among them: nobody is sent to one that is not ours. */
+/** None of these is a valid port, so no node connects outside the test's ports. */
 const WRONG_WORDS = ['x', '-1', '99999', '1.5', '0'];
 
 export function drawCommand(moment: Moment): string {
@@ -64,7 +67,7 @@ export function drawCommand(moment: Moment): string {
   return 'PING';
 }
 
-/** Now and then a word too few, too many or wrong. */
+/** Occasionally drops, adds or corrupts an argument. */
 function spoilt(draw: Draw, text: string): string {
   if (draw.chance(93)) return text;
   const words = text.split(' ');
@@ -76,7 +79,7 @@ function spoilt(draw: Draw, text: string): string {
 
 const peer = ({ draw, standing }: Moment): number => draw.below(standing.states.length);
 
-/** Mostly another that is a master, by its own account. */
+/** Usually picks another node that considers itself a master. */
 function master(moment: Moment): number {
   const { draw, standing, node } = moment;
   const masters = [...standing.tables.keys()].filter((at) => {
@@ -86,20 +89,20 @@ function master(moment: Moment): number {
   return masters.length > 0 && draw.chance(80) ? draw.pick(masters) : peer(moment);
 }
 
-/** Somebody whom the node does not know; itself if there is none. */
+/** Picks a node that this node does not know, or the node itself if there is none. */
 function stranger({ draw, standing, node }: Moment): number {
   const strangers = strangersOf(standing, node);
   return strangers.length > 0 ? draw.pick(strangers) : node;
 }
 
-/** Mostly one that the node serves. */
+/** Usually picks a key that the node serves. */
 function key({ draw, scene, standing, node }: Moment): string {
   const own = rangesOf([myself(standing.tables[node] as Table).slots]);
   const served = scene.keys.filter((each) => isIn(own, keySlot(each)));
   return draw.pick(served.length > 0 && draw.chance(70) ? served : scene.keys);
 }
 
-/** Mostly one that the node serves. */
+/** Usually picks a slot that the node serves. */
 function slot(moment: Moment): number {
   const { draw, scene, standing, node } = moment;
   const own = rangesOf([myself(standing.tables[node] as Table).slots]);
@@ -108,7 +111,7 @@ function slot(moment: Moment): number {
     : draw.below(scene.slots);
 }
 
-/** All that the node serves in one piece, or any few. */
+/** Picks a whole range that the node serves, or a few arbitrary slots. */
 function bound({ draw, scene, standing, node }: Moment): Range {
   const own = rangesOf([myself(standing.tables[node] as Table).slots]);
   if (own.length > 0 && draw.chance(50)) return draw.pick(own);
@@ -116,7 +119,7 @@ function bound({ draw, scene, standing, node }: Moment): Range {
   return [from, draw.between(from, Math.min(from + scene.slots / 4, scene.slots) - 1)];
 }
 
-/** Mostly slots that nobody serves, if the node knows of any. */
+/** Usually picks unassigned slots, if the node knows of any. */
 function unbound(moment: Moment): Range {
   const { draw, scene, standing, node } = moment;
   const { lines } = standing.tables[node] as Table;

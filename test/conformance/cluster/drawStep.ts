@@ -1,4 +1,4 @@
-/** The next step of a script: a fault, the end of one, or a command. */
+/** Generates the next step of a script: a fault, a recovery or a command. */
 import type { Draw } from '../Draw.ts';
 import { strangersOf } from './acquaintance.ts';
 import { drawCommand } from './drawCommand.ts';
@@ -23,7 +23,7 @@ export function drawStep(draw: Draw, scene: Scene, standing: Standing): string {
   return `${node}: ${drawCommand({ draw, scene, standing, node })}`;
 }
 
-/** Which of several replicas is elected is chance. */
+/** Counts a node's replicas. With several, the election's winner is random. */
 function heirs({ tables }: Standing, node: number): number {
   const table = tables[node] as Table;
   const { id } = myself(table);

@@ -1,4 +1,4 @@
-/** A row of ports that are free together with those of the cluster bus, 10000 higher. */
+/** Finds consecutive free ports whose cluster bus ports, 10000 higher, are also free. */
 import { createServer } from 'node:net';
 
 const FIRST = 13_000;

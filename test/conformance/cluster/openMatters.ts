@@ -1,7 +1,7 @@
 /**
- * What nodes do not agree about: one that runs is not believed to be what it says of itself, one that does not
- * run is not FAIL. Most of it passes. Some stays: a node that only some have forgotten, a slot that only one has
- * unbound.
+ * Lists disagreements between nodes: a running node whose peers see it differently than it sees
+ * itself, or a stopped node that is not marked FAIL. Most are temporary. Some persist, such as a
+ * node that only some peers have forgotten or a slot that only one node has unassigned.
  */
 import { lineText, type Line, type Table } from './Table.ts';
 
@@ -22,14 +22,17 @@ export function myself({ lines }: Table): Line {
   return lines.find(({ flags }) => flags.includes('myself')) as Line;
 }
 
-/** Whether a replica sees its master as FAIL: it stands for election until it is elected. */
+/**
+ * Whether a replica sees its master as FAIL, in which case it keeps running elections until it
+ * wins.
+ */
 export function isStanding(table: Table): boolean {
   const { master } = myself(table);
   const found = table.lines.find(({ id }) => id === master);
   return found !== undefined && found.flags.includes('fail') && found.slots !== '';
 }
 
-/** Null = all is said between these two. */
+/** Returns null if the observer and the subject agree. */
 function matterOf(observer: Table, line: Line, subject: Table | undefined): string | null {
   const about = `${myself(observer).id}: ${lineText(line)}`;
   if (subject === undefined)
@@ -39,7 +42,7 @@ function matterOf(observer: Table, line: Line, subject: Table | undefined): stri
   return line.isLinked && !isDoubted && seen === said ? null : `${about} / ${said}`;
 }
 
-/** What a node says of another, or of itself, and what both should have in common. */
+/** The fields of a node's entry on which an observer and the node itself should agree. */
 function viewOf({ lines, info }: Table, { master, epoch, slots }: Line): string {
   const known = lines.map(({ id }) => id).toSorted();
   return [master, epoch, slots, info['cluster_current_epoch'], info['cluster_state'], known].join();

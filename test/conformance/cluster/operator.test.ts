@@ -19,7 +19,7 @@ const SCENE = {
     save: '',
   },
 };
-/** Until gossip has told everybody. */
+/** Long enough for gossip to reach every node. */
 const REST_MS = 4_000;
 
 beforeAll(() => {
@@ -32,9 +32,7 @@ async function idOf(side: Side, node: number): Promise<string> {
   return reply.split('\r\n')[1] ?? '';
 }
 
-/**
- * Without colours, waiting time and the order in which a node's table happens to list the others.
- */
+/** Removes colours, waiting time and the arbitrary order of a node's table from the output. */
 async function plain(text: string, side: Side): Promise<string> {
   let told = stripVTControlCharacters(text)
     .replaceAll(/^\.+$/gm, '')

@@ -1,9 +1,11 @@
-/** A reply as it is compared: what clocks and chance decide is left out. */
+/** Normalizes a reply for comparison, by removing what depends on time or chance. */
 import type { Argv } from '../Family.ts';
 import { plainReply } from '../replies.ts';
 import { lineText, readLines } from './Table.ts';
 
-/** @param areRanked epochs may have been used up by chance */
+/**
+ * @param areRanked whether epochs are compared by rank, because a random number of them were used
+ */
 export function replyText([, subcommand = '']: Argv, reply: string, areRanked: boolean): string {
   const plain = plainReply(reply);
   const name = subcommand.toLowerCase();
@@ -13,7 +15,7 @@ export function replyText([, subcommand = '']: Argv, reply: string, areRanked: b
       .toSorted()
       .join('\n');
   if (name === 'bumpepoch' && areRanked) return reply.replace(/\d+\r\n$/, '');
-  // Reports of a node that is down are heard, and expire, by chance.
+  // The arrival and expiry of failure reports depend on chance.
   if (name === 'count-failure-reports' && typeof plain === 'number') return 'a number';
   return reply;
 }

@@ -1,14 +1,17 @@
-/** One script from its first step to its last, or to the first difference. */
+/** Runs one script to its end or to the first difference. */
 import { Draw } from '../Draw.ts';
 import type { Difference } from './Difference.ts';
 import { drawStep } from './drawStep.ts';
 import { Pair } from './Pair.ts';
 import { sceneOf, type Scene } from './Scene.ts';
 
-/** Enough for three masters, two replicas and one who knows nobody. */
+/** Enough for three masters, two replicas and one node outside the cluster. */
 const NODES = 6;
 
-/** As `redis-cli --cluster create` makes it: a first cluster to break. Nobody waits within a group. */
+/**
+ * The steps that create the initial cluster, as `redis-cli --cluster create` does. Steps within a
+ * group run without waiting.
+ */
 function prelude({ slots }: Scene): readonly (readonly string[])[] {
   const [first, second] = [Math.round(slots / 3), Math.round((slots * 2) / 3)];
   return [
@@ -24,19 +27,19 @@ function prelude({ slots }: Scene): readonly (readonly string[])[] {
 }
 
 export interface Outcome {
-  /** The last one led to the difference, if there is one. */
+  /** The steps taken. If there is a difference, the last step caused it. */
   readonly steps: readonly string[];
   readonly difference: Difference | null;
 }
 
-/** The next step after those taken; null = there is none. */
+/** Returns the next step, or null at the end. */
 export type NextStep = (pair: Pair, taken: number) => string | null;
 
-/** Follows `given` as far as it goes, and draws the rest. */
+/** Follows `given` and then generates the remaining steps. */
 export function drawnSteps(seed: number, count: number, given: readonly string[] = []): NextStep {
   return ({ standing }, taken) => {
     if (taken >= count) return null;
-    // A draw of its own for each step: one that went otherwise does not shift the others.
+    // Each step has its own random stream, so a step that changes does not shift the others.
     return given[taken] ?? drawStep(new Draw(seed * 1_000 + taken), sceneOf(seed), standing);
   };
 }

@@ -1,10 +1,10 @@
-/** The fewest steps of a script that still lead to a difference. */
+/** Shrinks a script to the fewest steps that still produce a difference. */
 import { runScript, type Outcome } from './runScript.ts';
 
 /**
- * Leaves out ever smaller parts as long as the rest still differs.
+ * Removes ever smaller parts as long as the rest still differs.
  *
- * @param budgetMs after this it is content with what it has
+ * @param budgetMs the time after which the best script so far is returned
  */
 export async function shorten(seed: number, found: Outcome, budgetMs: number): Promise<Outcome> {
   const untilMs = performance.now() + budgetMs;

@@ -4,7 +4,7 @@ import { compareSeed } from './compareSeed.ts';
 
 const SEED = 1;
 const STEPS = 30;
-/** A difference is worth the time that it takes to find the steps that matter. */
+/** The time allowed for shrinking a script that differs. */
 const SHORTEN_MS = 240_000;
 
 beforeAll(() => {

@@ -1,14 +1,11 @@
-/** All that is compared of what the nodes of one cluster say: a fact a line, each with its node. */
+/** The compared part of a cluster's state, one item per line, each prefixed with its node. */
 import { lineText, type Table } from './Table.ts';
 
 const EPOCHS = ['cluster_current_epoch', 'cluster_my_epoch'];
-/** Messages are counted, and depend on time. */
+/** Message counts depend on time. */
 const NOT_COMPARED = /_messages_|_links_/;
 
-/**
- * @param areRanked epochs are given as their places among all that there are: which is greater counts, and not
- * how many were used up
- */
+/** @param areRanked whether to replace epochs by their ranks, so that only their order matters */
 export function tablesText(tables: readonly (Table | null)[], areRanked: boolean): string {
   const shown = areRanked ? ranksOf(tables) : (epoch: string): string => epoch;
   return tables

@@ -1,8 +1,8 @@
 /**
- * Users, their rules and what these refuse: ACL, AUTH, and commands of every kind as a user that is changed meanwhile.
+ * Generates ACL and AUTH commands, and commands of every kind as a user whose rules keep changing.
  *
- * The users that the connection may become keep the right to run ACL and RESET, so that a run can go on; the default
- * user is left as it is.
+ * Every user that the connection can become keeps permission for ACL and RESET, so that the run can
+ * continue. The default user is never changed.
  */
 import { commandNames } from '../../../src/engine/server/table/commandFacts.table.ts';
 import type { Draw } from '../Draw.ts';
@@ -10,7 +10,7 @@ import type { Argv, Family, Rule } from '../Family.ts';
 
 const USERS = ['alice', 'bob', 'carol'];
 const PASSWORDS = ['secret', '', 'p w', 'x\0y', '\xff'];
-/** SHA-256 of `secret`, one of nobody, and what is none. */
+/** The SHA-256 of `secret`, a hash of no user's password, and invalid hashes. */
 const HASHES = [
   '2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b',
   'c3ab8ff13720e8ad9047dd39466b3c8974e592c2fa383d4a3960714caef0c4f2',
@@ -65,7 +65,7 @@ function rule(draw: Draw): readonly string[] {
   return draw.chance(50) ? [whole] : whole.split(' ');
 }
 
-/** One wrong rule spoils all, so there are few. */
+/** One invalid rule fails the whole command, so each command has few rules. */
 function setuser(draw: Draw): Argv {
   const name = draw.chance(95) ? draw.pick(USERS) : draw.pick(['', 'a b', 'x\0y', 'dave']);
   return ['ACL', 'SETUSER', name, ...draw.many(0, 3, () => rule(draw)).flat()];
@@ -84,7 +84,7 @@ const CALLS: readonly ((draw: Draw) => string[])[] = [
   (draw) => ['SINTERSTORE', draw.key('set'), draw.key('set')],
   (draw) => ['SINTERCARD', draw.integer(0, 3), draw.key('set'), draw.key('set')],
   (draw) => ['ZUNIONSTORE', draw.key('zset'), draw.integer(0, 3), draw.key('zset'), 'x'],
-  // No elements: what weighs the same comes in the order of a hash table.
+  // Requests no elements, because elements with equal weights come in hash table order.
   (draw) => [
     'SORT',
     draw.key('list'),
@@ -113,7 +113,10 @@ const CALLS: readonly ((draw: Draw) => string[])[] = [
   () => ['PING'],
   () => ['DBSIZE'],
 ];
-/** They are not simulated, would wait, or change how replies are to be read. */
+/**
+ * Commands that are only dry-run, because they are not simulated, would block, or change the reply
+ * format.
+ */
 const ONLY_TRIED: readonly ((draw: Draw) => string[])[] = [
   (draw) => ['SUBSCRIBE', draw.pick(PATTERNS), draw.pick(PATTERNS)],
   (draw) => ['PSUBSCRIBE', draw.pick(PATTERNS)],
@@ -133,7 +136,7 @@ function call(draw: Draw): string[] {
   return draw.pick([...CALLS, ...ONLY_TRIED])(draw);
 }
 
-/** Some commands as another user, back to the default one in the end. */
+/** Runs some commands as another user, and then returns to the default user. */
 function asUser(draw: Draw): readonly Argv[] {
   const user = draw.pick(USERS);
   const login = draw.chance(50) ? ['AUTH', user, 'secret'] : ['HELLO', '3', 'AUTH', user, 'secret'];
@@ -192,7 +195,10 @@ export const acl: Family = {
     if (kind < 70) return [dryrun(draw)];
     return kind < 82 ? asUser(draw) : [about(draw)];
   },
-  /** Clients and passwords are each server's own; commands come in the order of a hash table. */
+  /**
+   * Client details and generated passwords differ per server, and commands are listed in hash table
+   * order.
+   */
   rule: (argv): Rule | undefined => {
     const [name = '', sub = ''] = argv.map((word) => word.toLowerCase());
     if (name === 'hello') return 'near';

@@ -1,6 +1,6 @@
 /**
- * Every command of the table with any words: as many as it takes, one too few or too many, keys of all kinds,
- * its own option words, numbers at the edges.
+ * Generates every command in the table with arbitrary arguments: the right number or one too few or
+ * too many, keys of all kinds, the command's own options, and edge-case numbers.
  */
 import { SERVER_EXTENSIONS } from '../../../src/engine/assemble.ts';
 import { commandFacts } from '../../../src/engine/server/table/commandFacts.table.ts';
@@ -9,8 +9,8 @@ import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Rule } from '../Family.ts';
 
 /**
- * Left out, for it has a family of its own, ends or moves the connection or the server, waits, calls other servers,
- * or is about the machine.
+ * Commands that are excluded because they have their own family, close or redirect the connection
+ * or the server, block, contact other servers, or describe the machine.
  */
 const ELSEWHERE =
   /^(acl|function|script|shutdown|quit|reset|hello|auth|monitor|sync|psync|replconf|replicaof|slaveof|failover|migrate|restore-asking|select|swapdb|multi|exec|discard|watch|unwatch|wait|debug|save|bgsave|bgrewriteaof|lolwut|info|role|time|lastsave|config|client|command|slowlog|memory|latency|cluster|asking|readonly|readwrite|object\|help|pfdebug|pfselftest|flushall|flushdb|s?p?(un)?subscribe|p?ssubscribe|xread|b(l|r|z).*)(\||$)/;
@@ -29,7 +29,7 @@ const NAMES: readonly string[] = SERVER_EXTENSIONS.flatMap(({ commands = [] }) =
       !ELSEWHERE.test(name) && !/^(spop|set|sort(_ro)?|[hsz]rand(field|member))$/.test(name),
   );
 
-/** Commands that set when a key ends: it must not end while the run is under way. */
+/** Commands that set an expiry. No key may expire during the run. */
 const ENDS = /expire|setex|getex|restore/;
 const FAR_OR_PAST = ['-1', '0', '-5', '100000', '9000000', '9223372036854775807', 'abc', ''];
 

@@ -6,7 +6,10 @@ function key(draw: Draw): string {
   return draw.key(draw.chance(80) ? 'bits' : 'string');
 }
 
-/** 2^32 - 1 is one, but a string of 512 MB slows a whole run (test/engine/commands/bits). */
+/**
+ * Invalid offsets. 2^32 - 1 is valid, but its 512 MB string would slow the whole run (see
+ * test/engine/commands/bits).
+ */
 const NO_OFFSETS = ['4294967296', '-1', '', 'x', '1.5', ' 1', '01', '9223372036854775808', '#1'];
 
 /** Mostly near the start, sometimes kilobytes away. */

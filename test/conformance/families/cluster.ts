@@ -1,6 +1,6 @@
 /**
- * CLUSTER's questions, and its orders where they are refused: nobody else is known, half of the slots are
- * ours. A standalone node refuses them all.
+ * Generates CLUSTER queries, and CLUSTER commands that must fail because the node has no peers and
+ * owns half of the slots. A standalone node rejects them all.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Rule } from '../Family.ts';
@@ -31,7 +31,7 @@ function question(draw: Draw): Argv {
   ])();
 }
 
-/** Orders that cannot be obeyed. */
+/** Commands that must fail. */
 function order(draw: Draw): Argv {
   return draw.pick<() => Argv>([
     () => ['ADDSLOTS', draw.pick(['0', '8191', 'x', '-1', '16384', '']), '1'],
@@ -58,7 +58,7 @@ function order(draw: Draw): Argv {
   ])();
 }
 
-/** Node IDs and times are each server's own. */
+/** Node IDs and times differ per server. */
 const RULES: Readonly<Record<string, Rule>> = {
   myid: 'shape',
   info: 'any',

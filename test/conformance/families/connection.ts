@@ -66,7 +66,7 @@ function client(draw: Draw): Argv {
   return ['CLIENT', draw.cased(sub), ...words, ...extra];
 }
 
-/** Numbers of clients and connections, and their addresses, are each server's own. */
+/** Client IDs, connection numbers and addresses differ per server. */
 function rule(argv: Argv): Rule | undefined {
   const [name = '', sub = ''] = argv.map((word) => word.toLowerCase());
   if (name === 'hello') return 'near';

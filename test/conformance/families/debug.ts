@@ -5,7 +5,7 @@ import type { Argv, Family } from '../Family.ts';
 /** Without `attrib` and `push`, which are more than one reply (test/engine/commands/debug). */
 const TYPES = 'string integer double bignum null array set map verbatim true false foo'.split(' ');
 
-/** Never many: it is a number of keys, and of bytes. */
+/** A small number, because it is used as a count of keys or bytes. */
 function few(draw: Draw): string {
   return draw.chance(90) ? String(draw.below(60)) : draw.pick(['x', '-1', '', '1.5']);
 }
@@ -58,7 +58,7 @@ export const debug: Family = {
   next: (draw) => [one(draw)],
   rule: (argv) => {
     const name = argv[1]?.toLowerCase() ?? '';
-    // Addresses and clocks; room to grow; chains of a hash table.
+    // These replies contain addresses, clocks, spare capacity or hash table chains.
     return /^(object|sdslen|htstats.*)$/.test(name) ? 'shape' : undefined;
   },
 };

@@ -10,7 +10,7 @@ function usage(draw: Draw, key: string): Argv {
   return ['MEMORY', draw.cased('USAGE'), key, ...samples, ...odd];
 }
 
-/** A string that was just set has no past. */
+/** The size of a newly set string does not depend on its history. */
 function ofFreshString(draw: Draw): Argv[] {
   const key = FRESH + 'k'.repeat(draw.pick([0, 1, 8, 9, 24, 25, 26, 300]));
   const value = draw.pick([draw.text(), draw.integer(0, 20_000), 'v'.repeat(draw.below(2000))]);
@@ -23,7 +23,7 @@ const PACKED = /^(listpack|intset|quicklist|stream)$/;
 function memoryRule([, sub = '', key = '']: Argv, look: Looking): Rule | undefined {
   if (/^usage/i.test(sub))
     return key.startsWith(FRESH) || PACKED.test(look.encoding(key) ?? '') ? 'exact' : 'shape';
-  // Figures of the machine, and a verdict on them.
+  // These replies contain machine-specific numbers and an assessment of them.
   return /^(stats|malloc-stats|doctor)/i.test(sub) ? 'shape' : undefined;
 }
 
@@ -53,7 +53,8 @@ export const latency: Family = {
     ]);
     const least = sub === 'HISTOGRAM' ? 1 : 0;
     const words = draw.many(least, 2, () => draw.pick(['fork', 'no|such', '', 'a\0b', 'x\r\n']));
-    // Whatever threshold another family has left: on a busy machine anything may have been slow.
+    // Reset the threshold that another family may have set, because anything can be slow on a busy
+    // machine.
     const quiet = ['CONFIG', 'SET', 'latency-monitor-threshold', draw.pick(['0', '100000'])];
     return [quiet, ['LATENCY', 'RESET'], ['LATENCY', draw.cased(sub), ...words]];
   },

@@ -1,6 +1,6 @@
 /**
- * DUMP and RESTORE: payloads of every type compared byte by byte, payloads of our own making in all encodings
- * that 7.0 reads, broken ones.
+ * Generates DUMP and RESTORE: payloads of every type compared byte by byte, hand-built payloads in
+ * all encodings that 7.0 reads, and corrupt payloads.
  */
 import { crc64 } from '../../../src/base/crc64.ts';
 import { encodeListpack, littleEndian } from '../../../src/engine/keyspace/listpack.ts';
@@ -21,7 +21,7 @@ function textOf(draw: Draw): string {
   return draw.many(1, 400, () => draw.pick(['x', 'y', 'xyz', '\xff\xfe'])).join('');
 }
 
-/** Texts that differ, as members and fields must; short enough for every old encoding. */
+/** Distinct strings for members and fields, short enough for every old encoding. */
 function names(draw: Draw, max: number): string[] {
   return [...new Set(draw.many(1, max, () => textOf(draw).slice(0, 240)))];
 }
@@ -150,7 +150,7 @@ function whole(draw: Draw): string {
   ])();
 }
 
-/** Payloads that are refused, whatever a server trusts. */
+/** Payloads that are rejected at every sanitization level. */
 function broken(draw: Draw): string {
   const good = whole(draw);
   const flipped = draw.below(good.length);
@@ -225,7 +225,7 @@ export const dump: Family = {
   rule: (argv, look) => {
     const name = argv[0]?.toLowerCase();
     if (name === 'pttl') return 'near';
-    // The order of a hash table.
+    // The payload is in hash table order.
     if (name === 'dump' && look.encoding(argv[1] ?? '') === 'hashtable') return 'shape';
     return undefined;
   },

@@ -1,9 +1,11 @@
 /**
- * GEO: places all over the map, at its edges and on top of each other; searches of every size and form.
+ * Generates GEO commands: positions all over the map, at its edges and coinciding, and searches of
+ * every size and shape.
  *
- * Stored distances differ in the last bit once in some hundred times: C's library does not always round to
- * the nearest double, and how it errs depends on the processor. So they go to a key of their own, of which
- * the order of members is compared and scores nearly, and which is deleted at once.
+ * About one stored distance in a few hundred differs in the last bit, because the C library does
+ * not always round to the nearest double and its error depends on the processor. Distances are
+ * therefore stored in a separate key, which is compared by member order and approximate score, and
+ * then deleted.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';

@@ -6,7 +6,7 @@ function field(draw: Draw): string {
   return draw.chance(70) ? `f${draw.below(12)}` : draw.member();
 }
 
-/** Small integers and floats often, so that counting up meets them. */
+/** Often generates small integers and floats, so that the increment commands find numbers. */
 function value(draw: Draw): string {
   const kind = draw.below(100);
   if (kind < 35) return draw.integer(-300, 300);
@@ -26,7 +26,7 @@ function count(draw: Draw): string {
   return draw.chance(30) ? '5000' : draw.integer(-12, 20);
 }
 
-/** No count that would ask for thousands of millions of picks. */
+/** Avoids counts that would request billions of elements. */
 function pickCount(draw: Draw): string {
   const word = count(draw);
   return /^-\d{6,18}$/.test(word) ? '-7' : word;
@@ -38,7 +38,7 @@ function scanOptions(draw: Draw): string[] {
   return draw.chance(95) ? options : [...options, draw.pick(['COUNT', 'TYPE', 'MATCH', 'hash'])];
 }
 
-/** Mostly the start: a cursor beyond it means little for a hash table of another order. */
+/** Usually 0, because other cursors mean little when the hash tables are ordered differently. */
 function cursor(draw: Draw): string {
   return draw.chance(85) ? '0' : draw.pick(['', ' 0', '+0', '-0', 'x', '18446744073709551616']);
 }
@@ -97,7 +97,7 @@ function ragged(draw: Draw, argv: Argv): Argv {
   return draw.chance(50) ? argv.slice(0, -1) : [...argv, field(draw)];
 }
 
-/** Hash tables have an order of their own. */
+/** Hash table order differs between the servers. */
 function rule(argv: Argv, look: Looking): Rule | undefined {
   const [word = '', key = '', third = ''] = argv;
   const name = word.toUpperCase();
@@ -107,7 +107,7 @@ function rule(argv: Argv, look: Looking): Rule | undefined {
   const isTable = look.encoding(key) === 'hashtable';
   if (name === 'HRANDFIELD' && third !== '5000' && third !== '9223372036854775807') return 'shape';
   if (!isTable) return undefined;
-  // A walk in several steps meets other fields first.
+  // A scan in several steps returns different fields first.
   if (name === 'HSCAN') return argv.at(-1) === '5000' ? 'unorderedPairs' : 'any';
   const isPairs = name === 'HGETALL' || (name === 'HRANDFIELD' && argv.length > 3);
   return isPairs ? 'unorderedPairs' : 'unordered';

@@ -6,7 +6,9 @@ function key(draw: Draw): string {
   return draw.key('hll');
 }
 
-/** Few elements that come again, or many new ones at once, so that sparse ones outgrow their limit. */
+/**
+ * Either a few repeated elements or many new ones, so that sparse encodings outgrow their limit.
+ */
 function elements(draw: Draw): string[] {
   if (draw.chance(60)) return draw.many(0, 4, () => draw.member());
   const start = draw.below(1_000_000);
@@ -15,7 +17,7 @@ function elements(draw: Draw): string[] {
 
 const HEADER = 'HYLL\x01\0\0\0\0\0\0\0\0\0\0\x80';
 
-/** Strings that are no HyperLogLogs, or look like one. */
+/** Strings that are not valid HyperLogLogs, some with a valid header. */
 const STRANGE = [
   '',
   'HYLL',
@@ -54,7 +56,8 @@ function one(draw: Draw): Argv {
       ...extra(draw),
     ],
     () => (draw.chance(35) ? ['SET', name, draw.pick(STRANGE)] : ['DEL', name]),
-    // The header alone: an opcode cut in half reads, and writes, what lies behind the string in memory.
+    // Only the header is modified. A truncated opcode would make Redis read and write past the end
+    // of the string.
     () => ['SETRANGE', name, String(draw.between(0, 15)), draw.pick(['\0', '\x01', 'H', '\x80'])],
     () => [
       'CONFIG',

@@ -1,5 +1,6 @@
 /**
- * Keys whatever they hold: moving, copying, renaming, ending, listing, in several databases; DEBUG about keys.
+ * Generates type-independent key commands in several databases: move, copy, rename, expire, list,
+ * and DEBUG commands on keys.
  */
 import type { Draw, KeyKind } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
@@ -86,7 +87,7 @@ function moving(draw: Draw): Argv {
   ])();
 }
 
-/** Keys that are not there, so that nobody is called. */
+/** Uses only missing keys, so that MIGRATE makes no connection. */
 function migrate(draw: Draw): Argv {
   const options = draw.options(30, ['COPY'], ['REPLACE'], ['AUTH', 'x'], ['AUTH2', 'x', 'y']);
   const odd = draw.chance(10) ? [draw.pick(['AUTH', 'AUTH2', 'foo', ''])] : [];
@@ -145,11 +146,11 @@ export const keys: Family = {
   rule: (argv, look) => {
     const [name = '', sub = ''] = argv.map((word) => word.toLowerCase());
     if (name === 'object' && sub === 'idletime') return 'near';
-    // Room to grow that strings have.
+    // The reply includes the string's spare capacity.
     if (name === 'debug' && sub === 'sdslen') return 'shape';
-    // The order of a hash table.
+    // The payload is in hash table order.
     if (name === 'dump' && look.encoding(argv[1] ?? '') === 'hashtable') return 'shape';
-    // A whole walk of few keys in one call, unless COUNT or the cursor are odd.
+    // One call scans all of the few keys, unless COUNT or the cursor is unusual.
     if (name === 'scan') return argv[1] === '0' && argv[3] === '1000' ? 'unordered' : 'any';
     return RULES[name];
   },

@@ -1,6 +1,6 @@
 /**
- * Keys whatever they hold: names and databases that change, copies, ends, what is told about them. Values of
- * every type go through it, and are changed afterwards, so that a copy that is not one shows.
+ * Generates type-independent key commands: renames, moves, copies, expiry and introspection. Values
+ * of every type are modified afterwards, which exposes a copy that shares state with its source.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Rule } from '../Family.ts';
@@ -62,7 +62,7 @@ function move(draw: Draw): Argv {
   ])();
 }
 
-/** Far away or over: nothing may end by itself while the run goes on. */
+/** Times are far in the future or in the past, because no key may expire during the run. */
 const SECONDS = ['1000', '1500', '2000', '-1', '0', '9223372036854775807', 'x', ''];
 const MOMENTS = ['99999999999', '5', '-5', '0', '9223372036854775807'];
 
@@ -83,7 +83,7 @@ function one(draw: Draw): Argv {
   return kind < 88 ? move(draw) : end(draw);
 }
 
-/** Commands of another database come with the way there and back. */
+/** Commands for another database are wrapped in SELECTs there and back. */
 function next(draw: Draw): readonly Argv[] {
   if (draw.chance(3)) return [['SWAPDB', database(draw), database(draw)]];
   if (draw.chance(1)) return [['FLUSHDB'], ['DBSIZE']];

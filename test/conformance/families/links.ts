@@ -1,7 +1,7 @@
 /**
- * What a connection may say about replication without becoming a replica: REPLCONF's options, requests that
- * are refused. ACK and GETACK are never answered, and PSYNC is refused for the answers still to be written to
- * whoever sends many commands at once, so these are left out.
+ * Generates replication commands that do not turn the connection into a replica: REPLCONF options
+ * and rejected requests. ACK and GETACK are excluded because they get no reply, and PSYNC because
+ * it is rejected while a pipeline's replies are pending.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Rule } from '../Family.ts';

@@ -1,6 +1,6 @@
 /**
- * Lists: every command and option, short lists and some of several nodes. Commands that wait are asked where
- * they answer at once: with something to take, or within a transaction.
+ * Generates every list command and option, on short lists and lists of several nodes. Blocking
+ * commands are used only where they reply at once: on a non-empty list or inside a transaction.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
@@ -9,7 +9,7 @@ type Maker = (draw: Draw) => Argv;
 
 const key = (draw: Draw): string => draw.key('list');
 
-/** Elements that fill nodes come seldom. */
+/** Rarely generates an element large enough to fill a node. */
 function element(draw: Draw): string {
   if (draw.chance(97)) return draw.member();
   return draw.pick(['x', 'ab', '0123456789']).repeat(draw.between(100, 1800));
@@ -132,7 +132,9 @@ function ragged(draw: Draw, argv: Argv): Argv {
   return draw.chance(50) ? [...argv, draw.text()] : argv.slice(0, -1);
 }
 
-/** What a blocking command needs so as not to wait is pushed before it, or it stands in a transaction. */
+/**
+ * A blocking command is preceded by a push or placed in a transaction, so that it does not block.
+ */
 function next(draw: Draw): readonly Argv[] {
   if (draw.below(250) === 0)
     return [

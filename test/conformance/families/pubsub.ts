@@ -1,6 +1,6 @@
 /**
- * Pub/sub as one connection sees it: what it subscribes to nobody publishes to, so that every command has
- * one answer. Several clients: test/fidelity/transcripts.
+ * Generates pub/sub commands for one connection. Nothing is published to its subscriptions, so
+ * every command has one reply. test/fidelity/transcripts covers several clients.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
@@ -11,7 +11,7 @@ function channel(draw: Draw): string {
   return `in:${draw.pick(CHANNELS)}`;
 }
 
-/** Nobody listens there. */
+/** A channel without subscribers. */
 function empty(draw: Draw): string {
   return draw.pick(CHANNELS);
 }
@@ -31,7 +31,7 @@ function ask(draw: Draw): Argv {
   return ['PUBSUB', draw.chance(4) ? draw.text() : draw.cased(sub), ...words, ...extra];
 }
 
-/** What may be sent among messages, and what may not in RESP2. */
+/** Commands to send while subscribed, including some that RESP2 forbids there. */
 function among(draw: Draw): Argv {
   return draw.pick<() => Argv>([
     () => ['PING', ...draw.many(0, 2, () => draw.text())],
@@ -60,7 +60,7 @@ function inTransaction(draw: Draw): Argv[] {
   return [['MULTI'], ...listen(draw), ['EXEC']];
 }
 
-/** Of nothing: the answer says null, or the name. */
+/** Unsubscribes without a subscription. The reply has null or the given name. */
 function leave(draw: Draw): Argv {
   const word = draw.pick(['UNSUBSCRIBE', 'PUNSUBSCRIBE', 'SUNSUBSCRIBE']);
   return [draw.cased(word), ...draw.many(0, 1, () => channel(draw))];

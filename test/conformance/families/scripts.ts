@@ -97,7 +97,10 @@ const LIBRARY_MISTAKES = [
   "#!lua name=l\nfor i = 1, 2 do redis.register_function('f', function() end) end",
 ];
 
-/** Each library has one function, which counts its calls: the order of several is chance. */
+/**
+ * Each library has one function, which counts its calls. Several functions would be listed in
+ * random order.
+ */
 function withFunctions(draw: Draw): Argv[] {
   const [library, name] = [`lib${draw.below(3)}`, `f${draw.below(4)}`];
   const { body, args } = sending(draw);

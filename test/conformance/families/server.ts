@@ -1,6 +1,6 @@
 /**
- * The server about itself: CONFIG, COMMAND, SLOWLOG, INFO, TIME and the like. Directives are set that change
- * no other command's answer and close no connection.
+ * Generates introspection commands such as CONFIG, COMMAND, SLOWLOG, INFO and TIME. It sets only
+ * directives that change no other reply and close no connection.
  */
 import { SERVER_EXTENSIONS } from '../../../src/engine/assemble.ts';
 import type { Draw } from '../Draw.ts';
@@ -83,7 +83,7 @@ const INITIAL = new Map(
   ]),
 );
 
-/** Sets some directives from where both servers have them alike, and reads them back. */
+/** Sets some directives, starting from equal values on both servers, and reads them back. */
 function set(draw: Draw): Argv[] {
   const names = draw.many(1, 3, () => draw.pick(DIRECTIVES));
   const asked = names.map((name) => draw.cased(draw.chance(93) ? name : draw.pick(REFUSED)));
@@ -150,7 +150,10 @@ function about(draw: Draw): Argv {
   ])();
 }
 
-/** Clocks, machines, and the order of the whole table, which commandTable.test.ts compares. */
+/**
+ * These replies depend on the clock, the machine or the order of the command table, which
+ * commandTable.test.ts compares.
+ */
 function rule(argv: Argv): Rule | undefined {
   const [name = '', sub = ''] = argv.map((word) => word.toLowerCase());
   if (name === 'info') return 'shape';

@@ -22,7 +22,7 @@ function member(draw: Draw): string {
   return kind < 75 ? draw.pick(EDGES) : draw.member();
 }
 
-/** A few keys take integers alone, so that intsets live for a while. */
+/** A few keys get only integers, so that intsets survive for a while. */
 function members(draw: Draw, key: string, max: number): string[] {
   const isWhole = /[01]$/.test(key) && draw.chance(99);
   return draw.many(1, max, () => (isWhole ? String(draw.between(-20, 50)) : member(draw)));
@@ -35,11 +35,13 @@ function manyIntegers(draw: Draw): string[] {
 
 function count(draw: Draw): string {
   const word = draw.chance(30) ? '5000' : draw.integer(-12, 20);
-  // No count that would ask for thousands of millions of picks.
+  // Avoids counts that would request billions of elements.
   return /^-\d{6,18}$/.test(word) ? '-7' : word;
 }
 
-/** Never so many that few members stay: those make a new set, whose encoding depends on chance. */
+/**
+ * Never leaves only a few members, because those form a new set whose encoding depends on chance.
+ */
 function popCount(draw: Draw): string {
   return draw.pick(['0', '1', '2', '3', '4', '5000', '-1', 'x', '9223372036854775807']);
 }
@@ -111,7 +113,7 @@ function ragged(draw: Draw, argv: Argv): Argv {
   return draw.chance(50) ? argv.slice(0, -1) : [...argv, member(draw)];
 }
 
-/** Hash tables have an order of their own. */
+/** Hash table order differs between the servers. */
 function rule(argv: Argv, look: Looking): Rule | undefined {
   const [word = '', key = '', third = ''] = argv;
   const name = word.toUpperCase();
@@ -121,7 +123,7 @@ function rule(argv: Argv, look: Looking): Rule | undefined {
   if (!/^S(MEMBERS|RANDMEMBER|SCAN|INTER|UNION|DIFF)$/.test(name)) return undefined;
   const named = /^S(INTER|UNION|DIFF)$/.test(name) ? argv.slice(1) : [key];
   const isTable = named.some((each) => look.encoding(each) === 'hashtable');
-  // What SUNION and SDIFF gather may become a hash table although no set is one.
+  // The result of SUNION or SDIFF can be a hash table even if no input is one.
   if (!isTable && !/^S(UNION|DIFF)$/.test(name)) return undefined;
   if (name === 'SSCAN') return argv.at(-1) === '5000' ? 'unordered' : 'any';
   return 'unordered';

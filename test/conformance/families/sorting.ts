@@ -1,8 +1,9 @@
 /**
- * SORT and SORT_RO: lists, sets and sorted sets of numbers and of texts, weights in strings and hashes.
+ * Generates SORT and SORT_RO on lists, sets and sorted sets of numbers and strings, with weights in
+ * strings and hashes.
  *
- * Each comes after a command that reads a small number, because in Redis a number out of range that any
- * earlier command read spoils a SORT of texts that are numbers (errno is not reset).
+ * Each follows a command that parses a small number. Redis does not reset errno, so an out-of-range
+ * number in any earlier command would make a SORT of numeric strings fail.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Looking, Rule } from '../Family.ts';
@@ -111,8 +112,8 @@ function sort(draw: Draw): Argv {
 }
 
 /**
- * What hash tables decide is not stored: later commands would show it. Only this family's own lists are lists
- * for certain. Options end at a zero byte.
+ * Results that depend on hash table order are not stored, because later commands would expose the
+ * order. Only this family's own lists are certain to be lists. Options end at a zero byte.
  */
 function isOpen(key: string, words: readonly string[]): boolean {
   return !/^sort:.l/.test(key) && words.some((word) => /^by(\0|$)/i.test(word));
@@ -126,7 +127,7 @@ function next(draw: Draw): readonly Argv[] {
   return [RESET, sort(draw)];
 }
 
-/** Members of a hash table come as they like where the order leaves it open. */
+/** Tied members of a hash table come in arbitrary order. */
 function rule(argv: Argv, look: Looking): Rule | undefined {
   if (!/^sort(_ro)?$/i.test(argv[0] ?? '')) return undefined;
   const encoding = look.encoding(argv[1] ?? '');

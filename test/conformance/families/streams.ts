@@ -1,17 +1,17 @@
 /**
- * Streams: every command and option, in streams of one node and of many.
+ * Generates every stream command and option, on streams of one node and of many.
  *
- * The two servers' clocks differ by moments. So `*` is asked for only where the stream's last ID is far ahead of both,
- * and an entry is idle for no time or for hours.
+ * The two servers' clocks differ slightly. `*` is therefore used only when the stream's last ID is
+ * far ahead of both clocks, and an entry is idle either for no time or for hours.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Rule } from '../Family.ts';
 
 const HOUR_MS = 3_600_000;
 const MAX = '18446744073709551615';
-/** Has groups but never a consumer, whose times would stand in its DUMP. */
+/** This stream has groups but no consumers, whose timestamps would appear in its DUMP. */
 const TIMELESS = 'stream:3';
-/** Milliseconds that no clock shows yet. */
+/** A millisecond timestamp in the far future. */
 const FUTURE = '99999999999999';
 
 const ODD_IDS = [
@@ -32,7 +32,10 @@ const EDGE_IDS = [
 const sharedKey = (draw: Draw): string =>
   draw.chance(96) ? `stream:${draw.below(3)}` : draw.pick(['missing:stream', 'string:0', 'list:0']);
 const key = (draw: Draw): string => (draw.chance(20) ? TIMELESS : sharedKey(draw));
-/** Where a stream may be made: other families must not meet one with consumers. */
+/**
+ * The keys at which streams may be created. Other families must not encounter a stream with
+ * consumers.
+ */
 const ownKey = (draw: Draw): string => `stream:${draw.below(4)}`;
 const group = (draw: Draw): string =>
   draw.chance(95) ? `g${draw.below(2)}` : draw.pick(['', 'g\0\xff', 'g\r\n', '12']);
@@ -81,7 +84,7 @@ function add(draw: Draw): Argv {
   ];
 }
 
-/** A stream from its start, with the IDs that others draw, and groups. */
+/** Builds a stream from scratch, with groups and with the IDs that other commands use. */
 function fill(draw: Draw): Argv[] {
   const name = ownKey(draw);
   const most = draw.chance(4) ? 40 : 5;
@@ -94,7 +97,7 @@ function fill(draw: Draw): Argv[] {
   ];
 }
 
-/** IDs that part at every byte, and `*` where the clock has no say. */
+/** Generates IDs that differ at every byte, and `*` where the clock does not affect it. */
 function spread(draw: Draw): Argv[] {
   const name = ownKey(draw);
   let ms = BigInt(FUTURE);
@@ -273,7 +276,7 @@ const MAKERS: readonly Maker[] = (
   ] satisfies [number, Maker][]
 ).flatMap(([weight, make]) => Array.from({ length: weight }, () => make));
 
-/** A command from within a script, in either protocol; there nobody may ask to wait. */
+/** A command called from a script, in either protocol. BLOCK is not allowed there. */
 function scripted(draw: Draw): Argv {
   const waiting: Maker = () => read(draw, ['BLOCK', '0']);
   const argv = draw.pick([add, read, read, claim, autoclaim, waiting])(draw);
@@ -283,7 +286,7 @@ function scripted(draw: Draw): Argv {
 
 function next(draw: Draw): readonly Argv[] {
   if (draw.chance(3)) return draw.chance(88) ? fill(draw) : spread(draw);
-  // Within a transaction nobody waits.
+  // Commands do not block inside a transaction.
   if (draw.chance(2)) return [['MULTI'], read(draw, ['BLOCK', draw.integer(-1, 9)]), ['EXEC']];
   if (draw.chance(1)) return [['COMMAND', 'GETKEYS', ...read(draw), ...draw.options(30, ['x'])]];
   if (draw.chance(3)) return [scripted(draw)];

@@ -17,8 +17,8 @@ function value(draw: Draw): string {
 }
 
 /**
- * Far enough that nothing ends while the run lasts, or refused. Nor is a key set to have ended already: both
- * servers would delete it, but not at the same moment.
+ * Durations that are either invalid or longer than the run. No key gets a past expiry either,
+ * because the servers would delete it at different times.
  */
 const SPANS = [
   '9000000',

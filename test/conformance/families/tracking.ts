@@ -1,6 +1,7 @@
 /**
- * The subcommands of CLIENT about tracking. Nothing is read or changed while it is on, so that every command has one
- * answer; messages, and several clients: test/conformance/tracking.test.ts.
+ * Generates the tracking subcommands of CLIENT. No key is read or changed while tracking is on, so
+ * every command has one reply. test/conformance/tracking.test.ts covers messages and several
+ * clients.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';

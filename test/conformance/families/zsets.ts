@@ -1,8 +1,9 @@
 /**
- * Sorted sets: every command with its options, small and large sets, scores at the edges.
+ * Generates every sorted set command with its options, on small and large sets, with edge-case
+ * scores.
  *
- * Ranges by bytes are defined only where all scores are the same, or where Redis walks a small set from its
- * end; so they are asked of keys of their own (`lex:`, `small:`).
+ * Lexicographic ranges are defined only if all scores are equal, or if Redis scans a small set from
+ * one end, so they use separate keys (`lex:`, `small:`).
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Rule } from '../Family.ts';
@@ -61,7 +62,7 @@ function add(draw: Draw): Argv {
   return draw.chance(97) ? words : words.slice(0, -1);
 }
 
-/** Sets for ranges by bytes: one score for all, or few members. */
+/** Fills the sets for lexicographic ranges, with equal scores or few members. */
 function addForLex(draw: Draw): Argv {
   if (draw.chance(50))
     return [
@@ -242,7 +243,7 @@ function next(draw: Draw): readonly Argv[] {
     at -= weight;
     if (at < 0) {
       const words = make(draw);
-      // Now and then a word too many or too few.
+      // Occasionally add or drop an argument.
       if (draw.chance(99)) return [words];
       return [draw.chance(50) ? [...words, draw.text()] : words.slice(0, -1)];
     }

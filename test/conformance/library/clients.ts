@@ -1,4 +1,4 @@
-/** Real clients and worlds that end with their test. */
+/** Helpers for real clients and worlds that are closed when their test ends. */
 import { Cluster, Redis, type RedisOptions } from 'ioredis';
 import { onTestFinished } from 'vitest';
 import type { Address, SentinelWorld, World } from '../../../src/bridge/library/slotscope.d.ts';

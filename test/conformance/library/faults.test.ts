@@ -1,4 +1,4 @@
-/** Each fault of the library, as a real client meets it. */
+/** Tests each of the library's faults as a real client experiences it. */
 import { expect, test } from 'vitest';
 import { startCluster, startServer } from '../../../src/bridge/library/index.ts';
 import { lineOf, spawnBridge } from '../bridge/RunningBridge.ts';

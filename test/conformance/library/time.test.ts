@@ -1,4 +1,4 @@
-/** Time that leaps, as real clients see it. */
+/** Tests fast-forwarded time as real clients see it. */
 import { createCluster, createSentinel } from 'redis';
 import { expect, onTestFinished, test } from 'vitest';
 import { startCluster, startSentinel, startServer } from '../../../src/bridge/library/index.ts';

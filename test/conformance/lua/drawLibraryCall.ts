@@ -23,7 +23,7 @@ function conversion(draw: Draw): string {
   return literal(`<%${flags}${width}${draw.pick('diuxXoeEfgGsqc'.split(''))}>`);
 }
 
-/** What each letter of a signature draws. */
+/** The argument generator for each letter of a signature. */
 const ARGUMENTS: Readonly<Record<string, (draw: Draw) => string>> = {
   n: drawNumber,
   i: (draw) => String(draw.between(-6, 14)),

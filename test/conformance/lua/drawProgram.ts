@@ -1,4 +1,7 @@
-/** Small programs that end: the statements and operators of the language, metatables, errors and coroutines. */
+/**
+ * Generates small terminating Lua programs that cover statements, operators, metatables, errors and
+ * coroutines.
+ */
 import type { Draw } from '../Draw.ts';
 import { drawNumber, drawTable, drawText, drawValue } from './drawValues.ts';
 

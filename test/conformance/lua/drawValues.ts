@@ -1,4 +1,7 @@
-/** Lua's values as source text. No table or function is ever a key, or printed: their addresses are chance. */
+/**
+ * Generates Lua values as source text. Tables and functions are never used as keys or printed,
+ * because their addresses are random.
+ */
 import type { Draw } from '../Draw.ts';
 
 const NUMBERS =

@@ -1,6 +1,7 @@
 /**
- * What a queue's one worker does, whichever library calls it. It finishes `first`; fails `flaky` once; has `held` in its
- * hands when the master dies, with `waiting` behind it; then `delayed` and `last` are added.
+ * The script of a queue's single worker, for any library. It finishes `first`, fails `flaky` once,
+ * and is processing `held` when the master is killed, with `waiting` queued behind it. Then
+ * `delayed` and `last` are added.
  */
 import { expect, vi } from 'vitest';
 import { PATIENCE, type Site } from './Program.ts';
@@ -12,9 +13,9 @@ export interface JobQueue {
   countDone(): Promise<number>;
 }
 
-/** No worker is taken for dead while a test runs. */
+/** Long enough that no worker is considered stalled during a test. */
 export const STALL_MS = 600_000;
-/** For lost connections: they are reported, and mended by the client. */
+/** An error handler for lost connections, which the client reports and then restores. */
 export const ignore = (): void => {};
 
 const DELAY_MS = 100;

@@ -1,18 +1,21 @@
-/** A library that people run on Redis, used as its manual says, while its master dies. */
+/** A third-party library that is used as its manual describes while its master is killed. */
 import type { Cluster, Redis } from 'ioredis';
 
 export type Client = Redis | Cluster;
 
-/** Stands in every key, so that in a Cluster all are the first master's: its slot is 3300. */
+/** A hash tag for every key, which puts all keys on the first master of a Cluster (slot 3300). */
 export const TAG = '{b}';
 
 export const PATIENCE = { timeout: 90_000, interval: 50 };
 
-/** What a program has of the servers, which are real or simulated. */
+/** A program's interface to the servers, which may be real or simulated. */
 export interface Site {
-  /** A new connection that finds the master by itself, and waits for it however long it takes. */
+  /** Opens a connection that discovers the master and waits for it indefinitely. */
   readonly connect: (protocol?: 2 | 3) => Client;
-  /** Says that the master may die. Resolves when it has; its replica has all that was written until then. */
+  /**
+   * Signals that the master may be killed, and resolves when it has been. Its replica has all
+   * earlier writes.
+   */
   readonly masterDies: () => Promise<void>;
 }
 
@@ -20,9 +23,9 @@ export interface Program {
   readonly name: string;
   /** The library needs one master. */
   readonly needsSentinels?: true;
-  /** Calls `masterDies` once. @returns what it has seen */
+  /** Calls `masterDies` once, and returns its observations. */
   run(site: Site): Promise<unknown>;
-  /** On real servers and on simulated ones. */
+  /** The expected result on both real and simulated servers. */
   readonly expected: unknown;
 }
 

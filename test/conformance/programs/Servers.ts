@@ -1,4 +1,4 @@
-/** Six processes behind ports of this machine, real or simulated. The first is the master that is to die. */
+/** Six real or simulated processes on local ports. The first is the master that will be killed. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ export type Side = 'real' | 'simulated';
 
 export interface Servers {
   readonly masterPort: number;
-  /** Of that master. */
+  /** The number of that master's replicas. */
   readonly replicas: number;
   readonly connect: Site['connect'];
   killMaster(): Promise<unknown>;
@@ -24,7 +24,7 @@ export interface Servers {
 
 const HOST = '127.0.0.1';
 const NODES = [0, 1, 2, 3, 4, 5];
-/** As the manuals of the queues ask for it. */
+/** The client options that the queue libraries' manuals require. */
 const WAITING = { maxRetriesPerRequest: null, enableReadyCheck: false };
 
 export async function askAt(port: number, line: string): Promise<string> {

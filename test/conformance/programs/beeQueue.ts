@@ -1,6 +1,7 @@
 /**
- * bee-queue knows nothing of Sentinels, so it gets one address that leads to whoever is master, as a proxy or a hosted
- * Redis gives it. It loads its scripts only when a queue is made: after a failover it is told NOSCRIPT until then.
+ * bee-queue does not support Sentinel, so it gets one address that forwards to the current master,
+ * as a proxy or a hosted Redis would provide. It loads its scripts only when a queue is created, so
+ * after a failover it gets NOSCRIPT until then.
  */
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
@@ -12,7 +13,7 @@ import { PATIENCE, type Program, type Site } from './Program.ts';
 
 const HOST = '127.0.0.1';
 
-/** @param follower is connected to the master of the moment */
+/** @param follower a client that is connected to the current master */
 async function proxyTo(follower: Redis): Promise<Server> {
   const proxy = createServer((visitor) => {
     visitor.on('error', ignore);

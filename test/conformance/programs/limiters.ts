@@ -19,7 +19,7 @@ export const rateLimiterFlexible: Program = {
   expected: [2, 1, 0, 'refused', 'granted'],
 };
 
-/** It loads its scripts once. The new master has none of them, and says NOSCRIPT. */
+/** This library loads its scripts once. The new master does not have them and replies NOSCRIPT. */
 export const rateLimitRedis: Program = {
   name: 'rate-limit-redis',
   needsSentinels: true,

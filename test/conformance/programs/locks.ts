@@ -1,4 +1,7 @@
-/** Locks and semaphores: what was held when the master died is still held, and its holder can give it back. */
+/**
+ * Locks and semaphores that were held when the master failed are still held, and their holders can
+ * release them.
+ */
 import { Mutex, Semaphore } from 'redis-semaphore';
 import Redlock from 'redlock';
 import { fate, TAG, type Program } from './Program.ts';

@@ -1,6 +1,7 @@
 /**
- * Locks, rate limiters, queues and socket.io as their makers publish them, all at once on the same servers, whose master
- * is killed in the middle. They must come to the same on real servers and behind the bridge.
+ * Runs published lock, rate limiter, queue and socket.io libraries concurrently on the same
+ * servers, and kills the master midway. The results must be the same on real servers and on the
+ * bridge.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { RealClient } from '../RealServer.ts';
@@ -25,7 +26,7 @@ const PROGRAMS: readonly Program[] = [
 ];
 const IN_CLUSTERS = PROGRAMS.filter(({ needsSentinels }) => needsSentinels !== true);
 
-/** Kills the master when its replicas have what it has. */
+/** Kills the master once its replicas are in sync. */
 async function killInSync(servers: Servers): Promise<void> {
   const client = await RealClient.open(servers.masterPort);
   const replicas = String(servers.replicas);
@@ -38,7 +39,10 @@ async function killInSync(servers: Servers): Promise<void> {
   await servers.killMaster();
 }
 
-/** Starts the programs; the master dies when each has asked for that, or has failed. @returns what each comes to */
+/**
+ * Starts the programs, and kills the master once each has signalled readiness or failed. Returns
+ * each program's result.
+ */
 function runAll(
   servers: Servers,
   programs: readonly Program[],

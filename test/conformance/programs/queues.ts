@@ -1,4 +1,7 @@
-/** Queues of jobs: each job is worked on once, in its order, also the one that was begun when the master died. */
+/**
+ * Job queues must process each job once and in order, including the job that was running when the
+ * master failed.
+ */
 import Bull from 'bull';
 import * as BullMq from 'bullmq';
 import * as Resque from 'node-resque';
@@ -12,7 +15,7 @@ export const bull: Program = {
     const desk = new Desk();
     const queue = new Bull<{ job: string }>('mail', {
       prefix: `${TAG}bull`,
-      // It reads RESP2, and its types name the ioredis that it brings along.
+      // Bull needs RESP2, and its types refer to its own copy of ioredis.
       createClient: () => site.connect(2) as never,
       settings: { lockDuration: STALL_MS },
     });
@@ -50,7 +53,7 @@ export const nodeResque: Program = {
           ? queue.enqueueIn(delayMs, 'mail', 'mail', [job])
           : queue.enqueue('mail', 'mail', [job]),
       countDone: async () => {
-        // It tries nothing again by itself.
+        // This library does not retry failed jobs automatically.
         for (const failed of await queue.failed(0, -1)) await queue.retryAndRemoveFailed(failed);
         return Number((await queue.stats())['processed'] ?? 0);
       },
@@ -61,7 +64,7 @@ export const nodeResque: Program = {
   expected: WORKED,
 };
 
-/** Its events are a stream, at which a reader is blocked when the master dies. */
+/** BullMQ's events are a stream, on which a reader is blocked when the master fails. */
 export const bullmq: Program = {
   name: 'bullmq',
   async run(site) {

@@ -1,4 +1,7 @@
-/** Two socket.io servers that share a stream: what one broadcasts reaches the other's visitor, once. */
+/**
+ * Two socket.io servers share a stream. A broadcast from one must reach the other's client exactly
+ * once.
+ */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -27,7 +30,7 @@ export const socketIo: Program = {
       one.server.emit('news', text);
       await vi.waitFor(() => expect(heard).toContain(text), PATIENCE);
     };
-    // What comes before the other server has begun to read is not for it.
+    // The other server misses broadcasts sent before it starts reading.
     await vi.waitFor(
       () => expect(one.server.emit('news', 'hello') && heard).toContain('hello'),
       PATIENCE,

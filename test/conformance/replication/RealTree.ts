@@ -1,4 +1,7 @@
-/** A few plain redis-servers of one's own on loopback addresses, which keep their folders when they are killed. */
+/**
+ * A few real standalone redis-servers on loopback addresses, which keep their folders when they are
+ * killed.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,7 +28,7 @@ export class RealTree implements Tree {
     return tree;
   }
 
-  /** A connection of somebody else's may have its port just now: it tries again. */
+  /** Retries, because another connection may be using the port at the moment. */
   async start(index: number): Promise<void> {
     while (!(await this.#launch(index))) await this.rest(50);
   }

@@ -1,4 +1,4 @@
-/** Whoever got no answer by then waits for a paused master. */
+/** A command without a reply by this time is waiting for a paused master. */
 export const PATIENCE_MS = 500;
 
 /** Servers that replicate each other, real or simulated. */
@@ -21,7 +21,10 @@ const SHOWN = (
   'sync_partial_ok sync_partial_err'
 ).split(' ');
 
-/** What the servers say of themselves, a line each; ids become letters in the order in which they appear. */
+/**
+ * Each server's replication state, one line each. IDs are replaced by letters in order of
+ * appearance.
+ */
 export async function standing(tree: Tree, alive: readonly boolean[]): Promise<string[]> {
   const letters = new Map([['0'.repeat(40), '-']]);
   const lines: string[] = [];

@@ -1,4 +1,4 @@
-/** What real and simulated servers answer to the same words while they replicate each other. */
+/** Compares the replies of real and simulated servers to the same commands during replication. */
 import { expect, test } from 'vitest';
 import { RealTree } from './RealTree.ts';
 import { SimulatedTree } from './SimulatedTree.ts';

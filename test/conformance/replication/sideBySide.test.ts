@@ -8,9 +8,9 @@ import { standing, type Tree } from './Tree.ts';
 const COUNT = 4;
 const STEPS = 25;
 const SEEDS = 8;
-/** An acknowledgement a second, and an attempt to connect. */
+/** Long enough for the once-a-second ACK and one connection attempt. */
 const REST_MS = 2_300;
-/** Pings would move offsets by the moment at which a server was started. */
+/** Pings would make the offsets depend on when a server was started. */
 const CONFIG = {
   save: '3600 1',
   'repl-diskless-sync-delay': '0',
@@ -21,7 +21,7 @@ const CONFIG = {
 
 type Step = (tree: Tree) => Promise<string>;
 
-/** What the next step does, and whom it leaves alive. */
+/** Generates the next step, and updates which servers are running. */
 function drawStep(draw: Draw, alive: boolean[], masters: (number | null)[]): [string, Step] {
   const at = draw.below(COUNT);
   const other = (at + 1 + draw.below(COUNT - 1)) % COUNT;
@@ -68,7 +68,7 @@ function drawStep(draw: Draw, alive: boolean[], masters: (number | null)[]): [st
 interface NamedStep {
   readonly name: string;
   readonly take: Step;
-  /** Who runs after it. */
+  /** Which servers are running after the step. */
   readonly alive: readonly boolean[];
 }
 
@@ -82,7 +82,7 @@ function drawSteps(seed: number): NamedStep[] {
   });
 }
 
-/** After each step its reply, then how the servers stand. */
+/** Returns each step's reply, followed by the servers' state. */
 async function play(tree: Tree, steps: readonly NamedStep[]): Promise<string[][]> {
   const said: string[][] = [];
   for (const { take, alive } of steps) {

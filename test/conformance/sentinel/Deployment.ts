@@ -1,6 +1,6 @@
 /**
- * A master, two replicas and three Sentinels, behind ports of this machine: real ones, or a bridge. Nodes are called 0
- * to 5 in this order.
+ * A master, two replicas and three Sentinels on local ports, either real or served by a bridge. The
+ * nodes are numbered 0 to 5 in this order.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -82,7 +82,7 @@ export async function simulatedDeployment(): Promise<Deployment> {
   };
 }
 
-/** A door is opened with the next turn of the bridge's loop. */
+/** The bridge opens a listener in its next loop iteration. */
 async function accepting(port: number): Promise<void> {
   for (;;) {
     const client = await RealClient.open(port).catch(() => null);

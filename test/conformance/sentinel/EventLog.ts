@@ -1,4 +1,4 @@
-/** What a real Sentinel publishes, as one subscriber hears it. */
+/** Records the events that a real Sentinel publishes. */
 import { connect, type Socket } from 'node:net';
 import { replyEnd } from '../replies.ts';
 import { encodeCommand } from '../RealServer.ts';
@@ -15,7 +15,7 @@ export class EventLog {
     this.#socket.write(encodeCommand(['PSUBSCRIBE', '*']));
   }
 
-  /** All that it has heard, the answer to its subscription first. */
+  /** Every message received, starting with the subscription confirmation. */
   heard(): readonly string[] {
     return messagesIn(this.#bytes);
   }

@@ -8,7 +8,7 @@ export class RealProcess {
   readonly #args: readonly string[];
   #process: ChildProcess | null = null;
 
-  /** @param lines of its file, beside its port and its folder */
+  /** @param lines the config file's lines, apart from the port and the folder */
   constructor(kind: 'server' | 'sentinel', port: number, folder: string, lines: readonly string[]) {
     const file = join(folder, 'redis.conf');
     const own = [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`];
@@ -18,7 +18,7 @@ export class RealProcess {
     this.#args = kind === 'sentinel' ? [file, '--sentinel'] : [file];
   }
 
-  /** Resolves when it serves; rejects with all that it said if it ends instead. */
+  /** Resolves when the server is ready. Rejects with its output if it exits instead. */
   start(): Promise<void> {
     const process = spawn('redis-server', this.#args, { stdio: ['ignore', 'pipe', 'pipe'] });
     this.#process = process;
@@ -45,7 +45,7 @@ export class RealProcess {
     await gone;
   }
 
-  /** Its file as it has rewritten it. */
+  /** The lines of the config file as the server last rewrote it. */
   directives(): string[] {
     return readFileSync(this.#file, 'latin1').split('\n');
   }

@@ -1,4 +1,7 @@
-/** A real redis-server in sentinel mode: started on a free port with a file of its own, ended with its owner. */
+/**
+ * A real redis-server in sentinel mode, started on a free port with its own config file and stopped
+ * by its owner.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +20,7 @@ export class RealSentinel {
     this.#folder = folder;
   }
 
-  /** Rejects with what it says when it would not start with these lines in its file. */
+  /** Rejects with the server's output if it does not start with these config lines. */
   static async start(lines: readonly string[]): Promise<RealSentinel> {
     const port = await freePort();
     const folder = mkdtempSync(join(tmpdir(), 'slotscope-sentinel-'));
@@ -37,7 +40,7 @@ export class RealSentinel {
     return client;
   }
 
-  /** What stands in its file. */
+  /** The lines of its config file. */
   directives(): string[] {
     return this.#process.directives();
   }

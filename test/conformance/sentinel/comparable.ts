@@ -1,12 +1,12 @@
 /**
- * A Sentinel's reply as text that must be the same on both sides: times stand for themselves only by name, and what
- * Redis keeps in a dictionary, which has another order in each process, is sorted.
+ * Normalizes a Sentinel's reply for comparison. Time fields keep only their names, and dictionary
+ * contents are sorted because their order differs in each process.
  */
 import { withoutHelpProse } from '../../support/helpProse.ts';
 import type { Argv } from '../Family.ts';
 import { readNode, type ReplyNode } from '../replies.ts';
 
-/** Fields whose value is a time that passes. */
+/** Fields whose value is an elapsed time. */
 const TIMES: ReadonlySet<string> = new Set([
   'last-ping-sent',
   'last-ok-ping-reply',
@@ -18,11 +18,11 @@ const TIMES: ReadonlySet<string> = new Set([
   'last-hello-message',
   'run-time',
   'run-delay',
-  // Dialled again each second, and each time it counts anew.
+  // The link reconnects every second, which resets this count.
   'link-pending-commands',
 ]);
 
-/** Subcommands that answer a dictionary's instances. */
+/** Subcommands that list instances in dictionary order. */
 const LISTS: ReadonlySet<string> = new Set(['masters', 'replicas', 'slaves', 'sentinels']);
 
 export function comparable(argv: Argv, bytes: string): string {
@@ -32,7 +32,7 @@ export function comparable(argv: Argv, bytes: string): string {
   if (word === 'info' && node.items === null) return infoText(node.text);
   if (word === 'role') return listText(node, (item) => sortedText(item));
   if (word !== 'sentinel') return text(node);
-  // How long a script runs is chance.
+  // A script's run time is random.
   if (sub === 'pending-scripts' && node.items !== null) return node.mark;
   if (LISTS.has(sub)) return sortedText(node);
   return sub === 'info-cache' ? cacheText(node) : text(node);
@@ -42,7 +42,7 @@ function text(node: ReplyNode): string {
   return listText(node, text);
 }
 
-/** Values behind the name of a time are left out. */
+/** Omits the values of time fields. */
 function listText(
   { mark, text: own, items }: ReplyNode,
   show: (item: ReplyNode) => string,
@@ -59,7 +59,10 @@ function sortedText(node: ReplyNode): string {
   return `${node.mark}[${node.items.map(text).toSorted().join(' ')}]`;
 }
 
-/** Pairs of a name and a list: of the master's INFO, then those of its replicas; each with its age. */
+/**
+ * Formats pairs of a name and a list. The list has the master's INFO and then its replicas', each
+ * with its age.
+ */
 function cacheText({ mark, text: own, items }: ReplyNode): string {
   if (items === null) return `${mark}${own}`;
   const groups = items.flatMap((name, at) =>
@@ -77,7 +80,10 @@ function infosText(infos: ReplyNode | undefined): string {
 
 const OWN_SECTION = '# Sentinel';
 
-/** Of the other sections the fields' names: their values are the process's. */
+/**
+ * Keeps only the field names of the other sections, because their values are specific to the
+ * process.
+ */
 function infoText(info: string): string {
   const [before = '', own = ''] = info.split(OWN_SECTION);
   const names = before.split('\r\n').map((line) => line.split(':')[0]);

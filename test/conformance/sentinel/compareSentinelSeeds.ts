@@ -4,7 +4,7 @@ import { compareSentinels } from './compareSentinels.ts';
 export interface SentinelSeeds {
   readonly from: number;
   readonly seeds: number;
-  /** Of each seed. */
+  /** The number of commands per seed. */
   readonly commands: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The same generated commands to a real Sentinel and to a simulated one. Replies must be the same, and, when both have
- * come to rest, what they know of everybody and what they have told of.
+ * Sends the same generated commands to a real and a simulated Sentinel. The replies must match, and
+ * once both have converged, so must their views of all instances and their events.
  */
 import { Draw } from '../Draw.ts';
 import type { Argv } from '../Family.ts';
@@ -14,12 +14,12 @@ import { simulatedSentinel } from './simulatedSentinel.ts';
 
 export interface SentinelOutcome {
   readonly commands: number;
-  /** Empty = none: the commands before it, and both answers. */
+  /** The preceding commands and both replies, or an empty string if there is no difference. */
   readonly difference: string;
 }
 
 const BATCH = 20;
-/** Timers run ten times a second: who still differs then differs for ever. */
+/** Timers run ten times a second, so a difference that remains after this time is permanent. */
 const PATIENCE_MS = 3_000;
 const LOOK_MS = 50;
 /** Ticks come every 100 ms at least: a failover that finds no replica has ended by then. */
@@ -44,7 +44,7 @@ const MONITORED: readonly Argv[] = ['mymaster', 'm1'].map((name) => [
   '2',
 ]);
 
-/** For a moment of each second a dead instance is being dialled. */
+/** A dead instance is briefly being reconnected in each second. */
 function passing(text: string): string {
   return text.replaceAll(',disconnected', '');
 }
@@ -76,7 +76,7 @@ class Run {
   #history: Argv[] = [];
   #told = '';
   #done = 0;
-  /** Where virtual time stands on the real clock. */
+  /** The real time up to which virtual time has been advanced. */
   #followedMs = performance.now();
 
   constructor(
@@ -108,7 +108,10 @@ class Run {
     return { commands: this.#done, difference };
   }
 
-  /** Takes a master for down, with everybody around it, asks about it, and forgives it. */
+  /**
+   * Makes the Sentinel mark a master and its other instances down, queries it, and then restores
+   * it.
+   */
   async #letDie(): Promise<string> {
     const draw = this.#draw;
     const master = name(draw);
@@ -119,7 +122,8 @@ class Run {
       (await this.#runBatch(draw.many(BATCH, BATCH, () => drawQuestion(draw)))) ||
       (await this.#runBatch([
         [...set, 'down-after-milliseconds', '3600000'],
-        // Ends a failover that waits for votes: who changes something then meets it before or after a tick.
+        // Ends a failover that is waiting for votes, because a later change would race with the
+        // next tick.
         ['SENTINEL', 'RESET', master],
       ])) ||
       (await this.#rest(CALM_MS))
@@ -139,7 +143,7 @@ class Run {
     return '';
   }
 
-  /** Looks at both until they agree and have said the same for so long, or never will. */
+  /** Polls both until they agree and have been stable for `calmMs`, or until the time is up. */
   async #rest(calmMs: number): Promise<string> {
     const endMs = performance.now() + PATIENCE_MS;
     let [said, sinceMs] = ['', 0];
@@ -177,7 +181,7 @@ class Run {
     ].join('\n');
   }
 
-  /** Virtual time goes on as far as the real clock did. */
+  /** Advances virtual time by the real time that has passed. */
   #follow(): void {
     const ms = Math.round(performance.now() - this.#followedMs);
     this.#simulated.catchUp(ms);
@@ -199,8 +203,8 @@ class Run {
 }
 
 /**
- * The lines of a Sentinel's file that it needs after a restart. Redis quotes some values, may keep an empty address, and
- * writes a renamed command as it was typed.
+ * The config lines that a Sentinel needs after a restart, normalized. Redis quotes some values, may
+ * keep an empty address, and writes a renamed command as it was typed.
  */
 function memoryIn(directives: readonly string[]): readonly string[] {
   return directives

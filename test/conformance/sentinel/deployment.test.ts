@@ -1,6 +1,6 @@
 /**
- * A real deployment and a simulated one go through the same incidents. When both rest, each Sentinel must tell the same
- * of everybody, but for times, IDs, offsets and epochs, which chance decides.
+ * Puts a real and a simulated deployment through the same incidents. Once both have converged, each
+ * Sentinel must report the same view, except for times, IDs, offsets and epochs, which are random.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { Argv } from '../Family.ts';
@@ -19,16 +19,18 @@ const QUESTIONS: readonly Argv[] = [
   ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster'],
   ['SENTINEL', 'INFO-CACHE', 'mymaster'],
 ];
-/** The slowest: a master that comes back is made a replica after ten seconds and a bit. */
+/**
+ * The slowest case is a returning master, which is demoted after slightly more than ten seconds.
+ */
 const PATIENCE_MS = 40_000;
 const LOOK_MS = 200;
 
 interface Incident {
   readonly name: string;
   readonly happens: (side: Deployment) => Promise<unknown>;
-  /** What each Sentinel that is asked tells in the end. */
+  /** The condition that each queried Sentinel's view must finally satisfy. */
   readonly until: (belief: string) => boolean;
-  /** Who is asked; absent = all Sentinels. */
+  /** The Sentinels to query, by default all. */
   readonly among?: readonly number[];
 }
 
@@ -111,7 +113,7 @@ async function ask(side: Deployment, node: number, commands: readonly Argv[]): P
 
 const CHANCE = /\$(slave-repl-offset|config-epoch|voted-leader|voted-leader-epoch) \$[^ \]]*/g;
 
-/** What a Sentinel tells, in words that both sides share. */
+/** A Sentinel's view, normalized so that both sides can be compared. */
 async function beliefOf(side: Deployment, node: number): Promise<string> {
   const replies = await ask(side, node, QUESTIONS);
   const texts = QUESTIONS.map((argv, at) => comparable(argv, named(side, replies[at] ?? '')));
@@ -138,7 +140,7 @@ test.each(INCIDENTS)(
       const [real = [], simulated = []] = await look();
       return [...real, ...simulated].every(until) && real.join() === simulated.join();
     };
-    // Who never agrees is looked at below.
+    // A timeout is reported by the assertion below.
     await vi.waitUntil(isAtRest, { timeout: PATIENCE_MS, interval: LOOK_MS }).catch(() => false);
     const [real = [], simulated = []] = await look();
 

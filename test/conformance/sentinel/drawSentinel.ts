@@ -1,19 +1,19 @@
 /**
- * What people, clients and other Sentinels say to a Sentinel, valid and not: all that is monitored lies on this machine,
- * at ports where nobody listens.
+ * Generates valid and invalid commands from users, clients and other Sentinels. Every monitored
+ * address is on this machine, at an unused port.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv } from '../Family.ts';
 
 const NAMES = ['mymaster', 'm1', 'm2', 'M1', 'x.y-z'];
 const ODD_NAMES = ['nosuch', '', 'MYMASTER', '*'];
-/** Reserved for services that nobody runs any more. */
+/** Ports that are reserved for obsolete services. */
 const DEAD_PORTS = ['2', '3', '4', '5'];
 const NO_IPS = ['localhost', 'nowhere', '', '127.0.0.256', '127.0.0.1 '];
 
 /**
- * Other Sentinels with the ports at which they are met: two that take each other's place, and two that move. More would
- * sometimes have one address, and of these Redis finds either.
+ * Other Sentinels and their ports: two that replace each other and two that move. With more, two
+ * could share an address, and Redis would then find either one.
  */
 const PEERS = [
   ['a', ['6']],
@@ -28,7 +28,7 @@ export function name(draw: Draw): string {
   return draw.chance(92) ? draw.pick(NAMES) : draw.pick(ODD_NAMES);
 }
 
-/** Each master has an address of its own: of two at one address Redis finds either. */
+/** Each master has its own address, because Redis finds either of two masters at one address. */
 export function homeOf(master: string): string {
   return `127.0.0.${1 + [...NAMES, ...ODD_NAMES].indexOf(master)}`;
 }
@@ -98,7 +98,10 @@ function hello(draw: Draw): Argv {
   return [draw.cased('PUBLISH'), channel, said.join(',')];
 }
 
-/** Names of SENTINEL DEBUG's times, with values that change nothing while nobody is there. */
+/**
+ * The timing parameters of SENTINEL DEBUG, with values that have no effect while no instance is
+ * reachable.
+ */
 function times(draw: Draw): Argv {
   const names = ['script-max-runtime', 'SCRIPT-RETRY-DELAY', 'slave-reconf-timeout', 'nosuch'];
   const value = draw.chance(85) ? draw.pick(HOURS_MS) : draw.pick(['0', '-1', 'x']);
@@ -158,8 +161,8 @@ function sentinel(draw: Draw): Argv {
 }
 
 /**
- * Commands that a Sentinel shares with a server, and those that it has not. COMMAND COUNT, LIST and DOCS tell only of what
- * is simulated.
+ * Commands that a Sentinel shares with a server, and commands that it lacks. COMMAND COUNT, LIST
+ * and DOCS cover only simulated commands.
  */
 function other(draw: Draw): Argv {
   return draw.pick<() => Argv>([
@@ -198,7 +201,10 @@ const QUESTIONS = [
   'SENTINELS',
 ];
 
-/** Changes nobody's address: while a silence of a ms is too long, whoever is dialled anew is up and down in turn. */
+/**
+ * Generates a command that changes no address. With a 1 ms down-after time, a reconnected instance
+ * would flap between up and down.
+ */
 export function drawQuestion(draw: Draw): Argv {
   const sub = draw.pick(QUESTIONS);
   return draw.chance(10) ? ['INFO'] : ['SENTINEL', sub, ...(SUBCOMMANDS[sub]?.(draw) ?? [])];

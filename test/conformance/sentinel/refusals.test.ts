@@ -5,7 +5,7 @@ import { RealSentinel } from './RealSentinel.ts';
 
 const ID = 'a'.repeat(40);
 
-/** What may stand behind `sentinel` in a file that names the master `m`, and what may not. */
+/** Valid and invalid `sentinel` directives for a config file that monitors the master `m`. */
 const LINES = [
   'monitor n 127.0.0.1 3 1',
   'monitor n 127.0.0.1 3 0',
@@ -78,7 +78,7 @@ beforeAll(() => {
   if (missing !== null) throw new Error(missing);
 });
 
-/** Its reason: the line behind the one that it quotes; null = it starts. */
+/** Returns the error, which follows the quoted config line, or null if the Sentinel starts. */
 async function realRefusal(line: string): Promise<string | null> {
   try {
     const sentinel = await RealSentinel.start([`sentinel ${MONITOR}`, `sentinel ${line}`]);
@@ -89,7 +89,7 @@ async function realRefusal(line: string): Promise<string | null> {
   }
 }
 
-/** Our directives are called by all of a line but its value. */
+/** The engine names a directive by its whole line except the value. */
 function simulatedRefusal(line: string): string | null {
   const words = line.split(' ');
   const nameWords = /^monitor$/i.test(words[0] ?? '') ? 2 : Math.max(1, words.length - 1);

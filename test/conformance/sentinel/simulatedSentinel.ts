@@ -2,7 +2,7 @@
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import { SimulatedServer } from '../SimulatedServer.ts';
 
-/** @param lines of its file, called by all but their value */
+/** @param lines the config lines, keyed by everything but their value */
 export function simulatedSentinel(
   seed: number,
   port: number,

@@ -1,10 +1,10 @@
-/** Somebody at another browser than Playwright's: as much as a short visit needs. */
+/** A minimal driver interface for browsers that Playwright does not control. */
 export interface Visitor {
   open(url: string): Promise<void>;
   click(x: number, y: number): Promise<void>;
   /** A letter, or a key by its name in WebDriver and Puppeteer alike: `Home`. */
   press(key: string): Promise<void>;
-  /** Runs in the page; a plain value comes back. */
+  /** Runs a function in the page and returns its serializable result. */
   ask<T>(question: (argument: string) => T, argument?: string): Promise<T>;
   leave(): Promise<void>;
 }

@@ -1,8 +1,8 @@
 /**
- * Firefox as people have it, driven by WebDriver BiDi, which needs no program beside it.
+ * Drives an installed Firefox through WebDriver BiDi, which needs no separate driver.
  *
- * Puppeteer's only place: Playwright speaks BiDi, too, but begins with `emulation.setMediaFeaturesOverride`, which
- * Debian's Firefox does not know.
+ * This is the only use of Puppeteer. Playwright also supports BiDi, but starts with
+ * `emulation.setMediaFeaturesOverride`, which Debian's Firefox does not implement.
  */
 import { existsSync } from 'node:fs';
 import puppeteer, { type KeyInput } from 'puppeteer-core';
@@ -10,7 +10,7 @@ import type { Visitor } from './Visitor.ts';
 
 const PLACES = ['/usr/bin/firefox-esr', '/usr/bin/firefox'];
 
-/** Null: there is none. */
+/** Returns null if Firefox is not installed. */
 export function findFirefox(): string | null {
   return [process.env['FIREFOX_PATH'] ?? '', ...PLACES].find((path) => existsSync(path)) ?? null;
 }

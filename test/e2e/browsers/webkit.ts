@@ -1,7 +1,8 @@
 /**
- * WebKit, the engine of every browser on an iPhone, as WebKitGTK's small browser has it. It needs a display.
+ * Drives WebKit, the engine of every iPhone browser, through WebKitGTK's MiniBrowser. It needs a
+ * display.
  *
- * Selenium's only place: WebKitGTK is driven by WebDriver alone, which Playwright does not speak.
+ * This is the only use of Selenium. WebKitGTK supports only WebDriver, which Playwright does not.
  */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -17,10 +18,10 @@ const BROWSERS = ['x86_64', 'aarch64'].map(
   (machine) => `/usr/lib/${machine}-linux-gnu/webkit2gtk-4.1/MiniBrowser`,
 );
 
-/** Names that Puppeteer has for keys → what WebDriver calls them. */
+/** Maps Puppeteer's key names to WebDriver's. */
 const KEYS: Readonly<Record<string, string>> = { Home: Key.HOME, End: Key.END };
 
-/** Null: something of it is missing. */
+/** Returns null if any required program is missing. */
 export function findWebKit(): string | null {
   if (!existsSync(DRIVER) || !existsSync(DISPLAY)) return null;
   return BROWSERS.find((path) => existsSync(path)) ?? null;
@@ -28,7 +29,7 @@ export function findWebKit(): string | null {
 
 export async function startWebKit(binary: string): Promise<Visitor> {
   const port = await freePorts(1);
-  // A group of its own: the display ends with the driver.
+  // Use a separate process group, so that the display stops with the driver.
   const server = spawn(DISPLAY, ['-a', DRIVER, `--port=${port}`], {
     detached: true,
     stdio: 'ignore',

@@ -77,7 +77,7 @@ describe('parseReplay', () => {
   });
 });
 
-/** What two commands 150 ms apart are, however MONITOR's output came to the file. */
+/** The expected result for two commands 150 ms apart, however MONITOR's output was saved. */
 const SET_AND_GET = [
   { atUs: 0, argv: ['set', 'a', '1'] },
   { atUs: 150_000, argv: ['get', 'a'] },

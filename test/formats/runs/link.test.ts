@@ -32,7 +32,7 @@ function read(link: unknown): OpenedRun | RequestError {
   return read;
 }
 
-/** A link whose check fits, whatever it holds. */
+/** A link with arbitrary content and a valid checksum. */
 function linkHolding(format: string, content: unknown): string {
   const json = JSON.stringify(content);
   const data = toBase64Url(new Uint8Array(deflateRawSync(json)));

@@ -37,7 +37,7 @@ test('a byte-order mark, Windows line ends and another indentation change nothin
   expect(read(text)).toHaveProperty('run');
 });
 
-/** As `jq -S`, many editors and databases write it. */
+/** Sorts object keys, as `jq -S` and many editors and databases do. */
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
   if (typeof value !== 'object' || value === null) return value;
@@ -45,7 +45,10 @@ function sorted(value: unknown): unknown {
   return Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Not in the order of the alphabet, and `config` of one process beside that of all. */
+/**
+ * The directives are not in alphabetical order, and one process has its own `config` besides the
+ * shared one.
+ */
 const CONFIG = { maxmemory: '1000000', 'cluster-enabled': 'yes', hz: '20', appendonly: 'yes' };
 const [FIRST, ...OTHERS] = DEFAULT_RUN.processes;
 const ORDERED = {
@@ -54,7 +57,7 @@ const ORDERED = {
   processes: FIRST ? [{ ...FIRST, config: { maxclients: '10', hz: '50' } }, ...OTHERS] : [],
 };
 
-/** What versions before this one wrote. */
+/** Converts a file to the format of earlier versions. */
 function withoutSum(text: string): string {
   const { slotscope, check, run } = JSON.parse(text) as Record<string, unknown>;
   return JSON.stringify({ slotscope, check, run });
@@ -70,7 +73,7 @@ test.each([
   const other = JSON.stringify(sorted(JSON.parse(text)), null, 2);
 
   expect(other).toMatch(/^\{\s+"check"/);
-  // Directives in their order, too.
+  // The order of the directives must be preserved too.
   expect(JSON.stringify(read(other))).toBe(JSON.stringify(read(text)));
   expect(read(other)).toHaveProperty('run.inputs', FIFTY);
   expect(read(other.replace('value 4', 'value 5'))).toMatchObject({ code: 'fileDamaged' });

@@ -13,7 +13,7 @@ function namesOf({ processes }: RunSetup): string {
   return processes.map(({ name }) => name).join(' ');
 }
 
-// Links of the first format hold counts: what is expected here never changes.
+// Links of the first format contain counts, so these expectations must never change.
 describe('a setup by counts', () => {
   test('becomes members of a formed cluster, masters first, and nodes that know nobody', () => {
     const { hosts, processes, shards } = expanded({ masters: 2, emptyNodes: 1 });

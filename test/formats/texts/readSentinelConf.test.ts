@@ -18,7 +18,7 @@ function readConf(text: string) {
 
 const ID = (digit: number): string => String(digit).repeat(40);
 
-/** As a Sentinel of two masters has written it. */
+/** A config file as written by a Sentinel that monitors two masters. */
 const RUNNING = `port 26379
 daemonize yes
 sentinel monitor cache 192.168.1.5 6379 2
@@ -68,7 +68,7 @@ test('masters, replicas and Sentinels of the file become nodes, and their addres
     'sentinel known-replica cache 10.0.0.3 7002': '',
     'sentinel monitor orders': '10.0.0.2 7001 1',
   });
-  // The second Sentinel watches only the master at which the first had met it.
+  // The second Sentinel monitors only the master through which the first discovered it.
   expect(
     Object.keys(setup.processes[6]?.config ?? {}).some((name) => name.includes('orders')),
   ).toBe(false);
@@ -143,7 +143,7 @@ test('with resolve-hostnames names of hosts are places like any other', async ()
     ['redis-0.redis:6379', 'A'],
     ['redis-1.redis:6379', 'A/1'],
   ]);
-  // The run knows them by names, too: its own.
+  // The run also uses hostnames, but its own.
   expect(setup.processes.at(-1)?.config).toMatchObject({
     'sentinel resolve-hostnames': 'yes',
     'sentinel monitor m': 'a 7000 1',

@@ -11,7 +11,9 @@ async function read(text: string): Promise<TextReading> {
   return told[0] ?? readUnmarked(text, engineChecks);
 }
 
-/** Its settings, its Sentinels' masters, how many there are, and what is said. */
+/**
+ * Summarizes a parsed text: its settings, its Sentinels' masters, its node counts and its notes.
+ */
 async function summaryOf(text: string) {
   const { kind, confs = [], counts = null, facts = [] } = await read(text);
   return {
@@ -310,7 +312,7 @@ test('the time to read a text grows with its size, not with its square', async (
   for (const text of texts) {
     const from = performance.now();
     await readTexts(text, engineChecks);
-    // A reader that looks back from each row takes minutes.
+    // A parser that scans backwards from each row would take minutes.
     expect(performance.now() - from).toBeLessThan(5_000);
   }
 });

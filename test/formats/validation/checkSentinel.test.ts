@@ -1,4 +1,7 @@
-/** A Sentinel among the processes of a setup: its lines are checked as its own file's, and nothing of a cluster is its. */
+/**
+ * A Sentinel's directives in a setup are validated as a sentinel.conf, and cluster directives do
+ * not apply to it.
+ */
 import { expect, test } from 'vitest';
 import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';

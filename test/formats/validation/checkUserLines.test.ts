@@ -1,4 +1,4 @@
-/** Lines of a redis.conf that are called by two words: users, and commands with other names. */
+/** Tests redis.conf directives whose names have two words: users and renamed commands. */
 import { expect, test } from 'vitest';
 import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';

@@ -9,7 +9,7 @@ function liveCluster(): LiveBench {
   return new LiveBench({ mode: 'cluster', masters: 3 }, { hasHistory: true });
 }
 
-/** A run that stands in the window of this world's history. */
+/** A run positioned within this world's history window. */
 function past({ world }: LiveBench): Run {
   const stretch = world.history.stretch(world.world);
   return new Run(liveEngineApi, world.setup, [], stretch);
@@ -34,7 +34,8 @@ test('what programs and people did is repeated exactly, from any copy', () => {
     bench.run(500);
     hashes.push([world.nowUs, liveEngineApi.hashWorld(world.world)]);
     keep(bench);
-    // A moment holds the inputs given in it, too: the next ones come later.
+    // The state at a given time includes the inputs applied at that time, so the next inputs must
+    // come later.
     bench.run(1);
   }
   const run = past(bench);

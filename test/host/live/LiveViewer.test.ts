@@ -13,7 +13,10 @@ class Page {
   readonly viewer: LiveViewer;
   readonly told: ToPage[] = [];
   private lastId = 0;
-  /** Stands still within a turn: what a turn gets done does not depend on the machine. */
+  /**
+   * The clock does not advance within a time slice, so a slice's work does not depend on the
+   * machine.
+   */
   private clockMs = 0;
 
   constructor(
@@ -35,7 +38,7 @@ class Page {
     this.viewer.start();
   }
 
-  /** Asks and goes on until it is answered. */
+  /** Sends a request and runs until it is answered. */
   ask(name: RequestName, payload: unknown = null): Answer<unknown> {
     const id = ++this.lastId;
     this.viewer.receive({ id, name, payload });
@@ -56,7 +59,7 @@ class Page {
     this.turn();
   }
 
-  /** A turn of the host, some time after the one before. */
+  /** Runs one time slice of the host, a fixed time after the previous one. */
   turn(): void {
     this.clockMs += TURN_MS;
     this.viewer.turn();

@@ -11,7 +11,7 @@ function twoServers(isWatched: boolean): LiveBench {
   return bench;
 }
 
-/** Something that the trace tells of: on the way back it is told again. */
+/** Creates a trace event, which a rewind replays. */
 function pause(bench: LiveBench): void {
   bench.give({ type: 'node.pause', node: 1 });
   bench.give({ type: 'node.resume', node: 1 });

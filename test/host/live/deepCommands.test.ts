@@ -5,13 +5,13 @@ import { commandTexts } from '../../../src/engine/server/table/commandTexts.tabl
 import { LiveBench } from '../../support/liveWorld.ts';
 import { onShortStack } from '../../support/onShortStack.ts';
 
-/** Deeper than a short stack holds calls. */
+/** More nesting than fits on a short stack. */
 const DEPTH = 20_000;
 const NAME = 'k'.repeat(DEPTH);
-/** What patterns, numbers, quotes and payloads nest, or go back over. */
+/** Fragments that cause nesting or backtracking in patterns, numbers, quotes and payloads. */
 const PIECES = ['*?', '*k', '[', '[^k]', '\\', '?', '(', '"', '-', '1', '1.', 'k', '->', '\xc3'];
 
-/** Those that end, stop or fill the server or the connection. */
+/** Commands that close, stop or fill the server or the connection. */
 const LEFT_OUT =
   /^(shutdown|quit|debug|replicaof|slaveof|failover|monitor|sync|psync|reset|client|subscribe|psubscribe|ssubscribe|hello|auth|multi|setrange|setbit|bitfield|cluster|wait|b[lrz].*)(\||$)/;
 
@@ -19,7 +19,10 @@ function resp(words: readonly string[]): string {
   return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-/** Each command with a deep word in each of its places, the others being names of what is there. */
+/**
+ * Generates each command with a deeply nested argument in each position. The other arguments name
+ * existing keys.
+ */
 function* deepCommands(): Generator<readonly string[]> {
   for (const { commands = [] } of SERVER_EXTENSIONS)
     for (const { name } of commands) {

@@ -1,4 +1,4 @@
-/** What is said to be lost, beside what nodes really have, under random faults. */
+/** Compares the writes reported as lost with the nodes' real data, under random faults. */
 import { expect, test } from 'vitest';
 import type { LiveOptions } from '../../../src/host/live/liveSetup.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { onShortStack } from '../../support/onShortStack.ts';
 
-/** More words than a JavaScript call takes arguments on a short stack. */
+/** More arguments than a JavaScript call can take on a short stack. */
 const WIDTH = 20_000;
 
 function command(words: readonly string[]): string {
@@ -21,7 +21,7 @@ const scores = repeated(WIDTH, (at) => [String(at), `m${at}`]);
 const ones = repeated(WIDTH, () => ['1']);
 const places = repeated(WIDTH, (at) => [String(at % 180), '1', `m${at}`]);
 
-/** Each in order, with the beginning of its reply. */
+/** The commands in order, each with the start of its reply. */
 const COMMANDS: readonly (readonly [words: readonly string[], reply: string])[] = [
   [['MSET', ...pairs], '+OK'],
   [['MSETNX', ...pairs], ':0'],
