@@ -12,7 +12,7 @@ class FullDoors extends Listeners {
   }
 }
 
-test('behind the last port there is none: whoever wants a new one hears so', async () => {
+test('requesting a new port fails with an error when no higher port is free', async () => {
   const ports = [65_534, 65_535];
   const doors = new FullDoors(
     '127.0.0.1',

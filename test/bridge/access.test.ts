@@ -9,7 +9,7 @@ test.each(['127.0.0.1', '127.1.2.3', '::1', '::ffff:127.0.0.1'])(
 );
 
 test.each(['10.0.0.1', '::ffff:10.0.0.1', 'fe80::1', '127.rebind.example', '', undefined])(
-  '%s is not',
+  '%s is not this machine',
   (address) => {
     expect(isLoopback(address)).toBe(false);
   },

@@ -11,7 +11,7 @@ const CRASH: ProcessCrashInput = {
   words: ['KEYS', '*?'.repeat(64)],
 };
 
-test('a crash is told with the node, the command and the way on', () => {
+test('a crash report names the node, the command and how to continue', () => {
   expect(crashText(CRASH, [7_000, 7_010])).toBe(
     `node 7010 crashed while running KEYS "${'*?'.repeat(20)}…": internal error in the simulation (too deep). ` +
       "The other nodes keep running. The crash report is in the node's log; send RESTART 7010 to the control port to restart it. " +
@@ -19,7 +19,7 @@ test('a crash is told with the node, the command and the way on', () => {
   );
 });
 
-test('a crash without a command names what repeats it all the same', () => {
+test('a crash without a command still explains how to reproduce it', () => {
   expect(crashText({ ...CRASH, words: [] }, [7_000, 7_001])).toContain('SAVE-WORKLOAD');
   expect(crashText({ ...CRASH, process: -3, words: [] }, [7_000, 7_001])).toContain(
     'connections were reset',

@@ -3,7 +3,7 @@ import { memoryNotice, nodeMb } from '../../src/bridge/memory.ts';
 import { MemoryWatch, type Heap } from '../../src/bridge/MemoryWatch.ts';
 import { LiveBench } from '../support/liveWorld.ts';
 
-test('maxmemory of all nodes fits into the heap, and many nodes have room for something', () => {
+test('the total maxmemory fits into the heap, and each of many nodes still gets some', () => {
   expect(nodeMb(1, 4_000)).toBe(2_000);
   expect(nodeMb(6, 4_000)).toBe(333);
   expect(nodeMb(1_000, 4_000)).toBe(100);
@@ -39,7 +39,7 @@ function watched(leavePast = (): void => {}) {
   return { bench, heap, said, watch, states };
 }
 
-test('garbage is no reason to act, and is looked for only when the heap is nearly full', () => {
+test('garbage causes no action, and is collected only when the heap is nearly full', () => {
   const { heap, watch, said, states } = watched();
   [heap.used, heap.garbage] = [40, 30];
   watch.look(0);
@@ -53,7 +53,7 @@ test('garbage is no reason to act, and is looked for only when the heap is nearl
   expect([...said, ...states()]).toEqual(['up', 'up']);
 });
 
-test('the past goes first; then the node that takes most is killed, and can be started again', () => {
+test('history is dropped first, and then the largest node is killed and can be restarted', () => {
   const { bench, heap, watch, said, states } = watched();
   bench.run(5_000);
   heap.used = 90;
@@ -70,7 +70,7 @@ test('the past goes first; then the node that takes most is killed, and can be s
   expect(bench.connect(1).ask('PING\r\n')).toBe('+PONG\r\n');
 });
 
-test('what stays in use is measured again only when it has grown', () => {
+test('live memory is measured again only after it has grown', () => {
   const { heap, watch } = watched();
   heap.used = 74;
   heap.garbage = 10;
@@ -80,7 +80,7 @@ test('what stays in use is measured again only when it has grown', () => {
   expect(heap.collections).toBe(1);
 });
 
-test('what a page holds that looks back is given up before any node', () => {
+test("a rewound page's memory is released before any node is killed", () => {
   const left = vi.fn<() => void>(() => void heap.free.push(30));
   const { heap, watch, said, states } = watched(left);
   heap.used = 90;

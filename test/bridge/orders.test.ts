@@ -43,7 +43,7 @@ async function lineOf(bench: SocketBench, node: string): Promise<string> {
   return lines.find((line) => line.startsWith(bench.named(node))) ?? '';
 }
 
-test('killed twice, a node is dead once; started twice, it answers', async () => {
+test('killing or starting a node twice has the same effect as doing it once', async () => {
   const bench = await start();
   const program = await bench.connect(0);
   const closed = endOf(program);
@@ -60,7 +60,7 @@ test('killed twice, a node is dead once; started twice, it answers', async () =>
   }
 });
 
-test('a restart ends the connections of programs, which can come again at once', async () => {
+test('a restart closes client connections, and clients can reconnect at once', async () => {
   const bench = await start();
   const program = await bench.connect(0);
   expect(await asked(program, 'CONFIG SET save ""\r\nSET a 1\r\n')).toBe(OK + OK);
@@ -71,7 +71,7 @@ test('a restart ends the connections of programs, which can come again at once',
   expect(await asked(await bench.connect(0), 'GET a\r\n')).toBe('$-1\r\n');
 });
 
-test('a port that another program has is told, and the node starts when it is free again', async () => {
+test('a port in use is reported, and the node starts once it is free', async () => {
   const bench = await start();
   const taken = (port: number): string =>
     `-ERR port ${port} on 127.0.0.1 is in use by another program; choose another port\r\n`;
@@ -99,7 +99,7 @@ test('a start that is refused leaves the port as it was', async () => {
   expect(await bench.order('RESTART #0')).toBe(OK);
 });
 
-test('a node comes back at another port, keeps it, and is called by it', async () => {
+test('a node restarts on another port, keeps it and is addressed by it', async () => {
   const bench = await start();
   const [to] = [await freePorts(1)];
   await asked(await bench.connect(0), 'SET a 1\r\n');
@@ -124,7 +124,7 @@ test('a node comes back at another port, keeps it, and is called by it', async (
   await expect(openSocket(to)).rejects.toThrow('ECONNREFUSED');
 });
 
-test('a page that names no port gets the next that nobody has', async () => {
+test('a page that names no port gets the next free one', async () => {
   const bench = await start();
   // The control port follows the nodes' ports.
   const next = bench.port + 3;
@@ -137,7 +137,7 @@ test('a page that names no port gets the next that nobody has', async () => {
   expect(await asked(await bench.connect(0), 'PING\r\n')).toBe('+PONG\r\n');
 });
 
-test('two who start a dead node at once do not take its port from each other', async () => {
+test('two concurrent starts of a stopped node do not compete for its port', async () => {
   const bench = await start();
   await bench.order('KILL #0');
   const input = { type: 'node.restart', node: 0, files: 'kept' } as const;
@@ -148,7 +148,7 @@ test('two who start a dead node at once do not take its port from each other', a
   expect(await asked(await bench.connect(0), 'PING\r\n')).toBe('+PONG\r\n');
 });
 
-test('orders sent together are carried out and answered in their order', async () => {
+test('pipelined commands are executed and answered in order', async () => {
   const bench = await start();
   const socket = await bench.connect('control');
   let heard = '';
@@ -161,7 +161,7 @@ test('orders sent together are carried out and answered in their order', async (
   );
 });
 
-test('what is sent while an order waits is answered behind it', async () => {
+test('commands sent while one is pending are answered after it', async () => {
   const { world } = await start();
   let carryOut = (): void => {};
   const context = {
@@ -189,7 +189,7 @@ test('what is sent while an order waits is answered behind it', async () => {
   expect(heard).toBe(`${OK}+PONG\r\n${OK}`);
 });
 
-test('a program that has said all it will is answered, then the connection ends', async () => {
+test('a client that half-closes gets its replies before the connection ends', async () => {
   const program = await (await start()).connect(0);
   let heard = '';
   program.on('data', (bytes: Buffer) => (heard += bytes.toString()));
@@ -213,7 +213,7 @@ test('a node that dies with unread requests resets their connection', async () =
   expect(await problem).toMatchObject({ code: 'ECONNRESET' });
 });
 
-test('a paused node that is killed is dead, and starts running', async () => {
+test('a paused node that is killed restarts unpaused', async () => {
   const bench = await start();
   await bench.order('PAUSE #0');
   const program = await bench.connect(0);
@@ -227,7 +227,7 @@ test('a paused node that is killed is dead, and starts running', async () => {
   expect(await lineOf(bench, '#0')).toMatch(/ A up master/);
 });
 
-test('a link that is cut, healed and cut again is cut; cut twice, it is healed once', async () => {
+test('a link can be cut again after healing, and one heal undoes a duplicate cut', async () => {
   const bench = await start();
   const linkAfter = async (ms: number, ...lines: string[]): Promise<string> => {
     for (const line of lines) expect(await bench.order(line)).toBe(OK);
@@ -241,7 +241,7 @@ test('a link that is cut, healed and cut again is cut; cut twice, it is healed o
   expect(await bench.order('STATUS')).not.toContain('fault');
 });
 
-test('a node that loads its data says so, and takes orders meanwhile', async () => {
+test('a loading node reports that it is loading, and accepts control commands meanwhile', async () => {
   const bench = await start({ replicas: 0, nodes: 1, config: { 'enable-debug-command': 'yes' } });
   const program = await bench.connect(0);
   expect(await asked(program, 'DEBUG POPULATE 300000\r\n')).toBe(OK);
@@ -256,7 +256,7 @@ test('a node that loads its data says so, and takes orders meanwhile', async () 
   expect(await lineOf(bench, '#0')).toMatch(/keys 300000 clients 0$/);
 });
 
-test('a token is asked of everybody, by AUTH or with HELLO', async () => {
+test('every client must give the token, by AUTH or HELLO', async () => {
   const bench = await start({ token: 'secret' });
   const refusal = '-NOAUTH authentication required; use redis-cli -a TOKEN, or send AUTH TOKEN\r\n';
   const socket = await bench.connect('control');
@@ -275,7 +275,7 @@ test('a token is asked of everybody, by AUTH or with HELLO', async () => {
   expect(await bench.order('STATUS', library)).toMatch(/^=\d+\r\ntxt:time /);
 });
 
-test('without a token this machine needs none, whatever password it sends', async () => {
+test('without a token a local client is accepted, whatever password it sends', async () => {
   const bench = await start();
   const socket = await bench.connect('control');
 

@@ -3,7 +3,7 @@ import { protectedModeWarning } from '../../src/bridge/protectedMode.ts';
 
 const AWAY = { host: 'box', ip: '192.0.2.7', config: {} };
 
-test('who listens at an address of the network is told whom protected mode denies, and what to give', () => {
+test('listening on a network address warns whom protected mode denies and which flags to give', () => {
   expect(protectedModeWarning(AWAY)).toBe(
     'protected mode denies every client at 192.0.2.7, including the replicas; ' +
       'use --config protected-mode=no, or --config requirepass=... and --config masterauth=...',
@@ -21,7 +21,7 @@ test.each([
   ['127.0.0.1', '127.0.0.1'],
   ['localhost', '127.0.0.1'],
   ['::1', '::1'],
-])('at %s nobody is', (host, ip) => {
+])('at %s no client is denied', (host, ip) => {
   expect(protectedModeWarning({ host, ip, config: {} })).toBeNull();
 });
 

@@ -120,7 +120,7 @@ test.each([
   [4, 60],
   [5, 85],
 ])(
-  'clients that wait get what a real server gives, seed %i, streams in %i of 100',
+  'blocked clients get the same replies as from a real server, seed %i, streams in %i of 100',
   async (seed, streams) => {
     const real = await RealServer.start();
     onTestFinished(() => real.stop());

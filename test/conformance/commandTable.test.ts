@@ -98,6 +98,6 @@ test('each category of ACL has the same commands', async () => {
   }
 });
 
-test('what is said to be tested elsewhere is a command', () => {
+test('every name listed as tested elsewhere is a command', () => {
   expect(Object.keys(ELSEWHERE).filter((name) => !names.includes(name))).toEqual([]);
 });

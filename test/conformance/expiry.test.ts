@@ -282,7 +282,7 @@ test.each([
   [2, true],
   [3, false],
 ])(
-  'keys and waits end as on a real server, seed %i, looked for by the cron: %s',
+  'keys expire and blocked clients time out as on a real server, seed %i, active expiry: %s',
   async (seed, isActive) => {
     let counted = 0;
     let last: string | null = 'not run';

@@ -156,7 +156,7 @@ test.each([1, 4, 5, 8, 10])(
   },
 );
 
-test('a damaged file is refused in the words of the real server, and nothing is lost', async () => {
+test("a corrupt file is rejected with the real server's message, and no data is lost", async () => {
   const server = await real();
   const client = await server.open();
   await client.send([...datasetCommands(1, COMMANDS), ['SAVE']]);

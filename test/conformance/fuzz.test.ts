@@ -32,7 +32,7 @@ function familyCommands(seed: number): () => readonly string[] | null {
 }
 
 describe('twenty million bytes', () => {
-  test.each([1, 2, 3, 4, 5])('of every family and of none, seed %i', (seed) => {
+  test.each([1, 2, 3, 4, 5])('with commands of every family and random noise, seed %i', (seed) => {
     const report = fuzzWorld(seed, 4_000_000, familyCommands(seed));
 
     expect(report.findings).toEqual([]);

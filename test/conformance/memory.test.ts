@@ -52,7 +52,7 @@ test.each(['string', 'list', 'integers', 'set', 'hash', 'stream'])(
   },
 );
 
-test('a skiplist takes the same but for the dice of its levels', async () => {
+test('a skiplist takes the same bytes apart from its random levels', async () => {
   const [wanted, found] = (await both('MEMORY', 'USAGE', 'zset', 'SAMPLES', '0')).map(plainReply);
 
   // The levels of 3000 nodes take 16,000 bytes, with a standard deviation of 600.

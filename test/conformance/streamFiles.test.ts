@@ -52,7 +52,7 @@ async function loadedByBoth(
 }
 
 test.each([1, 2, 3])(
-  'both read the dumps of both, and write the same bytes, seed %i',
+  "each server reads the other's RDB files and writes the same bytes, seed %i",
   async (seed) => {
     const [server, client] = await real();
     await client.send([...commandsOf(seed), ['SAVE']]);
@@ -87,28 +87,31 @@ test.each([
   [4, 'yes'],
   [5, 'no'],
   [6, 'no'],
-])('both load the append-only files of both, seed %i, preamble %s', async (seed, preamble) => {
-  const config = { ...AOF, 'aof-use-rdb-preamble': preamble };
-  const [server, client] = await real(config);
-  // The simulated clock starts a minute behind. It runs faster than real time, and a delivery time
-  // in the loader's future would be reset to the time of loading.
-  const earlierMs = Date.now() - 60_000;
-  vi.spyOn(Date, 'now').mockReturnValueOnce(earlierMs);
-  const simulated = new SimulatedServer(seed, config);
-  const ofReal = (): Files =>
-    server.names(FOLDER).map((name) => [`${FOLDER}/${name}`, server.file(`${FOLDER}/${name}`)]);
-  for (const commands of [commandsOf(seed), [['BGREWRITEAOF']]]) {
-    await client.send(commands);
-    await expect
-      .poll(async () => (await client.send([['INFO', 'persistence']]))[0], { timeout: 30_000 })
-      .toContain('aof_rewrite_in_progress:0');
-    for (const argv of commands) simulated.run(argv);
-    simulated.catchUp(1_000);
+])(
+  "each server loads the other's append-only files, seed %i, preamble %s",
+  async (seed, preamble) => {
+    const config = { ...AOF, 'aof-use-rdb-preamble': preamble };
+    const [server, client] = await real(config);
+    // The simulated clock starts a minute behind. It runs faster than real time, and a delivery time
+    // in the loader's future would be reset to the time of loading.
+    const earlierMs = Date.now() - 60_000;
+    vi.spyOn(Date, 'now').mockReturnValueOnce(earlierMs);
+    const simulated = new SimulatedServer(seed, config);
+    const ofReal = (): Files =>
+      server.names(FOLDER).map((name) => [`${FOLDER}/${name}`, server.file(`${FOLDER}/${name}`)]);
+    for (const commands of [commandsOf(seed), [['BGREWRITEAOF']]]) {
+      await client.send(commands);
+      await expect
+        .poll(async () => (await client.send([['INFO', 'persistence']]))[0], { timeout: 30_000 })
+        .toContain('aof_rewrite_in_progress:0');
+      for (const argv of commands) simulated.run(argv);
+      simulated.catchUp(1_000);
 
-    await expectBothLoad(ofReal());
-    await expectBothLoad(simulated.files());
-  }
-});
+      await expectBothLoad(ofReal());
+      await expectBothLoad(simulated.files());
+    }
+  },
+);
 
 test('a stream of Redis 5 gets the same counters from both', async () => {
   const node = encodeListpack('2 1 1 f 0 3 0 0 a 4 2 1 0 b 4 0 2 0 1 g c 6'.split(' '));

@@ -64,7 +64,7 @@ test('a node killed in the page makes a real program fail over', async ({ page, 
   cluster.disconnect();
 });
 
-test('what a program breaks by the control port is seen in the page', async ({ page, bridge }) => {
+test('a fault injected through the control port appears in the page', async ({ page, bridge }) => {
   await bridge.control('pause', String(bridge.portOf(2)));
   await expect(rowOf(page, 'C')).toContainText('paused');
 
@@ -72,7 +72,7 @@ test('what a program breaks by the control port is seen in the page', async ({ p
   await expect(rowOf(page, 'C')).not.toContainText('paused');
 });
 
-test('a live world can be looked back at, not paused, slowed or branched', async ({
+test('a live world can be rewound for viewing, but not paused, slowed or branched', async ({
   page,
   bridge,
 }) => {
@@ -102,7 +102,7 @@ test('a live world can be looked back at, not paused, slowed or branched', async
   await expect.poll(() => clockOf(page)).toBeGreaterThan(then);
 });
 
-test('what programs sent is saved from the page', async ({ page, bridge }) => {
+test('the commands that clients sent can be saved from the page', async ({ page, bridge }) => {
   await bridge.cli(['-c', 'set', 'saved', 'yes']);
   const download = page.waitForEvent('download');
   await chooseMore(page, 'Save client commands for replay');
@@ -138,7 +138,7 @@ test.describe('without Cluster', () => {
     world: { nodes: 2, flags: ['--mode', 'standalone', '--masters', '1', '--replicas', '1'] },
   });
 
-  test('the page speaks of keys and replication, not of slots, beliefs and failover', async ({
+  test('the page shows keys and replication, but not slots, failure detection or failover', async ({
     page,
   }) => {
     await expect(
@@ -156,7 +156,7 @@ test.describe('without Cluster', () => {
   });
 });
 
-test('a real program that asks one node only is told what to change, and one that breaks a setting is found out', async ({
+test('a client that uses only one node gets advice, and one that breaks a setting is identified', async ({
   page,
   bridge,
 }) => {

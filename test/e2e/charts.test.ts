@@ -9,7 +9,7 @@ import { test } from './fixtures.ts';
 
 test.beforeEach(({ page }) => openRunning(page));
 
-test('the anatomy writes itself and says why', async ({ page }) => {
+test('the failover phases appear as they happen, with an explanation', async ({ page }) => {
   await pause(page);
   await kill(page, 'B');
   const anatomy = page.getByRole('region', { name: 'Failover' }).last();
@@ -33,7 +33,7 @@ test('the anatomy writes itself and says why', async ({ page }) => {
   await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText('not finished');
 });
 
-test('causes lead from the victory back to the kill, and time can be looked back into', async ({
+test('causes lead from the election back to the kill, and the run can be rewound', async ({
   page,
 }) => {
   await kill(page, 'B');
@@ -55,7 +55,7 @@ test('causes lead from the victory back to the kill, and time can be looked back
   await expect(page.getByText(/your next action starts a new branch/)).toBeHidden();
 });
 
-test('the list of events shows the newest ones of another run, wherever it was left', async ({
+test("the event list shows a new run's latest events, wherever it was scrolled", async ({
   page,
 }) => {
   await listEvents(page);
@@ -72,7 +72,7 @@ test('the list of events shows the newest ones of another run, wherever it was l
   }).toPass();
 });
 
-test('slots, beliefs, replication and clients tell the same story', async ({ page }) => {
+test('the slot, failure detection, replication and client views agree', async ({ page }) => {
   // The nodes disagree for only a few hundred milliseconds, so the run is stopped there regardless
   // of the machine's speed.
   await pause(page);

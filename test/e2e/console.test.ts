@@ -36,7 +36,7 @@ test('CLUSTER NODES answers for the chosen node; arrows recall what was typed', 
   await expect(consoleLine(page)).toHaveValue('CLUSTER NODES');
 });
 
-test('wrong lines get Redis’s own words and nothing is lost', async ({ page }) => {
+test('invalid commands get Redis’s own errors and nothing is lost', async ({ page }) => {
   await openRunning(page);
   await type(page, 'NOPE 1');
   await expect(replies(page)).toContainText("ERR unknown command 'NOPE', with args beginning");
@@ -58,7 +58,7 @@ test('wrong lines get Redis’s own words and nothing is lost', async ({ page })
   await expect(replies(page)).toContainText('PONG');
 });
 
-test('a command given while time stands says that it waits, and is answered after Play', async ({
+test('a command sent while paused shows that it is waiting, and is answered after Play', async ({
   page,
 }) => {
   await openRunning(page);
@@ -71,7 +71,7 @@ test('a command given while time stands says that it waits, and is answered afte
   await expect(note).toBeHidden();
 });
 
-test('what waits for ever can be stopped, by key or button', async ({ page }) => {
+test('a command that blocks forever can be stopped by key or button', async ({ page }) => {
   await openRunning(page);
   await type(page, 'BLPOP nothing 0');
   await expect(page.getByText('No reply yet')).toBeVisible();

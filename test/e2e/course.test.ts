@@ -15,7 +15,7 @@ const LESSON = {
   goal: { event: 'node.pfail' },
 };
 
-test('own lessons and runs stand first in the sheet, with addresses and pictures; the plans are beside it', async ({
+test("a course's lessons and runs are listed first, with links, thumbnails and teaching plans", async ({
   page,
 }, info) => {
   test.slow();

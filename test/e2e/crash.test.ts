@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { command, openRunning, rowOf, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
 
-test('the page outlives an engine that stops itself, and starts another', async ({ page }) => {
+test('the page survives an engine crash and starts a new engine', async ({ page }) => {
   await openRunning(page);
   await command(page, 'Crash the simulation');
 

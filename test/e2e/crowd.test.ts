@@ -42,7 +42,7 @@ async function cutSelectedSite(page: Page): Promise<void> {
   await dialog.getByRole('button', { name: 'Partition', exact: true }).click();
 }
 
-test('a site is cut off and a master killed: the page names the one that needs a person', async ({
+test('with a site partitioned and a master killed, the page names the shard that needs manual action', async ({
   page,
 }) => {
   await openCrowd(page);
@@ -106,7 +106,9 @@ test('five sites keep their counts in a small window, and on a phone an empty le
   await expect(page.getByText('Select a node to see its shard here.')).toHaveCSS('height', '32px');
 });
 
-test('who takes whom for dead is told by camps, which lead to single rows', async ({ page }) => {
+test('failure detection is shown as groups of nodes, which expand to single rows', async ({
+  page,
+}) => {
   await openCrowd(page);
   const list = page.getByRole('navigation', { name: 'Nodes' });
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();

@@ -30,7 +30,7 @@ const SETTINGS = {
 const regionOf = (page: Page, name: string): Locator =>
   page.getByRole('region', { name, exact: true });
 
-test('panels count by site, name the exceptions, and come near to one shard', async ({ page }) => {
+test('panels count by site, name the exceptions and zoom in on one shard', async ({ page }) => {
   await page.goto(`./#${linkToTrouble()}`);
   const failover = regionOf(page, 'Failover');
   await expect(failover).toContainText('4 masters');

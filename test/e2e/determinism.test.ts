@@ -90,7 +90,7 @@ async function askInBrowser(
   );
 }
 
-test('Node and Chromium come to the same states, and to each other by link', async ({ page }) => {
+test("Node and Chromium reach the same states, and open each other's links", async ({ page }) => {
   const started = page.waitForEvent('worker');
   await page.goto('./');
   const url = (await started).url();

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { openRunning, type } from './controls.ts';
 import { test } from './fixtures.ts';
 
-test('the Persistence tab switches the append-only file on, hands out files and takes them back', async ({
+test('the Persistence tab enables the append-only file, and downloads and uploads files', async ({
   page,
 }) => {
   await openRunning(page);

@@ -25,7 +25,7 @@ async function expectAnswer(page: Page, line: string, answer: string): Promise<v
   }).toPass();
 }
 
-test('traffic is read in each form in which people have it', async ({ page }) => {
+test('traffic is read in every common format', async ({ page }) => {
   await openRunning(page);
   for (const [name, text, result] of TRAFFIC) {
     await test.step(name, async () => {
@@ -92,7 +92,7 @@ test('text pasted on the page is taken like a file', async ({ page }) => {
   await expect(form(page).getByText(/2 commands/)).toBeVisible();
 });
 
-test('what CLUSTER NODES prints opens as that cluster, and says why nobody replaces a master', async ({
+test('CLUSTER NODES output opens as that cluster, and the page explains why a master is not replaced', async ({
   page,
 }) => {
   const id = (letter: string): string => letter.repeat(40);
@@ -111,7 +111,7 @@ test('what CLUSTER NODES prints opens as that cluster, and says why nobody repla
   await expect(page.getByText('Line 2 is not valid CLUSTER NODES output')).toBeVisible();
 });
 
-test('what is no text is told by its kind, once, and no form opens', async ({ page }) => {
+test('a binary file is reported once by its type, and no form opens', async ({ page }) => {
   await openRunning(page);
   await dropFile(page, [...gzipSync('REDIS0010')]);
 
@@ -119,7 +119,7 @@ test('what is no text is told by its kind, once, and no form opens', async ({ pa
   await expect(form(page)).toBeHidden();
 });
 
-test('a password in a code page of the West reaches the node as it was saved', async ({ page }) => {
+test('a password in a Western code page reaches the node byte for byte', async ({ page }) => {
   await openRunning(page);
   await dropFile(page, [...Buffer.from('hz 20\nmasterauth "Gr\xFC\xDFe"\n', 'latin1')]);
   await form(page).getByRole('button', { name: 'Start', exact: true }).click();
@@ -127,7 +127,7 @@ test('a password in a code page of the West reaches the node as it was saved', a
   await expectAnswer(page, 'CONFIG GET masterauth', String.raw`Gr\xfc\xdfe`);
 });
 
-test('traffic of several databases goes to them on one server, and a Cluster says that it has one', async ({
+test('traffic for several databases keeps them on a single server, and a Cluster reports that it has only one', async ({
   page,
 }) => {
   await openRunning(page);

@@ -52,7 +52,7 @@ for (const [name, prefix, kbMax] of [
     expect(gzippedKb(join('assets', file))).toBeLessThan(kbMax);
   });
 
-test('the cluster moves before the engine is there, which then does what was asked of it', async ({
+test('the simulation plays before the engine has loaded, and the engine then applies pending inputs', async ({
   page,
 }) => {
   let letEngineCome = (): void => {};

@@ -30,7 +30,7 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
 });
 
-test('a clicked link offers what can be done to it', async ({ page }) => {
+test('clicking a network link offers its actions', async ({ page }) => {
   await openRunning(page);
   const [a, b] = [await centreOf(page, 'A'), await centreOf(page, 'B')];
   await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
@@ -48,7 +48,7 @@ test('a clicked link offers what can be done to it', async ({ page }) => {
   await expect(offer).toBeHidden();
 });
 
-test('a server is added, introduced and selected', async ({ page }) => {
+test('a server is added, joined to the cluster and selected', async ({ page }) => {
   await openRunning(page);
   await page.getByRole('button', { name: 'Add a server' }).click();
 

@@ -35,7 +35,7 @@ async function pressUntil(page: Page, key: string, isThere: () => Promise<void>)
 test.describe('on a projector', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
 
-  test('a teacher leads through the first lesson by a clicker', async ({ page }) => {
+  test('a teacher presents the first lesson with a remote', async ({ page }) => {
     const bar = await openLesson(page, 'takeover');
     await page.keyboard.press('z');
     await expect(bar.getByRole('button', { name: 'Show of hands' })).toBeVisible();
@@ -87,7 +87,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a newcomer types at one server until the goal ticks, and is told at the end what they had said', async ({
+test('a beginner types commands until the goal is reached, and sees their answers in the recap', async ({
   page,
 }) => {
   const bar = await openLesson(page, 'one-server');
@@ -116,7 +116,7 @@ test('a newcomer types at one server until the goal ticks, and is told at the en
   await expectAccessible(page);
 });
 
-test('a slider shows what a wait costs both ways, and leads to the same in many runs', async ({
+test('a slider shows the cost of short and long timeouts, and opens the same question in Many runs', async ({
   page,
 }) => {
   await openLesson(page, 'patience/3');

@@ -17,7 +17,7 @@ async function expectStep(bar: Locator, step: number): Promise<void> {
   await expect(bar.getByRole('button', { name: /^(Skip|Next)/ })).toBeVisible();
 }
 
-test('leaving takes with it what the lesson had planned, and one finds back to the step', async ({
+test('leaving a lesson cancels its scripted inputs, and the user can return to the step', async ({
   page,
 }) => {
   await page.goto('./#takeover/3');
@@ -35,7 +35,9 @@ test('leaving takes with it what the lesson had planned, and one finds back to t
   await expect(nodeOf(page, 'B')).toHaveText(/up/);
 });
 
-test('what if two die? The page answers, and one key leads back', async ({ page }) => {
+test('the page answers what happens if two nodes fail, and one key returns to the lesson', async ({
+  page,
+}) => {
   await page.goto('./#takeover/3');
   await expectStep(barOf(page), 3);
   await nodeOf(page, 'B').focus();
@@ -47,7 +49,7 @@ test('what if two die? The page answers, and one key leads back', async ({ page 
   await expect(nodeOf(page, 'B')).toHaveText(/up/);
 });
 
-test('each address shows its own, in any order', async ({ page }) => {
+test('each address shows its own content, in any order', async ({ page }) => {
   await page.goto('./');
   await waitForClock(page, 5);
   await pause(page);
@@ -76,7 +78,7 @@ test('each address shows its own, in any order', async ({ page }) => {
   await expect(page).toHaveURL(new RegExp(`#${link.slice(0, 12)}`));
 });
 
-test('an embedded frame does what it is told, whatever was opened in it before', async ({
+test("an embedded frame follows its parent's messages, whatever was opened in it before", async ({
   page,
 }) => {
   await page.goto('./');

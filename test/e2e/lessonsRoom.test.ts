@@ -21,7 +21,7 @@ async function present(page: Page, address: string): Promise<void> {
   await page.keyboard.press('z');
 }
 
-test('a code leads to each step, where others can open the page', async ({ page, baseURL }) => {
+test('a QR code links to each step if others can open the page', async ({ page, baseURL }) => {
   const site = new URL(baseURL ?? '');
   site.hostname = 'class.test';
   await present(page, `${site.href}#takeover`);
@@ -49,7 +49,7 @@ test('where phones cannot open the page or the lesson, the presentation says so'
   await expect(page.getByText('My own.')).toBeVisible();
 });
 
-test('hands rise while the question stands', async ({ page }) => {
+test('a show of hands runs while the question is displayed', async ({ page }) => {
   await present(page, './#takeover');
   const answers = page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('group');
   await page.getByRole('button', { name: 'Show of hands' }).click();

@@ -37,7 +37,7 @@ test('a shared link opens the same run at the same state hash in a fresh page', 
   expect((await share(fresh)).hash).toBe(shared.hash);
 });
 
-test('another start takes the former link away at once', async ({ page }) => {
+test('choosing another start time removes the previous link at once', async ({ page }) => {
   await openRunning(page);
   await kill(page, 'A');
   await page.getByRole('button', { name: 'Share this run' }).click();
@@ -58,7 +58,7 @@ test('another start takes the former link away at once', async ({ page }) => {
   expect(await link.inputValue()).not.toBe(former);
 });
 
-test('a link in which a node crashes says at what, and that the others go on', async ({
+test('a link in which a node crashes shows the cause, and that the other nodes continue', async ({
   page,
   context,
 }) => {
@@ -120,7 +120,7 @@ test('a link of a later engine version says so', async ({ page, context }) => {
   expect(fresh.url()).toContain(asFutureVersion(link));
 });
 
-test('an outcome that differs from what the link tells is told with the difference', async ({
+test("an outcome that differs from the link's is reported with the difference", async ({
   page,
   context,
 }) => {
@@ -141,7 +141,7 @@ test('an outcome that differs from what the link tells is told with the differen
   await expect(note).toBeHidden();
 });
 
-test('that a link is damaged is said until another one is opened', async ({ page }) => {
+test('a damaged link is reported until another one is opened', async ({ page }) => {
   await openRunning(page);
   const { link } = await share(page);
   await openPage(page, 'zzz');

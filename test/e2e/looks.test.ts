@@ -54,7 +54,7 @@ test('a page in English fetches no other language, and Chinese in one piece', as
   expect(chinese()).toHaveLength(1);
 });
 
-test('a room sees the cluster only, with larger words, until all panels are wanted again', async ({
+test('presentation mode shows only the cluster, with larger text, until it is turned off', async ({
   page,
 }) => {
   await openRunning(page);
@@ -67,7 +67,7 @@ test('a room sees the cluster only, with larger words, until all panels are want
   await expect(rowOf(page, 'A')).toBeVisible();
 });
 
-test('two masters of the same slots and clients that fail have room beside the topology', async ({
+test('the split brain and failing client labels have space beside the topology', async ({
   page,
 }) => {
   await openRunning(page);
@@ -89,7 +89,7 @@ test('two masters of the same slots and clients that fail have room beside the t
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  test('nothing glides, and the failover is told all the same', async ({ page }) => {
+  test('nothing is animated, and the failover is still reported', async ({ page }) => {
     await openRunning(page);
     await kill(page, 'A');
     await speedUp(page);
@@ -149,7 +149,7 @@ test.describe('on a phone', () => {
     expect(await centreOf(page, 'A')).toEqual(before);
   });
 
-  test('what is going on is never cut off, however long it takes to say', async ({ page }) => {
+  test('the status line is never clipped, however long it is', async ({ page }) => {
     await openRunning(page);
     await speedUp(page);
     await chooseFault(page, 'Partition', /^Isolate/);
@@ -166,7 +166,7 @@ test.describe('on a phone', () => {
     expect(isInside).toBe(true);
   });
 
-  test('an event that takes two lines to tell has them', async ({ page }) => {
+  test('a long event wraps onto two lines', async ({ page }) => {
     await openRunning(page);
     await clickNode(page, 'B');
     await page.keyboard.press('k');

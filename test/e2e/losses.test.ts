@@ -16,7 +16,7 @@ function whyOf(page: Page): Locator {
   return storyOf(page).getByRole('button', { name: /writes? lost: why\?/ });
 }
 
-test('a master parted from the others but not from its clients loses acknowledged writes', async ({
+test('a master partitioned from the other nodes but not from its clients loses acknowledged writes', async ({
   page,
 }) => {
   await openRunning(page);
@@ -45,7 +45,7 @@ for (const viewport of [
   test.describe(`${viewport.width} px wide`, () => {
     test.use({ viewport });
 
-    test('that writes were lost is told in a place of its own, over nothing else', async ({
+    test('lost writes are reported in their own area, which covers nothing else', async ({
       page,
     }) => {
       await openRunning(page);

@@ -61,7 +61,7 @@ async function tryQuestion(...args: string[]) {
   return spawnSync(process.execPath, [program, ...args], { encoding: 'utf8' });
 }
 
-test('a usual question is asked, stopped and taken up again; its workers end with it', async ({
+test('a built-in question is run, stopped and resumed, and its workers end with it', async ({
   page,
 }) => {
   await openRunning(page);
@@ -197,7 +197,7 @@ test('a site of the open run is lost, and brought back, by one action', async ({
   await expect(rowOf(page, 'C/1')).not.toContainText('no power');
 });
 
-test('ten thousand runs leave their figures in the page, and nothing in their worker', async ({
+test('ten thousand runs leave their metrics in the page and nothing in their worker', async ({
   page,
 }) => {
   test.slow();

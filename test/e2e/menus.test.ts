@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { chooseRun, openRunning } from './controls.ts';
 import { test } from './fixtures.ts';
 
-test('once a scenario is chosen Space pauses it; the sheet that is left returns to its button', async ({
+test('Space pauses a chosen scenario, and closing the dialog returns the focus to its button', async ({
   page,
 }) => {
   await openRunning(page);
@@ -20,7 +20,7 @@ test('once a scenario is chosen Space pauses it; the sheet that is left returns 
   await expect(button).toBeFocused();
 });
 
-test('a scenario is told in a line, and its switch begins the run with the other setting', async ({
+test('a scenario has a one-line description, and its switch restarts the run with the other setting', async ({
   page,
 }) => {
   await openRunning(page);

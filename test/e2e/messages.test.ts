@@ -20,7 +20,7 @@ test('the votes of a failover are listed, and lead to their ends and their momen
   await expect(rowOf(page, 'B/1')).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('while time stands, what is on the wire is listed, the next to arrive first', async ({
+test('while paused, messages in flight are listed with the next to arrive first', async ({
   page,
 }) => {
   await openRunning(page);

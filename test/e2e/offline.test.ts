@@ -60,7 +60,7 @@ test.describe('a new deployment', () => {
   const buildOf = (page: Page): Promise<string | null> =>
     page.locator('html').getAttribute('data-build');
 
-  test('is there at the next visit but one, and until then the old one is whole', async ({
+  test('appears on the second visit after it, and the old one works until then', async ({
     page,
   }) => {
     deploy(folder, 'old');

@@ -160,7 +160,7 @@ test('its types fit those of ioredis and node-redis, and refuse what is wrong', 
   expect(await passed(project, process.execPath, tsc)).toBe('');
 });
 
-test('a world in a process of its own answers a program that blocks ours, and all ends by itself', async () => {
+test('a world in a separate process answers a client that blocks this process, and everything exits by itself', async () => {
   const ping = `require('net').connect(process.argv[1], '127.0.0.1').end('PING\\r\\n').pipe(process.stdout)`;
   const text = `const { execFileSync } = require('node:child_process');
     const { startServer } = require('slotscope');

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { clockOf, openPage, storyOf, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
 
-test('the page loads under a sub-path without a word on the console', async ({ page }) => {
+test('the page loads under a sub-path without console messages', async ({ page }) => {
   await openPage(page);
 
   await expect(page).toHaveTitle(/Slotscope/);

@@ -38,7 +38,7 @@ async function drawWall(page: Page, these: readonly string[], those: readonly st
   await page.mouse.up();
 }
 
-test('a wall drawn with the mouse parts a shard, and healing it brings the shard back', async ({
+test('a partition drawn with the mouse splits a shard, and healing it restores the shard', async ({
   page,
 }) => {
   await openRunning(page);
@@ -62,7 +62,7 @@ test('a wall drawn with the mouse parts a shard, and healing it brings the shard
   await expect(nodeOf(page, 'B')).not.toContainText('FAIL');
 });
 
-test('the same by keyboard from the list, one way, and healed from the list', async ({ page }) => {
+test('a one-way partition is created and healed from the list by keyboard', async ({ page }) => {
   await openRunning(page);
   const openDialog = async (): Promise<void> => {
     await faultsOf(page).getByRole('button', { name: 'Partition the network' }).press('Enter');

@@ -25,7 +25,7 @@ async function listenToCanvases(page: Page): Promise<() => Promise<readonly stri
   return () => page.evaluate(() => [...(Reflect.get(window, 'drawn') as Set<string>)]);
 }
 
-test('a setting that keeps clients from writing is found, and taken back by the button that was tried', async ({
+test("a setting that blocks writes is identified, and the tested remedy's button reverts it", async ({
   page,
 }) => {
   await openRunning(page);
@@ -48,7 +48,7 @@ test('a setting that keeps clients from writing is found, and taken back by the 
 
   await expectAccessible(page, 'Diagnosis');
 
-  await test.step('the timeline shows the copy of the row that arrows lead to', async () => {
+  await test.step('the timeline shows the what-if run of the row selected with the arrow keys', async () => {
     const drawn = await listenToCanvases(page);
     await expect.poll(drawn).toContain('what-if: Set maxmemory to 0');
     await proof.locator('[data-tried]').first().focus();
@@ -66,7 +66,7 @@ test('a setting that keeps clients from writing is found, and taken back by the 
   await expect(replies(page)).toContainText('CONFIG SET maxmemory 0');
 });
 
-test('the obvious cure would lose every key: the other one is offered, and the loss is named and asked about', async ({
+test('when the obvious remedy would lose every key, another is offered and the loss needs confirmation', async ({
   page,
 }) => {
   await openRunning(page);

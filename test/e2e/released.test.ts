@@ -62,7 +62,7 @@ test('runs that a released page saved in the browser are listed and open', async
   await expect(rowOf(page, 'A/1')).toContainText('master');
 });
 
-test('a stranger’s values under the keys of our settings are ignored', async ({ page }) => {
+test("foreign values under the page's storage keys are ignored", async ({ page }) => {
   await page.addInitScript(() => {
     localStorage.setItem('react-resizable-panels:rows', '{"upper":');
     localStorage.setItem('react-resizable-panels:columns', 'null');

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { clickNode, kill, nodeOf, openRunning, replies, rowOf, speedUp, type } from './controls.ts';
 import { test } from './fixtures.ts';
 
-test('restarted without files a node is a stranger: the old identity fails, the new one is met', async ({
+test('a node restarted without files is a new node: its old ID fails and the new one joins', async ({
   page,
 }) => {
   await openRunning(page);

@@ -115,7 +115,7 @@ const CHARTS: readonly Chart[] = [
   },
 ];
 
-test('every chart is saved as it shows, and with its figures', async ({ page }) => {
+test('every chart is exported as displayed, together with its data', async ({ page }) => {
   test.slow();
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));

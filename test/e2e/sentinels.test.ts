@@ -41,7 +41,7 @@ function sentinelRow(page: Page, name: string) {
     .getByRole('button', { name: new RegExp(`^${name} Sentinel`) });
 }
 
-test('in the middle of a failover one sees who finds the master down and whom a Sentinel could promote', async ({
+test('during a failover the page shows which Sentinels mark the master down and which replicas are eligible', async ({
   page,
 }) => {
   await openPage(page, linkAfter(2.2));

@@ -44,7 +44,7 @@ test('numbers out of range are named, kept as typed, and start nothing', async (
   await expect(rowOf(page, 'C')).toContainText('master');
 });
 
-test('a large cluster is told its limit, what a cold start costs, and a timeout that it bears', async ({
+test("the form shows a large cluster's limit, the cost of a cold start and a suitable timeout", async ({
   page,
 }) => {
   await openRunning(page);
@@ -62,9 +62,7 @@ test('a large cluster is told its limit, what a cold start costs, and a timeout 
   await expect(form.getByText(/A cold start opens 999\s000 connections at once/)).toBeVisible();
 });
 
-test('a form that is right starts that cluster, and Back returns to the former run', async ({
-  page,
-}) => {
+test('a valid form starts that cluster, and Back returns to the previous run', async ({ page }) => {
   await openRunning(page);
   await expect(page).toHaveURL(/#s\d\./);
   const entries = (): Promise<number> => page.evaluate(() => history.length);
@@ -137,7 +135,7 @@ test('a chosen file is replayed as a dropped one is', async ({ page }) => {
   await expect(form.getByText(/^2 commands from/)).toBeVisible();
 });
 
-test('of many nodes the chosen one comes into sight in the list of shards', async ({ page }) => {
+test('with many nodes, the selected one scrolls into view in the shard list', async ({ page }) => {
   await openRunning(page);
   await command(page, 'Scenario: 10 masters');
   await clickNode(page, 'J');

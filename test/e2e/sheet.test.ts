@@ -104,7 +104,7 @@ for (const [width, height, colorScheme, locale] of [
   test.describe(`${width} × ${height}, ${colorScheme}, ${locale}`, () => {
     test.use({ viewport: { width, height }, colorScheme, locale });
 
-    test('the sheet fits, axe finds nothing, and the way back stays in sight', async ({ page }) => {
+    test('the dialog fits, passes axe and keeps its back button visible', async ({ page }) => {
       await openPage(page);
       await page.keyboard.press('g');
       const sheet = page.getByRole('dialog');
@@ -134,7 +134,7 @@ test('the button leaves room for the rest of the bar at any width', async ({ pag
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the cluster stays above the sheet, which is drawn up and away; all parts are a tap away', async ({
+  test('the cluster stays above the sheet, which can be dragged up and dismissed, and every part is one tap away', async ({
     page,
   }) => {
     await openPage(page);

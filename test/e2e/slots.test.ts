@@ -11,7 +11,7 @@ test.beforeEach(async ({ page }) => {
   await page.getByRole('tab', { name: 'Slots' }).click();
 });
 
-test('slots chosen by a drag move to another master, after a look at the price', async ({
+test('slots selected by dragging move to another master after a preview of the cost', async ({
   page,
 }) => {
   const map = page.getByRole('slider', { name: /Map of the 16384 hash slots/ });
@@ -35,9 +35,7 @@ test('slots chosen by a drag move to another master, after a look at the price',
   await expect(page.getByRole('button', { name: 'Rebalance all 3 masters' })).toBeVisible();
 });
 
-test('a program killed half-way leaves a slot open, which fix closes as it said', async ({
-  page,
-}) => {
+test('a job killed halfway leaves a slot open, which fix closes as previewed', async ({ page }) => {
   const map = page.getByRole('slider', { name: /Map of the 16384 hash slots/ });
   await map.press('Home');
   await map.press('Shift+PageDown');

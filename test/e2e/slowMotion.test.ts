@@ -5,7 +5,7 @@ import { test } from './fixtures.ts';
 
 test.use({ slowMotion: 'first' });
 
-test('a vote of two ms is slowed down, and a clicker leads through the failover', async ({
+test('a 2 ms vote is slowed down, and a presentation remote steps through the failover', async ({
   page,
 }) => {
   await openRunning(page);
@@ -35,7 +35,7 @@ test('a vote of two ms is slowed down, and a clicker leads through the failover'
   await expect(story.getByRole('button', { name: 'Replay failover' })).toBeVisible();
 });
 
-test('without movement the same is told in stills', async ({ page }) => {
+test('with reduced motion the same failover is shown as still frames', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openRunning(page);
   await page.keyboard.press('k');
@@ -48,7 +48,7 @@ test('without movement the same is told in stills', async ({ page }) => {
   await expect(story).toContainText('A/1 replaced A');
 });
 
-test('who switches it off sees failovers as fast as they are', async ({ page }) => {
+test('with slow motion off, failovers play at normal speed', async ({ page }) => {
   await openRunning(page);
   await command(page, 'Slow motion for failovers');
   await page.keyboard.press('k');

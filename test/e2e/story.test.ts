@@ -11,7 +11,7 @@ import {
 } from './controls.ts';
 import { test } from './fixtures.ts';
 
-test('who follows the suggestions loses a master, gets it back, and learns how writes are lost', async ({
+test('following the suggestions kills a master, restores it and demonstrates lost writes', async ({
   page,
 }) => {
   await openRunning(page);
@@ -32,7 +32,7 @@ test('who follows the suggestions loses a master, gets it back, and learns how w
   ).toBeVisible();
 });
 
-test('a scenario to watch plays by itself and is told meanwhile', async ({ page }) => {
+test('a scripted scenario plays by itself while the status line describes it', async ({ page }) => {
   await openRunning(page);
   await chooseRun(page, 'partitioned master loses writes');
   const story = storyOf(page);
@@ -53,7 +53,7 @@ test('a scenario to watch plays by itself and is told meanwhile', async ({ page 
   await expect(story.getByRole('button', { name: /writes? lost: why\?/ })).toBeVisible();
 });
 
-test('strangers become a cluster by three suggestions, whose commands the console shows', async ({
+test('three suggestions turn empty nodes into a cluster, and the console shows their commands', async ({
   page,
 }) => {
   await openRunning(page);

@@ -26,7 +26,7 @@ async function nameOpenRun(yours: Locator, name: string): Promise<void> {
   await expect(yours).toContainText(name);
 }
 
-test('the run of a closed tab is there the next day: named, saved, deleted, brought back and opened', async ({
+test("a closed tab's run is kept, and can be named, saved, deleted, restored and opened", async ({
   page: first,
   context,
 }) => {
@@ -105,7 +105,7 @@ for (const [trouble, script, said] of [
     await chooseRun(page, '3 masters without replicas');
   });
 
-test('a run of an answer that is only looked at is not kept; one to which something is done is', async ({
+test('a run opened from an experiment is saved only after the user applies an input', async ({
   page,
 }) => {
   const question = {

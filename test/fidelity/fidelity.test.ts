@@ -86,7 +86,7 @@ test.each([
   'election_sched',
   'election_start',
   'promoted',
-])('%s comes as late as in all recordings taken together', (phase) => {
+])('%s takes as long as in all recordings combined', (phase) => {
   const groups = FAILOVERS.flatMap(recorded).map((group) => ({
     theirs: sharesOf(group.runs, phase, group),
     ours: sharesOf(trials(group), phase, group),

@@ -67,7 +67,7 @@ describe.each(recorded('e_manual_nt1000').map((group) => [group.name, group] as 
   },
 );
 
-test('a plain failover loses no write, and the old master goes on from where it stood', () => {
+test('a plain manual failover loses no write, and the old master resumes from its offset', () => {
   const [plain] = recorded('e_manual_nt5000') as [Group];
   for (const { facts, phases } of trials(plain, SEEDS)) {
     expect(phases['lost_acked']).toBe(0);
@@ -84,7 +84,7 @@ test('the one replica that moves to an orphaned master has the smallest ID', () 
     expect(facts).toMatchObject({ migrated: facts['smallestId'], nMigrations: 1 });
 });
 
-test('clients of a cluster that is resharded are sent on as often as in the recording', () => {
+test('clients of a resharded cluster are redirected as often as in the recording', () => {
   const [group] = recorded('f_reshard_focus_kps10') as [Group];
   const [run] = trials(group, 1) as [ReturnType<typeof runOperateTrial>];
   const moved = median(valuesOf(group.runs, 'MOVED'));

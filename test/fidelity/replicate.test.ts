@@ -39,7 +39,7 @@ test('replicas are emptied as fast as in the recording', () => {
   }
 });
 
-test('a cut is continued or not as in the recording, by what the backlog holds', () => {
+test('a partition ends in a partial or full resync as in the recording, depending on the backlog', () => {
   for (const group of recorded('i_psync_reset')) {
     const outcomes = new Set(group.runs.map(({ outcome }) => outcome));
     // At 5 s some recorded runs had a partial resync, and most did not.
@@ -75,15 +75,15 @@ function astray(name: string, phase: string, count: number, shortMs: number): st
   });
 }
 
-test('what kept files lose by a kill and by a power cut is as in the recording', () => {
+test('persistence loses as much to a kill and to a power failure as in the recording', () => {
   expect(astray('k_persist', 'lost_ms', 8, 20)).toEqual([]);
 });
 
-test('writes that a dead master had not handed on are lost as in the recording', () => {
+test("a killed master's unreplicated writes are lost as in the recording", () => {
   expect(astray('i_loss_paced', 'lost_ms', 3, 5)).toEqual([]);
 });
 
-test('a replica lags by the way to it, and by a second more as far as the master knows', () => {
+test("a replica lags by the network latency, and by one more second in the master's view", () => {
   expect(astray('i_lag', 'replica_behind_ms_med', 1, 3)).toEqual([]);
   const near = recorded('i_lag').filter(({ options }) => options.latencyMs < 200);
   for (const group of near) {
@@ -93,7 +93,7 @@ test('a replica lags by the way to it, and by a second more as far as the master
   }
 });
 
-test('a cluster master that is back before anybody missed it empties its replica', () => {
+test('a cluster master that restarts empty before it is flagged empties its replica', () => {
   expect(astray('k_cluster_wipe_nt2000', 'state_ok_at_restarted', 4, 20)).toEqual([]);
   for (const group of recorded('k_cluster_wipe_nt2000')) {
     const [run] = trials(group, 1);

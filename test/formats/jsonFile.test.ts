@@ -19,14 +19,14 @@ test.each([
   expect(JSON.parse(await readJsonFile(file))).toEqual(JSON.parse(TEXT));
 });
 
-test('JSON below a comment is no traffic, and commands are no JSON', async () => {
+test('JSON after a comment is not read as traffic, and commands are not read as JSON', async () => {
   expect(await isJsonFile(new File([`// mine\n${TEXT}`], 'mine.json'))).toBe(true);
   expect(await isJsonFile(new File(['SET a {'], 'commands.txt'))).toBe(false);
   // Each `//` could start a comment, so a backtracking parser would never finish.
   expect(await isJsonFile(new File(['// '.repeat(170)], 'commands.txt'))).toBe(false);
 });
 
-test('a lesson in a code page of its country is refused, not shown in wrong letters', async () => {
+test('a lesson in a legacy code page is rejected rather than garbled', async () => {
   // 谁会 as Notepad of a Chinese Windows saves it.
   const gbk = [0xcb, 0xad, 0xbb, 0xe1];
   const bytes = [...Buffer.from('{"says":"'), ...gbk, ...Buffer.from('"}')];

@@ -17,7 +17,7 @@ function countAfter(steps: number, fileAt: (step: number) => object): number {
   return checkpoints.count;
 }
 
-test('files that copies have in common count once, and others make the copies fewer', () => {
+test('files shared by checkpoints count once, and unshared files reduce the number of checkpoints', () => {
   const file = {};
 
   expect(countAfter(100, () => file)).toBe(100);

@@ -20,7 +20,7 @@ test('each second is noted once, and a fork knows those up to its own', () => {
   expect(fork.from(0).map((one) => one.ok)).toEqual([1, 2, 30]);
 });
 
-test('a page is told every second that was passed in a moment; going back tells nothing again', () => {
+test('a page receives every second that a seek skipped, and a rewind resends nothing', () => {
   const bench = new HostBench(toyEngine);
   const told = (): number[] =>
     bench.events('clients.seconds').flatMap((one) => one.seconds.map((each) => each.second));
@@ -34,7 +34,7 @@ test('a page is told every second that was passed in a moment; going back tells 
   expect(told()).toEqual([1, 2, 3, 4, 5, 6]);
 });
 
-test('another branch is told from its start', () => {
+test('another branch is sent from its start', () => {
   const bench = new HostBench(toyEngine);
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 4 * S });
   bench.get('transport.seek', { atUs: 2 * S });

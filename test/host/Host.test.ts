@@ -14,7 +14,7 @@ beforeEach(() => {
 
 const PFAIL = { kind: 'traceEvent', eventKinds: ['node.pfail'], atMostUs: 60_000_000 } as const;
 
-describe('requests from strangers', () => {
+describe('untrusted requests', () => {
   test.each([
     [undefined],
     [null],
@@ -23,7 +23,7 @@ describe('requests from strangers', () => {
     [{ name: 'run.open' }],
     [{ id: 'x', name: 'run.open' }],
     [{ name: 'frame.return', buffer: 7 }],
-  ])('the message %j is survived', (message) => {
+  ])('the message %j does not crash the host', (message) => {
     bench.host.receive(message);
 
     expect(bench.ask('run.open', opening)).toMatchObject({ ok: true });
@@ -113,7 +113,7 @@ describe('playing', () => {
     expect(transport()).toMatchObject({ playing: false, nowUs: first?.atUs });
   });
 
-  test('run until ends where nothing of the kind has come', () => {
+  test('run until ends if no matching event occurs', () => {
     const until = { kind: 'traceEvent', eventKinds: ['failover.won'], atMostUs: 300_000 } as const;
     bench.get('transport.runUntil', until);
     bench.wait(100);
@@ -141,7 +141,7 @@ describe('playing', () => {
   });
 });
 
-describe('telling the page', () => {
+describe('publishing to the page', () => {
   beforeEach(() => bench.get('run.open', opening));
 
   const play = (ms: number): void => {
@@ -170,7 +170,7 @@ describe('telling the page', () => {
     expect(bench.events('frame')).toHaveLength(sent.length + 1);
   });
 
-  test('nothing is told while nothing changes, and the last state always is', () => {
+  test('nothing is sent while nothing changes, and the final state is always sent', () => {
     play(333);
     bench.get('transport.pause', null);
     bench.wait(500);
@@ -186,7 +186,7 @@ describe('telling the page', () => {
   });
 });
 
-describe('a broken claim', () => {
+describe('a failed assertion', () => {
   test('ends the run with its reproduction; another can be opened', () => {
     bench.get('run.open', opening);
     bench.get('transport.seek', { atUs: 70_000 });
@@ -211,7 +211,7 @@ describe('a broken claim', () => {
     bench.get('transport.seek', { atUs: 1_000 });
   });
 
-  test('while playing it is told all the same', () => {
+  test('is also reported during playback', () => {
     const inputs = [{ atUs: 90_000, input: { type: 'host.powerCut', node: 2 } }] as const;
     bench.get('run.open', { ...opening, inputs });
     bench.get('transport.play', null);
@@ -220,7 +220,7 @@ describe('a broken claim', () => {
     expect(bench.events('crashed')).toMatchObject([{ atUs: 90_000, inputs }]);
   });
 
-  test('can be asked for', () => {
+  test('can be triggered by a request', () => {
     bench.get('run.open', opening);
 
     expect(bench.ask('debug.crash', null)).toMatchObject({ error: { code: 'crashed' } });
@@ -243,7 +243,7 @@ describe('an observer that throws', () => {
     throw new RangeError('too deep');
   };
 
-  test('is told once, and the run goes on', () => {
+  test('is reported once, and the run continues', () => {
     bench = new HostBench({ ...toyEngine, look: { ...toyEngine.look, fillFrame: fails } });
     bench.get('run.open', opening);
     bench.get('transport.play', null);

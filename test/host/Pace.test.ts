@@ -20,12 +20,12 @@ function play(isHeavy: boolean, seconds: number, isStalled: (ms: number) => bool
 
 const bursts = (ms: number): boolean => ms % 1_000 > 0 && ms % 1_000 <= 400;
 
-test('a heavy run that is stalled for 0.4 s of each second keeps time; a light one is forgiven', () => {
+test('a heavy run that stalls for 0.4 s of each second catches up, and a light one drops the delay', () => {
   expect(play(true, 3, bursts)).toEqual([1_000, 2_000, 3_000]);
   expect(play(false, 3, bursts)).toEqual([680, 1_360, 2_040]);
 });
 
-test('a debt is made up at three times the speed, not in a leap', () => {
+test('a delay is made up at three times the speed, not in one jump', () => {
   const [, , , hurried = 0, ...later] = play(true, 6, (ms) => ms <= 3_000);
 
   expect(hurried).toBeGreaterThanOrEqual(3_000);
@@ -33,6 +33,6 @@ test('a debt is made up at three times the speed, not in a leap', () => {
   expect(later).toEqual([5_000, 6_000]);
 });
 
-test('a debt of more than five seconds is forgiven', () => {
+test('a delay of more than five seconds is dropped', () => {
   expect(play(true, 12, (ms) => ms <= 5_500).at(-1)).toBe(12_000 - 5_010);
 });

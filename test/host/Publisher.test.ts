@@ -5,7 +5,7 @@ import { withCards } from '../../src/store/link/withCards.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
 
-test('what a program prints within a turn is told in one piece, apart from other consoles', () => {
+test("a job's output within one time slice is sent in one piece, separately from other consoles", () => {
   const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 5_000_000 });
   const argv = 'redis-cli --cluster check 10.0.0.1:7000'.split(' ');
@@ -27,7 +27,7 @@ test('what a program prints within a turn is told in one piece, apart from other
   expect(isSplit).toBe(false);
 });
 
-test('a large run tells its cards when they change, and the page has whole summaries', () => {
+test('a large run sends node summaries only when they change, and the page still has complete summaries', () => {
   const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: crowdSetup(31), inputs: [], atUs: 0 });
   bench.get('transport.play', null);

@@ -38,7 +38,7 @@ function states(run: Run): readonly string[] {
 const ECHO: TimedInput = { atUs: TYPED_US, input: typed('ECHO', 'x'.repeat(1_000)) };
 
 describe('a server whose code throws', () => {
-  test('crashes alone, and everybody else goes on', () => {
+  test('crashes alone while the others continue', () => {
     breakCommand('echo');
     const run = go(start(ECHO), END_US);
 

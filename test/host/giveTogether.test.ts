@@ -20,7 +20,7 @@ function faultsOf(bench: HostBench): readonly (readonly [string, number, number]
     .map(({ kind, node, atUs }) => [kind, node, atUs] as const);
 }
 
-test('a site falls in one moment while the run plays on, and comes back in one', () => {
+test('a site fails at a single instant during playback, and recovers at a single instant', () => {
   const bench = opened();
   bench.get('transport.play', null);
   bench.wait(100);
@@ -61,7 +61,7 @@ test('in the past it makes one branch', () => {
   expect(bench.get('branch.list', null)).toHaveLength(2);
 });
 
-test('what one of them has brought about already is no refusal; nothing new is one', () => {
+test('an input that an earlier one made redundant is accepted, but a group with no effect is rejected', () => {
   const bench = opened();
   const cut = { type: 'host.powerCut', node: 0 } as const;
 

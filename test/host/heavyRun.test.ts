@@ -38,7 +38,7 @@ function open(bytes = 2e8) {
   return { bench, made, seek, kept };
 }
 
-test('it opens and plays without a copy', () => {
+test('a heavy run opens and plays without a checkpoint', () => {
   const { bench, made } = open();
   bench.get('transport.play', null);
   bench.wait(20_000);
@@ -47,7 +47,7 @@ test('it opens and plays without a copy', () => {
   expect(made).toMatchObject({ worlds: 1, copies: 0 });
 });
 
-test('the way back to the present is short, and so is the way around where one has looked', () => {
+test('seeking to the present or near a visited time is cheap', () => {
   const { seek, kept } = open();
   const [present, whole] = seek(40);
   const [past] = seek(20);
@@ -59,7 +59,7 @@ test('the way back to the present is short, and so is the way around where one h
   expect(seek(1)[0]).toBe(open().seek(1)[0]);
 });
 
-test('a world that weighs more than all copies may is not copied', () => {
+test('a world larger than the checkpoint budget is not copied', () => {
   const [light, heavy] = [open(), open(5e8)];
 
   expect(heavy.seek(40)[0]).toBe(light.seek(40)[0]);
@@ -67,7 +67,7 @@ test('a world that weighs more than all copies may is not copied', () => {
   expect(heavy.made.copies).toBe(0);
 });
 
-test('a branch that is left keeps no copy, and can be come back to', () => {
+test('an inactive branch keeps no checkpoint, and can still be reopened', () => {
   const { bench, seek, kept } = open();
   const [present] = seek(20);
   seek(2);
@@ -78,7 +78,7 @@ test('a branch that is left keeps no copy, and can be come back to', () => {
   expect(bench.get('run.hash', null)).toBe(present);
 });
 
-test('trials are refused at once', () => {
+test('what-if runs are rejected at once', () => {
   const { bench, made } = open();
   const history = { setup, inputs: [], atUs: 1e6, untilUs: 1e6 };
   const argv = ['redis-cli', '--cluster', 'check', '10.0.0.1:7000'];

@@ -28,7 +28,7 @@ const transport = () => bench.host.session?.transport;
 describe('seek', () => {
   beforeEach(() => open([{ atUs: 500_000, node: 1 }]));
 
-  test('the same moment has the same state, whichever way one comes to it', () => {
+  test('the same time has the same state, however it is reached', () => {
     const straight = [100_000, 499_999, 500_000, 900_000].map(at);
     const back = [900_000, 500_000, 499_999, 100_000].map(at).toReversed();
 
@@ -36,7 +36,7 @@ describe('seek', () => {
     expect(new Set(straight).size).toBe(4);
   });
 
-  test('slices, speed and watching leave no mark', () => {
+  test('time slices, speed and subscriptions do not affect the state', () => {
     const straight = at(2_000_000);
     open([{ atUs: 500_000, node: 1 }]);
     bench.lookMs = 3;
@@ -50,7 +50,7 @@ describe('seek', () => {
     expect(at(2_000_000)).toBe(straight);
   });
 
-  test('a long seek tells its progress and can be stopped', () => {
+  test('a long seek reports its progress and can be stopped', () => {
     bench.lookMs = 1;
     const answer = bench.send('transport.seek', { atUs: 3_600_000_000 });
     bench.wait(500);
@@ -190,7 +190,7 @@ describe('branches', () => {
     expect(at(500_000)).toBe(stepped);
   });
 
-  test('console answers are told once, also when they are replayed', () => {
+  test('console replies are sent once, even when they are replayed', () => {
     const ping = {
       type: 'console.command',
       console: 0,
@@ -210,7 +210,7 @@ describe('branches', () => {
     expect(bench.events('console.reply')).toHaveLength(2);
   });
 
-  test('the trace of a branch starts with its past and goes its own way', () => {
+  test("a branch's trace starts with its parent's past and then diverges", () => {
     at(400_000);
     at(200_000);
     kill(1);

@@ -57,7 +57,7 @@ test('only constant tables of whole numbers are read', () => {
   ]);
 });
 
-test('a bundle says the numbers, and all else stays as it is', async () => {
+test('constants are inlined in the bundle, and everything else is unchanged', async () => {
   const main = `
     import { Open, Word as W, type Mixed } from './tables.ts';
     export const kept: Mixed['b'] | number = Open.a;
@@ -68,7 +68,7 @@ test('a bundle says the numbers, and all else stays as it is', async () => {
   expect(code).toContain('.a;');
 });
 
-test('what is built so does what it did', async () => {
+test('the folded bundle behaves like the source', async () => {
   const main = `
     import { Word } from './tables.ts';
     export const early = late(2);

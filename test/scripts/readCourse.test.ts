@@ -24,7 +24,7 @@ async function read(files: Readonly<Record<string, string | Buffer>>) {
   return readCourse(folder);
 }
 
-test('files come as people save them, and stand in the order of their names', async () => {
+test('files are read as users save them, in the order of their names', async () => {
   const course = await read({
     '10 last.JSON': Buffer.from(`\uFEFF${lesson('last')}`, 'utf16le'),
     '9 first.json': `\uFEFF${lesson('first')}\r\n`,
@@ -56,13 +56,13 @@ test.each([
     /^a\.json: world: .*maxmemory/,
   ],
   [{ 'notes.json': '{"a":1}' }, 'notes.json: This file is not a saved Slotscope run.'],
-])('a fault is told with its file: %#', async (files, told) => {
+])('an error is reported with its file: %#', async (files, told) => {
   const course = await read(files);
 
   expect(typeof course === 'string' ? course : playCourse(course)).toMatch(told);
 });
 
-test('a run is called like its file', () => {
+test('a run is named after its file', () => {
   expect(['01 Checkout.json', 'slotscope-three-42.json', '3 masters.json'].map(titleOfRun)).toEqual(
     ['Checkout', 'three-42', '3 masters'],
   );
@@ -80,7 +80,7 @@ test('the workflow builds with the address that Pages gives it, and publishes wh
   );
 });
 
-test('the plans for a class name lessons that there are, and their minutes leave no gap but the break', () => {
+test('the teaching plans name existing lessons, and their minutes leave no gap except the break', () => {
   const plans = textOf('docs/teaching.md');
   const named = [...plans.matchAll(/`#([a-z-]+)`/g)].map(([, name]) => name);
   const spans = [...plans.matchAll(/^\| (\d+)-(\d+) \|/gm)].map(([, from, to]) => [

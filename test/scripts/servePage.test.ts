@@ -26,7 +26,7 @@ test.each([
   expect(readServeOptions(args)).toEqual(options);
 });
 
-test('others can open what is neither the loopback nor of a single link', () => {
+test('addresses other than loopback and link-local are reachable by others', () => {
   const card = { netmask: '', mac: '', cidr: null };
   const lo = { ...card, family: 'IPv4', address: '127.0.0.1', internal: true } as const;
   const lan = { ...card, family: 'IPv4', address: '192.168.1.20', internal: false } as const;

@@ -26,7 +26,7 @@ function get(url: string, accepted: string): Promise<{ encoding: unknown; body: 
   });
 }
 
-test('text is packed as the browser takes it', async () => {
+test('text is compressed with an encoding that the browser accepts', async () => {
   const server = await startStaticServer({ folder });
   const url = `${server.url}page.js`;
   const [brotli, gzip, plain] = [

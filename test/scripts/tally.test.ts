@@ -8,8 +8,8 @@ const file = (status: string, tests: Record<string, string>) => ({
   assertionResults: Object.entries(tests).map(([fullName, status]) => ({ fullName, status })),
 });
 
-describe('what a run names as failed', () => {
-  it('is the tests that failed, by file and name', () => {
+describe('the failures that a run reports', () => {
+  it('include failed tests, by file and name', () => {
     const files = [
       file('passed', { 'a b': 'passed' }),
       file('failed', { c: 'passed', d: 'failed' }),
@@ -18,11 +18,11 @@ describe('what a run names as failed', () => {
     expect(failedUnits(files)).toEqual([{ file: 'test/a.test.ts', name: 'd' }]);
   });
 
-  it('is a file that does not load or whose preparation fails', () => {
+  it('include a file that does not load or whose setup fails', () => {
     expect(failedUnits([file('failed', {}), file('failed', { a: 'skipped' })])).toHaveLength(2);
   });
 
-  it('is an error that was thrown outside any test, with the file that was running', () => {
+  it('include an error thrown outside any test, with the file that was running', () => {
     const VITEST_TEST_PATH = join(process.cwd(), 'test/a.test.ts');
     const errors = [{ message: 'x', stack: 'Error: x\nat y', VITEST_TEST_PATH }, { message: 'z' }];
 
@@ -32,7 +32,7 @@ describe('what a run names as failed', () => {
     ]);
   });
 
-  it('is a journey with the names of its groups', () => {
+  it('include an end-to-end test with the names of its groups', () => {
     const journey = (title: string, ok: boolean) => ({ file: 'e.test.ts', title, ok });
     const group = { title: 'on a phone', specs: [journey('bad', false)] };
     const file = { title: 'e.test.ts', specs: [journey('good', true)], suites: [group] };

@@ -39,14 +39,14 @@ describe('npm test with arguments', () => {
     });
   });
 
-  it('knows a file by its name without an end, or by any part that no other has', () => {
+  it('finds a file by its name without the extension, or by any unique part', () => {
     expect(chosen('kill')).toEqual({ e2e: ['test/e2e/kill.test.ts'] });
     expect(chosen('tryR', 'runs/link')).toEqual({
       unit: ['test/analysis/preview/tryRun.test.ts', 'test/formats/runs/link.test.ts'],
     });
   });
 
-  it('refuses a name that nothing or more than one has, and says what there is', () => {
+  it('rejects an unknown or ambiguous name, and lists the choices', () => {
     expect(() => chosen('nonsense')).toThrow(
       'no test file is called nonsense; there are also unit',
     );

@@ -36,7 +36,7 @@ function watched(config: Readonly<Record<string, string>> = {}, masters = 1) {
 
 const OK = { simple: 'OK' };
 
-test('STATUS tells below each Sentinel what it believes', () => {
+test("STATUS lists each Sentinel's view below it", () => {
   const { bench, order, status } = watched();
   expect(status()).toContain(
     '7003 S1 up sentinel clients 2\n' +
@@ -51,7 +51,7 @@ test('STATUS tells below each Sentinel what it believes', () => {
   expect(status()).toMatch(/^ {2}mymaster at 700[12] up .* epoch 1$/m);
 });
 
-test('of a replica STATUS tells whether it has a copy, and how old that is', () => {
+test('STATUS reports whether a replica has synced and how old its data is', () => {
   const { bench, order, status } = watched({ 'repl-diskless-sync-delay': '5' });
   const link = (): string => /^7001 .* clients \d (.*)$/m.exec(status())?.[1] ?? '';
   expect(link()).toBe('link up lag 0');
@@ -99,7 +99,7 @@ test('a vote is shown while an election can count it', () => {
   expect(status()).not.toContain(' vote ');
 });
 
-test('a Sentinel is killed, started, stopped and goes on as a node does', () => {
+test('a Sentinel can be killed, restarted, paused and resumed like a node', () => {
   const { bench, order, status } = watched();
   const id = bench.connect(3).ask('SENTINEL MYID\r\n');
 
@@ -126,7 +126,7 @@ test('a Sentinel is killed, started, stopped and goes on as a node does', () => 
   expect(status()).toMatch(/^ .* sentinels 7003,7005 epoch 0 tilt$/m);
 });
 
-test('machines of Sentinels lose power, contact, time and room on disk', () => {
+test('Sentinel machines support power, network, clock and disk faults', () => {
   const { bench, order, status, log } = watched();
 
   expect(order('POWEROFF 7003')).toEqual(OK);
@@ -148,14 +148,14 @@ test('machines of Sentinels lose power, contact, time and room on disk', () => {
   expect(program.received).toMatch(/^-ERR Failed to save config/);
 });
 
-test('Sentinels are told the password of the nodes', () => {
+test("Sentinels are configured with the nodes' password", () => {
   const { bench, status } = watched({ requirepass: 'secret', masterauth: 'secret' });
 
   expect(status()).toContain('mymaster at 7000 up quorum 2 replicas 7001,7002 sentinels 7004,7005');
   expect(bench.connect(3).ask('PING\r\n')).toBe('+PONG\r\n');
 });
 
-test('of several masters each Sentinel tells in the same order', () => {
+test('every Sentinel lists several masters in the same order', () => {
   const beliefs = watched({}, 3)
     .status()
     .split('\n')

@@ -26,7 +26,7 @@ const statesOf = ({ world }: SocketBench): string =>
     .map(({ state }) => state)
     .join();
 
-test('a site is lost and comes back, also where one of its machines had no power before', async () => {
+test('a site fails and recovers, even if one of its machines was already powered off', async () => {
   const bench = await start();
   expect(await bench.order('STATUS')).toContain(bench.named('site 2 #1,#3'));
   await bench.order('POWEROFF #1');
@@ -40,7 +40,7 @@ test('a site is lost and comes back, also where one of its machines had no power
   program.destroy();
 });
 
-test('a site is cut off by one fault, and healing leaves the sites as far apart', async () => {
+test('one fault partitions a site, and healing keeps the latency between sites', async () => {
   const bench = await start();
   const { world } = bench;
 
@@ -50,7 +50,7 @@ test('a site is cut off by one fault, and healing leaves the sites as far apart'
   expect([world.faults(), world.engine.look.longestAnswerMs(world.world)]).toEqual([[], 10]);
 });
 
-test('what is no site is refused with what there is', async () => {
+test('an unknown site is rejected with the list of sites', async () => {
   const bench = await start();
   expect(await bench.order('SITE 3 OFF')).toBe("-ERR unknown site '3'; valid sites: 1 to 2\r\n");
   expect(await bench.order('SITE 1 BURN')).toBe('-ERR usage: SITE number OFF|ON|CUT\r\n');

@@ -38,7 +38,7 @@ function controlled(options: Partial<LiveOptions> = {}) {
 }
 
 describe('LOST', () => {
-  test('names what had not reached the replica, as soon as its master is dead', () => {
+  test('lists the unreplicated writes as soon as their master is killed', () => {
     const { bench, order, lost } = controlled(CLUSTER);
     const program = bench.connect(0);
     program.ask('SET b kept\r\n');
@@ -61,7 +61,7 @@ describe('LOST', () => {
     );
   });
 
-  test('tells those before a snapshot from those after it, within one second', () => {
+  test('distinguishes writes before and after a snapshot within the same second', () => {
     const { bench, order, lost } = controlled();
     const program = bench.connect();
     for (const line of ['SET a 1', 'SAVE', 'SET b 2']) {
@@ -75,7 +75,7 @@ describe('LOST', () => {
     expect(lost()).toEqual([['SET b 2', 'emptyRestart']]);
   });
 
-  test('counts those that are too old to be named', () => {
+  test('counts the writes that are too old to be listed', () => {
     const { bench, order, json } = controlled();
     const program = bench.connect();
     const value = 'x'.repeat(2 ** 20);
@@ -102,7 +102,7 @@ describe('ERROR', () => {
     );
   });
 
-  test('spoils a transaction, or ends it', () => {
+  test('aborts or discards a transaction', () => {
     const { bench, order } = controlled();
     const program = bench.connect();
     order('ERROR incr OOM');
@@ -111,7 +111,7 @@ describe('ERROR', () => {
     expect(program.ask('MULTI\r\nINCR a\r\nEXEC\r\nGET a\r\n')).toMatch(/-OOM\r\n\$-1\r\n$/);
   });
 
-  test('may concern one node, subcommands, and last until HEAL; replication goes on', () => {
+  test('can target one node or subcommands and last until HEAL, without affecting replication', () => {
     const { bench, order } = controlled({ replicas: 1 });
     const [master, replica] = [bench.connect(0), bench.connect(1)];
     order('ERROR * BUSY ALWAYS AT 7001');
@@ -124,7 +124,7 @@ describe('ERROR', () => {
   });
 });
 
-test('STATUS tells of faults towards clients, as text and as JSON', () => {
+test('STATUS reports client-facing faults, as text and as JSON', () => {
   const { order, json } = controlled({ replicas: 1 });
   order('CUT 7000 *,clients');
   order('LATENCY 5 7001 clients');
@@ -157,7 +157,7 @@ test.each([
 });
 
 describe('LINK', () => {
-  test.each([CLUSTER, WATCHED])('opens the very run of a $mode, in the same state', (options) => {
+  test.each([CLUSTER, WATCHED])('opens the same run of a $mode, in the same state', (options) => {
     const { bench, order } = controlled(options);
     const program = bench.connect(0);
     program.ask('SET b "\\xff\\x00"\r\n');

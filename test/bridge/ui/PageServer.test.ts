@@ -58,7 +58,7 @@ async function attach(address: string) {
   };
 }
 
-test('without a token this machine is let in by its own name', async () => {
+test('without a token, requests to the local hostname are accepted', async () => {
   const { address } = await serve();
 
   const page = await got(`http://${address}/`);
@@ -68,7 +68,7 @@ test('without a token this machine is let in by its own name', async () => {
   expect(await got(`http://${address}/?token=of-another`)).toMatch(/^200 /);
 });
 
-test('who comes without the token is told where it stands, in both languages', async () => {
+test('a request without the token is told where to find it, in both languages', async () => {
   const { address } = await serve('secret');
 
   for (const path of ['', 'index.html', '?token=guess'])
@@ -80,7 +80,7 @@ test('who comes without the token is told where it stands, in both languages', a
   expect(await got(`http://${address}/workload.txt`)).toMatch(/^403 /);
 });
 
-test('a node that cannot have its port is refused with the port, and starts at another address', async () => {
+test('a node whose port is in use is rejected with that port, and starts at another address', async () => {
   const { bench, address } = await serve();
   const ask = await attach(address);
   expect(await ask('input.give', { type: 'node.kill', node: 1 })).toMatchObject({ ok: true });

@@ -18,7 +18,7 @@ class FakeSocket extends EventEmitter {
   }
 }
 
-test('a page that looks back can be brought to the present, where it can act', () => {
+test('a rewound page can return to the present and apply inputs there', () => {
   const { world } = new LiveBench({ masters: 2 }, { hasHistory: true });
   const starts = new Starts(
     (work) => work(world),

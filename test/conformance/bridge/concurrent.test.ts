@@ -105,15 +105,18 @@ async function runAll(port: number, seed: number): Promise<string[][]> {
   );
 }
 
-test.each([100, 200])('clients at once are answered as by a real server, seed %i', async (seed) => {
-  const real = await RealServer.start();
-  onTestFinished(() => real.stop());
-  const flags = ['--mode', 'standalone', '--cpu', 'free'];
-  const bridge = await RunningBridge.start({ nodes: 1, flags, hasControl: false });
-  onTestFinished(async () => void (await bridge.stop()));
+test.each([100, 200])(
+  'concurrent clients get the same replies as from a real server, seed %i',
+  async (seed) => {
+    const real = await RealServer.start();
+    onTestFinished(() => real.stop());
+    const flags = ['--mode', 'standalone', '--cpu', 'free'];
+    const bridge = await RunningBridge.start({ nodes: 1, flags, hasControl: false });
+    onTestFinished(async () => void (await bridge.stop()));
 
-  const expected = await runAll(real.port, seed);
-  const seen = await runAll(bridge.port, seed);
-  expect(expected[0]?.length).toBeGreaterThanOrEqual(COMMANDS);
-  for (const [client, replies] of seen.entries()) expect(replies).toEqual(expected[client]);
-});
+    const expected = await runAll(real.port, seed);
+    const seen = await runAll(bridge.port, seed);
+    expect(expected[0]?.length).toBeGreaterThanOrEqual(COMMANDS);
+    for (const [client, replies] of seen.entries()) expect(replies).toEqual(expected[client]);
+  },
+);

@@ -22,7 +22,7 @@ async function clients(): Promise<number> {
   return Number(/connected_clients:(\d+)/.exec(stdout)?.[1]) - 1;
 }
 
-test('thousands of idle connections are held, each can speak, and all are forgotten', async () => {
+test('thousands of idle connections stay usable and are all freed afterwards', async () => {
   const sockets: Socket[] = [];
   for (let i = 0; i < IDLE; i += 100)
     sockets.push(...(await Promise.all(Array.from({ length: 100 }, open))));
@@ -36,7 +36,7 @@ test('thousands of idle connections are held, each can speak, and all are forgot
   await expect.poll(clients, { timeout: 10_000 }).toBe(0);
 });
 
-test('a program that does not read is closed at its limit, another one notices nothing', async () => {
+test('a client that does not read is closed at its limit, without affecting another', async () => {
   await bridge.cli(['config', 'set', 'client-output-buffer-limit', 'normal 20000000 0 0']);
   await bridge.cli(['-x', 'set', 'big'], { input: 'x'.repeat(1_000_000) });
   const [slow, other] = [await open(), await open()];

@@ -37,7 +37,7 @@ test('SHUTDOWN by a client closes the port as well', async () => {
   expect(await bridge.control('restart', port(5))).toBe('OK');
 });
 
-test('a paused node takes connections and answers when it goes on', async () => {
+test('a paused node accepts connections and replies when it resumes', async () => {
   await bridge.control('pause', port(4));
   const socket = await openSocket(bridge.portOf(4));
   let heard = '';
@@ -52,7 +52,7 @@ test('a paused node takes connections and answers when it goes on', async () => 
   socket.destroy();
 });
 
-test('latency between nodes is felt by who waits for a replica', async () => {
+test('latency between nodes delays a client that waits for a replica', async () => {
   await bridge.control('latency', '100');
   const startMs = performance.now();
   const { stdout } = await bridge.cli(['-p', port(1)], { input: 'set c 1\nwait 1 20000\n' });
@@ -62,7 +62,7 @@ test('latency between nodes is felt by who waits for a replica', async () => {
   expect(await bridge.control('heal')).toBe('OK');
 });
 
-test('a client with bad bytes is told so and closed, others go on', async () => {
+test('a client that sends invalid bytes gets an error and is closed, while others continue', async () => {
   const [bad, good] = [await openSocket(bridge.controlPort), await openSocket(bridge.controlPort)];
   const closed = once(bad, 'close');
 
@@ -72,7 +72,7 @@ test('a client with bad bytes is told so and closed, others go on', async () => 
   good.destroy();
 });
 
-test('a browser that was made to talk to it gets nothing', async () => {
+test('an HTTP request from a browser gets no reply', async () => {
   const socket = await openSocket(bridge.controlPort);
   const closed = once(socket, 'close');
   let heard = '';
@@ -84,7 +84,7 @@ test('a browser that was made to talk to it gets nothing', async () => {
   expect(await bridge.control('status')).toContain(`${port(0)} A up`);
 });
 
-test('an endless word is refused before it fills the memory', async () => {
+test('an endless argument is rejected before it fills the memory', async () => {
   const socket = await openSocket(bridge.controlPort);
   const closed = once(socket, 'close');
   socket.resume();
@@ -106,7 +106,7 @@ async function inTerminal(...words: string[]): Promise<string> {
   return stdout.replaceAll('\r', '');
 }
 
-test('redis-cli prints a status in lines: by INFO in a terminal, by any word in a pipe and in RESP3', async () => {
+test('redis-cli prints the status as lines: through INFO in a terminal, and through any command in a pipe or RESP3', async () => {
   const lines = /^time .*\n\d+ A up master .*\n\d+ B up .*/;
 
   expect(await inTerminal('info')).toMatch(lines);
@@ -119,7 +119,7 @@ test('redis-cli prints a status in lines: by INFO in a terminal, by any word in 
   expect(await inTerminal('commands')).toContain('[--directive value ...] - restart the node');
 });
 
-test('client libraries can give orders', async () => {
+test('client libraries can send control commands', async () => {
   const ioredis = new Redis(bridge.controlPort);
   expect(await ioredis.call('STATUS')).toMatch(/^time /);
   ioredis.disconnect();

@@ -79,7 +79,7 @@ test('node-redis writes to a cluster through a failover', async () => {
   await bridge.stop();
 });
 
-test('ioredis keeps to one server: pipelines, transactions, binary values, pub/sub', async () => {
+test('ioredis works with a single server: pipelines, transactions, binary values, pub/sub', async () => {
   const bridge = await RunningBridge.start({ nodes: 1, flags: ['--mode', 'standalone'] });
   const redis = new Redis(bridge.port, '127.0.0.1');
   const bytes = Buffer.from(Array.from({ length: 256 }, (_, i) => i));
@@ -124,7 +124,7 @@ test('node-redis speaks RESP3 with one server', async () => {
   await bridge.stop();
 });
 
-test('a client survives that its only server is killed and started again', async () => {
+test('a client survives a restart of its only server', async () => {
   const bridge = await RunningBridge.start({ nodes: 1, flags: ['--mode', 'standalone'] });
   const redis = new Redis(bridge.port, '127.0.0.1', { retryStrategy: () => 50 });
   redis.on('error', () => {});

@@ -15,7 +15,7 @@ async function outcomeOf(args: readonly string[]): Promise<{ code: number; text:
 }
 
 test.each(['SIGINT', 'SIGTERM'] as const)(
-  '%s ends it cleanly, its ports are free',
+  '%s stops the bridge cleanly and frees its ports',
   async (signal) => {
     const bridge = await RunningBridge.start({ nodes: 6, hasControl: false });
     bridge.process.kill(signal);
@@ -56,7 +56,7 @@ test.each([
   expect(text).toContain(reason);
 });
 
-test('who listens for other machines is told what protected mode does', async () => {
+test('listening for other machines prints a warning about protected mode', async () => {
   // An unknown directive makes the bridge exit immediately.
   const { text } = await outcomeOf(['--host', '0.0.0.0', '--config', 'nonsense=1']);
 
@@ -64,7 +64,7 @@ test('who listens for other machines is told what protected mode does', async ()
   expect(text.split('\n')).toHaveLength(3);
 });
 
-test('--help says what there is', async () => {
+test('--help lists the options', async () => {
   const { code, text } = await outcomeOf(['--help']);
 
   expect(code).toBe(0);
@@ -98,7 +98,7 @@ test('a directive given by --config is in force at every node', async () => {
   await bridge.stop();
 });
 
-test('a process that may open few files says so, and takes no more clients', async () => {
+test('a process with a low file limit reports it and accepts no more clients', async () => {
   const first = await freePorts(1);
   const command =
     'ulimit -n 200 && exec node scripts/runNode.mjs src/bridge/bridge.ts ' +

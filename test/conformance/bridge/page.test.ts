@@ -89,7 +89,7 @@ test('an attached page sees the world and kills a node of it', async () => {
   page.socket.close();
 });
 
-test('what programs sent can be downloaded', async () => {
+test('the commands that clients sent can be downloaded', async () => {
   await bridge.cli(['-c', '-p', String(bridge.portOf(1)), 'set', 'downloaded', 'yes']);
 
   expect((await get(ui, '/workload.txt')).body).toContain('"set" "downloaded" "yes"');
@@ -130,7 +130,7 @@ test.each([
   expect(await page.closed).toBe(403);
 });
 
-test('with a token everybody must show it', async () => {
+test('with a token, every page must present it', async () => {
   const without = new AttachedPage(`ws://127.0.0.1:${guardedUi}/attach`);
   const wrong = new AttachedPage(`ws://127.0.0.1:${guardedUi}/attach?token=guess`);
   const right = new AttachedPage(`ws://127.0.0.1:${guardedUi}/attach?token=secret`);

@@ -71,7 +71,7 @@ describe('redis-cli and a cluster of three masters with a replica each', () => {
     expect(stdout).toMatch(/ "echo" "seen"\n$/);
   });
 
-  test('SUBSCRIBE hears a message published at another node', async () => {
+  test('SUBSCRIBE receives a message published on another node', async () => {
     const other = String(bridge.portOf(4));
     const { stdout } = await bridge.cli(['subscribe', 'news'], {
       until: (shown) => shown.includes('hello'),

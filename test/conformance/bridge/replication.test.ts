@@ -97,7 +97,7 @@ describe.each(['yes', 'no'])('with repl-diskless-sync %s, a real redis-server', 
     await expectSame(node, replica);
   });
 
-  test('continues after its link broke, without another dataset', async () => {
+  test('resumes with a partial resync after its link breaks', async () => {
     const { bridge, node } = await startBridge(...SYNC);
     const writer = await RealClient.open(bridge.port);
     await fill(writer, datasetCommands(21, 200));
@@ -147,7 +147,7 @@ const WRITES: readonly Argv[] = [
   ['PEXPIRE', 'f', '1'],
 ];
 
-test('a replica that sleeps through writes, and one of a node that sleeps, catch up', async () => {
+test('a replica catches up after it or its master was frozen', async () => {
   const { bridge, node } = await startBridge('repl-diskless-sync-delay=0');
   const writer = await RealClient.open(bridge.port);
   const replica = await startReplica(bridge.port);
@@ -243,7 +243,7 @@ test('a node that is killed and comes back is followed again', async () => {
   expect(await field(node, 'stats', 'sync_partial_ok')).toBe('1');
 });
 
-test('a simulated node that is told to follow a real one stays without link, and serves', async () => {
+test('a simulated node that is made a replica of a real one stays disconnected and keeps serving', async () => {
   const real = await RealServer.start();
   onTestFinished(() => real.stop());
   const { node } = await startBridge();
@@ -279,28 +279,25 @@ describe('redis-cli', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  test.each(['yes', 'no'])(
-    '--rdb writes a file that is in order, diskless %s',
-    async (diskless) => {
-      await bridge.cli(['CONFIG', 'SET', 'repl-diskless-sync', diskless]);
-      const file = join(folder, `${diskless}.rdb`);
-      const { code, stderr } = await bridge.cli(['--rdb', file]);
-      expect(stderr + String(code)).toMatch(/Transfer finished with success.*\n0$/s);
-      const checked = await runProgram('redis-check-rdb', [file]);
-      expect(checked.stdout).toContain('RDB looks OK!');
+  test.each(['yes', 'no'])('--rdb writes a valid file, diskless %s', async (diskless) => {
+    await bridge.cli(['CONFIG', 'SET', 'repl-diskless-sync', diskless]);
+    const file = join(folder, `${diskless}.rdb`);
+    const { code, stderr } = await bridge.cli(['--rdb', file]);
+    expect(stderr + String(code)).toMatch(/Transfer finished with success.*\n0$/s);
+    const checked = await runProgram('redis-check-rdb', [file]);
+    expect(checked.stdout).toContain('RDB looks OK!');
 
-      const real = await RealServer.start();
-      onTestFinished(() => real.stop());
-      const ask = asker(await real.open());
-      const [, dir] = (await ask('CONFIG', 'GET', 'dir')) as string[];
-      await runProgram('cp', [file, join(dir as string, 'dump.rdb')]);
-      expect(await ask('DEBUG', 'RELOAD', 'NOSAVE')).toBe('OK');
-      const digest = await bridge.cli(['DEBUG', 'DIGEST']);
-      expect(await ask('DEBUG', 'DIGEST')).toBe(digest.stdout.trim());
-      expect(readFileSync(file).subarray(0, 9).toString()).toBe('REDIS0010');
-      expect((await bridge.cli(['INFO', 'replication'])).stdout).toContain('connected_slaves:0');
-    },
-  );
+    const real = await RealServer.start();
+    onTestFinished(() => real.stop());
+    const ask = asker(await real.open());
+    const [, dir] = (await ask('CONFIG', 'GET', 'dir')) as string[];
+    await runProgram('cp', [file, join(dir as string, 'dump.rdb')]);
+    expect(await ask('DEBUG', 'RELOAD', 'NOSAVE')).toBe('OK');
+    const digest = await bridge.cli(['DEBUG', 'DIGEST']);
+    expect(await ask('DEBUG', 'DIGEST')).toBe(digest.stdout.trim());
+    expect(readFileSync(file).subarray(0, 9).toString()).toBe('REDIS0010');
+    expect((await bridge.cli(['INFO', 'replication'])).stdout).toContain('connected_slaves:0');
+  });
 
   test('--replica prints the commands of the stream', async () => {
     await bridge.cli(['CONFIG', 'SET', 'repl-diskless-sync', 'yes']);

@@ -6,7 +6,7 @@ import { asked, openSocket } from '../bridge/rawSocket.ts';
 import { runProgram } from '../bridge/runProgram.ts';
 import { clusterClient, kept, plainClient } from './clients.ts';
 
-test('a master that is cut off loses what it took, and lost() names it', async () => {
+test('a partitioned master loses the writes that it accepted, and lost() lists them', async () => {
   const world = await kept(startCluster({ nodeTimeoutMs: 60_000 }));
   const redis = clusterClient(world);
   await redis.set('订单', 'old');
@@ -84,7 +84,7 @@ test('disks, and a restart with directives', async () => {
   expect(await redis.config('GET', 'save')).toEqual(['save', '60 1']);
 });
 
-test('between a client and its node: silence, lost answers, latency, resets', async () => {
+test('faults between a client and its node: silence, lost replies, latency and resets', async () => {
   const world = await kept(startServer());
   const redis = plainClient(world);
   const answers: number[] = [];
@@ -127,7 +127,7 @@ test('a forced error reaches the program', async () => {
   expect(await redis.set('order', '1', 'NX')).toBe('OK');
 });
 
-test('the command line finds free ports, and its control port has the same words', async () => {
+test('the command line finds free ports, and its control port has the same commands', async () => {
   const child = spawnBridge(['--port', '0', '--control-port', '0']);
   try {
     const [, first = '', control = ''] =

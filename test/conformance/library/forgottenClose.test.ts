@@ -17,7 +17,7 @@ async function runScript(body: string) {
 }
 
 test.each(['{}', '{ ownProcess: true }', '{ controlPort: true, replicas: 1 }'])(
-  'a script that forgets close() is told so, and its world keeps serving: %s',
+  'a script that forgets close() gets a warning, and its world keeps serving: %s',
   async (options) => {
     const child = await runScript(`
       const world = await startServer(${options});

@@ -22,7 +22,7 @@ test.each([2_000, 60_000])('a cluster is ready at once, with a node timeout of %
   expect(await master.config('GET', 'maxmemory')).toEqual(['maxmemory', '0']);
 });
 
-test('Sentinels know everybody at once, and the password', async () => {
+test('Sentinels know all instances and the password from the start', async () => {
   const world = await kept(startSentinel({ password: 'pä ss', failoverTimeoutMs: 9_000 }));
 
   for (const sentinel of world.sentinels) {
@@ -32,7 +32,7 @@ test('Sentinels know everybody at once, and the password', async () => {
   expect(await plainClient(await world.master(), { password: 'pä ss' }).wait(2, 0)).toBe(2);
 });
 
-test('worlds at the same time have ports of their own, and keep those of dead nodes', async () => {
+test('concurrent worlds have separate ports, and keep those of stopped nodes', async () => {
   const worlds = await Promise.all(Array.from({ length: 40 }, () => kept(startServer())));
   await Promise.all(worlds.map((world) => world.kill(world)));
   const later = await Promise.all(Array.from({ length: 100 }, () => kept(startServer())));
@@ -41,7 +41,7 @@ test('worlds at the same time have ports of their own, and keep those of dead no
   expect(new Set([...worlds, ...later].map(({ port }) => port)).size).toBe(140);
 });
 
-test('ports that another program has are passed over', async () => {
+test('ports that are in use are skipped', async () => {
   const tried: number[] = [];
   const [world, block] = await inFreeBlock(1, async (port) => {
     if (tried.push(port) === 1) await occupy(port);
@@ -89,7 +89,7 @@ test('at the end of its block a world ends its connections, and still reports', 
   await started.close();
 });
 
-test('who waits for a world that is closed hears so', async () => {
+test('waiting on a world that gets closed fails with an error', async () => {
   const world = await startCluster();
   const waiting = [world.advance(86_400_000), world.until(() => false, { graceMs: 1e6 })];
   const outcomes = Promise.allSettled(waiting);
@@ -123,11 +123,11 @@ test.each([
     'the password option sets both',
   ],
   [() => startServer({ replicas: 1, config: { 'repl-diskless-sync-delay': 999 } }), 'not in sync'],
-])('options that cannot be are refused: %#', async (start, text) => {
+])('invalid options are rejected: %#', async (start, text) => {
   await expect(start()).rejects.toThrow(text);
 });
 
-test('reset() gives the first world again, on its ports, at the true time', async () => {
+test('reset() restores the initial world on the same ports, at the current real time', async () => {
   const world = await kept(startCluster());
   const [nodes, redis] = [world.nodes, clusterClient(world)];
   await redis.set('order', '1');

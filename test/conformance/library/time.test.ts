@@ -61,7 +61,7 @@ test('node-redis finds the new master of a cluster, and that of Sentinels', asyn
   }
 });
 
-test('a leap moves the clock and lets keys expire, and connections stay', async () => {
+test('fast-forwarding advances the clock and expires keys, and connections stay open', async () => {
   const world = await kept(startServer({ replicas: 1 }));
   const redis = plainClient(world);
   await redis.set('session', 'x', 'EX', 7_200);
@@ -77,7 +77,7 @@ test('a leap moves the clock and lets keys expire, and connections stay', async 
   expect(await redis.client('ID')).toBe(id);
 });
 
-test('a client hears what happens during a leap, in its order, and can act on it', async () => {
+test('a client receives events during a fast-forward in order, and can react to them', async () => {
   const world = await kept(startServer({ config: { 'notify-keyspace-events': 'Ex' } }));
   const [redis, listener] = [plainClient(world), plainClient(world)];
   const heard: string[] = [];
@@ -92,7 +92,7 @@ test('a client hears what happens during a leap, in its order, and can act on it
   expect(heard).toEqual(['first', 'second', 'third']);
 });
 
-test('a client that never stops writing does not hold a failover up, and loses nothing unseen', async () => {
+test('a client that writes continuously does not delay a failover, and every lost write is reported', async () => {
   const world = await kept(startCluster());
   const redis = clusterClient(world);
   let [acked, isOver] = [await redis.incr('count'), false];
@@ -110,7 +110,7 @@ test('a client that never stops writing does not hold a failover up, and loses n
   expect(await redis.get('count')).toBe(String(acked));
 });
 
-test('until() leaps for a blocked command, and for a condition', async () => {
+test('until() fast-forwards for a blocked command and for a condition', async () => {
   const world = await kept(startServer());
   const redis = plainClient(world);
   await redis.set('lock', '1', 'EX', 1_000);
@@ -128,7 +128,7 @@ test('until() waits for timers of the caller when the simulated time is used up'
   expect(await world.until(() => ++asked > 5, { withinMs: 0, graceMs: 60_000 })).toBe(true);
 });
 
-test('what does not come is told', async () => {
+test('a condition that never holds is reported', async () => {
   const world = await kept(startCluster({ replicas: 0 }));
   const brief = { withinMs: 300, graceMs: 0 };
   const { port } = await world.ownerOf('order');

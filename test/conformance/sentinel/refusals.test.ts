@@ -99,7 +99,7 @@ function simulatedRefusal(line: string): string | null {
 }
 
 test.each(LINES)(
-  'a real Sentinel starts with `sentinel %s`, or not, for the same reason',
+  'a real and a simulated Sentinel accept or reject `sentinel %s` for the same reason',
   async (line) => {
     expect(simulatedRefusal(line)).toBe(await realRefusal(line));
   },

@@ -10,7 +10,7 @@ beforeAll(() => {
 });
 
 test.each([1, 2, 3])(
-  'a real and a simulated Sentinel answer and tell the same, seed %i',
+  'a real and a simulated Sentinel give the same replies and events, seed %i',
   async (seed) => {
     const { commands, difference } = await compareSentinels(seed, COMMANDS);
 

@@ -25,7 +25,7 @@ test.each([
   ['power on site 2', 'site 2 on'],
   ['cut site 2 from site 1', 'SITE 2 CUT'],
   ['heal', 'HEAL ALL'],
-])('the words of lessons and of the control port mean the same: %s, %s', (lesson, control) => {
+])('lessons and the control port parse a fault the same way: %s, %s', (lesson, control) => {
   expect(inputsOf(`0 ${lesson}`)).not.toEqual([]);
   expect(inputsOf(`0 ${control}`)).toEqual(inputsOf(`0 ${lesson}`));
 });
@@ -40,13 +40,13 @@ test.each([
   );
 });
 
-test('what is typed at a console keeps its words', () => {
+test('a console command keeps its arguments', () => {
   expect(inputsOf('0 A> SET k "x, 1 s later y"')).toMatchObject([
     { argv: ['SET', 'k', 'x, 1 s later y'] },
   ]);
 });
 
-test('a site is all its nodes, and a loss of packets is no loss of a site', () => {
+test('a site stands for all its nodes, and packet loss is not confused with losing a site', () => {
   expect(inputsOf('0 lose site 2')).toEqual(
     [1, 3, 5].map((node) => ({ type: 'host.powerCut', node })),
   );
@@ -90,7 +90,7 @@ test.each([
   });
 });
 
-test('every fault that the page offers is written in words that read back to it', () => {
+test('every fault that the page offers round-trips through its text form', () => {
   const inputs = FAULT_TYPES.flatMap((type) => {
     const { fields, offers } = FAULT_ROWS[type];
     const whom =
@@ -106,7 +106,7 @@ test('every fault that the page offers is written in words that read back to it'
   );
 });
 
-test('a run is written by sites and names; what has no words stays as a comment', () => {
+test('a run is written with site and node names, and inputs without a text form become comments', () => {
   const inputs = [
     ...inputsOf(
       '0 cut site 1 from all',
@@ -133,7 +133,7 @@ test('a run is written by sites and names; what has no words stays as a comment'
   ]);
 });
 
-test('each seed begins the list at another moment, keeps its gaps, and draws within ranges', () => {
+test('each seed starts the list at a different time, keeps its gaps and samples within ranges', () => {
   const lines = readFaults(['0 kill A', '2..8 kill B', '30 restart A'], SETUP);
   const plans = Array.from({ length: 50 }, (_, seed) => planRuns(DEPLOYED, [lines], seed));
   const seconds = (at: number) =>

@@ -20,7 +20,7 @@ const DEPLOYMENTS = [
 ];
 
 test.each(DEPLOYMENTS)(
-  'every usual question can be put to "%s", and comes back from file and link',
+  'every built-in question works with "%s" and round-trips through file and link',
   (settings) => {
     const { setup } = readSettings(USUAL_CLUSTER, settings);
     for (const topic of TOPICS) {
@@ -33,13 +33,13 @@ test.each(DEPLOYMENTS)(
   },
 );
 
-test('a question by hand needs nothing but its faults', () => {
+test('a hand-written question needs only its faults', () => {
   const read = readQuestionFile('{ "question": 1, "cases": [{ "faults": ["0 kill A"] }] }');
 
   expect(valueOf(read)).toEqual(questionOf({ seeds: 100 }));
 });
 
-test('a link keeps names in any script; half of one is called damaged, and a long question has none', () => {
+test('a link keeps names in any script, a truncated link is reported as damaged, and a long question has no link', () => {
   const question = questionOf({ cases: [{ name: '机房断电 ✕', faults: [], figures: [] }] });
   const link = writeQuestionLink(question) ?? '';
 

@@ -83,7 +83,7 @@ const SET_AND_GET = [
   { atUs: 150_000, argv: ['get', 'a'] },
 ];
 
-describe('MONITOR output as people have it', () => {
+describe('real-world MONITOR output', () => {
   const line = (at: string, words: string) => `${at} [0 127.0.0.1:40100] ${words}`;
   const set = line('1700000001.100000', '"set" "a" "1"');
   const get = line('1700000001.250000', '"get" "a"');
@@ -157,19 +157,19 @@ describe('databases', () => {
     ['an address with a path', ['redis-cli -u redis://me:a/b@h:1/4 GET a'], '4'],
     ['a call that selects', ['redis-cli SELECT 2', 'redis-cli GET a'], '- 0'],
     ['plain commands', ['SELECT 2', 'GET a'], '- -'],
-  ])('are told where they change: %s', (_name, lines, expected) => {
+  ])('are recorded where they change: %s', (_name, lines, expected) => {
     expect(databasesOf(lines.join('\n'))).toEqual([
       expected,
       lines[0]?.includes('eval') ? ['scripts', 'databases'] : ['databases'],
     ]);
   });
 
-  test('where all is in database 0 there is nothing to say', () => {
+  test('are not mentioned when everything is in database 0', () => {
     expect(databasesOf(`${line(0, '"select" "0"')}\n${line(0, '"get" "a"')}`)).toEqual(['- 0', []]);
   });
 });
 
-describe('commands as people have them', () => {
+describe('real-world command lists', () => {
   const commandsOf = (text: string) => {
     const parsed = parseReplay(text);
     return parsed.ok ? parsed.value.commands.map(({ argv }) => argv.join(' ')) : parsed.error;
@@ -182,11 +182,11 @@ describe('commands as people have them', () => {
     ['$ redis-cli -p 7000 SET a 1\nOK\n$ redis-cli -c -h ::1 GET a\n"1"'],
     ['#!/bin/sh\nredis-cli --user me --pass x SET a 1 > /dev/null\nredis-cli GET a | wc -l # one'],
     ['me@host:~$ redis-cli\n127.0.0.1:6379> SET a 1\nOK\n127.0.0.1:6379> GET a\n"1"'],
-  ])('of a session or a shell only what was typed: %j', (text) => {
+  ])('only the typed commands of a session or shell are read: %j', (text) => {
     expect(commandsOf(text)).toEqual(['SET a 1', 'GET a']);
   });
 
-  test('colours of a terminal and spaces of a web page are no part of the words', () => {
+  test('terminal colours and web page spaces are not part of the arguments', () => {
     const text = '\u001B[32mSET\u001B[0m a\u00A0"one\u00A0two"\nGET\u00A0a';
 
     expect(commandsOf(text)).toEqual(['SET a one\xC2\xA0two', 'GET a']);
@@ -198,7 +198,7 @@ describe('commands as people have them', () => {
     ['redis-cli -r 5 incr a', 1, 'shell'],
     [`GET a\nSET a ${'x'.repeat(70_000)}`, 2, 'tooLong'],
     ['GET a\nSET city Z\uFFFDrich', 2, 'notText'],
-  ])('what would be another command is refused at its line: %#', (text, line, code) => {
+  ])('a line that would be misread as another command is rejected: %#', (text, line, code) => {
     expect(parseReplay(text)).toEqual({ ok: false, error: [{ line, code }] });
   });
 });

@@ -40,7 +40,7 @@ function linkHolding(format: string, content: unknown): string {
 }
 
 describe('base64url', () => {
-  test('every length comes back', () => {
+  test('every length round-trips', () => {
     for (let length = 0; length < 70; length++) {
       const bytes = Uint8Array.from({ length }, (_, i) => (i * 151 + length) & 255);
       expect(fromBase64Url(toBase64Url(bytes))).toEqual(bytes);
@@ -93,7 +93,7 @@ describe('links', () => {
     expect(read(linkOf(run))).toEqual({ run, dropped: [] });
   });
 
-  test('a link that says nothing of its start has a cold one, and one that says nonsense is refused', () => {
+  test('a link without a start mode starts cold, and one with an invalid mode is rejected', () => {
     const holding = (s: object) =>
       read(linkHolding('s2', { v: 3, s, i: [], t: 0, h: '', f: [0, 0] }));
 
@@ -125,7 +125,7 @@ describe('links', () => {
       expect(read(broken)).toMatchObject({ code: 'linkDamaged' });
   });
 
-  test('what a sentence or a mailing program left at its end is not part of it', () => {
+  test('trailing characters added by a sentence or a mail client are ignored', () => {
     const link = linkOf();
     for (const rest of [
       '.',
@@ -151,7 +151,7 @@ describe('links', () => {
     });
   });
 
-  test('a bomb is not inflated, a novel is not read', () => {
+  test('a decompression bomb and an oversized link are rejected', () => {
     const bomb = linkOf({ hash: 'a'.repeat(5_000_000) });
     expect(bomb.length).toBeLessThan(64_000);
     expect(read(bomb)).toMatchObject({ code: 'linkDamaged' });

@@ -6,7 +6,7 @@ import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 
-test('the usual setup needs no words, and others name what they have otherwise', () => {
+test('the default setup packs to nothing, and others store only their differences', () => {
   const other: CountedSetup = {
     ...DEFAULT_SETUP,
     seed: 7,
@@ -36,7 +36,7 @@ test('what was absent is absent again, and directives keep their order', () => {
   expect(unpacked).not.toHaveProperty('live');
 });
 
-test('a list that no counts give is written as it is', () => {
+test('a process list that counts cannot express is written in full', () => {
   const processes = DEFAULT_RUN.processes.map((process, node) =>
     node === 2 ? { ...process, port: 6_379 } : process,
   );
@@ -46,7 +46,7 @@ test('a list that no counts give is written as it is', () => {
   expect(unpacked).not.toHaveProperty('topology');
 });
 
-test("clients' conduct is written where it is another than ours", () => {
+test('client library settings are written only if they are not the default', () => {
   const conduct = {
     library: 'ioredis',
     timeoutMs: 700,

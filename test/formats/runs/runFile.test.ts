@@ -16,7 +16,7 @@ function read(text: unknown): OpenedRun | RequestError {
   return opened.ok ? opened.value : opened.error;
 }
 
-test('a run that no link can hold comes back whole', () => {
+test('a run too large for a link round-trips through a file', () => {
   const replay = Array.from({ length: 50_000 }, (_, i) => ({
     atUs: i * 100,
     client: i % 7,
@@ -69,7 +69,7 @@ test.each([
     ' of an earlier version',
     withoutSum(textOf({ inputs: FIFTY, setup: { ...DEFAULT_RUN, config: CONFIG } })),
   ],
-])('a file%s whose names a tool has sorted opens whole', (_, text) => {
+])('a file%s whose keys a tool has sorted opens completely', (_, text) => {
   const other = JSON.stringify(sorted(JSON.parse(text)), null, 2);
 
   expect(other).toMatch(/^\{\s+"check"/);
@@ -87,7 +87,7 @@ test('a file of an earlier version opens as it was written', () => {
   expect(read(withoutSum(text))).toEqual(read(text));
 });
 
-test('a file of another kind, a piece of one, a changed one and a later one are told apart', () => {
+test('a file of another kind, a truncated file, a modified file and a later version get different errors', () => {
   const text = textOf({ inputs: FIFTY });
 
   for (const other of ['', 'SET a b', '{}', '[1]', '{"name":"slotscope"}', null])
@@ -101,7 +101,7 @@ test('a file of another kind, a piece of one, a changed one and a later one are 
   expect(read(textOf({ engineVersion: 999 }))).toMatchObject({ code: 'laterVersion' });
 });
 
-test('a run beyond the limit is neither written nor read, and the limit is told', () => {
+test('a run over the limit is neither written nor read, and the error names the limit', () => {
   const value = 'x'.repeat(60_000);
   const argv = ['SET', 'key', value];
   const input = { type: 'console.command', console: 0, node: 0, argv, follow: true } as const;

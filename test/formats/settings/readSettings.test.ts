@@ -12,7 +12,7 @@ import { caseOf, questionOf, USUAL_CLUSTER } from '../../support/manyRuns.ts';
 
 const deployed = (...texts: string[]) => readSettings(USUAL_CLUSTER, ...texts).setup;
 
-test('directives, counts and the clients are set together; the later of two counts', () => {
+test('directives, counts and clients are set together, and the later of two values wins', () => {
   const setup = deployed(
     'cluster-node-timeout 1; save ""',
     '# ours\r\nCluster-Node-Timeout 5000\r\nreplicas 2; WAIT 1 500; library ioredis',
@@ -41,7 +41,7 @@ test('a directive holds for a node that had a value of its own, too', () => {
   expect(setup.processes[0]?.config).toEqual({ hz: '20' });
 });
 
-test('Sentinels are counted and told; no directive of Cluster stays', () => {
+test('Sentinels are counted and configured, and no Cluster directive remains', () => {
   const setup = deployed('mode sentinel; sentinels 5; quorum 3; down-after-milliseconds 7000');
 
   expect(countSetup(setup).topology.sentinels).toMatchObject({
@@ -52,7 +52,7 @@ test('Sentinels are counted and told; no directive of Cluster stays', () => {
   expect(Object.keys(setup.config).filter((name) => name.startsWith('cluster'))).toEqual([]);
 });
 
-test('no replica stands in the site of its master, until it is moved there', () => {
+test("no replica is in its master's site unless it is moved there", () => {
   const two = withSiteCount(questionOf(), 2);
   const moved = withNodeInSite(withNodeInSite(two, 'A/1', 3), 'A/1', 1);
 
@@ -78,7 +78,7 @@ test('a deployment keeps its own sites, and spreads other nodes over as many', (
   });
 });
 
-test('the demands of a case go with it, and the others stay with theirs', () => {
+test('removing a case removes its requirements, and the others stay with their cases', () => {
   const must = [0, 1, 2, null].map((index) => ({
     figure: 'lost' as const,
     atMost: index ?? 9,

@@ -31,7 +31,7 @@ const timed: CountedSetup = {
 };
 
 test.each([...SCENARIOS, standalone, SENTINEL_SETUP, timed])(
-  '$scenario is counted as it was ordered',
+  '$scenario gives back the counts from which it was built',
   (setup) => {
     expect(countSetup(expandSetup(setup))).toEqual(setup);
   },

@@ -15,7 +15,7 @@ function namesOf({ processes }: RunSetup): string {
 
 // Links of the first format contain counts, so these expectations must never change.
 describe('a setup by counts', () => {
-  test('becomes members of a formed cluster, masters first, and nodes that know nobody', () => {
+  test('becomes the members of a formed cluster, masters first, plus nodes outside it', () => {
     const { hosts, processes, shards } = expanded({ masters: 2, emptyNodes: 1 });
 
     expect(shards).toBe(2);
@@ -29,13 +29,13 @@ describe('a setup by counts', () => {
     ]);
   });
 
-  test('strangers have empty directories', () => {
+  test('nodes outside the cluster have empty directories', () => {
     const { processes } = expanded({ start: 'strangers' });
 
     expect(processes.every(({ files }) => files === undefined)).toBe(true);
   });
 
-  test('standalone replicas are told their master, at the address that programs use', () => {
+  test("standalone replicas are configured with their master's client-facing address", () => {
     const live = { ip: '192.0.2.1', firstPort: 6_000, startWallUs: 5 };
     const setup = expanded({ mode: 'standalone', masters: 2 }, live);
 
@@ -49,7 +49,7 @@ describe('a setup by counts', () => {
     expect(setup.live).toEqual({ ip: '192.0.2.1', startWallUs: 5 });
   });
 
-  test('Sentinels come last, and know of each master what the counts say', () => {
+  test('Sentinels come last, and are configured for each master from the counts', () => {
     const sentinels = { count: 2, quorum: 2, downAfterMs: 700 };
     const counts = { mode: 'standalone', masters: 1, replicasPerMaster: 0 } as const;
     const { processes } = expanded({ ...counts, sentinels });
@@ -80,7 +80,7 @@ describe('a setup by counts', () => {
     ]);
   });
 
-  test('more shards than letters go on with two, more hosts than a subnet with the next', () => {
+  test('shard names continue with two letters, and hosts continue in the next subnet', () => {
     const many = expanded({ masters: 300, replicasPerMaster: 0 });
 
     expect(namesOf(many).split(' ').slice(24, 28)).toEqual(['Y', 'Z', 'AA', 'AB']);

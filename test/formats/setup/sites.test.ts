@@ -5,7 +5,7 @@ import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 
 const plain = expandSetup(DEFAULT_SETUP);
 
-test('masters go round the sites, and each replica stands one further', () => {
+test('masters are spread round-robin over the sites, and each replica is in the next site', () => {
   const setup = overSites(plain, 3, 500);
   const names = nodesBySite(setup).map((site) => site.map((node) => setup.processes[node]?.name));
 
@@ -17,6 +17,6 @@ test('masters go round the sites, and each replica stands one further', () => {
   expect(setup.network).toMatchObject({ ...plain.network, sites: { latencyUs: 500 } });
 });
 
-test('a single site is none', () => {
+test('a single site is the same as no sites', () => {
   expect(overSites(plain, 1, 500)).toBe(plain);
 });

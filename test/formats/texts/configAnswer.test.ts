@@ -21,6 +21,6 @@ test.each([
   '> LRANGE l 0 -1\n1) "hz"\n2) "10"\n> SET a 1\nOK',
   '1) "one"\n2) "two"',
   '',
-])('other text is none: %j', (text) => {
+])('other text is not a CONFIG GET reply: %j', (text) => {
   expect(confOfAnswer(text.split('\n'))).toBeNull();
 });

@@ -27,7 +27,7 @@ const SENTINEL = 'sentinel monitor orders 10.3.0.1 6379 2';
 const REDIS = 'min-replicas-to-write 1';
 
 test.each([[{ 's.conf': SENTINEL, 'r.conf': REDIS }], [{ 'r.conf': REDIS, 's.conf': SENTINEL }]])(
-  'a sentinel.conf and a redis.conf hold together: %j',
+  'a sentinel.conf and a redis.conf apply together: %j',
   async (files) => {
     const form = withTexts(formOf(DEFAULT_SETUP), await gatherAll(files), NOTHING);
     const run = runOf(form);

@@ -46,7 +46,7 @@ test('every directive that the engine obeys is taken, under old names too, as CO
   expect(directives.find(({ name }) => name === 'port')).toMatchObject({ kind: 'own', line: 2 });
 });
 
-test('what cannot be taken is named with its line and the cause', async () => {
+test('an unusable directive is reported with its line and the reason', async () => {
   const { config, directives } = await readRedisConf(
     'maxmemory 1zb\ninclude common.conf\nrequirepass "open\nsave 60 1\nsave ""\nhz',
   );

@@ -46,7 +46,7 @@ async function runOf(text: string) {
   return runOfFile(SENTINEL_SETUP, sentinels);
 }
 
-test('masters, replicas and Sentinels of the file become nodes, and their addresses are told', async () => {
+test("the file's masters, replicas and Sentinels become nodes, and their addresses are reported", async () => {
   const { setup, places } = await runOf(RUNNING);
 
   expect(setup.processes.map(({ name }) => name).join(' ')).toBe('A B A/1 B/1 B/2 S1 S2 S3');
@@ -74,7 +74,7 @@ test('masters, replicas and Sentinels of the file become nodes, and their addres
   ).toBe(false);
 });
 
-test('the run passes all checks, and its Sentinels find each other and everybody up', async () => {
+test('the run is valid, and its Sentinels find each other and see every node up', async () => {
   const { setup } = await runOf(RUNNING);
   const checked = checkSetup(setup, (...line) => engineApi.look.refuseConfig(...line));
   expect(checked).toEqual({ ok: true, value: setup });
@@ -95,7 +95,7 @@ test('a file that was never run gets as many replicas and Sentinels as the form 
   );
 });
 
-test('what Redis would not start with is refused by line, in its words', async () => {
+test("a line that would stop Redis from starting is rejected with Redis's message", async () => {
   const { directives, sentinels } = await readConf(
     [
       'sentinel monitor a 10.1.1.1 6379 0',

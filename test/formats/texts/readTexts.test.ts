@@ -27,7 +27,7 @@ async function summaryOf(text: string) {
 
 const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
 
-describe('what deploys Redis gives the settings of a run', () => {
+describe('deployment files provide the settings of a run', () => {
   test('a ConfigMap, line by line', async () => {
     const text = `apiVersion: v1
 kind: ConfigMap
@@ -124,12 +124,12 @@ commonConfiguration: |-
     expect(counts).toEqual({ mode: 'cluster', masters: 3, replicas: 0 });
   });
 
-  test('what installs a redis-server starts none', async () => {
+  test('a command that installs redis-server does not count as starting one', async () => {
     expect((await read('apt-get install redis-server')).kind).toBe('unknown');
   });
 });
 
-describe('a cluster is known by each list of its nodes', () => {
+describe('a cluster is recognized from every kind of node list', () => {
   const told = [
     [A, '10.1.0.1', 7000, null, [[0, 16_383]]],
     [B, '10.1.0.2', 7001, A, []],
@@ -197,7 +197,7 @@ S: ${B} 10.1.0.2:7001
   });
 });
 
-describe('a Sentinel tells of its masters', () => {
+describe("a Sentinel's masters are read", () => {
   const LOG = (event: string) => `7:X 02 Jan 2024 10:00:00.100 # ${event}`;
   const OF = 'orders 10.2.0.1 6379';
 
@@ -251,7 +251,7 @@ describe('a Sentinel tells of its masters', () => {
   });
 });
 
-describe('answers are no traffic', () => {
+describe('replies are not read as traffic', () => {
   test('SLOWLOG shows the slowest first', async () => {
     const entry = (id: number, us: number, name: string) =>
       `${id}) 1) (integer) ${id}\n   2) (integer) 1700000000\n   3) (integer) ${us}\n   4) 1) "${name}"\n      2) "k"\n   5) "10.0.0.1:4"\n   6) ""`;
@@ -282,11 +282,11 @@ describe('answers are no traffic', () => {
     ['answer', '> ROLE\n1) "slave"\n2) "10.0.0.1"\n3) (integer) 6379'],
     ['answer', 'id=3 addr=10.0.0.9:5255 laddr=10.0.0.1:6379 fd=8 name= age=8 idle=0'],
     ['unknown', 'Hello all,\nour master went away last night.\nWhat can we do?'],
-  ])('%s is named for what it is', async (kind, text) => {
+  ])('%s is identified by its kind', async (kind, text) => {
     expect(await read(text)).toEqual({ kind });
   });
 
-  test('but a session in which data was written is', async () => {
+  test('except for a session in which data was written', async () => {
     const text = '10.0.0.1:6379> SET a 1\nOK\n10.0.0.1:6379> INFO\nrole:master\n';
 
     expect((await read(text)).traffic).toBe(text);

@@ -28,7 +28,7 @@ describe.each(FAULT_TYPES)('%s', (type) => {
     }
   });
 
-  test('what undoes it needs no undoing itself', () => {
+  test('its undo action has no undo of its own', () => {
     const undoing = undoneBy === undefined ? null : FAULT_ROWS[undoneBy];
 
     expect(undoing?.undoneBy).toBeUndefined();

@@ -42,11 +42,11 @@ test('a redis-server cannot have lines of a Sentinel', () => {
 test.each([
   [{ shard: 0 }, 'badNumber', 'shard'],
   [{ files: { nodesConf: 'alone' } }, 'badFiles', 'files'],
-])('it has nothing of a cluster: %j', (change, code, name) => {
+])('a Sentinel cannot have cluster state: %j', (change, code, name) => {
   expect(checkSetup(changed(change), refuse)).toMatchObject({ error: { code, params: { name } } });
 });
 
-test('Sentinels alone are no run', () => {
+test('a run with only Sentinels is rejected', () => {
   const processes = WATCHED.processes.slice(-1);
 
   expect(checkSetup({ ...WATCHED, processes }, refuse)).toMatchObject({

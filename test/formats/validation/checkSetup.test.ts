@@ -66,7 +66,7 @@ describe('setups', () => {
     });
   });
 
-  test('fields nobody asked for are left out', () => {
+  test('unknown fields are dropped', () => {
     expect(checkSetup({ ...DEFAULT_RUN, extra: 1 }, accept)).toEqual({
       ok: true,
       value: DEFAULT_RUN,

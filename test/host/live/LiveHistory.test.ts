@@ -19,7 +19,7 @@ function keep({ world }: LiveBench): void {
   world.history.keep(world.world, () => world.nowUs / 1_000);
 }
 
-test('what programs and people did is repeated exactly, from any copy', () => {
+test('client and user inputs are replayed exactly from any checkpoint', () => {
   const bench = liveCluster();
   const { world } = bench;
   const hashes: [number, string][] = [];
@@ -60,7 +60,7 @@ test('looking back changes nothing', () => {
   );
 });
 
-test('a long or busy life keeps a bounded window', () => {
+test('a long or busy run keeps a bounded window', () => {
   const bench = new LiveBench({}, { hasHistory: true });
   const program = bench.connect();
   const start = bench.world.nowUs;
@@ -87,7 +87,7 @@ test('a long or busy life keeps a bounded window', () => {
   expect(history.stretch(bench.world.world).branch.inputs).toHaveLength(0);
 }, 30_000);
 
-test('of what people did and were answered a new page is told the newest', () => {
+test('a new page receives the latest user inputs and their replies', () => {
   const bench = new LiveBench({}, { hasHistory: true });
   const ping = { type: 'console.command', console: 0, node: 0, follow: false } as const;
   for (let at = 0; at < 600; at++) {

@@ -87,7 +87,7 @@ test('a page joins a world that has been going', () => {
   expect(page.events('transport.state')[0]).toMatchObject({ playing: true, speed: 1 });
 });
 
-test('what it does happens to the world that programs are connected to', () => {
+test("a page's inputs apply to the world that clients are connected to", () => {
   const page = new Page();
   const program = page.bench.connect(0);
   page.run(10);
@@ -105,7 +105,7 @@ test('what it does happens to the world that programs are connected to', () => {
   });
 });
 
-test('whoever it kills together dies in one moment, though the wall clock goes on', () => {
+test('nodes killed together fail at the same instant, although the wall clock advances', () => {
   const page = new Page();
   page.run(10);
   const nodes = [1, 3, 5];
@@ -164,7 +164,7 @@ test('steps go through the past and end at now', () => {
   expect(page.viewer.transport).toMatchObject({ playing: true, nowUs: page.bench.world.nowUs });
 });
 
-test('what cannot be shown is told once, and the world goes on', () => {
+test('a display error is reported once, and the world continues', () => {
   const page = new Page();
   const { publisher } = page.viewer;
   const failing = vi.spyOn(publisher, 'publish').mockImplementation(() => {
@@ -213,7 +213,7 @@ test('strange messages are answered or ignored, nothing breaks', () => {
   expect(page.ask('inspect.node', { node: 0, topic: 'info' })).toMatchObject({ ok: true });
 });
 
-test('two pages are told the same console answer', () => {
+test('two pages receive the same console reply', () => {
   const one = new Page();
   const two = new Page(one.bench);
   const command = { type: 'console.command', console: 0, node: 0, argv: ['PING'], follow: false };

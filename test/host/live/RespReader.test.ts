@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RespReader } from '../../../src/engine/RespReader.ts';
 
-test('commands are taken as they become whole, and what never does is refused in time', () => {
+test('commands are parsed as they complete, and one that never completes is rejected in time', () => {
   const reader = new RespReader(100);
   reader.feed('*2\r\n$3\r\nLOG\r\n$4\r\n70');
   expect(reader.next()).toBeNull();

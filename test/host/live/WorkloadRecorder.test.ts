@@ -15,7 +15,7 @@ test('commands of several nodes are written in order of time', () => {
   );
 });
 
-test('of a second with very many commands only the first are wanted', () => {
+test('only the first commands of a very busy second are recorded', () => {
   const recorder = new WorkloadRecorder(0);
   const many = Array.from({ length: 20_000 }, (_, i) => sent(i, 'GET', 'k'));
   recorder.add(many);
@@ -24,7 +24,7 @@ test('of a second with very many commands only the first are wanted', () => {
   expect(recorder.isRecording(1_000_000)).toBe(true);
 });
 
-test('a long life leaves as many of the newest commands as a replay takes', () => {
+test('a long run keeps as many of the latest commands as a replay accepts', () => {
   const recorder = new WorkloadRecorder(0);
   for (let i = 0; i < 150_000; i++) recorder.add([sent(i, 'GET', `k${i}`)]);
   const { text, commands } = recorder.write();
@@ -60,7 +60,7 @@ test('commands that administer a server are hidden, as by MONITOR', () => {
   expect(text).not.toContain('secret');
 });
 
-test('what clients ask Sentinels is no workload', () => {
+test('client requests to Sentinels are not recorded', () => {
   const recorder = new WorkloadRecorder(0);
   recorder.add([sent(1, 'SENTINEL', 'get-master-addr-by-name', 'mymaster'), sent(2, 'GET', 'a')]);
 

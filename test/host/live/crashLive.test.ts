@@ -17,7 +17,7 @@ function pause(bench: LiveBench): void {
   bench.give({ type: 'node.resume', node: 1 });
 }
 
-describe.each([false, true])('a live world, looked at: %s', (isWatched) => {
+describe.each([false, true])('a live world, with a viewer: %s', (isWatched) => {
   test('loses the server whose code throws, and nothing else', () => {
     breakCommand('echo');
     const bench = twoServers(isWatched);
@@ -54,7 +54,7 @@ describe.each([false, true])('a live world, looked at: %s', (isWatched) => {
   });
 });
 
-test('what connects programs may fail: all connections are reset, and the nodes go on', () => {
+test('if the external connection code fails, all connections are reset and the nodes continue', () => {
   const bench = twoServers(false);
   const program = bench.connect(0);
   expect(program.ask('ECHO fine\r\n')).toBe('$4\r\nfine\r\n');

@@ -41,7 +41,7 @@ function* deepCommands(): Generator<readonly string[]> {
     }
 }
 
-test('no command recurses as deep as its words are long', () => {
+test("no command's recursion depth grows with its argument length", () => {
   const bench = new LiveBench({ cpu: 'free' });
   const program = bench.connect();
   for (const words of [

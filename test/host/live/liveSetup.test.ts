@@ -8,7 +8,7 @@ import {
 } from '../../../src/engine/index.ts';
 import { liveSetup } from '../../../src/host/live/liveSetup.ts';
 
-test('in a settled cluster everybody lists all replicas from the start, so that programs need not wait', () => {
+test('in a settled cluster every node lists all replicas from the start, so clients need not wait', () => {
   const counts = { masters: 60, replicas: 1, empty: 0, nodeTimeoutMs: 15_000 };
   const place = { ip: '127.0.0.1', port: 7_000, seed: 1, config: {}, startWallUs: 1.7e15 };
   const setup = liveSetup(

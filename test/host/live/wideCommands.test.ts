@@ -84,11 +84,11 @@ const COMMANDS: readonly (readonly [words: readonly string[], reply: string])[] 
   [['UNSUBSCRIBE', ...names], '*3'],
 ];
 
-test('a call on a short stack is refused as many arguments', () => {
+test('a call with this many arguments overflows a short stack', () => {
   onShortStack(() => expect(() => Math.max(...names.map(Number))).toThrow(RangeError));
 });
 
-test('a command may be wider than a JavaScript call', () => {
+test('a command may have more arguments than a JavaScript call', () => {
   const bench = new LiveBench({ cpu: 'free' });
   const program = bench.connect();
   onShortStack(() => {

@@ -50,7 +50,7 @@ test('packed events come back as they were, on a branch too', () => {
   expect(fork.between(0, Infinity)).toEqual([...events.slice(0, 5_000), ...own]);
 });
 
-test('a small run is told event by event, a large one folded', () => {
+test('a small run is sent event by event, and a large one folded', () => {
   const rows = many(50, (node) => suspects(node));
   const small = new TraceLog(60);
   const events = write(small, rows);
@@ -60,7 +60,7 @@ test('a small run is told event by event, a large one folded', () => {
   expect(told?.events.map(nodesOf)).toEqual([rows.map(([, node]) => node)]);
 });
 
-test('folding loses nobody, and leaves every belief as it ends', () => {
+test("folding loses no node and preserves every node's final view", () => {
   const kinds = ['node.pfail', 'node.fail', 'node.failCleared', 'fault.kill'] as const;
   const row = fc.tuple(fc.constantFrom(...kinds), fc.nat(3), fc.record({ subject: fc.nat(1) }));
   const stories = (events: readonly TraceEvent[]): string[] =>
@@ -82,7 +82,7 @@ test('folding loses nobody, and leaves every belief as it ends', () => {
   );
 });
 
-test('nothing is told more than half a second early', () => {
+test('no event is reported more than half a second early', () => {
   const log = logOf(
     many(10, (node) => suspects(node)),
     200_000,
@@ -107,7 +107,7 @@ test('claims count and name the nodes that are folded in', () => {
   expect(isTrue({ event: 'node.pfail', node: 'N7' }, facts)).toBe(true);
 });
 
-test('a storm is gathered while the run plays, and the page follows causes through it', () => {
+test('a burst of events is folded during playback, and the page follows causes through it', () => {
   const log = logOf([['fault.kill', 0, {}]]);
   const feed = new TraceFeed();
   const list = new TraceList();
@@ -129,7 +129,7 @@ test('a storm is gathered while the run plays, and the page follows causes throu
   expect(list.causesOf(101).map(({ seq }) => seq)).toEqual([0, 71, 101]);
 });
 
-test('host and page hold a bounded part of endless trouble, and observers read on', () => {
+test('host and page keep a bounded part of an endless trace, and observers keep reading', () => {
   const log = new TraceLog(1_000);
   const [feed, list, past] = [new TraceFeed(), new TraceList(), log.past()];
   const rows = many(50_000, (at) => suspects(at % 10, Math.floor(at / 10)));

@@ -48,7 +48,7 @@ function isNodesText(text: string): boolean {
 }
 
 describe('what CLUSTER NODES prints', () => {
-  test('is told from commands, from configuration files and from runs', () => {
+  test('is distinguished from commands, configuration files and runs', () => {
     expect(isNodesText(TEXT)).toBe(true);
     expect(isRedisConf(TEXT.split('\n'))).toBe(false);
     expect(isNodesText(`SET ${A} 1\nGET ${A}`)).toBe(false);
@@ -78,7 +78,7 @@ describe('what CLUSTER NODES prints', () => {
   });
 });
 
-describe('the run of it', () => {
+describe('the run built from it', () => {
   test('has the same IDs, addresses, epochs, slots and roles', () => {
     const { setup } = runOfNodes(linesOf(TEXT), expandSetup(DEFAULT_SETUP));
 
@@ -120,7 +120,7 @@ describe('the run of it', () => {
     expect(setup.processes.map(({ name }) => name)).toEqual(['A', 'B', 'C', 'A/1', 'A/2']);
   });
 
-  test('comes to the state that was copied, and says why nobody replaces the master', () => {
+  test('reaches the pasted state, and explains why the master is not replaced', () => {
     const { setup, inputs, atUs } = runOfNodes(linesOf(TEXT), expandSetup(DEFAULT_SETUP));
     const sink = createTraceSink();
     const world = createWorld(setup, sink);

@@ -54,7 +54,7 @@ test.each<[string, readonly string[], readonly (number | undefined)[]]>([
   expect(members.map((one) => (typeof one === 'object' ? one.offset : -1))).toEqual(offsets);
 });
 
-test('a pasted cluster does not stand in the sites of the run that was open', async () => {
+test('a pasted cluster does not inherit the sites of the open run', async () => {
   const [{ nodes = [] } = {}] = await readTexts(NODES, engineChecks);
   const network = { ...DEFAULT_SETUP.network, sites: { ofHost: [0, 1, 2], latencyUs: 500 } };
 
@@ -74,7 +74,7 @@ function listOf(nodes: number, lost: number): string {
   }).join('\n');
 }
 
-test('1000 pasted nodes make a run, in which those without an address have a proper one, and die', async () => {
+test('1000 pasted nodes form a run, in which nodes without an address get one and are killed', async () => {
   const { setup, inputs } = await runOf(listOf(1_000, 2));
 
   expect(checkSetup(setup, () => null).ok).toBe(true);
