@@ -1,4 +1,4 @@
-/** Builds a running world from a run's setup: hosts, processes, network, disks and clients. */
+/** Builds a running simulation from a setup: hosts, processes, network, disks and clients. */
 import { nextBelow, randomStream } from '../base/random.ts';
 import { copyState } from '../base/stateCopy.ts';
 import type { ProcessSetup, RunSetup } from '../protocol/RunSetup.ts';
@@ -32,8 +32,8 @@ declare module './kernel/World.ts' {
 }
 
 /**
- * Builds the world at virtual time 0. Processes start within the first 100 ms, unless the setup
- * asks for a settled start.
+ * Builds the simulation at virtual time 0. Processes start within the first 100 ms, unless the
+ * setup asks for an already converged cluster (`settled`).
  */
 export function createWorld(setup: RunSetup, trace: TraceSink): World {
   assembleEngine();
@@ -62,11 +62,11 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   startClients(world, clientHost);
   addExternalClients(world, setup);
   startSettled(world);
-  // Give the world the same memory layout as its copies (see `withCopyLayout`).
+  // Give the initial state the same memory layout as its copies (see `withCopyLayout`).
   return copyState(world, largeArraysOf(world));
 }
 
-/** The world's large typed arrays, which total 120 MB with 1000 nodes. */
+/** The large typed arrays in the simulation state, which total 120 MB with 1000 nodes. */
 function largeArraysOf({ bus, servers }: World): readonly object[] {
   const owners = servers.map((server) => server?.cluster?.owner);
   return [...Object.values(bus), ...owners].filter((part) => ArrayBuffer.isView(part));

@@ -1,4 +1,4 @@
-/** The engine's single entry point, as the record of functions that the host uses. */
+/** The engine's API, as the object of functions that the host calls. */
 import {
   clientSecond,
   commandHelp,
@@ -31,8 +31,8 @@ import {
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import type { Engine } from './Engine.ts';
 
-// `Engine`'s methods accept any world created by this record. The engine's own functions have
-// stricter types.
+// The methods of `Engine` accept any simulation that this object has created. The engine's own
+// functions have stricter types.
 export const engineApi: Engine = {
   version: ENGINE_VERSION,
   createWorld,

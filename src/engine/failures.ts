@@ -1,10 +1,10 @@
 /**
- * The failure boundary around a process: finds which process was running when the engine threw, and
- * crashes it.
+ * The failure boundary around a process: finds which process was running when the engine threw an
+ * exception, and crashes that process.
  *
- * An exception may leave any state half updated, so that world is discarded. The host returns to
- * the previous event and applies a `process.crash` input there. Every replay follows that input,
- * regardless of its own stack limit.
+ * An exception may leave the simulation state half updated, so that state is discarded. The host
+ * returns to the previous event and applies a `process.crash` input there. Every replay applies the
+ * same input, even if it has a larger stack and would not have thrown.
  */
 import { shorten } from '../base/shorten.ts';
 import type { ProcessCrashInput } from '../protocol/WorldInput.ts';
@@ -35,11 +35,11 @@ export interface Failure {
 /** Limits for the reported arguments. The length matches what a crashed redis-server prints. */
 const ARGUMENTS_MAX = 16;
 const ARGUMENT_BYTES_MAX = 128;
-/** Maximum number of the command's characters in the event's description. */
+/** Maximum length of the command text in the event's description. */
 const COMMAND_CHARS_MAX = 40;
 
 /**
- * Describes the failure behind `thrown` in this world, or returns null if no process can be
+ * Describes the failure that raised the exception `thrown`, or returns null if no process can be
  * identified.
  */
 export function failureIn(world: World, thrown: unknown): Failure | null {
@@ -75,7 +75,8 @@ const OF_PROCESSES: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * The process of an event that was handled outside any loop: fast paths, timers and process starts.
+ * The process that owns an event that was handled outside any event loop: a fast path, a timer or a
+ * process start.
  */
 function ownerOfEvent({ wheel, net }: World): number | null {
   if (OF_PROCESSES.has(wheel.kind)) return wheel.a;

@@ -21,7 +21,10 @@ export { createTraceSink } from './kernel/TraceSink.ts';
 export type { TraceSink };
 export type { World } from './kernel/World.ts';
 
-/** Creates an independent copy of a world. It shares the trace sink unless it is given its own. */
+/**
+ * Creates an independent copy of a simulation. The copy shares the trace sink unless it is given
+ * its own.
+ */
 export function copyWorld(world: World, sink: TraceSink = world.trace): World {
   const copy = copyState(world);
   copy.trace = sink;
@@ -33,7 +36,7 @@ export function hashWorld(world: World): string {
   return hashState(world);
 }
 
-// Observers: read-only queries on a world.
+// Observers: read-only queries on the simulation state.
 export {
   clusterStateAt,
   isFullyLinked,
@@ -81,7 +84,7 @@ export { createQueryBuffer, feed, unparsedBytes } from './server/QueryBuffer.ts'
 export { quoteBytes } from './server/quoteBytes.ts';
 export type { Reply } from './server/Reply.ts';
 
-/** The command table, for completion. */
+/** The command table, for autocompletion in the console. */
 export function commandHelp(): ReturnType<typeof tableHelp> {
   assembleEngine();
   return tableHelp();
@@ -125,7 +128,7 @@ export function initialOf(name: string): string | null {
   return initial(name);
 }
 
-// Clients for the recorded experiments and for benchmarks.
+// Clients for benchmarks and for reproducing experiments on real Redis.
 export { addBoundClients, boundGroup, stopBoundClients } from './clients/BoundClients.ts';
 export { directClient, type DirectClient } from './clients/directClient.ts';
 export { keySlotOf } from './clients/keys.ts';
@@ -139,7 +142,7 @@ export {
 export { addPacedWriter, writerOutcomes } from './clients/PacedWriter.ts';
 export { writeHeld } from './observers/survivors.ts';
 
-// Invariant checkers for simulation tests. They are read-only too.
+// Invariant checkers for simulation tests. Like the observers, they are read-only.
 export { findMemberWithDisownedSlot } from './checkers/disowned.ts';
 export { broken, excepted, type Finding } from './checkers/Finding.ts';
 export { ackedWrites, checkDurability, heldWrites } from './checkers/durability.ts';

@@ -1,5 +1,6 @@
 /**
- * Applies user inputs to a world: faults (`faults.ts`), commands and workload changes.
+ * Applies user inputs to a simulation: faults (`faults/faultHandlers.ts`), commands and workload
+ * changes.
  *
  * An input is fully validated before anything changes. An error states what was wrong and what is
  * allowed.
@@ -43,7 +44,7 @@ export function giveInput(world: World, input: WorldInput): Outcome {
   for (const server of world.servers) if (server !== null) markActive(server);
   const outcome = tryTo(world, input);
   if (outcome.ok) return outcome;
-  // A rejected input is not part of the history, so undo its traces in the world.
+  // A rejected input is not part of the history, so undo its side effects on the simulation state.
   world.cause = cause;
   noted.forEach((before, index) => Object.assign(world.servers[index] ?? {}, before));
   return outcome;
@@ -100,7 +101,8 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
 }
 
 /**
- * Handles inputs that occur only in a live world, where the host supplies them, and in its replays.
+ * Handles the inputs that the host supplies in a live simulation. They also occur when such a run
+ * is replayed.
  */
 function onExternalInput(world: World, input: OutsideInput): Outcome {
   if (input.type === 'clock.set') {

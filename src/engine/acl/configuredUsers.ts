@@ -37,7 +37,10 @@ export function userLines(directives: Directives): readonly (readonly [string, s
     .map(([name, text]) => [name.slice(PREFIX.length), text]);
 }
 
-/** The users that a server with this configuration starts with, the default user first. Invalid lines are left out. */
+/**
+ * The initial users of a server with this configuration, starting with the default user. Invalid
+ * lines are skipped.
+ */
 export function usersAtStart(
   kind: ServerState['kind'],
   directives: Directives,
@@ -69,8 +72,8 @@ export function loadUsers(world: World, server: ServerState): void {
 }
 
 /**
- * Returns the blank user that a line's rules apply to. The default user already exists, so it is
- * reset.
+ * Returns the blank user to which the rules of a `user` line are applied. The default user already
+ * exists, so it is reset.
  */
 function firstUser(server: ServerState, book: RuleBook, name: string): AclUser {
   if (name !== DEFAULT_NAME) return newUser(book, name);

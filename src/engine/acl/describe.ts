@@ -66,7 +66,8 @@ export function describeChannels(channels: readonly string[] | null): string {
 
 /**
  * Describes the allowed commands: `+@all` or `-@all`, then the best matching categories, then
- * individual commands. Each rule is applied as it is chosen, to track the remaining difference.
+ * individual commands. Each chosen rule is applied at once, to track which commands still need a
+ * rule.
  */
 export function describeCommands(kind: NodeKind, { commands, firstWords }: Selector): string {
   if (commands === ALL_COMMANDS) return '+@all';
@@ -92,7 +93,7 @@ export function describeCommands(kind: NodeKind, { commands, firstWords }: Selec
   return rules.join(' ');
 }
 
-/** Categories in which most commands need to change, best match first. */
+/** The ACL categories in which most commands need to be added or removed, best match first. */
 function nearestCategories(table: AclTable, wanted: Digits, isAdding: boolean): readonly string[] {
   const left = wanted.slice();
   const found: string[] = [];

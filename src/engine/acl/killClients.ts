@@ -27,8 +27,9 @@ export function killClientsOfUser(server: ServerState, name: string, current: Cl
 }
 
 /**
- * Called before a user's permissions change. Immediately closes its clients that subscribe to
- * channels that it may no longer access. Source: acl.c, ACLKillPubsubClientsIfNeeded.
+ * Called before a user's permissions change. Immediately closes the user's clients that are
+ * subscribed to a channel that the new permissions deny. Source: acl.c,
+ * ACLKillPubsubClientsIfNeeded.
  */
 export function killPubsubClientsIfNeeded(
   world: World,

@@ -15,7 +15,7 @@ export interface Finding {
     | 'strayKeys'
     | 'sentinels'
     | 'promises';
-  /** The name of the known Redis limitation, or null if an invariant is violated. */
+  /** The name of the known Redis limitation, or null if the finding is an invariant violation. */
   readonly exception: ExceptionName | null;
   /** Debugging detail in English. It is never shown on the page. */
   readonly detail: string;
@@ -28,9 +28,7 @@ export type ExceptionName =
    * CLUSTER MEET.
    */
   | 'stranger'
-  /**
-   * A slot owner's node ID is gone, and the remaining masters are too few to elect a replacement.
-   */
+  /** A slot owner's node ID no longer exists, and too few masters remain to elect a replacement. */
   | 'noMajority'
   /**
    * A slot owner restarted with a new node ID before the old ID was marked as failed. The old ID
@@ -44,7 +42,7 @@ export type ExceptionName =
   | 'unheardOwner'
   /**
    * Two masters took the same epoch without a vote, through a takeover or a slot import, and have
-   * not communicated since. The first to detect the collision takes a greater epoch.
+   * not communicated since. The first master to detect the collision will take a greater epoch.
    */
   | 'unheardEpoch'
   /**
@@ -52,8 +50,8 @@ export type ExceptionName =
    */
   | 'astrayReplica'
   /**
-   * A slot stays open because a master is gone. In that case redis-cli repairs nothing unless
-   * forced.
+   * A slot stays open because a master is unreachable. In that case redis-cli repairs nothing
+   * unless it is forced to.
    */
   | 'goneMaster'
   /**
@@ -62,18 +60,19 @@ export type ExceptionName =
    */
   | 'twoValues'
   /**
-   * A master has stale keys: it was a replica when its shard lost a slot, and only the master at
-   * that time deleted the slot's keys.
+   * A master has stale keys. It was a replica when its shard lost a slot, and only the previous
+   * master deleted the slot's keys.
    */
   | 'keptKeys'
   /**
-   * A master deleted the keys of its lost slots, which is not propagated, and then became the
-   * replica of a node that still has them. It continues from its own offset, without the keys.
+   * A master deleted the keys of its lost slots, and then became the replica of a node that still
+   * has those keys, because such deletions are not propagated. A partial resync does not restore
+   * them.
    */
   | 'untoldDeletion'
-  /** A slot owner's node ID is gone and it has no replica. */
+  /** A slot owner's node ID no longer exists, and the owner had no replica. */
   | 'noReplica'
-  /** Every replica has cluster-replica-no-failover. */
+  /** Every replica of the failed master has cluster-replica-no-failover enabled. */
   | 'noReplicaFailover'
   /**
    * Every replica has been disconnected from its master for longer than

@@ -14,7 +14,8 @@ export function checkBounds(world: World): Finding[] {
   const { clients } = world.clients.load.setup;
   const { conns } = world.clients;
   const limits: readonly (readonly [string, number, number])[] = [
-    // One timer for each process, one cron, and a few messages in flight for each pair of nodes.
+    // The limit allows a timer and a cron event for each process, and a few messages in flight for
+    // each pair of nodes.
     ['events', world.wheel.size, 64 + 40 * nodes + 12 * pairs + 4 * clients],
     ['segments in flight', segmentsInUse(world), 64 + 16 * pairs + 4 * clients],
     ['stalled directions', world.net.stalls.size, 0],
@@ -30,8 +31,8 @@ export function checkBounds(world: World): Finding[] {
 }
 
 /**
- * Number of addresses that nodes have or once announced. Clients may have been redirected to any of
- * them.
+ * Number of distinct addresses that nodes use or have ever announced. Clients may have been
+ * redirected to any of them.
  */
 function announcedAddressCount({ bus }: World): number {
   return new Set(bus.addresses.rows.map(({ ip, port }) => `${ip}:${port}`)).size;

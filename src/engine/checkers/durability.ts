@@ -25,7 +25,10 @@ export function ackedWrites(
   });
 }
 
-/** The number of the write that a server holds for each key below `keySpace`, or 0 for none. */
+/**
+ * For each key below `keySpace`, the number of the write whose value the server holds, or 0 if the
+ * key is missing.
+ */
 export function heldWrites(world: World, node: number, keySpace: number): readonly number[] {
   const server = world.servers[node];
   const keys = Array.from({ length: keySpace }, (_, key) => key);

@@ -16,7 +16,10 @@ export function checkElections(
   sentinels: number,
   losesFiles: boolean,
 ): Finding[] {
-  /** An epoch can have a second leader if the winner needed no more than half of all votes. */
+  /**
+   * An epoch can have a second leader if the winner's required vote count was at most half of all
+   * Sentinels.
+   */
   const isFew = ({ needed }: TraceEvent['facts']): boolean => Number(needed) * 2 <= sentinels;
   const judge = (isUnacquainted: boolean, detail: string): Finding =>
     isUnacquainted
@@ -51,8 +54,8 @@ export function checkElections(
 }
 
 /**
- * Returns votes from the election's epoch and later ones. Redis counts the votes of the current
- * epoch, which an election for another master may have raised since.
+ * Returns the votes for the winner in the election's epoch and in later epochs. Redis counts the
+ * votes of the current epoch, which an election for another master may have raised in the meantime.
  */
 function votesFor(
   told: readonly TraceEvent[],

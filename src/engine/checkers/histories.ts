@@ -14,13 +14,16 @@ import { broken, type Finding } from './Finding.ts';
 /** Number of recent commands that are compared between two backlogs. */
 const COMPARED = 2000;
 
-/** Holds at all times: a connected replica is never ahead of its master. */
+/**
+ * Checks that a connected replica is never ahead of its master. This invariant holds at all times.
+ */
 export function checkHistories(world: World): Finding[] {
   const findings: Finding[] = [];
   forEachLink(world, (replica, master, names) => {
     const mine = replica.replication;
     const theirs = master.replication;
-    // A restarted master has closed the link before its replica notices.
+    // After a master restarts, the replica still considers the closed link to be up for a short
+    // time.
     if (mine.masterId !== theirs.replId || !isFed(replica, master)) return;
     const [offset, end] = [replicationOffset(replica), replicationOffset(master)];
     if (offset > end) findings.push(broken('histories', `${names}: ${offset} is beyond ${end}`));
@@ -29,8 +32,9 @@ export function checkHistories(world: World): Finding[] {
 }
 
 /**
- * After convergence, also checks that both have the same replication ID, that the replica lacks
- * only the bytes in flight (a PING), and that both backlogs hold the same commands.
+ * Runs after convergence. Also checks that master and replica have the same replication ID, that
+ * the replica lacks only the bytes in flight (a PING), and that both backlogs hold the same
+ * commands.
  */
 export function checkConvergedHistories(world: World): Finding[] {
   const findings = checkHistories(world);

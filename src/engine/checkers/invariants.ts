@@ -1,4 +1,4 @@
-/** Runs all checkers. They only read the world. */
+/** Runs all invariant checkers. They do not modify the simulation. */
 import type { World } from '../kernel/World.ts';
 import { checkBounds } from './bounds.ts';
 import type { Finding } from './Finding.ts';

@@ -15,8 +15,8 @@ export function checkLosses(world: World): Finding[] {
 }
 
 /**
- * The ledger classifies writes by log position. This compares its result with the masters' actual
- * values.
+ * The ledger classifies writes by their position in the replication stream. This check compares
+ * that classification with the values that the masters actually hold.
  */
 export function checkConvergedLosses(world: World): Finding[] {
   const { log, keys } = world.ledger;

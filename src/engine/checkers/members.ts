@@ -1,4 +1,4 @@
-/** Collects each cluster member's own view for the checkers. It only reads the world. */
+/** Collects each cluster member's own view for the checkers, without modifying the simulation. */
 import { cellOf, NO_COLUMN, processOf } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
@@ -8,9 +8,9 @@ export interface Member {
   readonly server: ServerState;
   readonly cluster: ClusterState;
   readonly process: number;
-  /** Column of the member's own node ID. */
+  /** The `BusTable` column of the member's own node ID. */
   readonly column: number;
-  /** Column of the member's master in its own view, or `NO_COLUMN` if it is a master. */
+  /** The `BusTable` column of the member's master, or `NO_COLUMN` if the member is a master. */
   readonly master: number;
   readonly configEpoch: number;
   /** True if the member knows no other node. */

@@ -4,9 +4,9 @@ import type { World } from '../kernel/World.ts';
 import { isAlive, members, type Member } from './members.ts';
 
 /**
- * Gossip has corrected the master's address, but replication still uses the old one. Only a PING
- * from the master itself redirects replication, and only if the recorded address differs. Source:
- * redis 7.0.15, cluster.c, clusterProcessGossipSection, nodeUpdateAddressIfNeeded.
+ * Whether gossip has corrected the master's address while replication still uses the old address.
+ * Only a PING from the master itself redirects replication, and only if the recorded address
+ * differs. Source: redis 7.0.15, cluster.c, clusterProcessGossipSection, nodeUpdateAddressIfNeeded.
  */
 function followsOldAddress(world: World, { server, process, master }: Member): boolean {
   if (master < 0 || !isAlive(world, master)) return false;

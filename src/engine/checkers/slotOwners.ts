@@ -1,8 +1,8 @@
 /**
- * Holds at all times: no two masters that know each other's epoch claim a slot with the same config
- * epoch.
+ * Checks that no two masters that know each other's epoch claim a slot with the same config epoch.
+ * This invariant holds at all times.
  *
- * This guarantees that every slot conflict is resolved, because the greater epoch wins. Claims with
+ * It guarantees that every slot conflict is resolved, because the greater epoch wins. Claims with
  * different epochs may overlap until the update has propagated.
  */
 import { cellOf } from '../cluster/BusTable.ts';

@@ -59,8 +59,8 @@ function checkOwners(world: World, known: readonly Member[]): Finding[] {
 }
 
 /**
- * One member has no owner for the slot, and the other member's owner is gone. Nodes announce only
- * their own slots.
+ * Whether one member has no owner for a slot while the other has an owner that no longer exists.
+ * This disagreement is permanent, because nodes announce only their own slots.
  */
 function isUnheardOwner(world: World, one: number, other: number): boolean {
   const named = Math.max(one, other);
@@ -81,8 +81,8 @@ function whyNotReplaced(
 ): ExceptionName | null {
   if (!hasMajority(world, known)) return 'noMajority';
   const replicas = known.filter((member) => member.master === owner);
-  // A node that sees another ID at the owner's address before detecting the failure will never
-  // detect it.
+  // If a node finds another ID at the owner's address before it detects the failure, it never marks
+  // the owner as failed.
   const judges = replicas.length > 0 ? replicas : known;
   if (judges.every((member) => hasLostAddress(world, member, owner))) return 'addressTaken';
   if (!hasEnoughVoters(world, known, owner)) return 'addressTaken';
@@ -95,8 +95,8 @@ function whyNotReplaced(
 }
 
 /**
- * Whether the node's process now has another ID, and this member had not marked the old ID as
- * failed before.
+ * Whether the node's process restarted with a new ID before this member marked the old ID as
+ * failed.
  */
 function hasLostAddress(world: World, member: Member, column: number): boolean {
   const flags = world.bus.flags[cellOf(world.bus, member.process, column)] as number;
@@ -147,7 +147,7 @@ function checkRoles(world: World, known: readonly Member[]): Finding[] {
   for (const { column, master } of known) {
     if (master < 0 || isAlive(world, master)) continue;
     const owns = known.some(({ cluster }) => cluster.owner.includes(master));
-    // `checkOwners` handles slot owners that are gone.
+    // `checkOwners` handles missing masters that own slots.
     if (owns) continue;
     const detail = `${nameOf(world, column)} follows ${nameOf(world, master)}, which is gone`;
     findings.push(excepted('views', 'masterWithoutSlots', detail));
@@ -188,8 +188,8 @@ function checkStates(world: World, known: readonly Member[]): Finding[] {
   for (const member of known) {
     const { server, cluster, column } = member;
     const owners = [...ownersIn(member)];
-    // Redis uses its flags: FAIL for coverage, and FAIL or PFAIL for the quorum. `checkNodeFlags`
-    // checks the flags of running nodes.
+    // Redis decides by node flags: FAIL for slot coverage, and FAIL or PFAIL for the quorum.
+    // `checkNodeFlags` checks the flags of running nodes.
     const lacks = (owner: number, flags: number): boolean =>
       !isAlive(world, owner) && hasFlag(world, member, owner, flags);
     const isFull = configBool(server, 'cluster-require-full-coverage');

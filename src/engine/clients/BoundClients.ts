@@ -1,7 +1,7 @@
 /**
- * Clients that stay connected to one node regardless of its replies. They reproduce the recorded
- * stale-master and minority-master runs: one client writes every 5 ms without waiting, and the
- * others are closed-loop.
+ * Clients that stay connected to one node regardless of its replies. They reproduce the
+ * stale-master and minority-master experiments on real Redis: one client writes every 5 ms without
+ * waiting for replies, and the others are closed-loop.
  *
  * Every write has its own key, so surviving writes can be counted from the data alone.
  */
@@ -15,11 +15,15 @@ import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { writeObserver } from './writeObserver.ts';
 import { connectClient } from './logins.ts';
 
-/** Period of the pipelining client, and a closed-loop client's pause after an error. */
+/**
+ * Interval between the writes of the pipelining client. Closed-loop clients also pause this long
+ * after an error.
+ */
 const PAUSE_US = 5_000;
 /**
- * A closed-loop client's pause after a reply. The recorded clients shared one JavaScript thread
- * with the observers, and twenty of them together wrote about 1,900 times a second.
+ * A closed-loop client's pause after a reply. In the real experiments, the clients shared one
+ * JavaScript thread with the monitoring code, and twenty clients together made about 1,900 writes a
+ * second.
  */
 const THINK_US = 10_000;
 const VALUE_BYTES = 16;
@@ -36,7 +40,7 @@ export interface BoundClient {
 /** The clients of one experiment and the outcomes of their writes. */
 export interface BoundGroup {
   readonly endpoint: number;
-  /** Slots (inclusive) that the keys fall into. */
+  /** The slot range (inclusive) that the keys hash to. */
   readonly fromSlot: number;
   readonly toSlot: number;
   nextKey: number;
@@ -45,7 +49,7 @@ export interface BoundGroup {
   ackedKeys: number[];
   ackedWrites: number[];
   ackedUs: number[];
-  /** Rejected writes by error code, with the times of the first and the last. */
+  /** Rejected writes by error code, with the times of the first and the last rejection. */
   refusals: Map<string, { count: number; firstUs: number; lastUs: number }>;
 }
 
@@ -66,7 +70,7 @@ export interface BoundOptions {
   readonly firstKey: number;
 }
 
-/** Adds a group of clients that start now. Returns the group's number. */
+/** Adds a group of clients and starts them. Returns the group's index. */
 export function addBoundClients(world: World, options: BoundOptions): number {
   const { bound, boundGroups } = world.clients;
   const { endpoint, fromSlot, toSlot, firstKey, closedLoop, pipelining } = options;

@@ -51,14 +51,16 @@ export interface ClientPolicy {
    */
   readonly resends: 'nothing' | 'reads' | 'everything';
   /**
-   * Maximum MOVED and ASK redirections for one command. From `redirectionsPause` on, each waits 100
-   * ms.
+   * Maximum number of MOVED and ASK redirections for one command. After `redirectionsPause`
+   * redirections, the client waits 100 ms before following each further one.
    */
   readonly redirections: number;
   readonly redirectionsPause?: number;
   /** Errors that are retried before they are reported to the caller. */
   readonly replies: Readonly<Partial<Record<TransientError, Retry>>>;
-  /** A new connection holds its commands while the server is loading (`loadingCheck.ts`). */
+  /**
+   * Whether a new connection delays its commands while the server is loading (`loadingCheck.ts`).
+   */
   readonly waitsForLoading?: true;
   /** Whether retries go to the owner in the slot map or to a random master. */
   readonly retriesAt: 'owner' | 'anyMaster';
@@ -71,7 +73,10 @@ export interface ClientPolicy {
     readonly gapMs: number;
     /** A command triggers a refresh if the slot map is older than this, in ms. */
     readonly ageMs?: number;
-    /** The first connection attempt this many ms after a node was lost triggers a refresh. */
+    /**
+     * If a node has been unreachable for this many ms, the next connection attempt triggers a
+     * refresh.
+     */
     readonly lostMs?: number;
   };
 }
@@ -79,15 +84,17 @@ export interface ClientPolicy {
 /** How a client discovers the master through Sentinel. */
 export interface DiscoveryPolicy {
   /**
-   * Which Sentinel is queried: the next in the list each time (`next`), the first that replies
-   * (`first`), the last one that replied and then the others in order (`good`), or that one and
-   * then all others in parallel (`all`).
+   * The order in which Sentinels are queried.
+   * - `next`: the next Sentinel in the list each time.
+   * - `first`: the first Sentinel that replies.
+   * - `good`: the Sentinel that replied last time, then the others in order.
+   * - `all`: the Sentinel that replied last time, then all others in parallel.
    */
   readonly order: 'next' | 'first' | 'good' | 'all';
   readonly question: 'address' | 'master' | 'masters';
   /** Flags that make the client reject a reported master. */
   readonly refuses: readonly string[];
-  /** The same timeouts as in `ClientPolicy`, for connections to a Sentinel. */
+  /** The connect timeout and the reply timeout for connections to a Sentinel, in ms. */
   readonly dialMs: number;
   readonly replyMs: number;
   /** The retry policy for a Sentinel that does not reply. */
@@ -97,16 +104,19 @@ export interface DiscoveryPolicy {
    * command fails as if the connection had been refused.
    */
   readonly rounds: Retry;
-  /** The role check sent to a new master before any other command. Any reply to HELLO passes. */
+  /**
+   * The command that verifies a new master's role before any other command is sent. With HELLO, any
+   * reply is accepted.
+   */
   readonly proof: 'ROLE' | 'INFO' | 'HELLO' | 'none';
   /** The policy for querying and reconnecting while the role check fails. */
   readonly unproven: Retry;
   /**
-   * Which events the client subscribes to on the Sentinel that reported the master. After an event
-   * it queries again and disconnects from a replaced master.
+   * The events that the client subscribes to, on the Sentinel that reported the master. After an
+   * event, the client repeats its query and disconnects from the old master if it has changed.
    */
   readonly hears: 'nothing' | 'switch' | 'changes';
-  /** Whether commands wait during discovery, even those that have a connection. */
+  /** Whether all commands wait during discovery, even if their client still has a connection. */
   readonly holds: boolean;
   /** Whether a READONLY error triggers discovery before the next command. */
   readonly leavesReplicas: boolean;

@@ -1,9 +1,10 @@
 /**
- * The state of all simulated clients: the workload, the writers of recorded experiments, and the
- * consoles. They share one process on a separate host, which runs immediately and has no CPU cost.
+ * The state of all simulated clients: the workload, the writers that reproduce real experiments,
+ * and the consoles. They share one process on a separate host, which runs immediately and has no
+ * CPU cost.
  *
- * This is plain data. Each user of connections (`ConnUse`) has its own slice, and `connections.ts`
- * serves all of them.
+ * This is plain data. Each kind of client (`ConnUse`) has its own slice, and `connections.ts`
+ * manages the connections of all of them.
  */
 import { nextBelow } from '../../base/random.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
@@ -16,7 +17,7 @@ export interface ClientsState extends ConnectionTable {
   readonly stream: number;
   /** Number of the next write, which is embedded in the written value. */
   nextWrite: number;
-  /** Shard (by initial layout) of each slot, for displays. */
+  /** The shard that each slot belongs to in the initial layout. Used only for display. */
   readonly slotShard: Uint16Array;
 }
 
@@ -27,8 +28,8 @@ declare module '../kernel/World.ts' {
 }
 
 /**
- * Picks a random endpoint other than `avoid`, if there is one. The list may include a Sentinel that
- * was used from a console; it has no data, so the next endpoint is chosen instead.
+ * Picks a random endpoint, other than `avoid` if possible. The list may include a Sentinel that a
+ * console connected to. A Sentinel has no data, so the next endpoint is chosen instead.
  */
 export function anyEndpoint(world: World, avoid: number): number {
   const { endpoints, stream } = world.clients;

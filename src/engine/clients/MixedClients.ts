@@ -1,7 +1,7 @@
 /**
- * The clients of the recorded resharding runs. Each reads and writes one or two keys of a single
- * slot, one operation at a time. Each has its own slot map, which MOVED updates for one slot or
- * refreshes entirely.
+ * Clients that reproduce the resharding experiments on real Redis. Each client reads and writes one
+ * or two keys of a single slot, one operation at a time. Each has its own slot map; after MOVED it
+ * updates either that slot or the whole map.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -35,7 +35,7 @@ export interface MixedOptions {
 interface MixedClient {
   /** This client's slot map: the endpoint of each slot. */
   readonly map: Int16Array;
-  /** Connection row for each connected endpoint. */
+  /** Index in the connection table for each connected endpoint. */
   readonly conns: Map<number, number>;
   argv: readonly string[];
   slot: number;

@@ -1,8 +1,8 @@
 /**
- * The client of the recorded reference runs. It is slot-aware, sends one write at a time every 5
- * ms, and has a 500 ms timeout. After an error it tries another node at random. It follows MOVED
- * immediately in the first four tries of a write, and later after 5 ms like any other error. A
- * write is retried until it succeeds.
+ * The client that was used in the reference experiments on real Redis. It is slot-aware, sends one
+ * write at a time every 5 ms, and has a 500 ms timeout. After an error it tries another node at
+ * random. It follows MOVED immediately in the first four attempts of a write; in later attempts it
+ * waits 5 ms, as for any other error. A write is retried until it succeeds.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -24,13 +24,13 @@ import { connectClient } from './logins.ts';
 
 const PAUSE_US = 5_000;
 const TIMEOUT_US = 500_000;
-/** Tries of one write in which MOVED is followed without a pause. */
+/** Number of attempts of one write in which MOVED is followed without a pause. */
 const PROMPT_TRIES = 4;
 const VALUE_BYTES = 16;
 /** Maximum number of stored outcomes: an hour at full rate. */
 const OUTCOMES_MAX = 1_000_000;
 
-/** The outcome of one try, named as in the recorded files. */
+/** The outcome of one attempt. The names match those in the recordings of real Redis. */
 export type PacedOutcome =
   | 'OK'
   | 'MOVED'
@@ -45,7 +45,8 @@ export type PacedOutcome =
 export interface PacedWriter {
   readonly stream: number;
   /**
-   * The numbers of the keys that are written in turn. `owners` holds the assumed endpoint of each.
+   * The numbers of the keys that are written in turn. `owners` holds the endpoint that is assumed
+   * to serve each key.
    */
   readonly keys: readonly number[];
   /** Interval between the starts of two writes, provided that the first has been answered. */
@@ -61,7 +62,7 @@ export interface PacedWriter {
   /** Step counter. Timers from an earlier step are ignored. */
   step: number;
   conn: number;
-  /** The end time and outcome of every try. */
+  /** The end time and outcome of every attempt. */
   outcomeUs: number[];
   outcomes: PacedOutcome[];
 }
@@ -73,7 +74,7 @@ declare module './ClientsState.ts' {
 }
 
 /**
- * Adds a writer that starts now and returns its number. `owners[i]` is the endpoint that serves
+ * Adds a writer, starts it and returns its index. `owners[i]` is the endpoint that serves
  * `keys[i]`.
  *
  * @param pauseUs interval between the starts of two writes
@@ -199,7 +200,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
   retryElsewhere(world, conn.owner);
 }
 
-/** Handles the end of a pause or the timeout of a try. */
+/** Handles the end of a pause or the timeout of an attempt. */
 function onPacedTimer(world: World, index: number, step: number): void {
   const { clients } = world;
   const writer = clients.paced[index] as PacedWriter;
@@ -221,7 +222,7 @@ onTimer(TimerKind.paced, onPacedTimer);
 // The writer uses its own timer, which is more precise than the connection tick.
 serveConnections(ConnUse.paced, { onReply, onDown, timeoutUs: 0 });
 
-/** Returns the outcome and end time of each of a writer's tries. */
+/** Returns the outcome and end time of each of a writer's attempts. */
 export function writerOutcomes(
   world: World,
   writer: number,

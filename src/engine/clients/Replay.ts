@@ -2,10 +2,10 @@
  * Replays recorded commands with their original timing. Each recorded connection becomes a cluster
  * client that sends its commands in order, one at a time, and never early.
  *
- * A command goes to the owner of its first key (or to any node if it has none), with the same
+ * A command goes to the owner of its first key (or to any node if it has no keys), with the same
  * redirections and back-off as the workload. If Sentinels monitor several masters, all commands go
- * to the first, because they were recorded on one server. The clock starts when the cluster first
- * serves requests, so a replay that starts with the run loses nothing. Differs from Redis: a
+ * to the first master, because they were recorded on one server. The replay's clock starts when the
+ * cluster first serves requests, so no commands are lost during startup. Differs from Redis: a
  * transaction is not pinned to one node, so recorded MULTI and EXEC work only if all their keys are
  * on the same node.
  */
@@ -72,7 +72,7 @@ export interface ReplayClient {
 }
 
 export interface Replay {
-  /** Immutable, shared by copies. */
+  /** Immutable, so copies of the simulation share it. */
   shared: { readonly commands: readonly ReplayCommand[] };
   /** Start time of the replay, or `WAITING` if the cluster is not serving yet. */
   startedUs: number;
@@ -224,7 +224,7 @@ function onError(world: World, conn: Connection, client: ReplayClient, text: str
     return sendTo(world, conn.owner, target, code === 'ASK');
   }
   noteError(world, failedCommand(client), false, code);
-  // The assumed master is a replica.
+  // READONLY means that the node that the slot map lists as a master is now a replica.
   if (code === 'READONLY') requestRefresh(world, conn.endpoint, 0);
   const isPassing = TRANSIENT_ERRORS.has(code);
   if (isPassing && client.tries < TRIES_MAX) return backOff(world, conn.owner);
@@ -241,7 +241,7 @@ function backOff(world: World, index: number): void {
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason, tags: readonly number[]): void {
-  // From here on, the slot map refresh may reuse this connection row.
+  // Read these fields first, because a slot map refresh may reuse this connection entry.
   const { owner, endpoint } = conn;
   const client = world.clients.replay.clients[owner];
   if (client === undefined) return;
@@ -270,7 +270,7 @@ onTimer(TimerKind.replay, (world, index, stamp) => {
 });
 serveConnections(ConnUse.replay, { onReply, onDown, timeoutUs: TIMEOUT_US });
 
-/** Recorded traffic is not classified, so any success ends an interruption. */
+/** Replayed commands are not classified as reads or writes, so any success ends an interruption. */
 function failedCommand({
   slot,
   startedUs,

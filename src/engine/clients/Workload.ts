@@ -38,7 +38,7 @@ export interface Workload {
   isStarted: boolean;
   /** Interval between a client's batches at the target rate, in µs; 0 for no delay. */
   intervalUs: number;
-  // Indexed by operation.
+  // The following arrays are indexed by operation.
   key: Int32Array;
   isWrite: Uint8Array;
   tries: Uint8Array;
@@ -46,15 +46,12 @@ export interface Workload {
   write: Int32Array;
   /** Start time, or -1 if the operation is not in progress. */
   startedUs: Float64Array;
-  /**
-   * One plus the connection row that accepted a write whose WAIT is still pending; 0 if there is
-   * none.
-   */
+  /** For a write whose WAIT is still pending, the index of its connection plus one; otherwise 0. */
   waited: Int32Array;
-  // Indexed by client.
+  // The following arrays are indexed by client.
   left: Int32Array;
   dueUs: Float64Array;
-  /** Operations in back-off. */
+  /** For each client, the operations that are waiting to be retried. */
   waiting: number[][];
   /** Connection for each endpoint index; -1 or missing if there is none. */
   conns: number[][];

@@ -60,8 +60,8 @@ function drawOperation(world: World, load: Workload, op: number): void {
 
 /**
  * Picks a key. Independent masters divide the keys by slot, as a Cluster would, so each key is used
- * only by the clients of one master. If the key space has no key for a shard, the next such key
- * beyond the key space is used.
+ * only by the clients of one master. If the key space has no key for a shard, the first key beyond
+ * the key space that belongs to that shard is used.
  */
 function drawKey(world: World, load: Workload, op: number): number {
   const { searches, slotShard } = world.clients;

@@ -29,8 +29,8 @@ const BUILT_IN_POLICY: ClientPolicy = {
 };
 
 /**
- * The built-in clients, which look for a responsive server even without Cluster. `fixed` clients
- * use only one address.
+ * The policies of the built-in clients, which look for a responsive server even without Cluster.
+ * Clients with the `fixed` policy use only one address.
  */
 export const BUILT_IN_CLIENT: Library & { readonly fixed: ClientPolicy } = {
   cluster: BUILT_IN_POLICY,

@@ -114,7 +114,10 @@ function aggregateText({ shape, list }: Items, prefix: string, resp: 2 | 3): str
   return text;
 }
 
-/** Formats a reply as redis-cli does for a file, and as `--cluster call` always does. */
+/**
+ * Formats a reply in redis-cli's raw mode, which is used for output to a file and by `--cluster
+ * call`.
+ */
 export function formatRaw(reply: Reply): string {
   return rawText(reply, 2);
 }

@@ -43,7 +43,7 @@ export interface ConsoleSession {
   askedNode: number;
   /** The endpoint that the session is connected or connecting to, or -1 if there is none yet. */
   endpoint: number;
-  /** Connection row; -1 = not connected. */
+  /** Index in the connection table, or -1 if the session is not connected. */
   conn: number;
   /** The protocol version: 3 once HELLO 3 has been accepted on this connection. */
   resp: 2 | 3;
@@ -51,7 +51,9 @@ export interface ConsoleSession {
   queue: ConsoleCommand[];
   /** Whether the next command is preceded by ASKING. */
   isAsking: boolean;
-  /** The server closed the idle connection; redis-cli notices at the next command. */
+  /**
+   * True if the server has closed the idle connection. redis-cli notices only at the next command.
+   */
   isClosedUnseen: boolean;
   /** Whether the session prints incoming messages (SUBSCRIBE, MONITOR) until the next command. */
   isListening: boolean;

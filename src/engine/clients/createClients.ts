@@ -1,4 +1,4 @@
-/** Creates a world's clients. All users of connections share one process on a separate host. */
+/** Creates the simulated clients. All of them share one process on a separate host. */
 import { randomStream } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
 import { NO_WORKLOAD } from '../../protocol/RunSetup.ts';

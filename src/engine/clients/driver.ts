@@ -9,7 +9,7 @@ import { isOpen, takeEvents } from '../network/sockets.ts';
 import { flushConnections, onConnectionSocket, onTick } from '../connections/connections.ts';
 import { onTimer, runTimer, TimerKind } from '../connections/timers.ts';
 
-/** Driver of the `clients` process. */
+/** The event loop of the `clients` process. */
 export function runClients(world: World, process: Process): void {
   const { ready } = process;
   if (ready.length === 1) {
@@ -31,7 +31,7 @@ function handleSocket(world: World, process: Process, socket: number): void {
   onConnectionSocket(world, world.clients, socket, takeEvents(net, socket));
 }
 
-/** Handler of `clientTimer`. */
+/** Handles the `clientTimer` event. */
 export function onClientTimer(world: World, _process: number, slot: number, stamp: number): void {
   runTimer(world, slot, stamp);
   flushConnections(world);

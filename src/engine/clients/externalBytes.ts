@@ -21,7 +21,7 @@ type ExternalPayload = PiecesPayload | ReplyPayload | StreamPayload | BulkPayloa
 /**
  * Serializes a payload into pieces whose total length equals its size on the simulated wire.
  *
- * @param connection identifies the connection, on which the parts of a file are consecutive
+ * @param connection identifies the connection; the parts of a file are sent on it in order
  */
 export function externalBytes(sent: unknown, connection: object): readonly string[] {
   const payload = sent as ExternalPayload;
@@ -59,7 +59,7 @@ function endMark({ createdUnix, usedMemory, replication, dataset }: RdbContent):
   return digestHex(sha1([replId, replOffset, createdUnix, usedMemory, dataset.keys].join(' ')));
 }
 
-/** The position reached in the file that a connection is transferring. */
+/** The progress of a file transfer on one connection. */
 interface Reading {
   readonly image: RdbImage;
   readonly pieces: IterableIterator<string>;

@@ -1,11 +1,11 @@
 /**
- * External clients. Each real connection has a simulated counterpart from a separate host with zero
- * network latency, because the real network has already added its own.
+ * External clients. Each real connection has a simulated counterpart that comes from a separate
+ * host. That host has zero network latency, because the real network has already added latency.
  *
- * The clients' actions arrive as inputs, so that the world can be replayed. Replies go to the trace
- * sink, outside the hashed state. Both directions have backpressure: if a client does not read, its
- * replies stay in the simulated socket, and if a server does not read, the requests stay with the
- * client.
+ * The clients' actions arrive as inputs, so that the simulation can be replayed. Replies go to the
+ * trace sink, outside the hashed state. Both directions have backpressure: if a client does not
+ * read, its replies stay in the simulated socket, and if a server does not read, the requests stay
+ * with the client.
  */
 import { UNTAKEN_BYTES_MAX, type ForcedError, type OutsideEvent } from '../../protocol/Outside.ts';
 import type { OutsideInput } from '../../protocol/WorldInput.ts';
@@ -58,7 +58,7 @@ export interface ExternalClientsState {
 
 declare module '../kernel/World.ts' {
   interface World {
-    /** Null in a world without external clients. */
+    /** Null if the simulation has no external clients. */
     outside: ExternalClientsState | null;
   }
 }
@@ -158,7 +158,7 @@ export function noteOutsideTaken(
   raise(world, found.socket, 0);
 }
 
-/** Driver of the external clients' process: handles every ready socket. */
+/** The event loop of the external clients' process. Handles every ready socket. */
 export function runExternalClients(world: World, process: Process): void {
   const { outside } = world;
   const { ready } = process;

@@ -10,14 +10,14 @@ import { keySlotOf } from './keys.ts';
 interface LastSuccess {
   /** Time in µs, or -1 if no command has succeeded. */
   readonly atUs: Float64Array;
-  /** That command's latency, in µs. */
+  /** The latency of the last successful command, in µs. */
   readonly latencyUs: Float64Array;
 }
 
 export interface Interruptions {
   /**
-   * The last success of any command, and of writes only. A master can serve reads while writes are
-   * blocked.
+   * The last successful command of any kind, and the last successful write. They are tracked
+   * separately because a master can serve reads while writes are blocked.
    */
   readonly lastOk: LastSuccess;
   readonly lastWrite: LastSuccess;
@@ -40,12 +40,15 @@ interface OpenInterruption {
 }
 
 /**
- * A wait counts as an interruption if it lasts at least this long, and several times as long as the
- * shard's previous command.
+ * A slow reply counts as an interruption if it takes at least this long, and several times as long
+ * as the shard's previous command.
  */
 const STALL_US = 100_000;
 const STALL_FACTOR = 4;
-/** Clients may first reach a replica. If their first write succeeds this early, the errors before it are no outage. */
+/**
+ * At startup, clients may connect to a replica first. If their first write succeeds within this
+ * time, the earlier errors do not count as an outage.
+ */
 const STARTUP_US = 1_000_000;
 /** Maximum number of finished interruptions. Beyond it, the shortest are dropped. */
 const ENDED_MAX = 256;
@@ -86,7 +89,7 @@ function noteSuccess(last: LastSuccess, shard: number, startedUs: number, nowUs:
 export function noteFailed(world: World, shard: number, startedUs: number, isWrite: boolean): void {
   const { interruptions } = world.clients.metrics;
   const lastOkUs = interruptions.lastOk.atUs[shard] ?? -1;
-  // A deployment that is still starting has not been interrupted.
+  // Errors before the shard's first successful command are part of startup, not an interruption.
   if (lastOkUs < 0) return;
   let open = interruptions.open.get(shard);
   if (open === undefined) {

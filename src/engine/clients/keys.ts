@@ -41,12 +41,15 @@ function remember(key: number): void {
   }
 }
 
-/** The number under which servers may cache `key:<n>`; undefined for keys beyond the cache. */
+/**
+ * The index that servers may use to cache `key:<n>`, or undefined if the key is outside the cached
+ * range.
+ */
 function numberOfKey(key: number): number | undefined {
   return key < CACHED_KEYS ? key : undefined;
 }
 
-/** The write number of a read command. */
+/** Placeholder for the write number in read commands. */
 const NO_WRITE = -1;
 
 /**
@@ -96,7 +99,7 @@ export class KeyCommand implements Command {
     return new KeyCommand(this.key, this.write, this.valueBytes, this.bytes, stamp);
   }
 
-  /** The command is immutable, so it is its own copy. */
+  /** The command is immutable, so it does not need to be copied. */
   copy(): KeyCommand {
     return this;
   }
@@ -172,8 +175,8 @@ function half(number: number): string {
 }
 
 /**
- * The endings of all values of one length: the filler, and each low half of a number followed by
- * the filler ('' until needed).
+ * Cached suffixes for values of one length. `texts` has an entry for each possible low half of a
+ * write number, followed by the filler; an entry is '' until it is first needed.
  */
 interface Tails {
   readonly filler: string;
@@ -186,16 +189,16 @@ let lastFiller = -1;
 let lastTails: Tails = { filler: '', texts: [] };
 
 /**
- * The ending of a value. Values with the same ending share it, because JavaScript engines
- * concatenate long strings by reference. A value's characters are not read while `writeIn` has it
- * cached.
+ * Returns the suffix of a value. Values with the same suffix share its memory, because JavaScript
+ * engines concatenate long strings by reference. A value's characters are not read while `writeIn`
+ * has it cached.
  */
 function tail(number: number, filler: number): string {
   if (filler !== lastFiller) chooseTails(filler);
   const { texts } = lastTails;
   let text = texts[number] as string;
   if (text === '') {
-    // All endings share one filler, because separate fillers would dominate memory use.
+    // All suffixes share one filler string, because separate fillers would dominate memory use.
     text = half(number) + lastTails.filler;
     texts[number] = text;
   }

@@ -24,7 +24,7 @@ export function startLoadingCheck(world: World, conn: Connection): void {
   if (server?.isLoading !== false) sendAhead(world, conn, INFO);
 }
 
-/** An error reply ends the check too: the commands then get their own replies. */
+/** An error reply also ends the check, and the waiting commands are then sent normally. */
 export function onLoadingCheckReply(world: World, conn: Connection, reply: Reply): void {
   const info = bulkText(reply) ?? '';
   if (!/^loading:1/m.test(info)) return releaseCommands(world, conn);
@@ -34,7 +34,7 @@ export function onLoadingCheckReply(world: World, conn: Connection, reply: Reply
   world.wheel.push(atUs, EventKind.clientTimer, world.clients.process, slot, stampOf(conn));
 }
 
-/** A stamp that distinguishes a connection from a later one in the same row. */
+/** A stamp that distinguishes a connection from a later connection that reuses its table entry. */
 function stampOf({ openedUs }: Connection): number {
   return openedUs % 2 ** 31;
 }

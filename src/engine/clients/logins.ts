@@ -1,7 +1,7 @@
 /**
- * The credentials of the simulated clients, consoles and `redis-cli --cluster`: one pair for the data nodes and one for
- * the Sentinels, as an application is configured. They come from the setup, so clients do not learn a password that a
- * command sets during the run.
+ * The credentials of the simulated clients, consoles and `redis-cli --cluster`. As in a real
+ * application, there is one pair for the data nodes and one for the Sentinels. They come from the
+ * setup, so clients do not learn a password that a command sets during the run.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -59,7 +59,7 @@ function credentialsAt(world: World, endpoint: number): Credentials | null {
   return isSentinel(world.processes[nodeAt(world, endpoint)]) ? sentinels : servers;
 }
 
-/** Whether a data node would answer a new connection of the clients with NOAUTH. */
+/** Whether a data node would reply NOAUTH to a new connection from the simulated clients. */
 export function rejectsClients({ clients }: World, server: ServerState): boolean {
   const { servers } = clients.logins;
   if (!server.needsLogin) return false;

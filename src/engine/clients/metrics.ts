@@ -23,7 +23,10 @@ export interface SecondCounts {
 }
 
 export interface Metrics {
-  /** The virtual second that `now` covers; `last` covers the previous one. */
+  /**
+   * The virtual second that the counters in `now` belong to. `last` holds the counters of the
+   * previous second.
+   */
   second: number;
   now: SecondCounts;
   last: SecondCounts;
@@ -34,11 +37,17 @@ export interface Metrics {
   timeouts: number;
   /** Writes that were reported to their callers as failed. */
   failedWrites: number;
-  /** Per shard: 1 = its last operation succeeded, 0 = failed, -1 = none yet. */
+  /**
+   * For each shard: 1 if its last operation succeeded, 0 if it failed, or -1 if there has been
+   * none.
+   */
   shardOk: Int8Array;
   /** For each shard, the time of the first failure after a success. */
   failingSinceUs: Float64Array;
-  /** For each endpoint and kind of redirection, the last second in which one was traced. */
+  /**
+   * For each endpoint and kind of redirection, the last second in which such a redirection was
+   * traced.
+   */
   redirectsSeen: Map<number, number>;
   readonly interruptions: Interruptions;
 }
@@ -175,7 +184,7 @@ function quantileUs(latency: Uint32Array, share: number): number {
   return classMiddleUs(latency.length - 1);
 }
 
-/** The paths to the masters that have at least one client. */
+/** The master that each group of clients is using. Masters without clients are omitted. */
 function masterPaths(world: World): readonly MasterPath[] {
   const { searches, cache, load } = world.clients;
   if (searches[0]?.name === '') return [];

@@ -38,7 +38,7 @@ import { onLoadingCheckReply, startLoadingCheck } from './loadingCheck.ts';
 
 /** Delay before a retry after an unusable redirection address or a redirection loop. */
 const REDIRECTED: Pause = { fixed: 100 };
-/** Polling interval of a retry that waits for the slot map, in µs. */
+/** How often a pending retry checks whether the slot map has been refreshed, in µs. */
 const POLL_US = 5_000;
 /** The highest number that `tries` can hold. */
 const TRIES_COUNTED = 255;
@@ -61,8 +61,8 @@ function routeOperation(world: World, op: number): void {
 }
 
 /**
- * The group that serves the key. With several independent masters, this is the one that the client
- * is configured for.
+ * The master and replicas that serve the key. With several independent masters, each client uses
+ * the master that it is configured for.
  */
 function groupFor(world: World, op: number): SlotGroup | undefined {
   const { load, cache, searches } = world.clients;
@@ -184,7 +184,7 @@ function onRedirect(
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason, tags: readonly number[]): void {
-  // From here on, the slot map refresh may reuse this connection row.
+  // Read these fields first, because a slot map refresh may reuse this connection entry.
   const { owner, endpoint, index } = conn;
   const { load } = world.clients;
   const mine = load.conns[owner];
@@ -213,8 +213,8 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   const { dials = 1, giveUpMs = Infinity } = lost;
   const hasLeft = reason === 'closed' || reason === 'timeout';
   const before = load.tries[op] as number;
-  // Several consecutive connection attempts count as one try. Losing an established connection
-  // counts as a full try.
+  // Several consecutive connection attempts count as one retry. Losing an established connection
+  // counts as a whole retry.
   const tries = countTry(world, op, hasLeft ? dials - (before % dials) : 1);
   const isTimeout = reason === 'timeout' || reason === 'connectTimeout';
   noteError(world, failedCommand(world, op), isTimeout);
@@ -249,8 +249,8 @@ function retryIn(world: World, client: number, waitUs: number): void {
 }
 
 /**
- * Retries on the owner in the slot map or on a random master. A redirection from a random master
- * counts as a try.
+ * Retries the operation on the slot's owner or on a random master. A redirection from a random
+ * master counts as an attempt.
  */
 function retry(world: World, op: number): void {
   const { cache, load, stream } = world.clients;

@@ -21,7 +21,10 @@ const ONE_SERVER = {
   map: { moved: 1, gapMs: 100 },
 } as const;
 
-/** ioredis 6.0.0: cluster/index.js, handleError, tryConnection; redis/event_handler.js; connectors/SentinelConnector. */
+/**
+ * Source: ioredis 6.0.0, cluster/index.js, handleError, tryConnection; redis/event_handler.js;
+ * connectors/SentinelConnector.
+ */
 const IOREDIS_STANDALONE: ClientPolicy = {
   ...ONE_SERVER,
   dialMs: 10_000,
@@ -66,7 +69,10 @@ const IOREDIS: Library = {
   },
 };
 
-/** node-redis 6.3.1: client/socket.js, commands-queue.js; cluster/cluster-reconnection-tracker.js; sentinel/index.js. */
+/**
+ * Source: node-redis 6.3.1, client/socket.js, commands-queue.js;
+ * cluster/cluster-reconnection-tracker.js; sentinel/index.js.
+ */
 const NODE_REDIS_LOST = {
   tries: Infinity,
   pause: { fixed: 0, growing: 50, most: 2000, spread: 200 },
@@ -131,7 +137,7 @@ const REDIS_PY_DISCOVERY = {
   leavesReplicas: true,
 } as const;
 
-/** redis-py 4.3.4: cluster.py, _execute_command; connection.py. */
+/** Source: redis-py 4.3.4, cluster.py, _execute_command; connection.py. */
 const REDIS_PY_4_STANDALONE: ClientPolicy = {
   ...ONE_SERVER,
   dialMs: 0,
@@ -161,7 +167,7 @@ const REDIS_PY_4: Library = {
   },
 };
 
-/** redis-py 8.1.0: cluster.py; retry.py, call_with_retry; backoff.py. */
+/** Source: redis-py 8.1.0, cluster.py; retry.py, call_with_retry; backoff.py. */
 const JITTER: Pause = { fixed: 0, growing: 20, isRandom: true, most: 1000 };
 const REDIS_PY_8: Library = {
   cluster: {
@@ -201,7 +207,10 @@ const REDIS_PY_8: Library = {
   },
 };
 
-/** go-redis 9.22.0: osscluster.go, process; redis.go, processWithRetry; internal/pool/pool.go, dialConn; sentinel.go. */
+/**
+ * Source: go-redis 9.22.0, osscluster.go, process; redis.go, processWithRetry;
+ * internal/pool/pool.go, dialConn; sentinel.go.
+ */
 const GO_RETRY = { tries: 4, pause: { fixed: 10, growing: 20, isRandom: true, most: 1000 } };
 const GO_LOST = { ...GO_RETRY, dials: 5, dialPause: SHORTLY };
 const GO_REPLIES = {

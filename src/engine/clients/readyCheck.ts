@@ -74,7 +74,8 @@ function isServing(reply: Reply): boolean {
   return !('text' in reply) || !reply.text.includes('cluster_state:fail');
 }
 
-// Read the row's fields before releasing it, because another connection may reuse it immediately.
+// Read the connection's fields before releasing it, because another connection may reuse the entry
+// immediately.
 serveConnections(ConnUse.readyCheck, {
   onReply: (world, conn, tag, reply) => {
     const { owner } = conn;

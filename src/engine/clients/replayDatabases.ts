@@ -7,7 +7,10 @@ import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import type { World } from '../kernel/World.ts';
 import { commandBytes, type Command } from '../server/Command.ts';
 
-/** The database state of a client that has left database 0. Other clients have no such record. */
+/**
+ * The database state of a client that has selected a database other than 0. Other clients have no
+ * such record.
+ */
 export interface ReplayDatabases {
   wanted: number;
   /** The selected database on the connection to each endpoint index; missing means 0. */

@@ -19,7 +19,10 @@ import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import type { MasterSearch } from './sentinel/MasterSearch.ts';
 import { connectClient } from './logins.ts';
 
-/** The gap before the first refresh. The client policy sets the gap between later ones. */
+/**
+ * The minimum interval before the first refresh. The client policy sets the interval between later
+ * refreshes.
+ */
 const REFRESH_GAP_US = 100_000;
 /** Retry delay after a reply that listed no slot owner, in µs. */
 const RETRY_US = 500_000;
@@ -131,7 +134,7 @@ function onRefreshReply(world: World, conn: Connection, _tag: number, reply: Rep
   releaseConnection(world, world.clients, conn);
   cache.isRefreshing = false;
   if (asksSentinels) return;
-  // Any reply shows that the fixed address is reachable, so its content is ignored.
+  // Any reply proves that the fixed address is reachable, so the content of the reply is ignored.
   if (load.setup.fixedAddress === true)
     return learnGroups(
       world,
@@ -239,7 +242,7 @@ export function learnReplicas(world: World, place: number, replicas: readonly nu
   if (group !== undefined) groups[place] = { master: group.master, replicas };
 }
 
-/** Clears the slot map, because the new clients discover it differently. */
+/** Clears the slot map, because the new clients use a different discovery method. */
 export function forgetSlots({ clients: { cache } }: World): void {
   cache.isLoaded = false;
   cache.isStandalone = false;
@@ -248,8 +251,8 @@ export function forgetSlots({ clients: { cache } }: World): void {
 }
 
 /**
- * Applies a MOVED reply: updates the slot immediately and, for most clients every time, refreshes
- * the whole map.
+ * Applies a MOVED reply. The slot is updated immediately. Most clients also refresh the whole map
+ * after every MOVED.
  */
 export function applyMoved(world: World, slot: number, endpoint: number, askedAt: number): void {
   const { cache } = world.clients;

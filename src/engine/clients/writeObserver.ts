@@ -16,18 +16,25 @@ export interface WriteObserver {
   /** The write will never be acknowledged, although it may have been executed. */
   readonly abandoned: (world: World, write: number) => void;
   /**
-   * Number of the oldest write that a read of this key may return if it starts now; 0 allows any.
+   * Number of the oldest write whose value a read of this key may return if the read starts now; 0
+   * allows any value.
    */
   readonly expected: (world: World, key: number) => number;
   /** Reports the outcome of the current command of recorded connection `client`. */
   readonly replayed: (world: World, client: number, end: ReplayEnd) => void;
   /** Reports the outcome of a console's current command. */
   readonly typed: (world: World, console: number, end: ReplayEnd) => void;
-  /** An external client was sent `pieces`, after `before` earlier bytes on its connection. */
+  /**
+   * Reports that `pieces` were sent to an external client, starting at byte offset `before` of its
+   * connection.
+   */
   readonly heard: (world: World, conn: number, before: number, pieces: readonly string[]) => void;
   /** An external client's connection was closed. */
   readonly hungUp: (world: World, conn: number) => void;
-  /** A read that expected at least write `expected` returned this value. */
+  /**
+   * Reports the value that a read returned. `expected` is the oldest write that the read was
+   * allowed to see.
+   */
   readonly read: (world: World, key: number, expected: number, value: string | null) => void;
 }
 

@@ -1,14 +1,14 @@
 /**
  * Every node's view of every other node, stored as numeric matrices (planes) with a row for each
- * observer and a column for each node ID.
+ * observing node and a column for each node ID.
  *
  * A row is a server process. A column is a node ID, never a process, host or port: a process that
- * restarts without its files gets a second column, and observers know both for a while. Only code
- * that runs for a row's process writes to that row.
+ * restarts without its files gets a second column, and other nodes know both IDs for a while. A row
+ * is written only by code that runs for its process.
  *
- * Times are wall-clock ms of the observer's host, stored as doubles so that they never wrap. Pong
- * times are split: `gossipSec` holds whole seconds, for the loops that touch most cells, and
- * `pongMs` holds only directly received pongs, because gossip carries whole seconds (see
+ * Times are wall-clock ms of the observing node's host, stored as doubles so that they never wrap.
+ * Pong times are split in two. `gossipSec` holds whole seconds, which is the precision of gossip,
+ * and is used by the loops that touch most cells. `pongMs` holds only directly received pongs (see
  * `pongMsOf`).
  */
 import type { World } from '../kernel/World.ts';
@@ -39,12 +39,13 @@ export const NodeFlag = {
   migrateTo: 256,
   noFailover: 512,
   /**
-   * Internal: the node has no slots, and has a link only during our cron ticks (`Link.refused`).
+   * Internal flag: the node has no slots and refuses connections, so its link exists only during
+   * our cron ticks (`Link.refused`).
    */
   refused: 0x2000,
-  /** Internal: the node has neither a link nor slots, so gossip sections exclude it. */
+  /** Internal flag: the node has neither a link nor slots, so gossip sections exclude it. */
   untold: 0x4000,
-  /** Internal: the observer knows this node. */
+  /** Internal flag: the node is in this server's node table. */
   known: 0x8000,
 } as const;
 
@@ -63,19 +64,19 @@ export function gossipExcludedFlags({ cronRanUs, loopStartUs }: ServerState): nu
   return cronRanUs < loopStartUs ? GOSSIP_EXCLUDED | NodeFlag.refused : GOSSIP_EXCLUDED;
 }
 
-/**
- * Added to `gossipSec` while a ping is pending, so that no gossiped pong time compares as newer.
- */
+/** Added to `gossipSec` while a ping is pending, so that gossip cannot update the pong time. */
 export const PENDING = 0x40000000;
 /** The lowest `gossipSec` of a cell with a pending ping. All other cells are below it. */
 export const PENDING_MIN = 0x20000000;
-/** `gossipSec` of an unknown node. Every gossiped time compares as newer. */
+/** The `gossipSec` value of an unknown node. It is lower than any gossiped time. */
 export const UNKNOWN_NODE_SEC = -0x40000000;
 
 /** `gossipSec` of a known node for which no pong has been recorded yet. */
 export const NO_PONG = 1 - PENDING_MIN;
 
-/** Number of peers that share one lower bound for their next deadline. */
+/**
+ * Number of peers in a chunk. Each chunk stores one lower bound for the next deadline of its peers.
+ */
 export const CHUNK = 32;
 
 export const NO_COLUMN = -1;
@@ -92,7 +93,7 @@ export const Near = {
   /** Time of the last packet received from the node. */
   dataMs: 2,
   /**
-   * Number of the node's latest header, if processing it again would change nothing; see
+   * ID of the node's latest header, if processing that header again would change nothing; see
    * `knownHeaders.ts`.
    */
   heard: 3,
@@ -127,15 +128,18 @@ export interface BusTable {
   /** The Unix second that gossip times are relative to, which keeps their values small. */
   readonly baseSec: number;
   /**
-   * Number of distinct headers so far. Two messages with the same header number describe their
-   * sender identically.
+   * Number of distinct headers so far, used to assign header IDs. Two messages with the same header
+   * ID describe their sender identically.
    */
   headings: number;
   /** Counters of sent and received messages, `TRAFFIC` for each row; see `countMessage`. */
   traffic: Float64Array;
-  // Planes of rows × stride cells.
+  // Each of the following matrices has rows × stride cells.
   flags: Uint16Array;
-  /** Has one extra row, which represents a node that knows no other node. */
+  /**
+   * Pong times in whole seconds. This matrix has one extra row, which represents a node that knows
+   * no other node.
+   */
   gossipSec: Int32Array;
   /**
    * The fields that every message touches, stored contiguously: `NEAR` numbers for each cell; see
@@ -214,7 +218,8 @@ export function columnFor(world: World, id: string, process: number): number {
   const home = internAddress(bus.addresses, listenAddressOf(world, process));
   bus.identities.push({ id, process, home });
   bus.columnOfId.set(id, column);
-  // A new node has appeared that the others do not know yet.
+  // The other nodes do not know the new node yet, so they can no longer use the fast path for quiet
+  // nodes.
   for (const server of world.servers) if (server !== null) server.idle &= ~QUIET;
   return column;
 }
@@ -229,14 +234,14 @@ export function addressOf(bus: BusTable, process: number, column: number): Addre
 }
 
 /**
- * The process behind a column, for the trace and for display only. Nodes reach each other by
- * address.
+ * The process that has the node ID in this column. Use it only for the trace and for display,
+ * because nodes reach each other by address.
  */
 export function processOf(world: World, column: number): number {
   return world.bus.identities[column]?.process ?? NO_COLUMN;
 }
 
-/** Index in the planes of a process's record of a node ID. */
+/** Index of the cell that holds a process's record of a node ID. */
 export function cellOf(bus: BusTable, process: number, column: number): number {
   return process * bus.stride + column;
 }
@@ -312,7 +317,8 @@ export function notePacketReceived(bus: BusTable, cell: number, ms: number, offs
 /** Records the reply to our ping at the given wall-clock ms. */
 export function notePong(bus: BusTable, cell: number, ms: number): void {
   const near = cell * NEAR;
-  // A gossiped time from a clock ahead of ours had postponed the next ping too far.
+  // The stored time came from gossip of a node whose clock is ahead, so the next ping is scheduled
+  // too late.
   if (ms < (bus.near[near + Near.pongMs] as number)) touchDue(bus, cell);
   bus.near[near + Near.pongMs] = ms;
   bus.near[near + Near.pingSentMs] = 0;

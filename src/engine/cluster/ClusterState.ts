@@ -13,7 +13,10 @@ import type { HeartbeatTemplate } from './resting/HeartbeatRows.ts';
 
 /** A node that is known only by its address, because its ID has not been received yet. */
 export interface Handshake {
-  /** Number of this handshake on this server; links refer to it as `-2 - number`. */
+  /**
+   * Sequence number of this handshake on this server. Links refer to the handshake as `-2 -
+   * number`.
+   */
   readonly number: number;
   /** Random temporary ID, shown in CLUSTER NODES. */
   readonly tempId: string;
@@ -46,7 +49,7 @@ export interface Election {
   authEpoch: number;
   /** The last recorded reason why a failover cannot proceed. */
   blockedReason: string;
-  /** When any such reason was last logged; 0 if never. */
+  /** When a reason for a blocked failover was last logged, or 0 if none has been logged. */
   blockedLogMs: number;
   /** Trace events that later events cite as their cause. */
   scheduledCause: number;
@@ -59,9 +62,11 @@ export interface ManualFailover {
   endMs: number;
   /** On the replica: true once it has caught up with the master, or if it does not need to. */
   canStart: boolean;
-  /** On the replica: the paused master's offset, or -1 if it has not been received yet. */
+  /**
+   * On the replica: the paused master's replication offset, or -1 if it has not been received yet.
+   */
   masterOffset: number;
-  /** On the master: the column of the replica that it is paused for, or -1. */
+  /** On the master: the column of the replica that requested the manual failover, or -1. */
   replica: number;
 }
 
@@ -103,7 +108,7 @@ export interface Census {
 }
 
 export interface ClusterState {
-  /** Our own column. */
+  /** The `BusTable` column of this node's own ID. */
   myself: number;
   /** Cached value of `cluster-node-timeout`, for hot paths. */
   nodeTimeoutMs: number;
@@ -115,8 +120,8 @@ export interface ClusterState {
   /** Bytes that our hostname adds to each heartbeat. */
   extensionBytes: number;
   /**
-   * Number of other nodes whose recorded address differs from the one they had when they got their
-   * ID.
+   * Number of other nodes whose recorded address differs from the address that they had when they
+   * got their ID.
    */
   elsewhere: number;
   currentEpoch: number;
@@ -149,7 +154,7 @@ export interface ClusterState {
   failTimeMs: Map<number, number>;
   /** For each master, when we last voted for one of its replicas. */
   votedTimeMs: Map<number, number>;
-  /** PFAIL nodes counted at the start of the last tick. */
+  /** Number of PFAIL nodes at the start of the last cron tick. */
   pfailNodes: number;
   /** Current number of nodes that this node has marked PFAIL. */
   pfailFlags: number;
@@ -163,7 +168,10 @@ export interface ClusterState {
    * them.
    */
   unlinked: number;
-  /** Number of additional nodes that are known to refuse connections (`Link.refused`). */
+  /**
+   * Number of nodes that are known to refuse connections (`Link.refused`). They are not counted in
+   * `unlinked`.
+   */
   refused: number;
   ticks: number;
   /** When this process first evaluated the cluster state, or 0 if it has not yet. */
@@ -174,7 +182,9 @@ export interface ClusterState {
    * holds the wall-clock ms since which each master has been orphaned.
    */
   mayMigrate: boolean;
-  /** If false, `mayMigrate` is only a guess. */
+  /**
+   * False if the orphaned masters have not been counted, so that `mayMigrate` is only an estimate.
+   */
   areOrphansKnown: boolean;
   orphanedMs: Map<number, number>;
   election: Election;
@@ -189,8 +199,8 @@ export interface ClusterState {
   /** The shared content of our latest heartbeat that was sent on a link without sockets. */
   voice: { shared: HeartbeatTemplate | null };
   /**
-   * Messages queued in this iteration, by link. A number is the row of a heartbeat on a link
-   * without sockets.
+   * Messages queued in this loop iteration, by link. A numeric entry is the `HeartbeatRows` row of
+   * a heartbeat on a link without sockets.
    */
   outbox: (QueuedMessages | number)[];
   /** Messages that did not fit into the socket buffers, by link. */
@@ -208,7 +218,7 @@ export interface NodeDict {
   isStale: boolean;
   readonly seed: number;
   /**
-   * Number of buckets: a power of two that fits the most nodes that this process ever knew at once,
+   * Number of buckets: a power of two that is large enough for the peak number of known nodes,
    * including handshakes.
    */
   buckets: number;
@@ -217,7 +227,7 @@ export interface NodeDict {
 }
 
 export interface DictLayout {
-  /** Columns bucket by bucket, newest first within a chain. */
+  /** The node columns in bucket order. Within a bucket's chain, the newest node comes first. */
   readonly order: Uint16Array;
   /**
    * One number for each non-empty bucket: its index in `order` in the low 16 bits, and its chain
@@ -244,8 +254,8 @@ export function clusterOf(server: ServerState): ClusterState {
 }
 
 /**
- * Above this many known nodes, data that grows quadratically or cubically is stored in a compact
- * form.
+ * Above this many known nodes, structures that grow quadratically or cubically with the cluster
+ * size use a compact form.
  */
 const SMALL_CLUSTER_NODES_MAX = 128;
 

@@ -1,8 +1,8 @@
 /**
  * Compact storage for the failure reports of a node in a large cluster. When a site fails, each of
  * 667 nodes holds reports from 334 masters about 333 nodes. Reports are therefore stored as they
- * arrived: one record for each heartbeat, with a bit for each node for which it is the reporter's
- * latest report. Node sets have the layout of `Suspects`.
+ * arrived, in one record for each heartbeat. A record has a bit set for each reported node, until a
+ * newer report from the same reporter supersedes it. Node sets have the layout of `Suspects`.
  *
  * Differs from Redis: a report is dropped when it expires, not when reports are next counted.
  * Setting the clock back or raising the node timeout afterwards does not restore it.
@@ -25,15 +25,15 @@ export class ReportLog {
   subjects = 0;
   /** Length of a node set, in 32-bit words. */
   private words: number;
-  /** Each reporter's latest record. */
+  /** The sequence number of each reporter's latest record. */
   private latest: Int32Array;
   /**
-   * A ring buffer of records, each a node set followed by the reporter's previous record number.
-   * Record n is at index n modulo a power of two.
+   * A ring buffer of records. Each record is a node set followed by the number of the reporter's
+   * previous record. Record n is at index n modulo the capacity, which is a power of two.
    */
   private records: Int32Array;
   private timesMs = new Float64Array(4);
-  /** Numbers of the oldest retained record and of the next record. */
+  /** Sequence numbers of the oldest retained record and of the next record. */
   private first = 0;
   private next = 0;
 

@@ -28,7 +28,7 @@ export interface AddressBook {
 /** The interned number that stands for no address. */
 export const NO_ADDRESS = 0;
 
-/** The bus listens at the client port plus this, unless `cluster-port` says otherwise. */
+/** The cluster bus port is the client port plus this offset, unless `cluster-port` is set. */
 export const BUS_PORT_OFFSET = 10_000;
 const PORT_MAX = 65_535;
 
@@ -58,8 +58,8 @@ export function isSameEndpoint(one: Address, other: Address): boolean {
 }
 
 /**
- * Bus port of a node that listens at `port`. Differs from Redis: where there is no port 10000 higher, the
- * bus listens 10000 lower instead of the server refusing to start.
+ * The bus port of a node whose client port is `port`. Differs from Redis: if `port` + 10000 is not
+ * a valid port, the bus uses `port` - 10000, whereas Redis refuses to start.
  */
 function busPortOf(port: number): number {
   return port + BUS_PORT_OFFSET <= PORT_MAX ? port + BUS_PORT_OFFSET : port - BUS_PORT_OFFSET;

@@ -20,13 +20,14 @@ import { bitmapOfOwner, EMPTY_SET, spanOf } from './slotSets.ts';
 import { kit } from '../server/kit.ts';
 
 /**
- * The effects of one claim: which nodes lost slots, and which of our lost slots still hold keys.
+ * The effects of one slot claim: which nodes lost slots, and which of our lost slots still hold
+ * keys.
  */
 interface ClaimOutcome {
   taken: number;
   fromCurrent: number;
   claimed: number;
-  /** Slots that this node lost. */
+  /** Slots that this node lost to the claimant. */
   lostSlots: number[];
   /** The lost slots that still have keys on this node. */
   dirtySlots: number[];
@@ -235,8 +236,8 @@ export function correctStaleClaim(world: World, server: ServerState, message: He
 }
 
 /**
- * The owner of the first slot that the sender should no longer claim. During resharding this runs
- * for every moved slot.
+ * Finds the first slot that the sender claims but that has an owner with a newer epoch, and returns
+ * that owner. During resharding this runs for every moved slot.
  */
 function newerOwner(bus: BusTable, server: ServerState, { sender, heading }: Header): number {
   const { owner, notClaiming } = clusterOf(server);

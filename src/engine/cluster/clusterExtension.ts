@@ -188,8 +188,8 @@ function onExit(world: World, server: ServerState, isSilent: boolean): void {
 }
 
 /**
- * End of the iteration: election step, state, configuration, in this order (rule LK5).
- * Source: cluster.c, clusterBeforeSleep.
+ * Runs at the end of each loop iteration: advances the election, updates the cluster state and
+ * saves the configuration, in this order (rule LK5). Source: cluster.c, clusterBeforeSleep.
  */
 function clusterBeforeSleep(world: World, server: ServerState): void {
   const { cluster } = server;
@@ -223,7 +223,10 @@ function writeOut(world: World, server: ServerState): void {
   }
 }
 
-/** ASKING applies to the next command of any kind. Before a MULTI it lasts until EXEC. */
+/**
+ * Clears the ASKING flag after the next command of any kind. If that command is MULTI, the flag
+ * lasts until EXEC.
+ */
 function clearAsking(call: Call, spec: CommandSpec): void {
   if (spec.name !== 'asking' && call.client.multi === null) call.client.asking = false;
 }

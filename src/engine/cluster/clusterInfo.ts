@@ -33,7 +33,7 @@ import { isMaster, masterOf, replicasOf } from './roles.ts';
 import { sendBufferOf } from './sendBuffers.ts';
 import { announcedOffset, isFailed } from './slotsReply.ts';
 
-/** The lines of CLUSTER INFO, CRLF after each. */
+/** The text of CLUSTER INFO. Each line ends with CRLF. */
 export function clusterInfoText(world: World, server: ServerState): string {
   const cluster = clusterOf(server);
   const counts = countSlots(world, server);

@@ -69,8 +69,8 @@ function stateReason(world: World, server: ServerState, now: number): Reason {
 }
 
 /**
- * For display: why this node currently rejects commands. A newly started node reports `fail` for a
- * while without a cause, which counts as `ok` here.
+ * Why this node currently rejects commands; used for display. A newly started node briefly reports
+ * `fail` although nothing has failed, and that counts as `ok` here.
  */
 export function whyDown(world: World, server: ServerState): 'ok' | 'minority' | 'uncovered' {
   const { state, firstUpdateMs, minorityMs } = clusterOf(server);

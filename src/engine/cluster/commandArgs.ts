@@ -1,4 +1,4 @@
-/** Helpers of all CLUSTER subcommands: the cluster-support check and looking up nodes by ID. */
+/** Helpers for all CLUSTER subcommands: the check for cluster support, and node lookup by ID. */
 import type { World } from '../kernel/World.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { Errors } from '../server/errors.ts';
@@ -11,7 +11,9 @@ export function guarded(run: (call: Call) => Reply | NoReply): (call: Call) => R
   return (call) => (call.server.cluster === null ? Errors.clusterDisabled : run(call));
 }
 
-/** Column of a known node by its exact 40-character ID; `NO_COLUMN` otherwise. */
+/**
+ * The column of the known node with exactly this 40-character ID, or `NO_COLUMN` if there is none.
+ */
 export function knownColumn(world: World, server: ServerState, id: string): number {
   if (!/^[0-9a-z]{40}$/.test(id)) return NO_COLUMN;
   const column = world.bus.columnOfId.get(id) ?? NO_COLUMN;

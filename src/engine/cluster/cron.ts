@@ -157,7 +157,8 @@ function watchChunk(
   const { gossipSec, baseSec } = bus;
   const timeout = cluster.nodeTimeoutMs;
   const half = Math.floor(timeout / 2);
-  // A node whose last pong is from this second or later needs no ping yet. That skips most nodes.
+  // A node whose last pong is from this second or later needs no ping yet. This check skips most
+  // nodes.
   const recent = Math.ceil((now - half) / 1000) - baseSec;
   const first = chunk * CHUNK;
   const base = firstCellOf(bus, server.process);
@@ -232,9 +233,10 @@ function nextDeadline(world: World, server: ServerState, cell: number, now: numb
   const suspicion = isSuspect ? Infinity : heard + timeout;
   if (!isLinked) return suspicion;
   if (heard + half >= now) return Math.min(heard + half, suspicion);
-  // The link is dropped once it is old enough. If a pong arrives first, the next ping is due no
-  // sooner than `half`. The link's age uses the start of the iteration, `now` includes its CPU
-  // time, and both are rounded.
+  // The next deadline is either when the link is old enough to be dropped or, if a pong arrives
+  // first, the next ping, at least `half` from now. `aheadMs` is a safety margin: the link's age is
+  // measured at the start of the iteration, `now` includes the iteration's CPU time, and both are
+  // rounded.
   const aheadMs = Math.ceil((serverNowUs(server) - world.nowUs) / 1000) + 2;
   const leftMs = timeout - linkAgeMs(world, cell) - aheadMs;
   return Math.min(now + Math.min(leftMs, half), suspicion);

@@ -46,7 +46,9 @@ export function addressText({ ip, port, busPort, hostname }: Address): string {
   return `${ip}:${port}@${busPort}${hostname === '' ? '' : `,${hostname}`}`;
 }
 
-/** `ip:port` as MOVED and ASK name a node, by cluster-preferred-endpoint-type. */
+/**
+ * A node's `ip:port` as it appears in MOVED and ASK, according to cluster-preferred-endpoint-type.
+ */
 export function endpoint(world: World, server: ServerState, column: number): string {
   const address = addressOf(world.bus, server.process, column);
   return `${preferredEndpoint(server, address)}:${address.port}`;

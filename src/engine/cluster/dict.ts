@@ -4,11 +4,13 @@
  *
  * A random node is chosen by picking a random non-empty bucket and then a random entry of its chain
  * (`dictGetRandomKey`). Nodes that share a bucket are therefore sampled less often, and the bias
- * differs for each observer. CLUSTER NODES prints in bucket order. Source: redis 7.0.15, dict.c,
- * dictGetRandomKey, _dictExpandIfNeeded. Rule GO8. Differs from Redis: in a large cluster processes
- * have one of 32 seeds, so that their layouts are shared; the layout during an incremental rehash
- * (a few operations long) is not modelled; the cron visits due peers by column, which leaves the
- * same messages in the same loop iteration.
+ * differs for each process. CLUSTER NODES prints in bucket order. Source: redis 7.0.15, dict.c,
+ * dictGetRandomKey, _dictExpandIfNeeded. Rule GO8.
+ *
+ * Differs from Redis: in a large cluster, processes use one of 32 seeds so that they can share
+ * layouts. The layout during an incremental rehash (a few operations long) is not modelled. The
+ * cron visits due peers in column order, which produces the same messages in the same loop
+ * iteration.
  */
 import { fnv1a, mix32 } from '../../base/fnv.ts';
 import { nextUint32 } from '../../base/random.ts';
@@ -16,7 +18,10 @@ import type { World } from '../kernel/World.ts';
 import type { Identity } from './BusTable.ts';
 import { isLarge, type ClusterState, type DictLayout } from './ClusterState.ts';
 
-/** Number of distinct seeds in a large cluster. In a small cluster each process has its own. */
+/**
+ * Number of distinct hash seeds in a large cluster. In a small cluster each process has its own
+ * seed.
+ */
 const SEEDS = 32;
 
 /** Picks a random known column. The dictionary is never empty, because a node knows itself. */
@@ -52,7 +57,7 @@ export function freshDict(world: World, cluster: ClusterState): DictLayout {
 }
 
 interface MadeLayout {
-  /** The world's list of identities: a column never changes its ID. */
+  /** The simulation's list of node identities. The ID of a column never changes. */
   readonly identities: readonly Identity[];
   readonly seed: number;
   readonly buckets: number;

@@ -33,11 +33,11 @@ import { addSlot, delSlot } from './slots.ts';
 /** Fixed part of the election delay. It gives FAIL time to reach the voting masters. */
 const DELAY_FIXED_MS = 500;
 /**
- * Exclusive upper bound of the random part, which keeps replicas from requesting votes
- * simultaneously.
+ * Exclusive upper bound of the random part of the election delay, which keeps replicas from
+ * requesting votes simultaneously.
  */
 const DELAY_RANDOM_MS = 500;
-/** Delay added for each better-ranked sibling. */
+/** Election delay added for each better-ranked replica of the same master. */
 const DELAY_RANK_MS = 1_000;
 /** Lower bound of the election timeout. */
 const AUTH_TIMEOUT_MS_MIN = 2_000;
@@ -58,7 +58,10 @@ export type ElectionDecision =
 
 export interface ElectionInputs {
   readonly nowMs: number;
-  /** Age of the attempt before a late re-rank moved it: re-ranking does not revive an expired attempt. */
+  /**
+   * Age of the election attempt, computed before any rank update postpones it. A rank update
+   * therefore cannot revive an expired attempt.
+   */
   readonly ageMs: number;
   readonly authTimeMs: number;
   readonly authSent: boolean;
@@ -67,7 +70,10 @@ export interface ElectionInputs {
   readonly authTimeoutMs: number;
 }
 
-/** Rules FO4-FO8. A new attempt is scheduled once the last one is two auth timeouts old. */
+/**
+ * Decides the next step of an election. A new attempt is scheduled once the previous attempt is two
+ * auth timeouts old. Rules FO4-FO8.
+ */
 export function decideElection(facts: ElectionInputs): ElectionDecision {
   if (facts.ageMs > facts.authTimeoutMs * 2) return { kind: 'schedule' };
   if (facts.nowMs < facts.authTimeMs) return { kind: 'waitDelay' };
@@ -76,7 +82,10 @@ export function decideElection(facts: ElectionInputs): ElectionDecision {
   return facts.votes >= facts.needed ? { kind: 'won' } : { kind: 'waitVotes' };
 }
 
-/** Runs in every tick of a replica, and after a vote arrived. Source: cluster.c, clusterHandleSlaveFailover. */
+/**
+ * Runs in every cron tick of a replica, and whenever a vote arrives. Source: cluster.c,
+ * clusterHandleSlaveFailover.
+ */
 export function handleReplicaFailover(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   const { election } = cluster;
@@ -169,7 +178,10 @@ export function getReplicaRank(world: World, server: ServerState): number {
   return rank;
 }
 
-/** Extends the delay if a sibling has turned out to be further ahead. The rank never decreases. */
+/**
+ * Extends the election delay if another replica has since announced a greater offset. The rank
+ * never decreases.
+ */
 function raiseRank(world: World, server: ServerState): void {
   const { election } = clusterOf(server);
   const rank = getReplicaRank(world, server);

@@ -23,9 +23,12 @@ import { isMaster, masterOf } from './roles.ts';
 import { isNotClaiming } from './slots.ts';
 import { spanOf } from './slotSets.ts';
 
-/** An unchanged reason is logged again after this long. */
+/** If the reason for a blocked failover stays the same, it is logged again after this interval. */
 const RELOG_MS = 300_000;
-/** After the master's FAIL nothing is logged for node-timeout plus this. */
+/**
+ * After the master is marked FAIL, a blocked failover is not logged for the node timeout plus this
+ * grace period.
+ */
 const LOG_GRACE_MS = 5_000;
 
 const DATA_AGE =
@@ -46,7 +49,8 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const master = masterOf(world, server, cluster.myself);
-  // A manual failover ignores the master's health, our data age and our settings.
+  // A manual failover ignores the master's health, the age of the replica's data and the replica's
+  // settings.
   const isByHand = cluster.manual.endMs !== 0 && cluster.manual.canStart;
   if (isMaster(world, server, cluster.myself) || master === NO_COLUMN) return 'masterNotFail';
   const isFailed = ((bus.flags[base + master] as number) & NodeFlag.fail) !== 0;
@@ -54,7 +58,8 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
   const own = isByHand ? 'none' : ownBlock(server);
   if (own === 'noReplicaFailover') return own;
   if (bus.numSlots[base + master] !== 0) return own;
-  // Our record may be stale: the master became unreachable before we learned of its election.
+  // Our record of the master's role may be stale, if the master became unreachable before we
+  // learned of its election.
   return isMaster(world, server, master) ? 'masterWithoutSlots' : 'masterTakenForReplica';
 }
 
@@ -65,8 +70,8 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
 export function ownBlock(server: ServerState): FailoverBlock {
   if (configBool(server, 'cluster-replica-no-failover')) return 'noReplicaFailover';
   if (!isDataTooOld(server)) return 'none';
-  // Redis treats data that was never synced as dating from the Unix epoch, with the same rejection
-  // and log line.
+  // If the replica has never synced, Redis measures its data age from the Unix epoch, so the
+  // rejection and the log line are the same as for old data.
   return wasEverInSync(server) ? 'dataTooOld' : 'neverInSync';
 }
 
@@ -102,7 +107,10 @@ export function logCantFailover(world: World, server: ServerState, block: Failov
   if (!isQuiet) logBlock(world, server, block, now);
 }
 
-/** Logs the reason, except shortly after the master's FAIL, when a delay is normal. */
+/**
+ * Logs why the failover is blocked, except shortly after the master was marked FAIL, when a delay
+ * is normal.
+ */
 function logBlock(world: World, server: ServerState, block: FailoverBlock, now: number): void {
   const { election, failTimeMs, myself } = clusterOf(server);
   const failedAt = failTimeMs.get(masterOf(world, server, myself)) ?? 0;

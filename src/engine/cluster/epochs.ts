@@ -23,8 +23,8 @@ function getMaxEpoch(world: World, server: ServerState): number {
 }
 
 /**
- * Takes a new, greatest epoch without a vote. Returns false if ours is already unique and the
- * greatest. Source: cluster.c, clusterBumpConfigEpochWithoutConsensus.
+ * Takes a new config epoch, greater than all others, without a vote. Returns false if our epoch is
+ * already unique and the greatest. Source: cluster.c, clusterBumpConfigEpochWithoutConsensus.
  */
 export function bumpConfigEpochWithoutConsensus(world: World, server: ServerState): boolean {
   const cluster = clusterOf(server);

@@ -38,8 +38,8 @@ import { isQuiet } from './quietNode.ts';
 import { buildHeartbeat } from './send.ts';
 
 /**
- * A timer due within this time may run in the same iteration. The value exceeds the cost of any
- * heartbeat.
+ * A timer that is due within this time may run in the same loop iteration. The value exceeds the
+ * CPU cost of any heartbeat.
  */
 export const TIMER_US = 1_500;
 
@@ -92,7 +92,10 @@ export function isAsleep(nowUs: number, process: Process, server: ServerState): 
   );
 }
 
-/** Whether the write is a single heartbeat from a healthy node, on that node's own link. */
+/**
+ * Whether the received data is a single heartbeat from a healthy node, on the link that belongs to
+ * that node.
+ */
 function isExpected(
   world: World,
   server: ServerState,

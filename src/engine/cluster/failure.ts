@@ -21,7 +21,7 @@ import { sendFail } from './send.ts';
  */
 export const VALIDITY_TIMEOUTS = 2;
 
-/** Votes or reports needed: more than half of the masters with slots. */
+/** The number of votes or failure reports needed: more than half of the masters with slots. */
 export function quorum(size: number): number {
   return Math.floor(size / 2) + 1;
 }
@@ -40,7 +40,7 @@ export function markPfail(
   endQuiet(server);
   log(world, server, 'debug', `*** NODE ${nodeId(world, column)} possibly failing`);
   const subject = processOf(world, column);
-  // The observer does not know the cause, but the trace can cite the fault that made the node
+  // The detecting node does not know the cause, but the trace can cite the fault that made its peer
   // unreachable.
   const fault = world.faultSeq[subject] ?? -1;
   const facts = { subject, silentMs, timeoutMs: cluster.nodeTimeoutMs };
@@ -49,8 +49,8 @@ export function markPfail(
 }
 
 /**
- * Records a master's report that `subject` is failing. Enough reports plus our own PFAIL make it
- * FAIL. Source: cluster.c, clusterNodeAddFailureReport.
+ * Records a master's report that `subject` is failing. If we have also marked it PFAIL and there
+ * are enough reports, it is marked FAIL. Source: cluster.c, clusterNodeAddFailureReport.
  */
 export function addFailureReport(
   world: World,
@@ -119,7 +119,7 @@ export function failureReportsCount(world: World, server: ServerState, subject: 
   return reports.size;
 }
 
-/** The wall-clock ms before which reports have expired. */
+/** The expiry cutoff in wall-clock ms. Failure reports older than this have expired. */
 export function oldestReportMs(world: World, server: ServerState): number {
   return serverMs(world, server) - clusterOf(server).nodeTimeoutMs * VALIDITY_TIMEOUTS;
 }

@@ -25,7 +25,8 @@ import { suspectsOf } from './suspects.ts';
 import { writeSampledGossip } from './wideGossip.ts';
 
 /**
- * Above this many nodes, sampling fills the gossip section in all but one of 100,000 heartbeats.
+ * Above this many nodes, random sampling fails to fill the gossip section in only about one of
+ * 100,000 heartbeats.
  */
 export const SMALL_NODES_MAX = 20;
 
@@ -87,7 +88,8 @@ export function writeGossip(
   }
   if (takesSample(cluster)) writeSampledGossip(world, server, cluster, message, wanted, to);
   else writeDrawn(world, server, cluster, message, wanted);
-  // Entries are part of the state, so clear what is left from this message's previous use.
+  // The entries are part of the simulation state, so clear any left over from this pooled message's
+  // previous use.
   const entries = message.entries as Int32Array;
   for (let k = message.entriesEnd; k < before; k++) entries[k] = 0;
   message.addresses =
@@ -106,7 +108,7 @@ function sharesSuspects(cluster: ClusterState): boolean {
   return isLarge(cluster) && cluster.elsewhere === 0;
 }
 
-/** Our recorded addresses of the nodes in the entries. */
+/** The addresses that this node has on record for the nodes in the gossip entries. */
 function addressesOf(
   { bus }: World,
   server: ServerState,
@@ -139,7 +141,9 @@ function writeDrawn(
   message.flagged = shared > 0 || (chosenFlags & FAILURE_FLAGS) !== 0;
 }
 
-/** Writes up to `most` sampled nodes to `entries`, and returns how many numbers it wrote. */
+/**
+ * Writes up to `most` sampled nodes to `entries`, and returns the number of array elements written.
+ */
 function drawFresh(
   world: World,
   server: ServerState,
@@ -154,7 +158,8 @@ function drawFresh(
   const mark = nextStamp();
   const unfit = gossipExcludedFlags(server);
   const end = most * 2;
-  // Nodes in handshake are in the dictionary too. Sampling one only uses up a try and a fresh node.
+  // Nodes in handshake are in the dictionary too. Sampling such a node adds no entry, but uses up
+  // an attempt and decrements `fresh`.
   const nameless = cluster.handshakes.length;
   const nodes = cluster.known.length + nameless;
   let fresh = nodes - 2;
@@ -171,8 +176,7 @@ function drawFresh(
     const column = order[at] as number;
     const cell = (base + column) | 0;
     const its = flags[cell] as number;
-    // We skip ourselves and PFAIL nodes. A node that is excluded from gossip also reduces the fresh
-    // count.
+    // Skip this node and PFAIL nodes. A node that is excluded from gossip also decrements `fresh`.
     const isSpoken = +((its & GOSSIP_SKIPPED) === 0);
     if ((its & unfit & -isSpoken) !== 0) {
       fresh--;
@@ -194,7 +198,7 @@ function drawFresh(
   return written;
 }
 
-/** Appends every PFAIL node after the first `at` numbers and returns the new end. */
+/** Appends an entry for every PFAIL node, starting at index `at`, and returns the new end index. */
 function appendSuspects(
   { bus }: World,
   server: ServerState,

@@ -4,14 +4,14 @@
  *
  * Think of the dictionary as a ring in which every bucket has an equal arc, divided among the nodes
  * of its chain. A heartbeat with 30 entries takes the nodes at 30 evenly spaced points, starting
- * anywhere. The sample stores the ring in the order in which such points follow each other, so a
- * heartbeat reads sequentially from a random index.
+ * anywhere. The sample array stores such points next to each other, so a heartbeat can read it
+ * sequentially from a random index.
  */
 import type { DictLayout } from './ClusterState.ts';
 
 /**
- * Positions for each bucket. Chains of 1, 2, 3, 4 and 6 nodes divide it evenly, and longer ones
- * nearly so.
+ * Number of ring positions for each bucket. It is divisible by the chain lengths 1, 2, 3, 4 and 6;
+ * longer chains get nearly equal shares.
  */
 const BUCKET_PLACES = 12;
 

@@ -81,8 +81,8 @@ export function addNode(
 }
 
 /**
- * Removes a node and all references to it from this row: slots, reports, links and its replicas'
- * master pointers. Source: cluster.c, clusterDelNode.
+ * Removes a node and all references to it from this server's view: slots, failure reports, links
+ * and its replicas' master pointers. Source: cluster.c, clusterDelNode.
  */
 export function delNode(world: World, server: ServerState, column: number): void {
   const cluster = clusterOf(server);
@@ -113,7 +113,10 @@ export function delNode(world: World, server: ServerState, column: number): void
   cluster.dict.isStale = true;
 }
 
-/** Drops the reports from and about a node, and its fail time, vote time and orphaned time. */
+/**
+ * Drops the failure reports from and about a node, and the times at which it failed, was voted on
+ * and became orphaned.
+ */
 function forgetFailureState(cluster: ClusterState, column: number): void {
   cluster.reportLog?.forget(column);
   cluster.failReports.delete(column);
@@ -141,8 +144,8 @@ export function discoverNode(
 }
 
 /**
- * CLUSTER MEET: begins a handshake with an address, unless one with it is pending.
- * Source: cluster.c, clusterStartHandshake.
+ * CLUSTER MEET: starts a handshake with an address, unless a handshake with that address is already
+ * pending. Source: cluster.c, clusterStartHandshake.
  */
 export function startHandshake(world: World, server: ServerState, address: Address): void {
   const number = internAddress(world.bus.addresses, address);
@@ -204,8 +207,8 @@ export function dropHandshakes(world: World, server: ServerState): void {
 }
 
 /**
- * Handles the ID received from a handshake peer: the temporary node becomes the real one, or is
- * dropped.
+ * Completes a handshake when the peer's ID arrives. The temporary node is replaced by the real
+ * node, or dropped.
  */
 export function completeHandshake(
   world: World,

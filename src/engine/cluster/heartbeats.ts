@@ -1,15 +1,15 @@
 /**
  * An object pool for heartbeat messages, which make up most cluster traffic. The pool is not part
- * of the state: which object is reused has no effect on a run.
+ * of the simulation state, because the choice of object has no effect on a run.
  *
- * A message is returned only by a receiver that has read it and keeps no reference to it. A message
- * lost in transit is left to the garbage collector.
+ * A receiver returns a message to the pool only after it has read the message and dropped all
+ * references to it. A message lost in transit is left to the garbage collector.
  */
 import type { BusMessage } from './message.ts';
 
 export type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 
-/** A write to a link that consists of a single heartbeat. */
+/** The payload of a socket write that consists of a single heartbeat. */
 export type Heartbeat = [Writable<BusMessage> & { entries: Int32Array }];
 
 /** Maximum pool size: the number of messages in flight during a burst in a large cluster. */
@@ -17,18 +17,18 @@ const SPARE_MAX = 4_096;
 
 const spare: Heartbeat[] = [];
 
-/** Takes a message with arbitrary content from the pool, if there is one. */
+/** Takes a message from the pool, if there is one. The message still has its old content. */
 export function takeHeartbeat(): Heartbeat | undefined {
   return spare.pop();
 }
 
-/** Returns a write to the pool. The caller must hold the last reference to it. */
+/** Returns a heartbeat to the pool. The caller must hold the last reference to it. */
 export function releaseHeartbeat(write: readonly BusMessage[]): void {
   if (write.length !== 1 || write[0]?.entries === null) return;
   if (spare.length < SPARE_MAX) spare.push(write as unknown as Heartbeat);
 }
 
-/** The current slab, and how many of its numbers have been allocated to messages. */
+/** The current slab, and how many of its elements have been allocated to messages. */
 let slab = new Int32Array(0);
 let given = 0;
 const SLAB = 65_536;

@@ -1,12 +1,12 @@
 /**
  * Skips repeated headers. Most heartbeats repeat what their sender announced before and cannot
- * change the receiver, so epochs, roles and slots need not be compared again.
+ * change the receiver's state, so epochs, roles and slots need not be compared again.
  *
- * A sender numbers its headers (`headingOf`), and equal numbers mean equal content. The exception
+ * A sender gives each header an ID (`headingOf`), and equal IDs mean equal content. The exception
  * is the replication offset, which changes constantly, affects nothing else and is read from every
- * header. A receiver caches the number of a header that needed no action, together with its own
- * version counter (`beliefs`). Any change that it saves to nodes.conf or that affects its cluster
- * state invalidates all cached numbers.
+ * header. A receiver caches the ID of a header that needed no action, together with its own version
+ * counter (`beliefs`). Any change that the receiver saves to nodes.conf or that affects its cluster
+ * state invalidates all cached IDs.
  */
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { World } from '../kernel/World.ts';
@@ -18,12 +18,15 @@ import { isMaster } from './roles.ts';
 import { slotSetOf } from './slots.ts';
 
 /**
- * Maximum number of headers in a world. Beyond it, cache keys from different versions could
- * collide.
+ * Maximum number of distinct headers in a simulation. Beyond it, cache keys from different versions
+ * could collide.
  */
 const HEADINGS = 2 ** 32;
 
-/** Our current numbered header. The previous one is reused while its content is unchanged. */
+/**
+ * This node's current header. The previous header and its ID are reused as long as the content is
+ * unchanged.
+ */
 export function headingOf(world: World, server: ServerState): Heading {
   const cluster = clusterOf(server);
   const subject = subjectOf(world, server);
@@ -75,7 +78,10 @@ function contentOf({ bus }: World, server: ServerState, subject: number): Omit<H
   };
 }
 
-/** Invalidates the header cache, because state that headers are compared with may have changed. */
+/**
+ * Invalidates the header cache, because the state against which headers are compared may have
+ * changed.
+ */
 export function forgetKnownHeaders(cluster: ClusterState): void {
   cluster.beliefs++;
   cluster.voice.shared = null;
@@ -101,7 +107,7 @@ export function noteKnownHeader(world: World, server: ServerState, message: Head
     world.bus.near[cell * NEAR + Near.heard] = headerNote(cluster, message);
 }
 
-/** The cache key of a header: its number combined with our version counter. */
+/** The cache key of a header: its ID combined with our version counter. */
 export function headerNote(cluster: ClusterState, message: Header): number {
   return message.heading.number + cluster.beliefs * HEADINGS;
 }

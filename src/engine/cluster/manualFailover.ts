@@ -18,8 +18,9 @@ import { MessageFlag, MessageType, type BusMessage } from './message.ts';
 import { sendHeartbeat, sendPing } from './send.ts';
 
 /**
- * The master's pause lasts longer than the attempt, so that no write is accepted in between.
- * Source: CLUSTER_MF_PAUSE_MULT.
+ * Length of the master's write pause, as a multiple of the manual failover timeout. The pause
+ * outlasts the attempt, so that no write is accepted during the failover. Source:
+ * CLUSTER_MF_PAUSE_MULT.
  */
 const PAUSE_TIMEOUTS = 2;
 
@@ -43,7 +44,7 @@ export function onMFStart(
   const text = `Manual failover requested by replica ${nodeId(world, sender)}.`;
   log(world, server, 'warning', text);
   emit(world, server.process, 'failover.paused', { replica: processOf(world, sender) });
-  // The ping carries the offset at which we are now paused.
+  // The ping tells the replica the replication offset at which we paused writes.
   sendHeartbeat(world, server, socket, MessageType.ping, sender);
 }
 
@@ -91,7 +92,7 @@ export function manualFailoverCheckTimeout(world: World, server: ServerState): v
   } else if (manual.replica !== NO_COLUMN) pingReplica(world, server, manual.replica);
 }
 
-/** Pings the replica once a tick, unless it was already pinged in this tick. */
+/** Pings the replica, unless it was already pinged in this cron tick. */
 function pingReplica(world: World, server: ServerState, replica: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, replica);

@@ -36,7 +36,9 @@ export function keepsLog(cluster: ClusterState): boolean {
   return cluster.reportLog !== null || (isLarge(cluster) && cluster.failReports.size === 0);
 }
 
-/** Returns the three sets after clearing the first two. */
+/**
+ * Clears the sets of healthy and failing nodes, and returns the buffer that holds all three sets.
+ */
 export function emptySets({ bus: { stride } }: World): Int32Array {
   for (let word = 0; word < stride >> 5; word++)
     gossipSets[word] = gossipSets[SET_WORDS + word] = 0;
@@ -82,7 +84,7 @@ export function addReports(
       if (((flags[base + column] as number) & NodeFlag.known) === 0) dismiss(column);
   const log = (cluster.reportLog ??= new ReportLog(stride));
   log.add(reporter, failing, serverMs(world, server));
-  // Our own vote may count towards the quorum.
+  // This node's own PFAIL flag may count towards the quorum.
   const least = quorum(cluster.size) - 1;
   if (cluster.pfailFlags === 0 || log.total < least) return;
   const { counts } = log;
@@ -98,7 +100,7 @@ function dismiss(column: number): void {
   failing[column >> 5] = (failing[column >> 5] as number) & ~(1 << column);
 }
 
-/** 1 for the packed column and flags of an entry with PFAIL or FAIL, else 0. */
+/** Returns 1 if a packed gossip entry has the PFAIL or FAIL flag, otherwise 0. */
 function hasFailureFlag(packed: number): number {
   return (0 - (packed & (NodeFlag.pfail | NodeFlag.fail))) >>> 31;
 }

@@ -42,10 +42,10 @@ export const HEADER_BYTES = 2_256;
 export const GOSSIP_ENTRY_BYTES = 104;
 export const FAIL_BODY_BYTES = 40;
 export const UPDATE_BODY_BYTES = 2_096;
-/** PUBLISH and PUBLISHSHARD: two lengths before the channel and the text. */
+/** PUBLISH and PUBLISHSHARD bodies have two length fields before the channel and the message. */
 export const PUBLISH_BODY_BYTES = 8;
 
-/** Message flags, first byte. */
+/** The bits in the first byte of a message's flags. */
 export const MessageFlag = { paused: 1, forceAck: 2, extData: 4 } as const;
 
 /** Gossip entries pack column and flags into one number: `column * ENTRY_COLUMN + flags`. */
@@ -60,7 +60,7 @@ export interface Publication {
 export type GossipEntries = ArrayLike<number>;
 
 /**
- * The header fields that describe the sender. Headers with the same number have the same content.
+ * The header fields that describe the sender. Headers with the same `number` have the same content.
  */
 export interface Heading {
   readonly number: number;
@@ -116,7 +116,7 @@ export interface BusMessage {
    * table's base (or `NO_PONG`).
    */
   readonly entries: GossipEntries | null;
-  /** How many numbers of `entries` are in use. The rest are 0. */
+  /** How many elements of `entries` are in use. The rest are 0. */
   readonly entriesEnd: number;
   /** In large clusters, the PFAIL entries as a set that all of the sender's heartbeats share. */
   readonly suspects: Suspects | null;
@@ -127,7 +127,7 @@ export interface BusMessage {
   /** For UPDATE: the subject's epoch and slots. */
   readonly subjectEpoch: number;
   readonly subjectSet: number;
-  /** PUBLISH, PUBLISHSHARD: what was published. */
+  /** For PUBLISH and PUBLISHSHARD: the channel and the message. */
   readonly publication: Publication | null;
   /** The trace event that caused this message. */
   readonly cause: number;

@@ -1,6 +1,6 @@
 /**
  * The address that a node has on record for another node. It is learned from nodes.conf, MEET,
- * gossip and that node's own packets. Each observer has its own record.
+ * gossip and that node's own packets. Each node keeps its own records.
  *
  * Source: redis 7.0.15, cluster.c, nodeIp2String, nodeUpdateAddressIfNeeded,
  * clusterProcessGossipSection, clusterProcessPingExtensions, deriveAnnouncedPorts,
@@ -25,7 +25,7 @@ import { freeOutLink } from './links.ts';
 import type { BusMessage, Header } from './message.ts';
 import { attachMaster, masterOf } from './roles.ts';
 
-/** Records a node's address in this observer's view. A node without an address is NOADDR. */
+/** Records a node's address in this server's view. A node without an address is flagged NOADDR. */
 export function recordAddress(
   world: World,
   server: ServerState,
@@ -148,8 +148,8 @@ export function updateAddressIfNeeded(
 }
 
 /**
- * Updates the sender's hostname from a heartbeat, which always carries it or shows that there is
- * none. Source: cluster.c, updateAnnouncedHostname.
+ * Updates the sender's hostname from a heartbeat. A heartbeat without a hostname clears it. Source:
+ * cluster.c, updateAnnouncedHostname.
  */
 export function updateAnnouncedHostname(
   world: World,
@@ -164,7 +164,7 @@ export function updateAnnouncedHostname(
 }
 
 /**
- * Sets our own address from cluster-announce-*, or else from where we listen, regardless of
+ * Sets our own address from cluster-announce-*, or else from the listening address, regardless of
  * nodes.conf. If no IP is announced, receivers use the source IP.
  *
  * @param ip our own IP, used unless one is announced

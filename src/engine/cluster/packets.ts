@@ -1,5 +1,5 @@
 /**
- * Handles each bus packet, in Redis's order.
+ * Processes cluster bus packets, with the steps in the same order as in Redis.
  *
  * Source: redis 7.0.15, cluster.c, clusterProcessPacket. Rules PK2-PK6, HS2-HS8, RO1, SL8.
  */
@@ -142,9 +142,10 @@ export function processPacket(
 }
 
 /**
- * Finds the sender. It is the node that the link belongs to, regardless of the ID in the packet;
- * only unassigned and handshake links use that ID. As a result, the epochs of an unknown node at a
- * known address are accepted (rule HS6). Source: redis 7.0.15, cluster.c, getNodeFromLinkAndMsg.
+ * Finds the sender of a packet. The sender is the node that the link belongs to, regardless of the
+ * ID in the packet; that ID is used only on unassigned and handshake links. As a result, the epochs
+ * of an unknown node at a known address are accepted (rule HS6). Source: redis 7.0.15, cluster.c,
+ * getNodeFromLinkAndMsg.
  */
 function getNodeFromLinkAndMsg({ net }: World, socket: number, message: BusMessage): number {
   const ref = net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;
@@ -205,7 +206,7 @@ function onHeartbeat(
     sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NO_COLUMN);
   }
   if (isOut && !onOwnLink(world, server, socket, message, isKnown)) return;
-  // If this packet has just completed the sender's handshake, only its later packets are processed.
+  // If this packet has just completed the sender's handshake, the rest of the packet is ignored.
   if (!isKnown) return;
   if (isOut && message.type === MessageType.pong) onPong(world, server, message.sender);
   if (!isOld) learnHeader(world, server, socket, message);
@@ -230,7 +231,8 @@ export function learnOfSender(world: World, server: ServerState, header: Header)
 }
 
 /**
- * A MEET is sent to our public address, so we adopt that IP. A PING is enough while we have none.
+ * A MEET is sent to our public address, so we adopt its destination IP. If we do not know our IP
+ * yet, we also adopt it from a PING.
  */
 function learnOwnIp(world: World, server: ServerState, type: number): void {
   const cluster = clusterOf(server);

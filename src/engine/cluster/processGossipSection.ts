@@ -61,7 +61,7 @@ export function processGossipSection(
 /**
  * Fast path for gossip without failure flags or reports, in which only pong times can change.
  *
- * @param end how many numbers of `entries` are in use
+ * @param end how many elements of `entries` are in use
  * @param clockUs our host's wall clock
  * @returns false if some entries are for unknown nodes, which have not been processed
  */
@@ -83,8 +83,8 @@ export function applyPongTimes(
       isKnown = false;
       continue;
     }
-    // Takes the time if it is newer and not in the future. An unpredictable branch would cost more
-    // than the store.
+    // Store the gossiped pong time if it is newer than ours and not in the future. This uses bit
+    // masks, because a mispredicted branch would cost more than an unconditional store.
     const sec = entries[k + 1] as number;
     const newer = (sec - mine) | 0;
     gossipSec[cell] = mine + (newer & ~(newer >> 31) & ~((latest - sec) >> 31));
@@ -163,7 +163,10 @@ function applyEachEntry(
   }
 }
 
-/** Checks the address in the entry at `k` if we cannot reach that node but the sender can. */
+/**
+ * Checks the address in the gossip entry at index `k`, if the sender can reach that node and we
+ * cannot.
+ */
 function checkAddressIfUnreachable(
   world: World,
   server: ServerState,
@@ -177,7 +180,7 @@ function checkAddressIfUnreachable(
     adoptGossipedAddress(world, server, packed >>> 10, gossipedAddress(world, message, k));
 }
 
-/** The interned address in the entry at `k`. */
+/** The interned address in the gossip entry at index `k`. */
 function gossipedAddress({ bus }: World, { addresses, entries }: GossipSection, k: number): number {
   const column = ((entries as GossipEntries)[k] as number) >>> 10;
   const told = addresses === null ? bus.identities[column]?.home : addresses[k >> 1];
@@ -187,11 +190,11 @@ function gossipedAddress({ bus }: World, { addresses, entries }: GossipSection, 
 
 /**
  * Updates the address of a node that we cannot reach, when a node that can reach it reports a
- * different one.
+ * different address.
  *
- * Differs from Redis: a node without an address keeps none until it sends a packet itself. Redis
- * would dial its old address once more for each sender that has not yet noticed that a different
- * node listens there.
+ * Differs from Redis: a NOADDR node stays without an address until it sends a packet itself. Redis
+ * would connect to its old address once more for each sender that has not yet noticed that a
+ * different node listens there.
  */
 function adoptGossipedAddress(
   world: World,
@@ -206,7 +209,8 @@ function adoptGossipedAddress(
 }
 
 /**
- * The latest acceptable pong second. Later ones are too far in the future.
+ * The latest gossiped pong time that is accepted, in seconds. Later times are too far in the
+ * future.
  *
  * @param clockUs our host's wall clock
  */

@@ -1,7 +1,7 @@
 /**
- * Pub/sub over the cluster bus. An ordinary message goes to every node, and a sharded one to the
- * nodes of our shard. Nodes do not know where the subscribers are; a node without any drops the
- * message.
+ * Pub/sub over the cluster bus. An ordinary message goes to every node, and a sharded message to
+ * the nodes of our shard. Nodes do not know where the subscribers are; a node without subscribers
+ * drops the message.
  *
  * Source: redis 7.0.15, cluster.c, clusterPropagatePublish, clusterBroadcastMessage,
  * clusterProcessPacket. Rules PB1-PB3.
@@ -43,7 +43,7 @@ function sendToShard(world: World, server: ServerState, message: BusMessage): vo
   }
 }
 
-/** Handles a message published on a known node. */
+/** Handles a PUBLISH or PUBLISHSHARD packet from a known node. */
 export function onPublication(server: ServerState, message: BusMessage): void {
   const { publication } = message;
   if (publication === null) return;

@@ -100,7 +100,7 @@ export function readTick(world: World, index: number): void {
   readServer(world, index);
 }
 
-/** For tests: the accumulated value of all prefetched data. */
+/** The accumulated value of all prefetched data. Used only by tests. */
 export function lastRead(): number {
   return sink;
 }

@@ -35,8 +35,8 @@ interface Request {
 }
 
 /**
- * Gate that returns null if the command may run here. An error aborts an open transaction, and a
- * rejected EXEC runs none of its commands.
+ * Returns null if the command may run on this node, otherwise a redirection or an error. An error
+ * aborts an open transaction, and a rejected EXEC runs none of its commands.
  */
 export function redirectGate(call: Call, spec: CommandSpec): ErrorReply | null {
   const { server, client } = call;

@@ -21,10 +21,13 @@ import { endpoint } from './describe.ts';
 import { DOWN, UNBOUND } from './redirect.ts';
 import { masterOf } from './roles.ts';
 
-/** CLIENTS_CRON_MIN_ITERATIONS. */
+/**
+ * Minimum number of clients that are checked in one cron run (CLIENTS_CRON_MIN_ITERATIONS in
+ * Redis).
+ */
 const CLIENTS_CHECKED_MIN = 5;
 
-/** Cron step. */
+/** Cron step that checks a fraction of the blocked clients. */
 export function redirectBlockedClients(world: World, server: ServerState): void {
   if (server.cluster === null || server.waitingKeys.clients.size === 0) return;
   const { size } = server.clients;
@@ -51,7 +54,7 @@ function whyNotServed(world: World, server: ServerState, client: Client): ErrorR
   const owner = cluster.owner[slot] as number;
   if (owner === cluster.myself || cluster.importingFrom.has(slot)) return null;
   if (owner === NO_COLUMN) return UNBOUND;
-  // A replica serves XREAD of its master's slots.
+  // A replica may serve XREAD for keys in its master's slots.
   const isReading = client.readOnly && client.blocked?.call?.name === 'xread';
   if (isReading && owner === masterOf(world, server, cluster.myself)) return null;
   return error(`MOVED ${slot} ${endpoint(world, server, owner)}`);

@@ -1,6 +1,6 @@
 /**
- * Replica migration: a replica of a master with several replicas moves to a master that has lost
- * all of its own.
+ * Replica migration: a replica of a master with several replicas moves to an orphaned master, which
+ * has lost all its replicas.
  *
  * Among the replicas of the masters with the most replicas, the one with the smallest ID moves. It
  * waits until the master has been orphaned for five seconds, by which time that master's own
@@ -37,8 +37,8 @@ function countNonFailingReplicas(world: World, server: ServerState): Map<number,
 }
 
 /**
- * Whether a master is up and has no working replica, although it had some or replaced a master that
- * did.
+ * Whether a master is up and has no working replica, although it once had replicas or replaced a
+ * master that had replicas.
  */
 function isOrphan(
   world: World,
@@ -54,9 +54,9 @@ function isOrphan(
 }
 
 /**
- * Rechecks for an orphaned master that we could migrate to, after a master may have lost or gained
- * a replica. The orphaned times are kept either way, because they are updated only while an orphan
- * exists (see `trackOrphans`).
+ * Checks again for an orphaned master that we could migrate to, after a master may have lost or
+ * gained a replica. This does not reset `orphanedMs`, which is updated only while an orphan exists
+ * (see `trackOrphans`).
  */
 export function noteOrphans(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
@@ -78,8 +78,8 @@ function findOrphans(world: World, server: ServerState): void {
 }
 
 /**
- * Whether our master has another working replica. Most do not, so this skips the other checks while
- * a cluster forms.
+ * Whether our master has another working replica. Most masters do not, so this check avoids the
+ * more expensive ones while a cluster forms.
  */
 function isOneOfSeveral({ bus }: World, server: ServerState, master: number): boolean {
   const base = firstCellOf(bus, server.process);
@@ -135,9 +135,9 @@ export function handleReplicaMigration(world: World, server: ServerState): void 
 }
 
 /**
- * Records since when each master has been orphaned. This runs only while an orphan exists, so a
- * master that gains a replica and later loses it may keep its first timestamp, and then gets the
- * next replica immediately.
+ * Records the time at which each master became orphaned. This runs only while an orphan exists. A
+ * master that gains a replica and later loses it may therefore keep its first timestamp, and then
+ * gets the next replica immediately.
  *
  * @returns the first orphaned master with slots
  */
@@ -163,7 +163,8 @@ function trackOrphans(
 }
 
 /**
- * Whether our master has more working replicas than cluster-migration-barrier, including this one.
+ * Whether our master has more working replicas than cluster-migration-barrier, counting this
+ * replica.
  */
 function canBeSpared(world: World, server: ServerState): boolean {
   const cluster = clusterOf(server);
@@ -180,8 +181,9 @@ function canBeSpared(world: World, server: ServerState): boolean {
 }
 
 /**
- * Whether we have the smallest ID among all replicas, including failed ones, of the masters with as
- * many working replicas as ours.
+ * Whether this replica has the smallest ID among the candidates for migration. The candidates are
+ * all replicas, including failed ones, of the masters that have as many working replicas as our
+ * master.
  */
 function isFirstToGo(
   world: World,

@@ -37,8 +37,8 @@ export function replicasOf(world: World, server: ServerState, master: number): n
 }
 
 /**
- * Records that `column` replicates `master`; a master with replicas is a target of replica migration.
- * Source: cluster.c, clusterNodeAddSlave.
+ * Records that `column` is a replica of `master`. A master with replicas becomes a possible target
+ * of replica migration. Source: cluster.c, clusterNodeAddSlave.
  */
 export function nodeAddReplica(
   world: World,

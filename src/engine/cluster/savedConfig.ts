@@ -2,10 +2,8 @@
  * nodes.conf: the cluster configuration that a node keeps across restarts.
  *
  * It is stored as immutable data instead of text; `observers/savedNodesText` prints it. Redis
- * rewrites the file on nearly every change, so it reflects the process's view at the last save.
- * Here the data is captured when the process exits, with the epochs from the last save. Differs
- * from Redis: changes that Redis would not have saved yet (a PFAIL flag, a pong time) are kept too,
- * and data that was written but not synced survives a power failure.
+ * rewrites the file on nearly every change, so it reflects the process's view at the last save. The
+ * simulation captures the data when the process exits, with the epochs from the last save.
  *
  * Source: redis 7.0.15, cluster.c, clusterSaveConfig, clusterLoadConfig. Rules NC1-NC5.
  */
@@ -55,7 +53,7 @@ export interface SavedNode {
   readonly column: number;
   readonly flags: number;
   readonly master: number;
-  /** Interned address. Our own has no IP until we have learned it. */
+  /** The interned address. This node's own address has no IP until the node has learned it. */
   readonly address: number;
   readonly epoch: number;
   readonly slotSet: number;
@@ -77,8 +75,8 @@ export interface SavedConfig {
 declare module '../kernel/World.ts' {
   interface World {
     /**
-     * The nodes.conf of each process, or null if it has no file. The data is immutable and shared
-     * by copies of the world.
+     * The nodes.conf of each process, or null if it has no file. The data is immutable, so copies
+     * of the simulation share it.
      */
     nodesConf: { shared: SavedConfig | null }[];
   }
@@ -141,7 +139,8 @@ function blocksOf(world: World, server: ServerState): number {
 }
 
 /**
- * Records the file's block count when the disk becomes full, because it cannot grow from then on.
+ * Records the size of nodes.conf in blocks when the disk becomes full, because the file cannot grow
+ * from then on.
  */
 export function noteConfigBlocks(world: World, server: ServerState): void {
   if (server.cluster !== null) server.cluster.fileBlocks = blocksOf(world, server);
@@ -164,7 +163,8 @@ export function loadOrCreate(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   cluster.savedEpoch = cluster.currentEpoch;
   if (diskOf(world, hostOf(world, server)).isFull) {
-    // A new node must save immediately. Redis does so, and exits on failure, before it listens.
+    // A new node must save nodes.conf immediately. Redis saves it before it starts listening, and
+    // exits if that fails.
     if (saved === null) cluster.todo.saveConfig = true;
     else noteConfigBlocks(world, server);
   }
@@ -194,8 +194,8 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
   cluster.lastVoteEpoch = saved.lastVoteEpoch;
   cluster.migratingTo = new Map(saved.migrating);
   cluster.importingFrom = new Map(saved.importing);
-  // A node that knows no others at its first start had no file; its ID was generated with the
-  // world.
+  // A node that knows no other nodes at its first start counts as having no file. Its ID was
+  // generated when the simulation was created.
   const isNew = saved.nodes.length === 1 && world.processes[server.process]?.incarnation === 1;
   const found = isNew ? 'No cluster configuration found' : 'Node configuration loaded';
   log(world, server, 'notice', `${found}, I'm ${nodeId(world, cluster.myself)}`);

@@ -85,7 +85,7 @@ function buildMessageHdr(world: World, server: ServerState, message: Writable<Bu
   message.heading = isPlain ? cluster.heading : headingOf(world, server);
   message.offset = replicationOffset(server);
   message.stateOk = cluster.state === 'ok';
-  // Flag a master that is paused for a manual failover.
+  // A master that is paused for a manual failover sets the PAUSED flag.
   if (!isPlain && cluster.manual.replica !== NO_COLUMN) message.messageFlags |= MessageFlag.paused;
 }
 
@@ -165,7 +165,7 @@ export function flushOutbox(world: World, server: ServerState, cluster: ClusterS
     for (let k = 0; k < messages.length; k++) bytes += (messages[k] as BusMessage).bytes;
     send(world, socket, bytes, messages, serverNowUs(server));
   }
-  // Popping keeps the array's capacity for the next messages.
+  // Unlike setting the length, popping keeps the array's capacity for the next messages.
   while (outbox.length > 0) outbox.pop();
   return true;
 }
@@ -187,7 +187,7 @@ export function sendHeartbeat(
   queueWrite(world, server, socket, write[0], write);
 }
 
-/** Builds a heartbeat as a separate write, without sending it. */
+/** Builds a heartbeat as the payload of its own socket write, without sending it. */
 export function buildHeartbeat(
   world: World,
   server: ServerState,
@@ -278,8 +278,8 @@ export function sendFail(world: World, server: ServerState, subject: number): vo
 }
 
 /**
- * Sends `to` a configuration that is newer than the one it claims. Source: cluster.c,
- * clusterSendUpdate.
+ * Sends an UPDATE to node `to`, whose slot claim is outdated by the configuration of `subject`.
+ * Source: cluster.c, clusterSendUpdate.
  */
 export function sendUpdate(world: World, server: ServerState, to: number, subject: number): void {
   const { bus } = world;

@@ -21,8 +21,8 @@ interface AnnouncedHeader extends Header {
   readonly place: number;
   readonly process: number;
   /**
-   * The member's address with its hostname, or `NO_COLUMN` if it announces a different one than the
-   * others have in their files.
+   * The member's address with its hostname, or `NO_COLUMN` if the member announces an address that
+   * differs from the one in the other nodes' files.
    */
   readonly address: number;
 }

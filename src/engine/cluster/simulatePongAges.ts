@@ -1,10 +1,10 @@
 /**
- * Estimates the age of every node's last pong from every other node in a long-running cluster.
+ * Estimates, for each pair of nodes in a long-running cluster, the age of the last pong.
  *
  * Pong times spread through gossip in waves, and a node that gets no update for half a node timeout
- * sends a PING. Initial ages that are merely plausible would synchronize these waves for minutes.
- * So gossip about a few nodes (the subjects) is simulated, with the heartbeat rate of the whole
- * cluster, and snapshots from different seconds supply the ages for the other nodes.
+ * sends a PING. Random initial ages would synchronize these waves for minutes. This module
+ * therefore simulates the gossip about a few nodes (the subjects), at the heartbeat rate of the
+ * whole cluster. Snapshots from different seconds supply the ages for the other nodes.
  */
 import { nextBelow, nextUint32 } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -14,17 +14,20 @@ import { gossipEntriesWanted } from './gossip.ts';
 const SUBJECTS_MAX = 32;
 const TICKS = 1_000 / PERIOD_MS;
 /**
- * Seconds of warm-up, and seconds during which ages are sampled. The latter exceeds the number of
- * nodes for each subject.
+ * Length of the warm-up and of the sampling period, in seconds. The sampling period has more
+ * seconds than the number of nodes that each subject represents.
  */
 const WARM_SECONDS = 40;
 const TAKEN_SECONDS = 40;
 /**
- * A tick's heartbeat rate is the mean of the PINGs of this many earlier seconds, because a few
- * subjects produce much larger waves than all nodes would.
+ * The heartbeat rate is averaged over this many seconds, because a few subjects produce much larger
+ * waves of PINGs than all nodes would.
  */
 const MEAN_OF = 8;
-/** Maximum PINGs from one node in a tick. More would spread no new information. */
+/**
+ * Maximum number of PINGs that one node sends in a tick. Further PINGs would spread no new
+ * information.
+ */
 const PINGS_MAX = 30;
 
 export interface PongAgeOptions {
@@ -67,8 +70,8 @@ export function simulatePongAges({ random }: World, rehearsal: PongAgeOptions): 
 }
 
 /**
- * @param pings the number that each node sends in this tick
- * @returns the number of pings that the pong times made necessary
+ * @param pings the number of PINGs that each node sends in this tick
+ * @returns the number of PINGs that were triggered by old pong times
  */
 function playTick(tables: Tables, fromMs: number, pings: number): number {
   const { nodes, subjects, pongMs, patienceMs, random, stream } = tables;
@@ -91,7 +94,10 @@ function playTick(tables: Tables, fromMs: number, pings: number): number {
   return asked / subjects + 1 / TICKS;
 }
 
-/** Sends a node's random PING of this second to one of the subjects. */
+/**
+ * Simulates the random PING that a node sends once a second, with one of the subjects as its
+ * target.
+ */
 function pingOldest({ subjects, pongMs, random, stream }: Tables, node: number, ms: number): void {
   const draw = (): number => node * subjects + nextBelow(random, stream, subjects);
   let oldest = draw();
@@ -120,7 +126,7 @@ function simulateHeartbeat(
   }
 }
 
-/** Samples the subjects' ages for the part of the nodes that belongs to this second. */
+/** Copies the subjects' current pong ages to the group of nodes that is sampled in this second. */
 function takeAges(tables: Tables, nowMs: number, ages: Int32Array, second: number): void {
   const { nodes, subjects, pongMs } = tables;
   const firstOf = (part: number): number => Math.floor((part * nodes) / TAKEN_SECONDS);

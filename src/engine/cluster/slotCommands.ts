@@ -28,7 +28,7 @@ import type { World } from '../kernel/World.ts';
 const readSlot = (word: string | undefined): number | ErrorReply =>
   readInteger(word ?? '', 0, SLOT_COUNT - 1, 'ERR Invalid or out of range slot');
 
-/** Parses a list of slots. All are parsed before any is checked. */
+/** Parses a list of slots. All slots are parsed before any of them is checked for its owner. */
 function listedSlots(call: Call, isAdding: boolean): Set<number> | ErrorReply {
   const slots: number[] = [];
   for (const word of call.argv.slice(2)) {
@@ -205,7 +205,10 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
   return null;
 }
 
-/** A migration is ended by its source or its target, whichever receives SETSLOT NODE first. */
+/**
+ * Traces the end of a slot's migration. It ends on the source or the target, whichever receives
+ * SETSLOT NODE first.
+ */
 function reportRelease(world: World, server: ServerState, slot: number, former: number): void {
   const { myself, importingFrom } = clusterOf(server);
   if (former === NO_COLUMN || (former !== myself && !importingFrom.has(slot))) return;

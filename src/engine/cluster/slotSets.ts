@@ -9,15 +9,15 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 const BYTES = SLOT_COUNT / 8;
 
 export interface SlotSets {
-  /** Bitmaps by number: slot s is byte s>>3, bit s&7. Immutable. */
+  /** The immutable bitmap of each set. Slot s is bit s&7 of byte s>>3. */
   bitmaps: Uint8Array[];
   counts: number[];
-  /** Two numbers for each set; see `spanOf`. */
+  /** The first and the end byte index of each set; see `spanOf`. */
   spans: number[];
   byHash: Map<number, number[]>;
 }
 
-/** Number of the empty set. */
+/** The interned number of the empty slot set. */
 export const EMPTY_SET = 0;
 
 export function createSlotSets(): SlotSets {
@@ -44,8 +44,8 @@ export function internSet(sets: SlotSets, bitmap: Uint8Array): number {
 }
 
 /**
- * The byte range of a set's bitmap that contains all its slots. With 500 masters, that is five of
- * 2048 bytes.
+ * The byte range of a set's bitmap that contains all its slots. With 500 masters, a range covers
+ * about five of the 2048 bytes.
  */
 export function spanOf({ spans }: SlotSets, set: number): readonly [first: number, end: number] {
   return [spans[2 * set] as number, spans[2 * set + 1] as number];

@@ -14,7 +14,7 @@ import { clusterOf } from './ClusterState.ts';
 import { preferredEndpoint } from './describe.ts';
 import { replicasOf } from './roles.ts';
 
-/** CLUSTER SLOTS: contiguous ranges of one owner, ascending. */
+/** CLUSTER SLOTS: the contiguous slot ranges with their owners, in ascending order. */
 export function clusterSlotsReply(world: World, server: ServerState): Reply {
   const { owner } = clusterOf(server);
   const ranges: Reply[] = [];

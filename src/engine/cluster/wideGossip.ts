@@ -1,11 +1,11 @@
 /**
- * Gossip in a large cluster: one node from each part of the dictionary, and only the entries that
- * would update the receiver.
+ * Gossip in a large cluster. A heartbeat samples one node from each part of the dictionary, and
+ * stores only the entries that would update the receiver.
  *
- * Sampling a hundred nodes with replacement requires tracking which were already chosen. Here one
- * random number selects them all, one from each part of the dictionary, from a precomputed sample
- * (`gossipSample.ts`). Every node keeps the probability given by its bucket and chain (rule GO8),
- * within a heartbeat and from one heartbeat to the next.
+ * Sampling a hundred nodes with replacement requires tracking which were already chosen. Instead,
+ * one random number selects them all from a precomputed sample (`gossipSample.ts`). Every node
+ * keeps the probability given by its bucket and chain (rule GO8), within a heartbeat and from one
+ * heartbeat to the next.
  *
  * Most entries are no newer than the receiver's own pong time. They are counted but not stored,
  * because a recorded pong time never gets older and the receiver would ignore them.
@@ -58,7 +58,8 @@ export function writeSampledGossip(
   // meanwhile, so that an old healthy entry withdraws a newer report.
   const { faults, stalls, options } = world.net;
   const mayBeLate = faults.length > 0 || stalls.size > 0 || options.sites !== undefined;
-  // After a settled start most heartbeats are rows (`resting/writeHeartbeatRow.ts`), which omit no entries.
+  // In a cluster that starts converged, most heartbeats are stored as rows
+  // (`resting/writeHeartbeatRow.ts`), which omit no entries.
   const isSettled = world.shared.setup.settled === true;
   const tellsAll = cluster.elsewhere > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
   const theirs = Math.imul(rowOf(world, tellsAll ? NO_COLUMN : to), stride);
@@ -100,8 +101,8 @@ export function writeSampledGossip(
 const kept = new Int32Array(0x1_0000 / 10);
 
 /**
- * Keeps those of `count` sampled nodes for which the sender has a newer pong time than the
- * receiver, and returns how many.
+ * Filters `count` sampled nodes down to those for which the sender has a newer pong time than the
+ * receiver. Returns the number of nodes kept.
  */
 function keepNewerEntries(
   gossipSec: Int32Array,
@@ -116,16 +117,17 @@ function keepNewerEntries(
     const column = sample[(at + k) | 0] as number;
     const known = gossipSec[(mine + column) | 0] as number;
     kept[news] = column;
-    // A failed node has a pending ping, which compares as newest. The result is added instead of
-    // tested, because a branch would be mispredicted half of the time.
+    // A failed node has a pending ping, so its time compares as newest. The comparison's result is
+    // added to the count, because a branch would be mispredicted half of the time.
     news = (news + +(known > (gossipSec[(theirs + column) | 0] as number))) | 0;
   }
   return news;
 }
 
 /**
- * The row to compare entries with. It is the receiver's, unless the receiver has failure reports or
- * moved nodes; then it is the empty extra row, for which every entry is newer.
+ * The `BusTable` row against which gossip entries are compared. Normally this is the receiver's
+ * row. If the receiver has failure reports or moved nodes, it is the empty extra row, so that every
+ * entry counts as newer.
  */
 function rowOf(world: World, to: number): number {
   const stranger = world.bus.rows;

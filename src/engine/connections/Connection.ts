@@ -1,4 +1,4 @@
-/** A row of the connection table, and the kinds of connection users. */
+/** An entry of the connection table, and the kinds of client that can own a connection. */
 import type { Command } from '../server/Command.ts';
 
 /** The kind of a connection's owner, which selects the handlers for its replies and its closing. */
@@ -24,10 +24,10 @@ export const ConnUse = {
   mixed: 14,
 } as const;
 
-/** One TCP connection to one endpoint. Rows are reused. */
+/** One TCP connection to one endpoint. The table entry is reused after the connection closes. */
 export interface Connection {
   readonly index: number;
-  /** Process that opened it. */
+  /** The process that opened the connection. */
   readonly process: number;
   use: number;
   /** The owner's index within its kind, such as a client or console number. */

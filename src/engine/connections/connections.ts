@@ -1,9 +1,11 @@
 /**
  * Outgoing RESP connections of a process. Commands are written once per wake-up, and replies are
- * read in order. The simulated clients' connections have timeouts; a server handles its own.
+ * read in order. This module handles timeouts for the simulated clients; a server handles its own
+ * timeouts.
  *
- * Each user registers its handlers for a `ConnUse`. A command is queued with a tag that is returned
- * with its reply. All commands queued while one event is handled are sent as one segment.
+ * Each kind of client registers its handlers under a `ConnUse`. A command is queued with a tag that
+ * is returned with its reply. All commands queued while one event is handled are sent as one
+ * segment.
  */
 import { must } from '../../base/assert.ts';
 import { withCopyLayout } from '../../base/stateCopy.ts';
@@ -27,7 +29,10 @@ import { timerSlot, TimerKind } from './timers.ts';
 /** Why a connection ended. With `refused`, none of its queued commands were sent. */
 export type DownReason = 'refused' | 'connectTimeout' | 'closed' | 'timeout';
 
-/** The reason to report if the connection was still holding back its commands. */
+/**
+ * Maps each close reason to the reason that is reported if the connection's commands had not been
+ * sent yet.
+ */
 const UNSENT: Readonly<Record<DownReason, DownReason>> = {
   refused: 'refused',
   closed: 'refused',
@@ -56,11 +61,11 @@ export interface ConnectionUser {
 /** The tag for commands whose reply is ignored (ASKING, READONLY). */
 export const NO_TAG = -1;
 
-/** Interval between timeout checks. A user that needs more precision sets its own timer. */
+/** Interval between timeout checks. A client that needs more precision sets its own timer. */
 const TICK_US = 100_000;
 /** A pipeline longer than this is written as several segments. */
 const SEGMENT_BYTES = 8_192;
-/** More than any socket buffer holds. */
+/** A read size that exceeds any socket buffer, so that one read takes all data. */
 const READ_ALL = 1_000_000_000;
 
 const users: (ConnectionUser | undefined)[] = [];
@@ -157,8 +162,8 @@ export function queueOn(conn: Connection, command: Command, tag: number): void {
 }
 
 /**
- * Queues AUTH on a new connection. The user does not get the reply; if the login fails, the next
- * commands fail.
+ * Queues AUTH on a new connection. The connection's owner does not get the reply; if the login
+ * fails, the next commands fail.
  */
 export function queueLogin(conn: Connection, auth: Command): void {
   queueOn(conn, auth, NO_TAG);
@@ -255,14 +260,14 @@ function readReplies(world: World, conn: Connection): void {
   );
 }
 
-/** Passes each reply to the connection's user. */
+/** Passes each reply to the connection's owner. */
 export function takeReplies(world: World, conn: Connection, { replies }: ReplyPayload): void {
   const { socket } = conn;
   const user = must(users[conn.use], 'every connection has a user');
   for (let i = 0; i < replies.length; i++) {
     if (conn.socket !== socket) return;
     if (conn.setupReplies > 0) {
-      // The reply to AUTH comes before the one to a check.
+      // The reply to AUTH comes first, so the last setup reply belongs to the ready check.
       if (--conn.setupReplies === 0 && conn.isHeld)
         user.onCheckReply?.(world, conn, replies[i] as Reply);
       continue;
@@ -296,7 +301,7 @@ function takeTag(world: World, conn: Connection): number | undefined {
   return tag;
 }
 
-/** Closes a connection and reports the tags that will get no reply to its user. */
+/** Closes a connection, and gives its owner the tags of the commands that will get no reply. */
 export function endConnection(
   world: World,
   from: ConnectionTable,
@@ -311,13 +316,13 @@ export function endConnection(
   user?.onDown(world, conn, told, tags);
 }
 
-/** Closes all open connections and notifies their users. */
+/** Closes all open connections and notifies their owners. */
 export function closeConnections(world: World, from: ConnectionTable): void {
   for (const conn of from.conns.filter(({ isTaken }) => isTaken))
     endConnection(world, from, conn, 'closed');
 }
 
-/** Closes a connection at its user's request, without a callback. */
+/** Closes a connection at its owner's request, without a callback. */
 export function releaseConnection(
   world: World,
   from: ConnectionTable,

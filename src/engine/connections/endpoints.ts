@@ -14,9 +14,7 @@ export function endpointAt(from: ConnectionTable, ip: string, port: number): num
   return from.endpoints.length - 1;
 }
 
-/**
- * The endpoint in a redirection that was received from `askedAt`, or -1 if the address is invalid.
- */
+/** The endpoint named in a redirection from endpoint `askedAt`, or -1 if the address is invalid. */
 export function redirectedTo(from: ConnectionTable, address: string, askedAt: number): number {
   const colon = address.lastIndexOf(':');
   const port = Number(address.slice(colon + 1));

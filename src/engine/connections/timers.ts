@@ -22,12 +22,13 @@ export const TimerKind = {
   /** Repeats the cluster ready check. The stamp is the replay's generation. */
   readyCheck: 8,
   /**
-   * Resumes the master search: with the same Sentinel (index 0) or from the start (1). The stamp is
-   * its step.
+   * Resumes the master search, either with the same Sentinel (index 0) or from the first Sentinel
+   * (index 1). The stamp is the search's step.
    */
   search: 9,
   /**
-   * Wakes a sleeping operator program. The index is its console, and the stamp is its reply count.
+   * Wakes a sleeping `redis-cli --cluster` job. The index is its console, and the stamp is its
+   * reply count.
    */
   operator: 10,
   /** A mixed client's next operation or retry. The index is the client. */

@@ -85,11 +85,14 @@ export function readTimeout(call: Call, word: string): number | ErrorReply {
 export function deadlineAfter({ world, server }: Call, ms: number): number {
   if (ms === 0) return Infinity;
   const { host } = world.processes[server.process] as Process;
-  // The clock must have passed the deadline, not only reached it.
+  // Redis times out only after the clock has passed the deadline, so add 1 ms.
   return whenWallShows(world, host, serverMs(world, server) + ms + 1);
 }
 
-/** Whether a command may block its client. In a transaction it replies as if it had timed out. */
+/**
+ * Whether a command may block its client. Inside a transaction, a blocking command replies as if it
+ * had timed out.
+ */
 export function mayBlock({ client }: Call): boolean {
   return client.multi === null;
 }

@@ -36,11 +36,11 @@ export interface EvictionSlice {
   /** True if the time limit expired, so eviction continues in the next iteration. */
   isUnderWay: boolean;
   /**
-   * Whether eviction failed before the latest command. A script's commands are checked against
-   * this.
+   * Whether eviction failed to free enough memory before the latest command. The commands of a
+   * script are checked against this flag.
    */
   wasShort: boolean;
-  /** Since when memory has been over the limit, in virtual µs; -1 if it is not. */
+  /** When memory usage exceeded the limit, in virtual µs; -1 if it is within the limit. */
   exceededSinceUs: number;
   /** Total time over the limit before the current period, in µs. */
   exceededUs: number;

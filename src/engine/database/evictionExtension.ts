@@ -31,8 +31,8 @@ import {
 export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 
 /**
- * Commands that are not queued in a transaction and may run when memory is short. All others are
- * rejected there.
+ * Commands that are still allowed inside a transaction when the server is out of memory, because
+ * they are not queued. All other commands are rejected.
  */
 const NOT_QUEUED: ReadonlySet<string> = new Set(['exec', 'discard', 'quit', 'reset']);
 

@@ -1,9 +1,9 @@
 /**
  * The eviction pool: the sixteen best candidates so far, with the best last.
  *
- * Each round samples a few keys from every database and keeps the good ones here, so that the
- * chosen key approximates the oldest. Source: redis 7.0.15, evict.c, evictionPoolPopulate; dict.c,
- * dictGetSomeKeys.
+ * Each round samples a few keys from every database and keeps the best of them in the pool, so that
+ * the evicted key is close to the ideal choice, such as the oldest key. Source: redis 7.0.15,
+ * evict.c, evictionPoolPopulate; dict.c, dictGetSomeKeys.
  */
 import type { ChunkedMap } from '../../base/ChunkedMap.ts';
 import type { Below } from '../keyspace/randomKey.ts';
@@ -15,7 +15,7 @@ export interface Candidate {
   readonly worth: number;
 }
 
-/** EVPOOL_SIZE. */
+/** The size of the eviction pool (EVPOOL_SIZE in Redis). */
 const POOL_SIZE = 16;
 
 /**

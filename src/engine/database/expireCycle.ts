@@ -18,19 +18,25 @@ import { propagateNow } from '../server/propagation.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { deleteExpired, expiryCommand } from './lookup.ts';
 
-/** ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP, and a quarter more for each step of effort. */
+/**
+ * Keys sampled in each round (ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP). Each step of active-expire-effort
+ * adds a quarter.
+ */
 const KEYS_PER_LOOP = 20;
-/** ACTIVE_EXPIRE_CYCLE_FAST_DURATION, µs. */
+/** Time limit of the fast cycle, in µs (ACTIVE_EXPIRE_CYCLE_FAST_DURATION). */
 const FAST_US = 1000;
-/** ACTIVE_EXPIRE_CYCLE_SLOW_TIME_PERC: percent of a cron period. */
+/**
+ * Time limit of the slow cycle, as a percentage of the cron period
+ * (ACTIVE_EXPIRE_CYCLE_SLOW_TIME_PERC).
+ */
 const SLOW_PERCENT = 25;
-/** ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE: percent. */
+/** The acceptable percentage of expired keys in a sample (ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE). */
 const ACCEPTABLE_STALE = 10;
 /**
  * A stale fraction below this counts as 0, because INFO prints the percentage with two decimals.
  */
 const NEGLIGIBLE_STALE_FRACTION = 0.000_01;
-/** CRON_DBS_PER_CALL. */
+/** Number of databases that one cycle visits (CRON_DBS_PER_CALL). */
 const DATABASES_PER_CYCLE = 16;
 /** Maximum number of buckets to visit for each key to be sampled. */
 const BUCKETS_PER_KEY = 20;
@@ -38,9 +44,10 @@ const BUCKETS_PER_KEY = 20;
 const ROUNDS_PER_CHECK = 16;
 
 /**
- * Costs relative to a command: 1.3 for an expired key with its DEL, and 0.05 for a visited bucket.
- * The reference machine deleted 100,000 simultaneously expired keys in 597 ms. 18 cycles hit their
- * time limit (five slow ones of 25 ms and thirteen fast ones of 1 ms), which gives 138 ms of work.
+ * CPU costs relative to a command: 1.3 for an expired key with its DEL, and 0.05 for a visited
+ * bucket. They are calibrated on a real server that deleted 100,000 simultaneously expired keys in
+ * 597 ms. In that time, 18 cycles hit their time limit (five slow cycles of 25 ms and thirteen fast
+ * cycles of 1 ms), which amounts to 138 ms of work.
  */
 const EXPIRED_KEY_COST = 1.3;
 const BUCKET_COST = 0.05;
@@ -121,7 +128,10 @@ function runCycle(world: World, server: ServerState, limitUs: number, effort: nu
   latencyAddSampleIfNeeded(world, server, 'expire-cycle', tookUs);
 }
 
-/** Samples in rounds until few enough keys are expired or the time limit is reached. */
+/**
+ * Samples keys in rounds, until the percentage of expired keys is acceptable or the time limit is
+ * reached.
+ */
 function expireDatabase(world: World, server: ServerState, db: Database, cycle: Cycle): void {
   for (;;) {
     cycle.rounds++;
@@ -177,7 +187,10 @@ function sampleOnce(
   return { sampled, expired: dead.length };
 }
 
-/** A running average: each new sample counts for 2 percent. */
+/**
+ * Updates the database's average TTL, a moving average in which each new sample has a weight of 2
+ * percent.
+ */
 function noteTtl(db: Database, ttlSum: number, samples: number): void {
   if (samples === 0) return;
   const average = Math.floor(ttlSum / samples);

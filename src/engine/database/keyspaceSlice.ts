@@ -1,5 +1,5 @@
 /**
- * A server's databases and what belongs to them: the slice `server.keyspace`.
+ * The state slice `server.keyspace`: a server's databases and their expiry and notification state.
  *
  * Source: redis 7.0.15, server.h, redisDb and the stat_* fields about expiry.
  */
@@ -28,7 +28,7 @@ export interface KeyspaceSlice {
   databases: Database[];
   /** Whether the eviction policy counts accesses (LFU) instead of using the last access time. */
   isLfu: boolean;
-  /** Bits of `NotifyClass`; 0 = no notifications. */
+  /** The enabled `NotifyClass` bits, or 0 if notifications are off. */
   notifyFlags: number;
   expiry: ExpiryState;
   /**

@@ -1,7 +1,7 @@
 /**
  * Expires keys whose TTL was set by clients of a writable replica. The master does not know about
- * them, so the replica's own cron does it. Keys whose TTL came from the master are left to the
- * master.
+ * these TTLs, so the replica's own cron expires the keys. Keys whose TTL came from the master are
+ * left to the master.
  *
  * Differs from Redis: the keys are checked in turn, not at random. Source: redis 7.0.15, expire.c,
  * rememberSlaveKeyWithExpire, expireSlaveKeys.

@@ -88,8 +88,8 @@ export function lookupKeyWrite(call: Call, key: string, db = selected(call)): En
 }
 
 /**
- * Looks up a key that the command will probably overwrite, which records the access anyway. A
- * command that leaves it unchanged must call `noteAccess`.
+ * Looks up a key that the command will probably overwrite. The write itself records the access, so
+ * a command that leaves the key unchanged must call `noteAccess`.
  */
 export function lookupToOverwrite(call: Call, key: string): Entry | undefined {
   const { isLfu } = call.server.keyspace;
@@ -127,7 +127,7 @@ export function expiryCommand(server: ServerState): 'DEL' | 'UNLINK' {
   return configBool(server, 'lazyfree-lazy-expire') ? 'UNLINK' : 'DEL';
 }
 
-/** Deletes an expired key; the caller propagates it. */
+/** Deletes an expired key. The caller must propagate the deletion. */
 export function deleteExpired(world: World, server: ServerState, db: Database, key: string): void {
   const entry = db.get(key);
   if (entry !== undefined && configBool(server, 'lazyfree-lazy-expire'))
@@ -176,7 +176,10 @@ export function setKey(
   signalModifiedKey(server, db, key);
 }
 
-/** Called after a new key was added, which clients may be blocked on. */
+/**
+ * Called after a new key was added. Sends the keyspace notification and wakes any clients that are
+ * blocked on the key.
+ */
 export function keyAdded(call: Call, db: Database, key: string, value: Value): void {
   const { server } = call;
   if (server.keyspace.notifyFlags !== 0)

@@ -40,7 +40,7 @@ const LETTERS: Readonly<Record<string, number>> = {
   d: NotifyClass.module,
 };
 
-/** `A`: every class but key misses and new keys. */
+/** The classes that the letter `A` enables: all except key misses and new keys. */
 const ALL = Object.values(LETTERS).reduce((all, bit) => all | bit, 0);
 
 const MORE_LETTERS: Readonly<Record<string, number>> = {

@@ -1,4 +1,4 @@
-/** Compacts stored checkpoints of a world. */
+/** Compacts stored checkpoints of a simulation. */
 import type { World } from '../kernel/World.ts';
 
 /**
@@ -9,8 +9,8 @@ import type { World } from '../kernel/World.ts';
  */
 export function packPast(past: Iterable<World>, present: World): void {
   const twins = new Map<object, object>();
-  // Stop at the first world with nothing to pack. Earlier worlds share the same data with `present`
-  // or have already packed it.
+  // Stop at the first checkpoint with nothing to pack. Earlier checkpoints either share the same
+  // data with `present` or have already packed it.
   for (const world of past) if (!packOne(world, present, twins)) return;
 }
 

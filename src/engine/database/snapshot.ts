@@ -51,7 +51,9 @@ export function snapshotOf(databases: readonly Database[], server: ServerState):
   return { databases, keys, bytes, options };
 }
 
-/** Replaces the whole keyspace with a snapshot. Databases that it lacks become empty. */
+/**
+ * Replaces the whole keyspace with a snapshot. Databases that are not in the snapshot become empty.
+ */
 export function loadSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): void {
   const { databases } = server.keyspace;
   const limits = rdbLimits(server);
@@ -71,7 +73,10 @@ export function loadSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): v
   }
 }
 
-/** Adds a snapshot's keys to the keyspace. The snapshot wins for keys that are in both. */
+/**
+ * Adds a snapshot's keys to the keyspace. If a key is in both, the snapshot's value replaces the
+ * existing one.
+ */
 export function mergeSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): void {
   const limits = rdbLimits(server);
   for (const [i, loaded] of snapshot.databases.entries()) {

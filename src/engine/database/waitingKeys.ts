@@ -1,10 +1,11 @@
 /**
- * Tracks the keys that clients are blocked on, and which of them were added since clients were last
- * served.
+ * Tracks the keys that clients are blocked on, and which of them have become ready since clients
+ * were last served.
  *
- * As in Redis, only a new key counts, so overwriting a key in place unblocks no client. A stream
- * also counts on each new entry, and on deletion, because that removes its consumer groups. Source:
- * redis 7.0.15, blocked.c, signalKeyAsReady; db.c, dbAdd, scanDatabaseForReadyKeys.
+ * As in Redis, a key becomes ready only when it is created, so overwriting a key in place unblocks
+ * no client. A stream also becomes ready on each new entry, and on deletion, because that removes
+ * its consumer groups. Source: redis 7.0.15, blocked.c, signalKeyAsReady; db.c, dbAdd,
+ * scanDatabaseForReadyKeys.
  */
 import type { Database } from '../keyspace/Database.ts';
 import { typeName, type Value } from '../keyspace/Entry.ts';
@@ -35,7 +36,7 @@ function nameOf(db: number, key: string): string {
   return `${db}:${key}`;
 }
 
-/** The key's part of `db:key`. */
+/** Extracts the key from a `db:key` name. */
 export function keyOf(name: string): string {
   return name.slice(name.indexOf(':') + 1);
 }
@@ -85,7 +86,7 @@ export function stopWaiting(
 
 /**
  * Marks an added key as ready, so that its blocked clients are served after the current command.
- * This requires that some client is blocked on the value's type, on any key.
+ * Does nothing unless some client, on any key, is waiting for a value of this type.
  */
 export function signalKeyAsReady(server: ServerState, db: number, key: string, value: Value): void {
   const { clients, types, ready } = server.waitingKeys;
@@ -122,7 +123,9 @@ export function signalStreamsGone(server: ServerState, db: Database): void {
   eachWaitedFor(server, db, signalStreamGone);
 }
 
-/** Rechecks all blocked-on keys after SWAPDB, because any of them may now exist. */
+/**
+ * After SWAPDB, rechecks every key that a client is blocked on, because any of them may now exist.
+ */
 export function signalDatabaseAsReady(server: ServerState, db: Database): void {
   eachWaitedFor(server, db, signalKeyAsReady);
 }

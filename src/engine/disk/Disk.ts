@@ -1,19 +1,19 @@
 /**
- * The files of each host: the kernel's view (page cache) and the state that would survive a power
- * failure.
+ * The files of each host, both as the kernel sees them (page cache) and as they would survive a
+ * power failure.
  *
  * A file is a name for an inode. An inode holds an immutable value and its size in two versions:
  * last written and last made durable. Killing a process changes nothing here. A power failure
  * discards whatever was neither synced nor written back. `syncFile` syncs content, and
  * `syncDirectory` syncs names.
  *
- * Operations take effect immediately, and the caller accounts for their duration. Source: the
- * write, fsync, rename, fsync of the directory that redis 7.0.15 does in rdb.c, rdbSave.
+ * Operations take effect immediately, and the caller accounts for their duration. Source: redis
+ * 7.0.15, rdb.c, rdbSave (write, fsync, rename, then fsync of the directory).
  */
 import type { World } from '../kernel/World.ts';
 import type { Extent, Tail } from './Tail.ts';
 
-/** The content of a file. `shared` is immutable, so copies of the world share it. */
+/** The content of a file. `shared` is immutable, so copies of the simulation share it. */
 export interface FileValue {
   readonly bytes: number;
   readonly shared: unknown;
@@ -31,14 +31,15 @@ export interface Inode {
 }
 
 export interface Disk {
-  /** Names as the running kernel shows them. */
+  /** The directory entries as the running kernel sees them. */
   names: Map<string, Inode>;
-  /** Names as they are stored on the disk. */
+  /** The directory entries as they are stored on the disk. */
   durableNames: Map<string, Inode>;
-  /** When the names last changed, µs. */
+  /** When the directory entries last changed, in µs. */
   renamedUs: number;
   /**
-   * Injected fault: the disk is full. Files can be overwritten in place, but not written afresh.
+   * Injected fault: the disk is full. Files can be overwritten in place, but writes that need new
+   * space fail.
    */
   isFull: boolean;
   /** Injected fault: extra latency of each fsync, in µs. */
@@ -75,7 +76,7 @@ function createDisk(): Disk {
   };
 }
 
-/** A host's disk, which is created on demand if the world was assembled without one. */
+/** A host's disk, which is created on demand if the simulation was assembled without disks. */
 export function diskOf(world: World, host: number): Disk {
   world.disks ??= [];
   return (world.disks[host] ??= createDisk());
@@ -129,7 +130,10 @@ export function renameFile(world: World, host: number, from: string, to: string)
   return true;
 }
 
-/** Fsyncs a file, so that its content survives a power failure. Its name needs `syncDirectory`. */
+/**
+ * Fsyncs a file, so that its content survives a power failure. Its directory entry becomes durable
+ * only with `syncDirectory`.
+ */
 export function syncFile(world: World, host: number, path: string): boolean {
   const disk = diskOf(world, host);
   const inode = disk.names.get(path);
@@ -150,7 +154,7 @@ export function makeDurable(inode: Inode, value: FileValue, extent: Extent | nul
 /** Number of recent fsyncs that are kept for each file, for display. */
 const SYNCS_MAX = 32;
 
-/** The extent of everything appended so far. */
+/** The item count and byte size of everything that has been appended to the file so far. */
 export function extentNow({ nowUs }: World, { tail }: Inode): Extent | null {
   return tail === null ? null : { count: tail.count, bytes: tail.bytes, atUs: nowUs };
 }

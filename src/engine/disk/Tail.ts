@@ -20,8 +20,10 @@ export interface Tail {
   bytes: number;
   items: Items;
   durable: Extent;
-  /** Extents recorded during the last half minute, a few seconds apart. */
+  /** Snapshots of the appended size, taken a few seconds apart during the last half minute. */
   marks: Extent[];
-  /** The `atUs` of the most recently completed fsyncs. */
+  /**
+   * For each of the most recently completed fsyncs, the time up to which it made writes durable.
+   */
   syncs: number[];
 }

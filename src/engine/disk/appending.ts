@@ -66,14 +66,17 @@ function markNow(tail: Tail, writtenUs: number): void {
   tail.marks = [...tail.marks.slice(1 - MARKS_MAX), mark];
 }
 
-/** The extent on disk if everything written until `oldUs` has been written back. */
+/**
+ * How much of the appended data is on disk, if the kernel has written back everything up to
+ * `oldUs`.
+ */
 export function writtenBack(tail: Tail, oldUs: number): Extent {
   if (oldUs === Infinity) return { count: tail.count, bytes: tail.bytes, atUs: oldUs };
   const old = tail.marks.findLast(({ atUs }) => atUs <= oldUs);
   return old !== undefined && old.bytes > tail.durable.bytes ? old : tail.durable;
 }
 
-/** The part of a tail that survives a power failure. */
+/** The part of the appended data that survives a power failure. */
 export function tailLeft(tail: Tail, oldUs: number): Tail {
   const durable = writtenBack(tail, oldUs);
   const { count, bytes } = durable;

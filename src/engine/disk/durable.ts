@@ -26,8 +26,8 @@ interface Syncing {
 }
 
 /**
- * Starts a background fsync of the file's current content. After `durationUs` it is durable, and
- * `EventKind.diskDone` fires with the process, its incarnation and `ticket`.
+ * Starts a background fsync of the file's current content. After `durationUs` the content is
+ * durable, and `EventKind.diskDone` fires with the process, its incarnation and `ticket`.
  */
 export function syncFileLater(
   world: World,

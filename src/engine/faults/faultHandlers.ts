@@ -1,5 +1,5 @@
 /**
- * The handler that applies each fault to a world. A fault's data is its row in
+ * The handlers that apply faults to the simulation. Each fault is defined by a row in
  * `protocol/faults/faults.table.ts`, and the compiler requires a handler for every row.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -147,7 +147,10 @@ function applyToNode(world: World, input: NodeChange): Outcome {
   return ok(null);
 }
 
-/** Checks what the fault's row cannot, such as an unknown directive or a missing file. */
+/**
+ * Checks for errors that the fault table cannot detect, such as an unknown directive or a missing
+ * file.
+ */
 function whyNot(world: World, process: Process, input: NodeChange): string | null {
   if (input.type === 'disk.tear') return lacksFile(world, process, 'aof');
   if (input.type === 'disk.spoil') return lacksFile(world, process, input.file);
@@ -157,7 +160,10 @@ function whyNot(world: World, process: Process, input: NodeChange): string | nul
   return input.address === 'new' ? whyNotMove(world, process, input.port) : null;
 }
 
-/** Updates the list of active machine faults, as the fault's row specifies. */
+/**
+ * Updates the list of active machine faults, according to the fault's definition in the fault
+ * table.
+ */
 function updateActiveFaults(world: World, input: NodeChange): void {
   const { type, node } = input;
   const { lasts } = FAULT_ROWS[type];

@@ -1,8 +1,8 @@
 /**
  * Replaces a node's files with those of a real server. The node exits without saving and restarts
- * with them.
+ * with the new files.
  *
- * The files are fully parsed before anything changes, so corrupt ones have no effect. For a node
+ * The files are fully parsed before anything changes, so corrupt files have no effect. For a node
  * with AOF enabled, an RDB file becomes the AOF's base. An AOF directory enables AOF on the node.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';

@@ -1,7 +1,7 @@
 /**
- * Moves a server to a new address while keeping its files, like a restarted container. It gets
- * another IP, or another port in a live world, where external clients reach all machines at a
- * single IP.
+ * Moves a server to a new address while keeping its files, like a restarted container. Normally it
+ * gets another IP. In a live simulation it gets another port, because external clients reach all
+ * machines at a single IP.
  */
 import { hostIp } from '../../formats/setup/expandSetup.ts';
 import { endpointAt } from '../connections/endpoints.ts';
@@ -9,7 +9,7 @@ import { hostOf, listenerAt } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 
-/** @param port the new port in a live world; see `whyNotMove` */
+/** @param port the new port in a live simulation; see `whyNotMove` */
 export function move(world: World, process: Process, port: number | undefined): void {
   if (port === undefined) return moveHost(world, process);
   process.port = port;
@@ -18,7 +18,8 @@ export function move(world: World, process: Process, port: number | undefined): 
 
 /**
  * Gives the process's machine the first unused IP, which may be one that was released earlier.
- * Clients know their servers by name, so they try the new address like the others.
+ * Clients are assumed to resolve their servers by name, so the new address is added to their
+ * endpoints.
  */
 function moveHost(world: World, { host, port }: Process): void {
   const taken = new Set(world.hosts.map(({ ip }) => ip));

@@ -3,8 +3,8 @@
  * `time`) are stored here as virtual µs, so they are shifted to appear older or in the future.
  * Event loop timers, which use the monotonic clock, are not affected.
  *
- * Differs from Redis: the age of a bus link and of an INFO rate sample is the time that really
- * passed.
+ * Differs from Redis: the ages of bus links and of INFO rate samples ignore the jump and reflect
+ * the actual elapsed time.
  */
 import { touchAllPeers } from '../cluster/cron.ts';
 import type { Host } from '../kernel/Host.ts';

@@ -18,7 +18,7 @@ export function start(
   startServer(world, process, { machine, config: directivesOf(world, process), given });
 }
 
-/** Handler of `processStart`. */
+/** Handles the `processStart` event. */
 export function onProcessStart(world: World, index: number, incarnation: number): void {
   const process = world.processes[index] as Process;
   if (process.incarnation === incarnation && process.state === 'dead') start(world, process);

@@ -1,55 +1,61 @@
-/** Every kind of event in a world. Each comment lists the meaning of the operands a, b and c. */
+/**
+ * Every kind of simulation event. Each comment ends with the meanings of the event's operands a, b
+ * and c.
+ */
 export const EventKind = {
-  /** A process runs its event loop: process, incarnation. */
+  /** A process runs its event loop. Operands: process, incarnation. */
   processWake: 1,
-  /** A server's timer (serverCron) is due: process, incarnation. */
+  /** A server's timer (serverCron) is due. Operands: process, incarnation. */
   serverTimer: 2,
-  /** A segment reaches the other end: direction, generation, segment. */
+  /** A segment reaches the other end of a connection. Operands: direction, generation, segment. */
   netArrive: 3,
-  /** A SYN reaches the listening host: connection, generation, attempt. */
+  /** A SYN reaches the listening host. Operands: connection, generation, attempt. */
   netSyn: 4,
-  /** A SYN was not answered: connection, generation, attempt. */
+  /** A SYN has timed out without a reply. Operands: connection, generation, attempt. */
   netSynRetry: 5,
-  /** The initiator gets the result of its connect: connection, generation, 1 if established. */
+  /**
+   * The initiator gets the result of its connect. Operands: connection, generation, 1 if
+   * established.
+   */
   netConnected: 6,
-  /** The connection is ready to be accepted: connection, generation. */
+  /** A connection is ready to be accepted. Operands: connection, generation. */
   netAccept: 7,
-  /** FIN reaches the other end: direction, generation. */
+  /** A FIN reaches the other end of a connection. Operands: direction, generation. */
   netFin: 8,
-  /** RST reaches the other end: direction, generation. */
+  /** An RST reaches the other end of a connection. Operands: direction, generation. */
   netReset: 9,
-  /** Retransmission timer of a stalled direction: direction, generation. */
+  /** The retransmission timer of a stalled sender expires. Operands: direction, generation. */
   netRetransmit: 10,
-  /** Data held back by Nagle's algorithm may be sent: direction, generation. */
+  /** Data held back by Nagle's algorithm may be sent. Operands: direction, generation. */
   netUnhold: 11,
-  /** The sender may write again: direction, generation. */
+  /** A socket becomes writable again. Operands: direction, generation. */
   netWritable: 12,
-  /** A client or workload timer: process, slot, stamp. */
+  /** A client or workload timer is due. Operands: process, slot, stamp. */
   clientTimer: 13,
-  /** A disk operation completes: process, incarnation, ticket. */
+  /** A disk operation completes. Operands: process, incarnation, ticket. */
   diskDone: 14,
-  /** A forked child exits: process, incarnation, ticket. */
+  /** A forked child exits. Operands: process, incarnation, ticket. */
   childDone: 15,
-  /** An operator's input: payload = WorldInput. */
+  /** A user input is due. The payload is a `WorldInput`. */
   input: 16,
-  /** A supervisor starts a process: process, incarnation. */
+  /** A supervisor starts a process. Operands: process, incarnation. */
   processStart: 17,
-  /** A blocking system call times out: process, incarnation, stamp. */
+  /** A blocking system call times out. Operands: process, incarnation, stamp. */
   callOver: 18,
-  /** A heartbeat on a link without sockets arrives: receiver, sender, heartbeat row. */
+  /** A heartbeat arrives on a link without sockets. Operands: receiver, sender, heartbeat row. */
   beatArrive: 19,
-  /** A lost heartbeat is retransmitted and can now get through: heartbeat row. */
+  /** A lost heartbeat is retransmitted and can now be delivered. Operand: heartbeat row. */
   beatRetry: 20,
   /**
-   * A bus link is checked for being idle enough to release its sockets: socket, generation, µs
+   * A bus link's idle check is due, which may release its sockets. Operands: socket, generation, µs
    * waited.
    */
   linkRest: 21,
-  /** A SYN of a link without sockets can now get through and arrives: process, column. */
+  /** A retransmitted SYN arrives for a link without sockets. Operands: process, column. */
   linkRedial: 22,
-  /** FIN reaches the end of a link without sockets: process, column, side. */
+  /** A FIN arrives on a link without sockets. Operands: process, column, side. */
   linkFin: 23,
-  /** The network has changed, so links that could not get through are rechecked. */
+  /** The network has changed, so the links to unreachable peers are checked again. */
   netChanged: 24,
   count: 25,
 } as const;

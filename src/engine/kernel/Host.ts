@@ -9,7 +9,10 @@ export interface Host {
   readonly index: number;
   readonly ip: string;
   isUp: boolean;
-  /** Offset of the host's wall clock from the start time plus elapsed virtual time, in µs. */
+  /**
+   * Offset of the host's wall clock, in µs, relative to the run's start time plus the elapsed
+   * virtual time.
+   */
   wallOffsetUs: number;
 }
 
@@ -53,7 +56,7 @@ export function wallMs(world: World, host: number, atUs: number): number {
   return Math.floor(wallUs(world, host, atUs) / 1000);
 }
 
-/** How far a host's wall clock is ahead of the true one, µs. */
+/** How far a host's wall clock is ahead of the correct time, in µs. */
 export function clockErrorUs(world: World, host: number): number {
   return (world.hosts[host] as Host).wallOffsetUs - world.wallOffsetUs;
 }

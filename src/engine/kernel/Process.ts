@@ -68,14 +68,14 @@ export function nameOf({ processes }: World, node: number): string {
   return nameAt(processes, node);
 }
 
-/** The process with this index. Index -1 has none. */
+/** The process with this index, or undefined for index -1. */
 export function processAt(world: World, index: number): Process | undefined {
   return index >= 0 ? world.processes[index] : world.clientProcesses[CLIENTS - index];
 }
 
 /**
- * Runs one iteration of the process's event loop. `socket` has just become ready and is not in
- * `ready`; -1 means that `ready` has the work.
+ * Runs one iteration of the process's event loop. `socket` has just become ready and is not listed
+ * in `ready`. If it is -1, all ready sockets are listed in `ready`.
  */
 export type ProcessDriver = (world: World, process: Process, socket: number) => void;
 
@@ -160,7 +160,7 @@ function leaveCall(world: World, process: Process): void {
   running = outer;
 }
 
-/** Handler of `processWake`. */
+/** Handles the `processWake` event. */
 export function onProcessWake(world: World, index: number, incarnation: number): void {
   const process = processAt(world, index) as Process;
   if (process.incarnation !== incarnation || process.state !== 'running') return;

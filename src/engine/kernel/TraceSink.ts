@@ -9,7 +9,7 @@ import type { AckedWrite } from '../../protocol/Writes.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface TraceSink {
-  /** Newest events, oldest first; the owner may drop old ones. */
+  /** The most recent events, in chronological order. The sink's owner may drop old events. */
   events: TraceEvent[];
   /** If false, `emit` only advances the sequence number. */
   isOn: boolean;

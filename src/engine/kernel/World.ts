@@ -1,8 +1,9 @@
 /**
- * The root of a world's state. Each layer adds its own slice by declaration merging
- * (`declare module '../kernel/World.ts' { interface World { … } }`); `createWorld.ts` creates them all.
+ * The root of the simulation state. Each layer adds its own slice by declaration merging (`declare
+ * module '../kernel/World.ts' { interface World { … } }`); `createWorld.ts` creates them all.
  *
- * Everything reachable from here, except `trace`, is plain data: copied by checkpoints and hashed.
+ * Everything reachable from here, except `trace`, is plain data that is copied for checkpoints and
+ * included in the state hash.
  */
 import { EventWheel } from '../../base/EventWheel.ts';
 import { createRandomStreams, type RandomStreams } from '../../base/random.ts';
@@ -18,7 +19,10 @@ export interface World {
   readonly random: RandomStreams;
   /** Wall clock (Unix epoch, µs) of a host without clock faults at virtual time 0. */
   readonly startWallUs: number;
-  /** How far the true wall clock has since shifted relative to virtual time. */
+  /**
+   * How far the correct wall-clock time has shifted relative to virtual time since the run started,
+   * in µs.
+   */
   wallOffsetUs: number;
   /** The trace event that caused the current event, or -1 if there is none. */
   cause: number;
@@ -35,9 +39,12 @@ export interface World {
    * in the trace.
    */
   orderSeq: number[];
-  /** The active machine faults. Only displays and name lookups read this list. */
+  /**
+   * The machine faults that are currently active. The list is used only for display and for
+   * hostname resolution.
+   */
   nodeFaults: NodeFault[];
-  /** Not state: shared by copies, excluded from the hash. */
+  /** The trace sink is not part of the state. Copies share it, and the hash excludes it. */
   trace: TraceSink;
 }
 
@@ -50,7 +57,10 @@ function randomStartTime(random: RandomStreams): number {
   return BASE_WALL_US + seconds * 1_000_000 + nextBelow(random, clock, 1_000_000);
 }
 
-/** Creates the kernel's slice of a world. The caller adds the others before the first event. */
+/**
+ * Creates the kernel's slice of the simulation state. The caller must add the other slices before
+ * the first event.
+ */
 export function createKernel(seed: number, trace: TraceSink, startWallUs?: number): World {
   const random = createRandomStreams(seed);
   const drawnWallUs = randomStartTime(random);

@@ -1,5 +1,5 @@
 /**
- * Runs a world by taking events in order and passing each to the handler for its kind.
+ * Runs a simulation by taking events in order and passing each to the handler for its kind.
  *
  * Handlers are stored in this module's table, never in the state. `assemble.ts` fills the table
  * once.

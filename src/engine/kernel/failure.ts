@@ -1,8 +1,8 @@
 /**
  * Records the context of an exception as it leaves the engine, and resets scratch data afterwards.
  *
- * This is not part of the state, like the lists and flags that are empty between events. An
- * exception can leave data in those, so each module registers a cleanup function here.
+ * Scratch lists and flags are normally empty between events and are not part of the simulation
+ * state. An exception can leave data in them, so each module registers a cleanup function here.
  */
 
 interface FailureContext {

@@ -8,7 +8,10 @@ import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { TraceKind } from '../../protocol/Trace.ts';
 import type { World } from './World.ts';
 
-/** Appends an event, by default caused by the current one, and returns its number. */
+/**
+ * Appends an event to the trace and returns its sequence number. By default, its cause is the
+ * current event.
+ */
 export function emit(
   world: World,
   node: number,

@@ -10,7 +10,7 @@ import { stringBytes } from './memory.ts';
 import { byteStringRdbBytes } from './rdbByteString.ts';
 import { rdbBlobBytes } from './rdbString.ts';
 
-/** Size of a piece. */
+/** Size of a piece, in bytes. */
 export const PIECE_BYTES = 4096;
 
 /** Strings longer than this are stored in pieces when their bits are modified. */
@@ -28,7 +28,9 @@ export class ByteString implements Collection {
   size: number;
   /** A null piece is all zeros. The missing bytes of a short piece are zeros too. */
   private pieces: (Uint8Array | null)[] = [];
-  /** 1 for each piece that only this copy holds and may modify. Not part of the state. */
+  /**
+   * For each piece, 1 if this copy owns it exclusively and may modify it. Not part of the state.
+   */
   #owned: Uint8Array = new Uint8Array(0);
   /** Cached size in an RDB file, or -1 if it must be recomputed. Not part of the state. */
   #savedBytes = -1;
@@ -146,7 +148,7 @@ export class ByteString implements Collection {
     this.#savedBytes = -1;
     const held = this.pieces[index] ?? null;
     if (held !== null && held.length >= length && this.#owned[index] === 1) return held;
-    // The capacity doubles, so that growing byte by byte copies little.
+    // The capacity doubles, so that growing a piece byte by byte needs few copies.
     const grown = Math.min(PIECE_BYTES, 2 ** (32 - Math.clz32(length - 1)));
     const own = new Uint8Array(held !== null && held.length >= length ? held.length : grown);
     if (held !== null) own.set(held);

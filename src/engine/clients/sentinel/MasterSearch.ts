@@ -1,7 +1,7 @@
 /**
  * The clients' discovery state for one Sentinel-monitored master. All clients of that master share
- * it, like the connections of one application. With several masters, each client is configured for
- * one.
+ * it, like the connections of one application. If there are several masters, each client is
+ * configured for one of them.
  *
  * This is plain data. `search.ts` discovers the master, and `slotCache.ts` stores the result.
  */
@@ -12,7 +12,10 @@ export interface MasterSearch {
   readonly place: number;
   /** The master's name in Sentinel, or empty if no master is monitored. */
   name: string;
-  /** The master's initial shard, whose keys its clients use; -1 if no server is at its address. */
+  /**
+   * The master's shard in the initial layout, which determines the keys that its clients use; -1 if
+   * no server has the master's address.
+   */
   shard: number;
   /** The endpoint in the application's configuration; 0 is the first server. */
   written: number;
@@ -35,13 +38,13 @@ export interface MasterSearch {
   cursor: number;
   asked: number;
   /**
-   * Consecutive counts of tries with this Sentinel, rounds that found no master, and masters that
-   * did not reply.
+   * Counters of consecutive failures: attempts on the current Sentinel, rounds that found no
+   * master, and reported masters that did not reply.
    */
   tries: number;
   rounds: number;
   failures: number;
-  /** True if something changed during the search, so it restarts when it finishes. */
+  /** True if a change was reported during the search. The search then restarts when it finishes. */
   isCalled: boolean;
   /** Endpoint of the Sentinel that reported the master, or -1 if there is none yet. */
   toldBy: number;

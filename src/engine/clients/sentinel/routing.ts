@@ -31,8 +31,8 @@ function searchFor(world: World, op: number): MasterSearch {
 }
 
 /**
- * An endpoint that can be used without a query, or -1 if there is none. Known replicas are used
- * directly.
+ * An endpoint that can be used without querying Sentinel, or -1 if there is none. Known replicas
+ * are used directly.
  */
 function connectedTo(world: World, op: number): number {
   const replica = replicaFor(world, op);
@@ -71,8 +71,8 @@ function resume(world: World, op: number, master: number): void {
 }
 
 /**
- * Handles a failed search. With a single round it counts as a failed connection attempt; clients
- * that retry for several rounds give up their commands.
+ * Handles a failed search. For clients that make only one round of queries, this counts as a failed
+ * connection attempt. Clients that make several rounds fail their waiting commands.
  */
 function onFailed(world: World, search: MasterSearch): void {
   const { lose, giveUp } = parkedOperations.current;

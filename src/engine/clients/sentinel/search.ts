@@ -3,8 +3,9 @@
  * reported master before they use it.
  *
  * All clients of a master share one search at a time, which follows their library's policy
- * (`Asking`). Operations without a connection wait for it (`parked`). Differs from Redis: each
- * query opens its own connection, whereas go-redis and redis-py reuse theirs.
+ * (`DiscoveryPolicy`). Operations without a connection wait for the search to finish (`parked`).
+ * Differs from Redis: each query opens its own connection, whereas go-redis and redis-py reuse
+ * theirs.
  */
 import { nextBelow } from '../../../base/random.ts';
 import { ConnUse, type Connection } from '../../connections/Connection.ts';
@@ -51,8 +52,8 @@ export function searchMaster(world: World, search: MasterSearch): void {
 }
 
 /**
- * Restarts the search after a change, which makes the current pause obsolete and may make a pending
- * reply stale.
+ * Restarts the search after a change was reported. The change makes the current back-off
+ * unnecessary and may make a pending reply stale.
  */
 export function searchAgain(world: World, search: MasterSearch): void {
   const isPatient = search.isNameless && discoveryPolicyOf(world).hears === 'changes';
@@ -148,7 +149,7 @@ function pauseSearch(
   world.wheel.push(at, EventKind.clientTimer, process, slot, search.step);
 }
 
-/** Queries the healthy replicas without searching for the master. */
+/** Asks a Sentinel for the healthy replicas, without searching for the master. */
 export function askReplicas(world: World, search: MasterSearch): void {
   if (search.phase !== 'none' || search.toldBy < 0) return;
   const owner = backgroundOwnerOf(search);
@@ -175,7 +176,7 @@ function onAnswer(world: World, conn: Connection, tag: number, reply: Reply): vo
   const master = masterIn(asking, search.name, reply);
   if (master !== null)
     return verifyMaster(world, search, endpoint, endpointAt(clients, master.ip, master.port));
-  // With this order the first reply is final, even if it reports no master.
+  // With the order `first`, the first reply is final, even if it reports no master.
   if (asking.order === 'first') search.cursor = search.sentinels.length;
   continueSearch(world, search);
 }

@@ -44,7 +44,7 @@ export const HeartbeatField = {
   initiator: 2,
   acceptor: 3,
   column: 4,
-  /** The link's idle state once this heartbeat is gone; see `Link`. */
+  /** The state that the link returns to after this heartbeat has been handled; see `Link`. */
   link: 5,
   /** The trace event that caused this heartbeat. */
   cause: 6,
@@ -80,8 +80,8 @@ export const HeartbeatTime = {
 export const HEARTBEAT_TIMES = 4;
 
 /**
- * Maximum gossip entries in a row: a tenth of the largest run's nodes, with a margin for obsolete
- * node IDs.
+ * Maximum number of gossip entries in a row: a tenth of the largest supported cluster, with a
+ * margin for obsolete node IDs.
  */
 export const AGES = 104;
 
@@ -89,7 +89,10 @@ export const AGES = 104;
 export const Age = { most: 127, failed: 254, untold: 255 } as const;
 
 const NONE = -1;
-/** The initial number of rows, which is restored after a burst that needed more than `KEPT_MAX`. */
+/**
+ * The initial number of rows. The table shrinks back to this size after a burst that needed more
+ * than `KEPT_MAX` rows.
+ */
 const FEW = 16;
 const KEPT_MAX = 32_768;
 
@@ -98,7 +101,7 @@ export class HeartbeatRows {
   times = new Float64Array(0);
   ages = new Uint8Array(0);
   voices: (HeartbeatTemplate | null)[] = [];
-  /** Rows in use. */
+  /** Number of rows in use. */
   count = 0;
   /** Head of the free list. A free row stores the next free row in its `cause` field. */
   private free = NONE;

@@ -1,30 +1,37 @@
 /**
  * Links without sockets. A thousand nodes have a million links, and nearly all are idle at any
- * time. In a cluster with a settled start, an idle link is only a number below `NOBODY` in
- * `outLink` and `inLink`, which encodes the state of its sockets. Code that needs more creates the
- * sockets first (`createSockets.ts`), and they are released again after an idle period (`releaseSockets.ts`).
+ * time. In a cluster that starts already converged, an idle link is stored only as a number below
+ * `NO_COLUMN` in `outLink` and `inLink`, which encodes the state of its sockets. Code that needs
+ * real sockets creates them first (`createSockets.ts`), and they are released again after an idle
+ * period (`releaseSockets.ts`).
  */
 import type { World } from '../../kernel/World.ts';
 import { ConnState, SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 
 export const Link = {
   /**
-   * Established and idle, and the acceptor delays its ACKs. In `inLink` this means that the peer's
-   * `outLink` has the state.
+   * The link is established and idle, and the acceptor delays its ACKs. In `inLink`, this value
+   * means that the state is stored in the peer's `outLink`.
    */
   resting: -2,
   /**
-   * Established and idle, but the last message got no reply, so the next one is acknowledged
-   * immediately (rule NT4).
+   * The link is established and idle, but the last message got no reply, so the next message is
+   * acknowledged immediately (rule NT4).
    */
   cool: -3,
-  /** Established and idle at our end; the acceptor's process is gone. */
+  /** The link is established and idle at our end, but the acceptor's process has exited. */
   alone: -4,
-  /** Connecting, but the SYN packets are being dropped. */
+  /** The link is connecting, but the SYN packets are being dropped. */
   dialing: -5,
-  /** Every tick connects and is refused, so the link exists during a tick but not between ticks. */
+  /**
+   * Every cron tick tries to connect and is refused, so the link exists during a tick but not
+   * between ticks.
+   */
   refused: -6,
-  /** In `inLink`: established and idle at our end; the initiator's process is gone. */
+  /**
+   * Used in `inLink`: the link is established and idle at our end, but the initiator's process has
+   * exited.
+   */
   gone: -7,
 } as const;
 
@@ -51,7 +58,7 @@ export function isIdleSocketless(link: number): boolean {
   return link <= Link.resting && link >= Link.alone;
 }
 
-/** Whether a link, established or connecting, exists between two ticks. */
+/** Whether the link, either established or connecting, persists between cron ticks. */
 export function isLink(link: number): boolean {
   return link !== -1 && link !== Link.refused;
 }

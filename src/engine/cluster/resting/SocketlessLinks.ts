@@ -1,12 +1,14 @@
-/** A world's state for links without sockets, in addition to their cells in `BusTable`. */
+/** The simulation state for links without sockets, in addition to their cells in `BusTable`. */
 import type { World } from '../../kernel/World.ts';
 import { HeartbeatRows } from './HeartbeatRows.ts';
 
-/** For display: the segments of one virtual second that no socket has counted. */
+/**
+ * Counts the segments that were sent without sockets in one virtual second. Used only for display.
+ */
 export interface SentSecond {
   second: number;
   count: number;
-  /** The segments' links (see `sentKey`), up to `KEYS_MAX` of them. */
+  /** The links on which the segments were sent (see `sentKey`), up to `KEYS_MAX` of them. */
   keys: Int32Array;
 }
 
@@ -26,7 +28,7 @@ declare module '../../kernel/World.ts' {
   }
 }
 
-/** Maximum number of recorded links. More could not be distinguished on a screen. */
+/** Maximum number of recorded links. The display could not show more links distinctly. */
 const KEYS_MAX = 8_192;
 
 export function createSocketlessLinks(isOn: boolean): SocketlessLinks {

@@ -23,7 +23,7 @@ import {
 } from './HeartbeatRows.ts';
 import { expandGossip } from './expandGossip.ts';
 
-/** A scratch object, not part of the state. */
+/** A reusable scratch object, not part of the simulation state. */
 const section = {
   sender: NO_COLUMN,
   entries: new Int32Array(2 * AGES),
@@ -79,8 +79,8 @@ function applyWithReports(
   const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
   const at = beat * AGES;
   const ofSender = gossipSec[base + sender] as number;
-  // After a partition heals, every other node may have failure reports, so their pong times would
-  // be ignored.
+  // After a partition heals, there may be failure reports about all other nodes. In that case none
+  // of the gossiped pong times would be applied.
   const isAllDoubted = cluster.reportLog?.subjects === cluster.known.length - 1;
   let k = 0;
   if (isAllDoubted) while (k < wanted && sample[(first + k) | 0] !== cluster.myself) k++;

@@ -96,7 +96,9 @@ function sendFin(world: World, server: ServerState, column: number, side: number
   world.wheel.push(atUs, EventKind.linkFin, peer.index, clusterOf(server).myself, side);
 }
 
-/** Handles `linkFin`. The link gets sockets for as long as it takes to close it. */
+/**
+ * Handles the `linkFin` event. The link's sockets are created so that it can be closed normally.
+ */
 export function onLinkFin(world: World, process: number, column: number, side: number): void {
   const { bus, net } = world;
   const server = world.servers[process];

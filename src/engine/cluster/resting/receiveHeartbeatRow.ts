@@ -44,7 +44,7 @@ import { pongSocketless, linkCellOf } from './sendHeartbeatRow.ts';
 import { mayStayUnanswered } from './unanswered.ts';
 import { createSocketsForHeartbeat } from './createSockets.ts';
 
-/** Handler of `beatArrive`. */
+/** Handles the `beatArrive` event: a heartbeat reaches the end of a link without sockets. */
 export function onHeartbeatRowArrive(world: World, to: number, from: number, beat: number): void {
   const { words, times } = world.resting.beats;
   const row = beat * HEARTBEAT_FIELDS;
@@ -74,8 +74,8 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
 }
 
 /**
- * @param delayUs latency of the path on which the heartbeat was lost; `NO_COLUMN` if it arrived but
- *   something else is wrong
+ * @param delayUs latency of the path on which the heartbeat was lost, or `NO_COLUMN` if it arrived
+ *   but cannot be delivered
  */
 function miss(world: World, beat: number, from: number, delayUs: number): void {
   const { words, times } = world.resting.beats;
@@ -98,7 +98,10 @@ function arriveAsSegment(world: World, beat: number): void {
   onHeartbeatArrive(world, socket, generation, segment);
 }
 
-/** Hook that processes the heartbeat in its receiver's loop, in order with the ready sockets. */
+/**
+ * Processes a heartbeat in the receiver's event loop, in arrival order relative to the ready
+ * sockets.
+ */
 export function onHeartbeatRowReady(world: World, server: ServerState, beat: number): void {
   const { beats } = world.resting;
   if (beats.stageOf(beat) === HeartbeatStage.waiting) {

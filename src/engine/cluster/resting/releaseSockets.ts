@@ -25,7 +25,10 @@ export function scheduleIdleCheck(world: World, socket: number, waitUs = FIRST_W
   world.wheel.push(world.nowUs + waitUs, EventKind.linkRest, socket, generation, waitUs);
 }
 
-/** Handler of `linkRest`. */
+/**
+ * Handles the `linkRest` event: releases the link's sockets if it is idle, or schedules another
+ * check.
+ */
 export function onIdleCheck(
   world: World,
   socket: number,

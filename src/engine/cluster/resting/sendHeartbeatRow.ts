@@ -51,7 +51,7 @@ export function pingSocketless(
   return true;
 }
 
-/** Replaces a PING on its link with the row `pong`. */
+/** Replaces the PING that is in flight on a link with its reply, the row `pong`. */
 export function pongSocketless(
   world: World,
   server: ServerState,
@@ -107,7 +107,8 @@ export function transmitHeartbeatRow(world: World, from: number, beat: number, a
   const there = (processes[to] as Process).host;
   const isPong = words[row + HeartbeatField.type] === MessageType.pong;
   if (isPong) {
-    // The PONG carries the PING's ACK. An end that replies promptly is expected to do so again.
+    // The PONG also acknowledges the PING. After a prompt reply, TCP assumes that this end will
+    // reply promptly again, and delays its ACKs.
     const ackUs = atUs + medianDelayUs(world.net, here, there);
     if (ackUs < (times[at + HeartbeatTime.ackUs] as number))
       times[at + HeartbeatTime.ackUs] = ackUs;

@@ -1,6 +1,6 @@
 /**
- * Links that cannot get through, because the peer's process is gone or the network is partitioned.
- * Their retries are not scheduled as events, because the outcome is known until the network
+ * Links whose peer is unreachable, because its process has exited or the network is partitioned.
+ * Their retries are not scheduled as events, because they are certain to fail until the network
  * changes. After a change, each retry that would now succeed is scheduled for its due time.
  *
  * Differs from Redis: skipped retries use the median latency and consume no random numbers.
@@ -32,8 +32,8 @@ import { Link } from './Link.ts';
 import { outSocket, createSocketsForHeartbeat } from './createSockets.ts';
 
 /**
- * Up to this node timeout, the cron drops a link before the kernel gives up on it, which happens
- * after 131 s.
+ * With a node timeout up to this value, the cron drops a link before the kernel's connect timeout
+ * of 131 s expires.
  */
 const TIMEOUT_MS_MAX = 120_000;
 
@@ -57,8 +57,8 @@ export function connectWithoutSocket(world: World, server: ServerState, column: 
 }
 
 /**
- * Charges the CPU time of a tick's connects to refusing nodes. Each refusal that arrives after the
- * tick wakes the server again.
+ * Charges the CPU time for a tick's connection attempts to nodes that refuse connections. Each
+ * refusal that arrives after the tick wakes the server again.
  */
 export function chargeRefusals({ net }: World, server: ServerState): void {
   const { connectUs, wakeUs } = machineProfile(server.machine);
@@ -88,7 +88,7 @@ export function noteNetChange({ resting, wheel, nowUs }: World): void {
   wheel.push(nowUs + 1, EventKind.netChanged);
 }
 
-/** Handler of `netChanged`. */
+/** Handles the `netChanged` event: schedules the retries that would now succeed. */
 export function onNetChanged(world: World): void {
   const { beats } = world.resting;
   world.resting.isChangePending = false;
@@ -118,7 +118,8 @@ function reviewDials(world: World, server: ServerState): void {
 }
 
 /**
- * Arrival time of a connecting link's next SYN, if the current network would let it get a response.
+ * When a connecting link's next SYN will arrive, or Infinity if it would get no response in the
+ * current network.
  */
 function answeredUs(world: World, server: ServerState, column: number): number {
   if (answerOf(world, server, column) === SynResponse.silence) return Infinity;
@@ -129,7 +130,10 @@ function answeredUs(world: World, server: ServerState, column: number): number {
   return nextSyn(world, host, ip, busPort, sinceUs).atUs;
 }
 
-/** Time of a lost PING's next retransmission, if the current network would deliver it. */
+/**
+ * When a lost PING will next be retransmitted, or Infinity if the current network would not deliver
+ * it.
+ */
 function passesUs(world: World, beat: number): number {
   const { beats } = world.resting;
   const stage = beats.stageOf(beat);

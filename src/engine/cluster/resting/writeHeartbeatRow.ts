@@ -132,7 +132,8 @@ function writeAges(
   at: number,
 ): number {
   const base = Math.imul(row, stride);
-  // Readers skip the sender's own byte, but its age must not make the range check fail.
+  // Receivers skip the sender's entry about itself, but that entry must not make the range check
+  // fail.
   const own = gossipSec[base + sender] as number;
   gossipSec[base + sender] = second;
   let bits = 0;

@@ -17,7 +17,7 @@ const BAD_TYPE = error(
 /** The type of a bit field, which determines how its bits are read as a number. */
 export interface FieldType {
   readonly isSigned: boolean;
-  /** 1..64 signed, 1..63 unsigned. */
+  /** Width in bits: 1 to 64 for a signed field, 1 to 63 for an unsigned field. */
   readonly bits: number;
 }
 

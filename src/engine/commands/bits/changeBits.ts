@@ -2,9 +2,9 @@
  * Modifies a string's bits: grows it to the highest bit needed, applies the change, and triggers
  * the side effects.
  *
- * The string is extended and converted to `raw` even if no bit changes, but only a real change is
- * notified and propagated. Source: redis 7.0.15, bitops.c, lookupStringForBitCommand; db.c,
- * dbUnshareStringValue.
+ * The string is extended and converted to `raw` even if no bit changes, but only a real change
+ * triggers notifications and is propagated. Source: redis 7.0.15, bitops.c,
+ * lookupStringForBitCommand; db.c, dbUnshareStringValue.
  */
 import { ByteString, storedBytes } from '../../keyspace/ByteString.ts';
 import {
@@ -26,7 +26,7 @@ export interface Change {
   readonly bytes: ByteString;
   /** Whether the key is new or its string was extended. */
   readonly hasGrown: boolean;
-  /** Number of changes. If it is 0, nothing is notified or propagated. */
+  /** Number of changes. If it is 0, no notification is sent and nothing is propagated. */
   count: number;
 }
 

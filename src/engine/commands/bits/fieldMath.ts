@@ -60,8 +60,9 @@ export function fitField(value: bigint, type: FieldType, overflow: Overflow): bi
 }
 
 /**
- * The value that SET stores. It is like `fitField`, except that a value so far below a signed field
- * that its distance to the maximum exceeds 64 bits is treated as above the maximum.
+ * The value that BITFIELD SET stores. This is like `fitField`, with one exception for signed
+ * fields: if the value is so negative that its distance to the maximum overflows 64 bits, it is
+ * treated as above the maximum.
  */
 export function fitSet(value: bigint, type: FieldType, overflow: Overflow): bigint | null {
   const max = (1n << BigInt(type.bits - 1)) - 1n;

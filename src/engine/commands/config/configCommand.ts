@@ -54,7 +54,7 @@ function shown(call: Call, spec: ConfigSpec): string {
 
 interface Change {
   readonly spec: ConfigSpec;
-  /** The directive's name or alias, as the client sent it. */
+  /** The directive's name or alias, in the spelling that the client used. */
   readonly name: string;
   readonly text: string;
 }

@@ -53,7 +53,10 @@ const VARIABLES: Readonly<Record<string, string>> = {
   unixsocket: '',
 };
 
-/** `{{` is a brace, `{name}` a variable. Source: isValidProcTitleTemplate; sds.c, sdstemplate. */
+/**
+ * Validates the process title template, in which `{{` is a literal brace and `{name}` is a
+ * variable. Source: isValidProcTitleTemplate; sds.c, sdstemplate.
+ */
 function checkTitle(value: string): Result<string> {
   let isRight = true;
   const title = value.replaceAll(/\{\{|\{([^}]*)\}?/g, (whole, name: string | undefined) => {
@@ -67,7 +70,7 @@ function checkTitle(value: string): Result<string> {
     : fail('template format is invalid or contains unknown variables');
 }
 
-/** Only the process's working directory exists. */
+/** The only directory that exists in the simulation is the process's working directory. */
 function checkFolder(value: string, current: string): Result<string> {
   return value === current ? ok(value) : fail('No such file or directory');
 }
@@ -202,5 +205,5 @@ const hidden = remarked(
 
 export const noEffectConfigs: readonly ConfigSpec[] = [...process, ...loop, ...network, ...tls];
 
-/** These directives come last in a full listing. */
+/** These directives come last in the output of `CONFIG GET *`. */
 export const lastNoEffectConfigs: readonly ConfigSpec[] = [...absent, ...hidden];

@@ -70,7 +70,9 @@ function info(call: Call): Reply {
   return { format: 'txt', text: lineOf(call, call.client) };
 }
 
-/** 2^63. A later end time overflows 64 bits, so the pause counts as already over. */
+/**
+ * 2^63. A later end time overflows a signed 64-bit integer in Redis, so the pause ends immediately.
+ */
 const END_MS_MAX = 2 ** 63;
 
 function pause(call: Call): Reply {

@@ -65,7 +65,7 @@ function conflictOf(
 
 /**
  * Finds overlapping prefixes. `isTaken` means that Redis returns the error but still enables
- * tracking, which it does unless the first prefix is at fault.
+ * tracking. That happens if two of the new prefixes overlap and neither is the first.
  */
 function collisionOf(
   prefixes: readonly string[],

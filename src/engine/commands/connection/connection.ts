@@ -1,5 +1,5 @@
 /**
- * Commands about the connection itself.
+ * Connection commands, such as PING, AUTH, HELLO and RESET.
  *
  * Source: redis 7.0.15, server.c, networking.c (helloCommand, resetCommand), acl.c (authCommand).
  */
@@ -40,7 +40,10 @@ function auth(call: Call): Reply {
 
 const BAD_NAME = error('ERR Client names cannot contain spaces, newlines or special characters.');
 
-/** Source: redis 7.0.15, networking.c, clientSetName: printable ASCII without the space. */
+/**
+ * Sets a client's name, which must be printable ASCII without spaces. Source: redis 7.0.15,
+ * networking.c, clientSetName.
+ */
 export function setName(call: Call, name: string): ErrorReply | null {
   for (let i = 0; i < name.length; i++) {
     const code = name.charCodeAt(i);

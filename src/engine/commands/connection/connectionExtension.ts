@@ -1,6 +1,6 @@
 /**
- * The server extension for connections: their commands, the first gates, tracking, and closing idle
- * or slow clients.
+ * The server extension for connections: connection commands, the first pre-execution checks, client
+ * tracking, and closing idle or slow clients.
  */
 import type { World } from '../../kernel/World.ts';
 import { closeClient } from '../../server/clients.ts';

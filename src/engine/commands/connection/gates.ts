@@ -33,7 +33,8 @@ const NO_AUTH = error('NOAUTH Authentication required.');
 
 function authGate(call: Call, spec: CommandSpec): ErrorReply | null {
   if (call.client.authenticated || call.client.kind === 'master') return null;
-  // Once the default user needs no password, no client does, even one that connected earlier.
+  // If the default user needs no password, no client has to authenticate, including clients that
+  // connected earlier.
   if (!call.server.needsLogin || hasFlag(spec, 'no_auth')) return null;
   return NO_AUTH;
 }
@@ -58,7 +59,7 @@ function loadingGate(call: Call, spec: CommandSpec): ErrorReply | null {
   return isRefused ? Errors.loading : null;
 }
 
-/** For gates that never reject simple commands from ordinary clients. */
+/** The `isIdle` function of checks that never reject simple commands from ordinary clients. */
 const always = (): boolean => true;
 
 export const basicGates: readonly OrderedGate[] = [

@@ -28,7 +28,7 @@ function mallctl({ argv }: Call): Reply {
   return wanted === null ? known : error('ERR Operation not permitted');
 }
 
-/** Takes no value to set, because the supported names are read-only. */
+/** DEBUG MALLCTL-STR. It accepts no value to set, because the supported names are read-only. */
 function mallctlText({ argv }: Call): Reply {
   return TEXTS.get(argv[2] as string) ?? NO_SUCH_NAME;
 }

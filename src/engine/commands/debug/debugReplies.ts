@@ -12,7 +12,7 @@ const BIG_NUMBER = '1234567999999999999999999999999999999';
 const AFTER_ATTRIBUTE = 'Some real reply following the attribute';
 const AFTER_PUSH = 'Some real reply following the push reply';
 
-/** Replies by the name of their type. */
+/** The sample reply for each type name that DEBUG PROTOCOL accepts. */
 const REPLIES: Readonly<Record<string, Reply>> = {
   string: 'Hello World',
   integer: 12_345,

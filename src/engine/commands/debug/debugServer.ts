@@ -30,7 +30,7 @@ import { lookupKeyWrite, setKey } from '../../database/lookup.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 import { unknownDebug } from '../../server/unknownDebug.ts';
 
-/** Longer than any run. */
+/** Upper limit for DEBUG SLEEP, in seconds. It is longer than any run. */
 const SLEEP_S_MAX = 1e8;
 
 /** DEBUG SLEEP blocks the whole server. As with strtod, `5s` is parsed as five seconds. */
@@ -62,7 +62,7 @@ function populate(call: Call): Reply {
   const size = argv.length === 5 ? readPositive(argv[4] as string) : 0;
   if (typeof size !== 'number') return size;
   const prefix = argv[3] ?? 'key';
-  // Padding by length, shared by values of the same length.
+  // Padding strings by length, shared by values of the same length.
   const fillings: string[] = [];
   for (let i = 0; i < count; i++) {
     const key = `${prefix}:${i}`;
@@ -83,8 +83,8 @@ function replicate(call: Call): Reply {
 }
 
 /**
- * Sets the size from which a list element gets its own node. Differs from Redis: accepted, without
- * effect.
+ * Sets the size from which a list element gets its own quicklist node. Differs from Redis: the
+ * setting is accepted but has no effect.
  */
 function packedThreshold(call: Call): Reply {
   const bytes = parseMemory(call.argv[2] as string);
@@ -123,7 +123,9 @@ function packetFilter({ argv }: Call): Reply {
   return typeof type === 'number' ? OK : type;
 }
 
-/** A real server compares random strings for a while here. */
+/**
+ * The reply to DEBUG STRINGMATCH-TEST. A real server first runs a fuzz test of its pattern matcher.
+ */
 const MATCHED = { simple: 'Apparently Redis did not crash: test passed' };
 
 const SIZES = 'bits:64 robj:16 dictentry:24 sdshdr5:1 sdshdr8:3 sdshdr16:5 sdshdr32:9 sdshdr64:17 ';

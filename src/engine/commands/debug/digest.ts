@@ -20,7 +20,9 @@ import type { Reply } from '../../server/Reply.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 
-/** OBJ_STRING, OBJ_LIST, OBJ_SET, OBJ_ZSET, OBJ_HASH, OBJ_STREAM. */
+/**
+ * Redis's object type numbers: OBJ_STRING, OBJ_LIST, OBJ_SET, OBJ_ZSET, OBJ_HASH and OBJ_STREAM.
+ */
 const TypeNumber = { string: 0, list: 1, set: 2, zset: 3, hash: 4, stream: 6 } as const;
 
 /** Adds a text to the digest in an order-independent way. */
@@ -83,7 +85,9 @@ function addValue(digest: Digest, entry: Entry): void {
   if (entry.expireMs !== NO_EXPIRE) addUnordered(digest, '!!expire!!');
 }
 
-/** Digest of all databases, each marked by its number; empty ones do not count. */
+/**
+ * The digest of all databases. Each database's number is mixed in, and empty databases are skipped.
+ */
 function datasetDigest(databases: readonly Database[]): Digest {
   const digest = new Int32Array(5);
   for (const db of databases) {

@@ -1,5 +1,5 @@
 /**
- * DEBUG HTSTATS: how elements spread over a hash table's buckets.
+ * DEBUG HTSTATS: the distribution of elements over a hash table's buckets.
  *
  * Source: redis 7.0.15, dict.c, _dictGetStatsHt.
  */
@@ -15,7 +15,7 @@ import { error, type Reply } from '../../server/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 
-/** DICT_STATS_VECTLEN: longer chains are counted together. */
+/** Chains of this length or longer are counted together (DICT_STATS_VECTLEN in Redis). */
 const CHAINS_MAX = 50;
 
 /** The hash table of a collection; null when it has none. */

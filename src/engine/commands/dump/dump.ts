@@ -37,7 +37,7 @@ import { rdbLimits } from '../../database/rdbLimits.ts';
 import { dbDelete } from '../../database/waitingKeys.ts';
 import { storedValue } from '../../keyspace/storedValue.ts';
 
-/** RDB_VERSION. */
+/** The RDB format version (RDB_VERSION in Redis). */
 const VERSION = 10;
 const VERSION_BYTES = 2;
 export const FOOTER_BYTES = 10;
@@ -90,7 +90,7 @@ export function isIntact(server: ServerState, payload: string): boolean {
 }
 
 function decode(server: ServerState, payload: string): Value | null {
-  // As in Redis, parsing a truncated value continues into the version and checksum.
+  // As in Redis, the parser of a truncated value reads on into the version and checksum bytes.
   const reader = new RdbReader(payload);
   const type = reader.byte();
   const value = type === null ? null : decodeRdbValue(type, reader, rdbLimits(server));
@@ -191,7 +191,7 @@ function store(call: Call, value: Value, expireMs: number, options: RestoreOptio
   const key = argv[1] as string;
   const db = selected(call);
   if (typeof value === 'object') db.own(value);
-  // An expired key that REPLACE did not look up may still be in the table.
+  // Without REPLACE, an expired key with this name may still be in the table.
   if (db.get(key) !== undefined) deleteKey(call, key);
   db.put(key, undefined, value, expireMs, accessOf(server, options), false);
   rememberReplicaKeyWithExpire(call, db.index, key, expireMs);

@@ -86,8 +86,8 @@ function stepsFor(radiusM: number, latitude: number): number {
 }
 
 /**
- * The shape's bounding box. Degrees of longitude are shortest on the poleward side, so the shape
- * spans the most there.
+ * The shape's bounding box. Its width is measured on the edge nearer to the pole, where the shape
+ * spans the most degrees of longitude.
  */
 function boundingBox({ centre, box, radiusM }: Shape): Bounds {
   const { longitude, latitude } = centre;
@@ -103,7 +103,7 @@ function boundingBox({ centre, box, radiusM }: Shape): Bounds {
   };
 }
 
-/** Whether a cell's neighbours extend to the bounds. */
+/** Whether a cell and its eight neighbours together cover the bounding box. */
 function coversWithNeighbours(cell: Cell, bounds: Bounds): boolean {
   return !(
     boundsOf(neighbour(cell, 0, 1)).north < bounds.north ||

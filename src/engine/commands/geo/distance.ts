@@ -6,7 +6,7 @@
 import type { Point } from './geohash.ts';
 import { arcSine, cosine, sine } from './trigonometry.ts';
 
-/** Quadratic mean radius of the Earth, metres (WGS-84). */
+/** The quadratic mean radius of the Earth, in metres (WGS-84). */
 export const EARTH_RADIUS_M = 6372797.560856;
 const DEGREE = Math.PI / 180;
 
@@ -18,7 +18,7 @@ export function degreesOf(radians: number): number {
   return radians / DEGREE;
 }
 
-/** Metres between two points, by the haversine formula. */
+/** The distance between two points in metres, using the haversine formula. */
 export function distanceM(a: Point, b: Point): number {
   const latitudeA = radiansOf(a.latitude);
   const latitudeB = radiansOf(b.latitude);

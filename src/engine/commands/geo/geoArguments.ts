@@ -64,7 +64,7 @@ export function readBox(widthWord: string, heightWord: string, unitWord: string)
 /** Number of decimals in the human-readable form of a long double. */
 const DECIMALS = 17;
 
-/** Longitude and latitude with 17 decimals, trailing zeros left out. */
+/** Formats longitude and latitude with up to 17 decimals, without trailing zeros. */
 export function pointReply({ longitude, latitude }: Point): DoubleReply[] {
   return [coordinateReply(longitude), coordinateReply(latitude)];
 }

@@ -13,14 +13,14 @@ export interface Point {
   readonly latitude: number;
 }
 
-/** A cell of the grid of 2^step by 2^step. */
+/** A cell in a grid of 2^step by 2^step cells. */
 export interface Cell {
   readonly column: number;
   readonly row: number;
   readonly step: number;
 }
 
-/** The precision of a point's score, in halvings. */
+/** The precision of a point's score, in bits for each coordinate. */
 export const STEP_MAX = 26;
 
 export const LONGITUDE_MAX = 180;
@@ -29,7 +29,7 @@ export const LATITUDE_MAX = 85.05112878;
 /** The latitude limit of standard geohashes, as used outside Redis. */
 const LATITUDE_POLE = 90;
 
-/** The cell of a point within the map, for a map that ends at `latitudeMax`. */
+/** The cell that contains a point, in a grid whose latitudes end at `latitudeMax`. */
 export function cellOf(
   longitude: number,
   latitude: number,
@@ -52,7 +52,7 @@ export function neighbour({ column, row, step }: Cell, columns: number, rows: nu
   };
 }
 
-/** Bounds of a cell, degrees. */
+/** The bounds of a cell, in degrees. */
 export interface Bounds {
   readonly west: number;
   readonly east: number;
@@ -136,7 +136,7 @@ function wordsOf(score: number): readonly [high: number, low: number] {
   return [Number(bits >> 32n), Number(bits & 0xffff_ffffn)];
 }
 
-/** The value that the CPU produces for numbers out of range. */
+/** The value that x86-64 produces when it converts an out-of-range double to an integer. */
 const INDEFINITE = 2n ** 63n;
 
 function integerOf(score: number): bigint {
@@ -149,8 +149,8 @@ function integerOf(score: number): bigint {
 const ALPHABET = '0123456789bcdefghjkmnpqrstuvwxyz';
 
 /**
- * The standard geohash string, whose latitude range ends at the poles: ten characters plus a `0`,
- * because there are no more bits.
+ * The standard geohash string, whose latitude range ends at the poles. A score has bits for only
+ * ten characters, so the eleventh is always `0`.
  */
 export function geohashText({ longitude, latitude }: Point): string {
   const bits = interleave(cellOf(longitude, latitude, STEP_MAX, LATITUDE_POLE));

@@ -41,8 +41,8 @@ function membersWithin(call: Call, zset: SortedSet, shape: Shape, most: number):
   let before: readonly [number, number] | null = null;
   for (const [at, cell] of cellsFor(shape).entries()) {
     const range = scoreRange(cell);
-    // After wrapping around the globe, neighbours may be the same cell. The first cell is not
-    // compared.
+    // When the grid wraps around the globe, two neighbours may be the same cell, so a repeated cell
+    // is skipped. The first cell is exempt from this check.
     if (before !== null && before[0] === range[0] && before[1] === range[1]) continue;
     const from = zset.countBelow(range[0], false);
     const { members, scores } = zset.stretch(from, zset.countBelow(range[1], false) - from);

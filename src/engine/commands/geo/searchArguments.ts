@@ -13,7 +13,7 @@ import { readBox, readPoint, readRadius, type Box, type Radius } from './geoArgu
 /** Identifies the command variant. */
 export interface SearchForm {
   readonly kind: 'radius' | 'radiusByMember' | 'search' | 'searchStore';
-  /** Whether STORE and STOREDIST are options. */
+  /** Whether this variant accepts the STORE and STOREDIST options. */
   readonly canStore: boolean;
 }
 
@@ -149,7 +149,7 @@ function readPlainOption(
   return 1;
 }
 
-/** STORE and STOREDIST of the older commands. */
+/** Parses the STORE and STOREDIST options of the older GEORADIUS commands. */
 function readStoreOption(
   search: Search,
   argv: readonly string[],

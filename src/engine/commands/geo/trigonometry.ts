@@ -26,7 +26,10 @@ const COS_2: Pair = { high: -0.5, low: 0 };
 const COS_4 = inverse(24);
 const COS_6 = negated(inverse(720));
 
-/** 1/first! - z/(first+2)! + …, seven terms: enough for |z| below 0.62. */
+/**
+ * The first seven terms of the series 1/first! - z/(first+2)! + …, which are enough for |z| below
+ * 0.62.
+ */
 function tail(z: number, first: number): number {
   let sum = 0;
   for (let n = first + 12; n >= first; n -= 2) sum = 1 - (sum * z) / ((n + 1) * (n + 2));

@@ -15,8 +15,8 @@ import { signalModifiedKey, lookupKeyRead, setKey } from '../../database/lookup.
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 
 /**
- * Reads the limits by literal name, because every change needs them and a dynamic lookup would take
- * as long as the change.
+ * The listpack limits for hashes. They are read by literal property name, because every hash write
+ * needs them and a dynamic lookup would take as long as the write itself.
  */
 function hashLimits({ numbers }: ServerState): HashLimits {
   return {

@@ -1,7 +1,7 @@
 /**
  * Commands that read a hash.
  *
- * Source: redis 7.0.15, t_hash.c, genericHgetallCommand and the commands named.
+ * Source: redis 7.0.15, t_hash.c, genericHgetallCommand and the individual command functions.
  */
 import type { ServerExtension } from '../../server/Extension.ts';
 import { hashWriteRows } from './hashWrite.ts';

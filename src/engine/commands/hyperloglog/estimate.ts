@@ -6,9 +6,9 @@
 import { INT64_MIN } from '../../keyspace/integers.ts';
 import { REGISTERS } from './registers.ts';
 
-/** HLL_Q: bits of the hash that are not the index. */
+/** Number of hash bits that remain after the register index (HLL_Q in Redis). */
 const RUN_BITS = 50;
-/** HLL_ALPHA_INF. */
+/** The estimator's bias correction constant (HLL_ALPHA_INF in Redis). */
 const ALPHA = 0.7213475204444817;
 
 function tau(share: number): number {

@@ -28,7 +28,7 @@ function multiply(): void {
   low = (middle << 16) | (ac & 0xffff);
 }
 
-/** x ^= x >> 47. */
+/** Computes `x ^= x >> 47` on the 64-bit value (low, high). */
 function fold(): void {
   low ^= high >>> SHIFT;
 }
@@ -42,7 +42,7 @@ function wordAt(text: string, at: number): number {
   );
 }
 
-/** Leaves the hash in (low, high). */
+/** Hashes the text and stores the result in the module variables `low` and `high`. */
 function hash(text: string): void {
   const { length } = text;
   low = length;
@@ -86,7 +86,7 @@ const INDEX_BITS = 14;
 const RUN_BITS = 50;
 
 export interface Pattern {
-  /** Register, 0..16383. */
+  /** The register index, from 0 to 16383. */
   readonly index: number;
   /** One plus the length of the run of zeros in the remaining bits: 1..51. */
   readonly run: number;

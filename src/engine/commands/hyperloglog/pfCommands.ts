@@ -37,7 +37,7 @@ import { emptySparse, raiseFromSparse, setSparse } from './sparse.ts';
 const INVALID = error('WRONGTYPE Key is not a valid HyperLogLog string value.');
 export const CORRUPT = error('INVALIDOBJ Corrupted HLL object detected');
 
-/** The string of a key's HyperLogLog, or an error if it is not one. */
+/** The string that encodes a key's HyperLogLog, or an error if the value is not a HyperLogLog. */
 export function readHyperLogLog({ value }: Entry): string | ErrorReply {
   if (!isString(value)) return Errors.wrongType;
   if (typeof value === 'number' || value instanceof LongInteger) return INVALID;
@@ -45,7 +45,10 @@ export function readHyperLogLog({ value }: Entry): string | ErrorReply {
   return isHyperLogLog(text) ? text : INVALID;
 }
 
-/** Merges a HyperLogLog into `registers` by taking the maximum. Returns false if it is corrupt. */
+/**
+ * Merges a HyperLogLog into `registers` by taking the maximum of each register. Returns false if
+ * the HyperLogLog is corrupt.
+ */
 function raise(text: string, registers: Uint8Array): boolean {
   if (isSparse(text)) return raiseFromSparse(text, registers);
   raiseFromDense(text, registers);
@@ -66,8 +69,8 @@ export function toDense(text: string): string | null {
 }
 
 /**
- * Returns the string with a register raised to `value`, unchanged if it was already that high, or
- * null if it is corrupt.
+ * Returns the HyperLogLog string with one register raised to `value`. The string is unchanged if
+ * the register was already that high. Returns null if the string is corrupt.
  */
 function raised(text: string, index: number, value: number, bytesMax: number): string | null {
   let dense = text;
@@ -186,7 +189,7 @@ function pfmerge(call: Call): Reply {
   if (typeof held !== 'string') return held;
   const bytesMax = configNumber(server, 'hll-sparse-max-bytes');
   store(call, key, old, outdate(mergedText(held, union, bytesMax)));
-  // PFMERGE has no event of its own and is reported as `pfadd`.
+  // PFMERGE has no keyspace event of its own and is reported as `pfadd`.
   notifyKeyspaceEvent(call.world, server, NotifyClass.string, 'pfadd', call.client.db, key);
   server.dirty++;
   return OK;

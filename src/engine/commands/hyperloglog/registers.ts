@@ -16,7 +16,10 @@ const OUTDATED = 0x80;
 
 export const Encoding = { dense: 0, sparse: 1 } as const;
 
-/** Whether a string can be a HyperLogLog; a sparse one may still turn out corrupt. */
+/**
+ * Whether a string has a valid HyperLogLog header. A sparse HyperLogLog may still have a corrupt
+ * body.
+ */
 export function isHyperLogLog(text: string): boolean {
   if (text.length < HEADER_BYTES || !text.startsWith(MAGIC)) return false;
   const encoding = text.charCodeAt(ENCODING_AT);
@@ -72,7 +75,7 @@ export function withCardinality(text: string, cardinality: bigint): string {
   return text.slice(0, CARDINALITY_AT) + bytes + text.slice(HEADER_BYTES);
 }
 
-/** Byte and bit where a dense register begins. */
+/** The byte and bit offset at which a dense register begins. */
 function registerPosition(index: number): [byte: number, bit: number] {
   const bit = index * 6;
   return [HEADER_BYTES + (bit >>> 3), bit & 7];
@@ -103,7 +106,7 @@ export function raiseFromDense(text: string, registers: Uint8Array): void {
   for (let index = 0, at = HEADER_BYTES; index < REGISTERS; index += 4, at += 3) {
     const bits =
       text.charCodeAt(at) | (text.charCodeAt(at + 1) << 8) | (text.charCodeAt(at + 2) << 16);
-    // Most registers are zero at first, and later most are already as high.
+    // Skip groups of four zero registers, which are common in a sparsely filled HyperLogLog.
     if (bits === 0) continue;
     for (let i = 0; i < 4; i++) {
       const value = (bits >> (6 * i)) & 63;

@@ -1,10 +1,10 @@
 /**
- * Sparse HyperLogLogs: runs of equal registers as opcodes of one or two bytes.
+ * Sparse HyperLogLogs, which encode runs of equal registers as opcodes of one or two bytes.
  *
- * ZERO `00nnnnnn` and XZERO `01nnnnnn nnnnnnnn` are runs of n + 1 zeros, VAL `1vvvvvnn` n + 1 registers of
- * v + 1. Which opcodes there are depends on the order in which registers were set, so setting one repeats
- * Redis's steps.
- * Source: redis 7.0.15, hyperloglog.c, hllSparseSet, hllSparseToDense.
+ * ZERO (`00nnnnnn`) and XZERO (`01nnnnnn nnnnnnnn`) encode n + 1 zero registers. VAL (`1vvvvvnn`)
+ * encodes n + 1 registers with the value v + 1. The resulting opcodes depend on the order in which
+ * registers were set, so this module follows Redis's algorithm step by step. Source: redis 7.0.15,
+ * hyperloglog.c, hllSparseSet, hllSparseToDense.
  */
 import { HEADER_BYTES, newHeader, REGISTERS } from './registers.ts';
 
@@ -23,7 +23,7 @@ export function emptySparse(): string {
 interface Opcode {
   /** Number of registers in the run. */
   readonly run: number;
-  /** 0 for runs of zeros. */
+  /** The value of each register in the run; 0 for ZERO and XZERO. */
   readonly value: number;
   readonly bytes: number;
 }
@@ -32,7 +32,7 @@ function opcodeAt(text: string, at: number): Opcode {
   const byte = text.charCodeAt(at);
   if (byte >= 0x80) return { run: (byte & 3) + 1, value: ((byte >> 2) & 31) + 1, bytes: 1 };
   if (byte < 0x40) return { run: byte + 1, value: 0, bytes: 1 };
-  // The byte after the end is a zero, as in C.
+  // Reading past the end yields zero, like the terminator of a C string.
   const next = at + 1 < text.length ? text.charCodeAt(at + 1) : 0;
   return { run: (((byte & 0x3f) << 8) | next) + 1, value: 0, bytes: 2 };
 }
@@ -72,7 +72,7 @@ export function raiseFromSparse(text: string, registers: Uint8Array): boolean {
 export type SparseOutcome = 'unchanged' | 'corrupt' | 'tooBig' | { readonly text: string };
 
 /**
- * Sets a register to `value` if it is lower.
+ * Raises a register to `value`, unless it is already at least that high.
  *
  * @param bytesMax hll-sparse-max-bytes; the result is `tooBig` for a longer string or a value over
  *   32

@@ -1,6 +1,6 @@
 /**
- * INFO: collects the sections from all extensions, in Redis's order. If two have the same name, the
- * later extension wins.
+ * INFO: collects the sections from all extensions, in Redis's order. If two extensions define the
+ * same section, the later one wins.
  *
  * Source: redis 7.0.15, server.c, infoCommand, genRedisInfoString.
  */

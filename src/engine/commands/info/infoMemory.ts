@@ -13,7 +13,10 @@ import { clientMemory } from '../../server/clientMemory.ts';
 import { startupBytes, usedMemory } from '../../database/snapshot.ts';
 import { scriptMemory } from './scriptMemory.ts';
 
-/** Resident bytes beyond the allocator's, and the machine's memory. */
+/**
+ * The resident memory that the process uses in addition to the allocator's, and the total memory of
+ * the machine.
+ */
 const PROCESS_BYTES = 5_800_000;
 const MACHINE_BYTES = 8_589_934_592;
 

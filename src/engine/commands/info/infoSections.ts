@@ -65,7 +65,7 @@ function serverLines(world: World, server: ServerState): string[] {
 function clientLines(world: World, server: ServerState): string[] {
   const clients = [...server.clients.values()];
   const callers = clients.filter((client) => client.kind !== 'replica');
-  // CLIENT PAUSE's postponed clients count as blocked ones.
+  // Clients that CLIENT PAUSE has postponed count as blocked.
   const blocked = clients.filter((client) => client.blocked !== null);
   const recent = recentBuffers(server);
   const timed = blocked.filter((client) => client.blocked?.deadlineUs !== Infinity);
@@ -81,7 +81,7 @@ function clientLines(world: World, server: ServerState): string[] {
   ];
 }
 
-/** A default section, which the persistence extension replaces. */
+/** A fallback for the persistence section. The persistence extension replaces it. */
 function persistenceLines(_world: World, server: ServerState): string[] {
   return [
     `loading:${server.isLoading ? 1 : 0}`,

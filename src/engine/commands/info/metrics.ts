@@ -29,11 +29,11 @@ export interface Metrics {
   sampledUs: number;
   /** The serverCron tick of the latest sample. Ticks with nothing to count are skipped. */
   sampledTick: number;
-  /** Number of the latest sample. Skipped ticks consume numbers too. */
+  /** Sequence number of the latest sample. Skipped ticks also advance it. */
   latest: number;
-  /** The numbers of the most recent samples that were taken, in a ring indexed by number. */
+  /** A ring buffer with the sequence numbers of the most recent samples. */
   taken: number[];
-  /** The per-second rates of those samples. */
+  /** The per-second rates of the samples in `taken`. */
   samples: number[];
 }
 

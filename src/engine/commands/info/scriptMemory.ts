@@ -8,11 +8,11 @@
 import { BUCKET_BYTES, bucketsFor, sdsBytes } from '../../keyspace/memory.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 
-/** Measured on 7.0.15: the size of each new Lua state, and the overhead of the functions engine. */
+/** The size of a new Lua state and the overhead of the functions engine, measured on 7.0.15. */
 const EVAL_LUA_BYTES = 32_768;
 const FUNCTIONS_LUA_BYTES = 33_792;
 const ENGINE_BYTES = 200;
-/** Overhead of the record and name of a script, a library and a function. */
+/** Bookkeeping overhead, including the name, of a script, a library and a function. */
 const SCRIPT_BYTES = 88;
 const LIBRARY_BYTES = 40;
 const FUNCTION_BYTES = 88;

@@ -15,8 +15,8 @@ function time(call: Call): Reply {
 }
 
 /**
- * Differs from Redis: the drawings of versions 5 and 6 are omitted. Source: redis 7.0.15, lolwut.c,
- * lolwutCommand.
+ * LOLWUT. Differs from Redis: the artwork of versions 5 and 6 is omitted. Source: redis 7.0.15,
+ * lolwut.c, lolwutCommand.
  */
 function lolwut({ argv }: Call): Reply {
   if (argv.length >= 3 && isOption(argv[1], 'version')) {

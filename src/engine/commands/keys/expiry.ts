@@ -103,9 +103,9 @@ function ttlGeneric(call: Call, isMs: boolean, isAbsolute: boolean): Reply {
 }
 
 /**
- * The TTL for an expiry time that a double cannot hold to the millisecond. The largest 64-bit
- * value, which means never, is exact. Differs from Redis: other times beyond the year 287396 are
- * rounded.
+ * The TTL of an expiry time that is too large for a double to represent to the millisecond. The
+ * largest 64-bit value, which applications use to mean "never", is handled exactly. Differs from
+ * Redis: other times beyond the year 287396 are rounded.
  */
 function farTtl(expireMs: number, baseMs: bigint, isMs: boolean): Reply {
   const when = BigInt(expireMs);

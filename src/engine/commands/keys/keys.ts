@@ -84,7 +84,8 @@ function keys(call: Call): Reply {
 }
 
 /**
- * Number of tries before a replica whose keys all have a TTL gives up and returns an expired key.
+ * Number of attempts after which RANDOMKEY on a replica returns an expired key. The limit applies
+ * if all keys have a TTL.
  */
 const RANDOM_TRIES = 100;
 

@@ -12,8 +12,8 @@ import { Errors } from '../../server/errors.ts';
 import { error, type ErrorReply } from '../../server/Reply.ts';
 
 /**
- * Maximum number of elements for a negative count. Differs from Redis: it has no such limit, but
- * one reply must not exhaust the simulation's memory.
+ * Maximum number of elements returned for a negative count. Differs from Redis: a real server has
+ * no such limit. Here it keeps one reply from exhausting the simulation's memory.
  */
 export const PICKS_MAX = 2 ** 22;
 

@@ -40,8 +40,8 @@ function isWanted(call: Call, key: string, { pattern, type }: ScanOptions): bool
   if (type !== null && typeOf(call, key) !== type) return false;
   const db = selected(call);
   const entry = db.get(key);
-  // A key that the type lookup has just expired has type `none`, and is returned if that type was
-  // requested.
+  // If the type lookup has just expired the key, its type is `none`, and it is returned only if
+  // that type was requested.
   return entry === undefined || !expireIfNeeded(call, db, key, entry);
 }
 

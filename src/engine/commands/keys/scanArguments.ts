@@ -1,5 +1,5 @@
 /**
- * The common parts of the SCAN family: cursors, options, the walk of a hash table.
+ * Shared code of the SCAN commands: cursors, options and hash table iteration.
  *
  * Source: redis 7.0.15, db.c, parseScanCursorOrReply, scanGenericCommand.
  */

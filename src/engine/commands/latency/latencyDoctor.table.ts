@@ -11,7 +11,10 @@ export const VERDICTS = {
   advice: '\nI have a few advices for you:\n\n',
 } as const;
 
-/** In the order of the report; `%llu` stands for the threshold in µs. */
+/**
+ * The advice texts, in the order in which the report prints them. `%llu` stands for the threshold
+ * in µs.
+ */
 export const ADVICE = {
   betterVm:
     '- If you are using a virtual machine, consider upgrading it with a faster one using a hypervisior that provides less latency during fork() calls. Xen is known to have poor fork() performance. Even in the context of the same VM provider, certain kinds of instances can execute fork faster than others.\n',

@@ -26,7 +26,8 @@ const ADVICE_BY_EVENT: Readonly<Record<string, readonly Advice[]>> = {
 };
 
 /**
- * The rating of a fork rate below each threshold, in GB per second. The first two trigger advice.
+ * Ratings for fork rates, each with its upper threshold in GB per second. The two lowest ratings
+ * add advice to the report.
  */
 const FORK_QUALITIES = [
   [10, 'terrible'],

@@ -1,5 +1,6 @@
 /**
- * LATENCY GRAPH: a column of characters for each sample, with its age written downwards below it.
+ * LATENCY GRAPH: draws a column of characters for each sample, with the sample's age printed
+ * vertically below it.
  *
  * Source: redis 7.0.15, latency.c, latencyCommandGenSparkeline; sparkline.c.
  */
@@ -7,7 +8,7 @@ import type { LatencySample, LatencySeries } from '../../server/latency.ts';
 
 const COLUMNS = 80;
 const ROWS = 4;
-/** The character at the top of a column, by how much of its row it fills. */
+/** The characters for the top of a column, from a nearly empty row to a full row. */
 const TOPS = '_o#';
 const STEPS = ROWS * TOPS.length;
 

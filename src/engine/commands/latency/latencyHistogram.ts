@@ -25,7 +25,10 @@ export function latencyHistogram({ server, argv }: Call): Reply {
   return { map: shown.flatMap((stats) => [stats.name, distributionOf(stats)]) };
 }
 
-/** A step ends with the bucket that contains its power of two, so 32.768 µs is reported as 33. */
+/**
+ * A histogram step ends with the bucket that contains its power of two, so 32.768 µs is reported as
+ * 33.
+ */
 function distributionOf(stats: CallStats): Reply {
   const steps = new Map<number, number>();
   let calls = 0;

@@ -3,9 +3,9 @@
  * is an element, and otherwise block the client. Only the resulting non-blocking command is
  * propagated.
  *
- * A simple pop that is served later does not count as a change or touch watched keys, because the
- * push that unblocked it did both. Source: redis 7.0.15, t_list.c, blockingPopGenericCommand,
- * blmoveGenericCommand, serveClientBlockedOnList.
+ * When a blocked BLPOP or BRPOP is served, it does not count as a change or touch watched keys,
+ * because the push that unblocked it has already done both. Source: redis 7.0.15, t_list.c,
+ * blockingPopGenericCommand, blmoveGenericCommand, serveClientBlockedOnList.
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import type { List, ListEnd } from '../../keyspace/List.ts';

@@ -31,7 +31,7 @@ export function readList(call: Call, key: string): List | undefined | ErrorReply
 /** A key's entry together with its list. */
 export interface ListEntry {
   readonly entry: Entry;
-  /** Must not be modified. */
+  /** The list, which the caller must not modify. */
   readonly list: List;
 }
 

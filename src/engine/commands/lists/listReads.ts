@@ -53,7 +53,7 @@ function lrange(call: Call): Reply {
 }
 
 interface Search {
-  /** RANK: the number of the first match to return. Never 0. */
+  /** The RANK option: the ordinal of the first match to return. It is never 0. */
   rank: number;
   isReversed: boolean;
   /**
@@ -90,8 +90,8 @@ function readSearch(argv: readonly string[]): Search | ErrorReply {
     } else return Errors.syntax;
   }
   search.isReversed = search.rank < 0;
-  // Negating the lowest rank overflows to itself, so no match is skipped and COUNT is never
-  // reached.
+  // In Redis, negating LONG_MIN overflows and leaves it unchanged, so no match is skipped and COUNT
+  // is never reached.
   if (search.rank === LONG_MIN) return { ...search, rank: 1, count: search.count < 0 ? -1 : 0 };
   return { ...search, rank: Math.abs(search.rank) };
 }

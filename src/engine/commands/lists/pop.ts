@@ -87,7 +87,7 @@ export function readManyPop(argv: readonly string[], at: number): ManyPop | Erro
   return options.length > 2 ? Errors.syntax : { keys, end, count };
 }
 
-/** Pops from the first key that exists. Returns undefined if none does. */
+/** Pops from the first key that exists. Returns undefined if none of the keys exists. */
 export function popFirst(call: Call, { keys, end, count }: ManyPop): Reply | undefined {
   for (const key of keys) {
     const found = findList(call, key);

@@ -1,6 +1,6 @@
 /**
- * MEMORY STATS, DOCTOR and MALLOC-STATS. They read their values from INFO memory, so that all
- * agree.
+ * MEMORY STATS, DOCTOR and MALLOC-STATS. They read their values from INFO memory, so that all these
+ * commands report the same numbers.
  *
  * Differs from Redis: there is no allocator here, so there is never any fragmentation. Source:
  * redis 7.0.15, object.c, memoryCommand, getMemoryOverheadData, getMemoryDoctorReport.

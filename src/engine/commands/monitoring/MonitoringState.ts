@@ -27,8 +27,8 @@ export interface MonitoringSlice {
    */
   slowUs: number;
   /**
-   * Commands faster than this need no recording. It is the minimum of `slowUs`, `BUSY_US` and the
-   * latency monitor's threshold.
+   * Commands that are faster than this are not recorded anywhere. It is the minimum of `slowUs`,
+   * `BUSY_US` and the latency monitor's threshold.
    */
   longUs: number;
   /**

@@ -1,6 +1,6 @@
 /**
- * Traces a command that is blocking the server. Redis records it only afterwards, but a user who
- * wonders why a node is unresponsive should not have to wait for the slow log.
+ * Traces a slow command as soon as it starts blocking the server. Redis logs such a command only
+ * after it has finished, but the page must be able to show why a node is unresponsive right now.
  */
 import { runsScript, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
 import { emit } from '../../kernel/trace.ts';
@@ -11,10 +11,13 @@ import { redactedArguments } from './redactedArguments.ts';
  * default hz.
  */
 export const BUSY_US = 100_000;
-/** Maximum number of the command's characters in the trace. */
+/** Maximum length of the command text in the trace. */
 export const SHOWN_MAX = 40;
 
-/** Hook for a command that started at the current time and whose CPU cost has been charged. */
+/**
+ * Hook that traces a slow command. It is called at the command's start time, after its CPU cost has
+ * been charged.
+ */
 export function noteBusy({ world, server, argv }: Call, spec: CommandSpec, lastsUs: number): void {
   // A slow script emits its own event while it runs.
   if (lastsUs < BUSY_US || runsScript(spec)) return;

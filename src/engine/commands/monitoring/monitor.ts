@@ -47,7 +47,10 @@ export function forgetMonitor(server: ServerState, client: Client): void {
   monitoring.monitors = monitoring.monitors.filter((id) => id !== client.id);
 }
 
-/** Lines for a monitor's own commands, which follow their replies. Always empty between events. */
+/**
+ * MONITOR lines for a monitoring client's own commands, which are sent after the replies. The list
+ * is always empty between events.
+ */
 const ownLines: { client: Client; line: Reply }[] = [];
 afterFailure(() => {
   ownLines.length = 0;
@@ -58,7 +61,7 @@ export function isShownByMonitor(spec: CommandSpec): boolean {
   return !hasFlag(spec, 'admin') && !hasFlag(spec, 'skip_monitor');
 }
 
-/** Hook: shows an executed command to every monitor. */
+/** Hook that sends an executed command to every MONITOR client. */
 export function feedMonitors(call: Call, spec: CommandSpec): void {
   const { server, client } = call;
   if (!isShownByMonitor(spec)) return;
@@ -71,7 +74,7 @@ export function feedMonitors(call: Call, spec: CommandSpec): void {
   }
 }
 
-/** Sends a monitor the lines for its own command, after the reply. */
+/** Sends a MONITOR client the lines for its own command, after that command's reply. */
 export function showOwnLines(server: ServerState): void {
   for (const { client, line } of ownLines) if (client.isMonitor) show(server, client, line);
   ownLines.length = 0;
@@ -94,7 +97,7 @@ function lineOf(call: Call, spec: CommandSpec): string {
 
 const NO_KEYSPACE = error("ERR Replica can't interact with the keyspace");
 
-/** Gate that rejects keyspace commands from a monitor, which Redis treats as a kind of replica. */
+/** Rejects keyspace commands from a MONITOR client, which Redis treats as a kind of replica. */
 export function monitorGate(call: Call, spec: CommandSpec): ErrorReply | null {
   if (!call.client.isMonitor) return null;
   const touches =

@@ -1,6 +1,6 @@
 /**
- * The server extension for MONITOR, SLOWLOG and LATENCY. Without a monitor, it costs each command
- * two comparisons and a store.
+ * The server extension for MONITOR, SLOWLOG and LATENCY. If no client is monitoring, it adds only
+ * two comparisons and one assignment to each command.
  */
 import { Ring } from '../../../base/Ring.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';

@@ -1,7 +1,7 @@
 /**
- * Records the first key of a server's recent commands, for showing hot keys. Redis tracks that only
- * under an LFU policy, and the server itself never reads this. It is part of the state so that it
- * is available after any seek.
+ * Records the first key of a server's recent commands, so that the page can show hot keys. Redis
+ * tracks key frequency only under an LFU policy, and the simulated server never reads this record.
+ * It is part of the simulation state so that it is available after any seek.
  */
 import { ownCopy } from '../../../base/ownCopy.ts';
 import { keyPositions } from '../../server/commandKeys.ts';

@@ -75,7 +75,7 @@ function redactHello(argv: Words): Words {
   return shown;
 }
 
-/** The search for AUTH starts after the key, which could have any name. */
+/** Search for AUTH only after the key argument, because the key itself could be named AUTH. */
 function redactMigrate(argv: Words): Words {
   const shown = argv.slice();
   for (let at = 4; at < shown.length && !isOption(shown[at], 'keys'); at++) {
@@ -86,8 +86,8 @@ function redactMigrate(argv: Words): Words {
 }
 
 /**
- * Redacts alternating names and values from `first` on. If one argument is left over, a password
- * may have been split at a space.
+ * Redacts the secret values among the name-value pairs that start at `first`. If the argument count
+ * is odd, a password may have been split at a space.
  */
 function redactSettings(argv: Words, first: number): Words {
   const isSecretName = (at: number): boolean => SECRET_SETTINGS.test(argv[at] ?? '');

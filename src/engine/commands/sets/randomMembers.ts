@@ -34,8 +34,8 @@ import {
 import { intsetMax, readSet, removeMembers, setOf } from './setKeys.ts';
 
 /**
- * SPOP_MOVE_STRATEGY_MUL: if at most a fifth as many members remain as are removed, the remaining
- * ones are sampled into a new set, which is an intset if possible.
+ * If at most a fifth as many members remain as are removed, SPOP samples the remaining members into
+ * a new set, which is an intset if possible (SPOP_MOVE_STRATEGY_MUL in Redis).
  */
 const KEEP_FACTOR = 5;
 

@@ -12,7 +12,7 @@ type Compare<T> = (a: T, b: T) => number;
 const INSERTION_BELOW = 7;
 const NINE_ABOVE = 40;
 
-/** @param first with `last`, the range of positions that will match a full sort */
+/** @param first start of the range of positions, up to `last`, that must match a full sort */
 export function partialSort<T>(items: T[], compare: Compare<T>, first: number, last: number): void {
   const parts: [from: number, count: number][] = [[0, items.length]];
   for (let part; (part = parts.pop()) !== undefined;) {

@@ -1,12 +1,12 @@
 /**
  * SORT and SORT_RO for lists, sets and sorted sets.
  *
- * Equal numbers are ordered by the elements' bytes. Equal strings (by weight, or up to a zero byte)
- * keep their order, unless only a range is sorted. In Redis, parsing an out-of-range number sets
- * `errno`, which makes later conversions fail until it is reset; here that lasts only for the same
- * command. Differs from Redis: strings are compared bytewise, as in the C locale, and an
- * out-of-range number in an earlier command does not affect a later SORT. Source: redis 7.0.15,
- * sort.c, sortCommandGeneric, sortCompare.
+ * Elements with equal numeric weights are ordered bytewise. Elements that compare equal as strings
+ * (by weight, or up to a zero byte) keep their order, unless only a range is sorted. In Redis,
+ * parsing an out-of-range number sets `errno`, which makes later conversions fail until it is
+ * reset. Here that effect lasts only for the same command. Differs from Redis: strings are compared
+ * bytewise, as in the C locale, and an out-of-range number in an earlier command does not affect a
+ * later SORT. Source: redis 7.0.15, sort.c, sortCommandGeneric, sortCompare.
  */
 import type { ServerExtension } from '../../server/Extension.ts';
 import { cString } from '../../../base/cString.ts';
@@ -84,7 +84,7 @@ function isOutOfRange(score: number): boolean {
   return score !== 0 && Math.abs(score) < NORMAL_MIN;
 }
 
-/** A range of elements in the collection's order or in reverse. A set has only one order. */
+/** A range of elements, in the collection's order or in reverse. A plain set is never reversed. */
 function rangeOfElements(value: Sortable, isReversed: boolean, { start, end }: Bounds): string[] {
   if (value instanceof SetValue) return value.list().slice(start, end + 1);
   const count = Math.max(0, end - start + 1);

@@ -13,11 +13,13 @@ import { isClusterMode } from '../../database/keyspaceSlice.ts';
 export interface SortOptions {
   /** The BY pattern, or null to sort by the elements themselves. */
   by: string | null;
-  /** False after BY without an asterisk: elements stay in the order of the collection. */
+  /**
+   * False if a BY pattern has no asterisk. The elements then stay in the order of the collection.
+   */
   isSorted: boolean;
   isDescending: boolean;
   isAlpha: boolean;
-  /** LIMIT. A negative count means all. */
+  /** The LIMIT option. A negative count means all elements. */
   offset: number;
   count: number;
   /** The GET patterns. If there are none, the elements are returned. */
@@ -35,7 +37,10 @@ function refusePattern(call: Call, option: 'BY' | 'GET'): ErrorReply | null {
   return mayFollowPatterns(call) ? null : error(`${denied} due to insufficient ACL permissions.`);
 }
 
-/** Redis reads the pattern as a C string, up to a zero byte. */
+/**
+ * Whether a pattern has no asterisk. Redis reads the pattern as a C string, so it ignores
+ * everything after a zero byte.
+ */
 export function isConstant(pattern: string): boolean {
   const star = pattern.indexOf('*');
   const zero = pattern.indexOf('\0');
@@ -117,8 +122,8 @@ function readLimit(
 }
 
 /**
- * Any constant BY pattern disables sorting for good. Otherwise the last pattern supplies the
- * weights.
+ * Parses BY. A constant pattern disables sorting, even if another BY follows. Otherwise the last
+ * pattern supplies the weights.
  */
 function readBy(call: Call, options: SortOptions, pattern: string): number | ErrorReply {
   options.by = pattern;

@@ -2,8 +2,9 @@
  * One command's changes to a consumer group, and the commands that replicate them.
  *
  * Reads and claims depend on the clock and on the pending entries, so they are not propagated
- * verbatim. Each delivery becomes an XCLAIM that states its outcome. Source: redis 7.0.15,
- * t_stream.c, streamReplyWithRange, streamPropagateXCLAIM, streamPropagateGroupID. Rules XS8, XS14.
+ * verbatim. Each delivery is propagated as an XCLAIM that sets the resulting state. Source: redis
+ * 7.0.15, t_stream.c, streamReplyWithRange, streamPropagateXCLAIM, streamPropagateGroupID. Rules
+ * XS8, XS14.
  */
 import type { ConsumerGroup, Delivery } from '../../keyspace/stream/ConsumerGroup.ts';
 import type { Stream } from '../../keyspace/stream/Stream.ts';
@@ -62,7 +63,7 @@ export function seeConsumer({ call, key, group, consumer, nowMs }: GroupWork): b
  */
 const DELIVERY_COST = 0.7;
 
-/** @param id the ID as it is to be propagated */
+/** @param id the ID in the form in which it is propagated */
 export function streamPropagateXCLAIM(work: GroupWork, id: string, delivery: Delivery): void {
   const { key, groupName, group } = work;
   const { consumer, atMs, count } = delivery;
@@ -77,7 +78,7 @@ export function streamPropagateGroupID({ key, groupName, group, effects }: Group
   effects.push(['XGROUP', 'SETID', key, groupName, ...place]);
 }
 
-/** Makes an entry pending for the consumer and propagates that. */
+/** Adds an entry to the consumer's pending entries and propagates the change. */
 export function assignPending(
   work: GroupWork,
   id: StreamId,

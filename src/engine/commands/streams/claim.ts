@@ -12,13 +12,13 @@ import { entryReply } from './streamKeys.ts';
 export interface Claim {
   /** Minimum idle time. A value of 0 or less accepts any entry. */
   idleMinMs: number;
-  /** JUSTID: the entry is not sent, so no delivery is counted. */
+  /** The JUSTID option: the entry is not sent, so no delivery is counted. */
   isIdOnly: boolean;
   /** FORCE: also claim an entry that is not pending. */
   isForced: boolean;
   /** The delivery time to record, in wall-clock ms; null for now. */
   atMs: number | null;
-  /** RETRYCOUNT. */
+  /** The RETRYCOUNT option: the delivery count to set, or null if it was not given. */
   count: Counter | null;
 }
 
@@ -39,7 +39,8 @@ export function claim(work: GroupWork, how: Claim, id: StreamId, word = idText(i
   const entry = stream.find(id);
   if (entry === undefined) {
     if (former === undefined) return 'left';
-    // The replica finds the entry missing too, and does the same.
+    // The entry has been deleted. The propagated XCLAIM makes each replica drop its pending entry
+    // too.
     streamPropagateXCLAIM(work, word, former);
     group.acknowledge(id);
     call.server.dirty++;

@@ -19,7 +19,7 @@ export interface TrimArguments {
   boundAt: number;
   isApproximate: boolean;
   limit: number | null;
-  /** NOMKSTREAM. */
+  /** The NOMKSTREAM option: the stream is not created if it is missing. */
   mustExist: boolean;
   /** Index of the first argument that is not an option. */
   end: number;
@@ -27,7 +27,7 @@ export interface TrimArguments {
 
 const syntax = (text: string): ErrorReply => error(`ERR syntax error, ${text}`);
 
-/** Parses options up to the first argument that is not one. */
+/** Parses options until it reaches an argument that is not an option. */
 export function readTrimArguments(
   argv: readonly string[],
   isAdd: boolean,
@@ -80,7 +80,10 @@ function readCount(word: string, option: string): number | ErrorReply {
   return error(`ERR The ${option} argument must be >= 0.`);
 }
 
-/** Without LIMIT, `~` removes a hundred nodes' worth of entries at most, within these bounds. */
+/**
+ * Without LIMIT, approximate trimming (`~`) removes at most as many entries as fit in a hundred
+ * nodes, subject to the limits below.
+ */
 const NODES_AT_ONCE = 100;
 const LIMIT_WITHOUT_NODE_SIZE = 10_000;
 const LIMIT_MAX = 1_000_000;
@@ -95,7 +98,8 @@ export function decideTrim(
   if (bound === null && (limit ?? 0) > 0)
     return syntax('LIMIT cannot be used without specifying a trimming strategy');
   if (bound === null && !isAdd) return syntax('XTRIM must be called with a trimming strategy');
-  // In commands from a master or an AOF, `~` has been made exact, so LIMIT is ignored.
+  // In commands from a master or an AOF, approximate trimming has already been rewritten as exact
+  // trimming, so LIMIT is ignored.
   const mustObey = call.client.kind === 'master';
   if (!mustObey && limit !== null && !isApproximate)
     return syntax('LIMIT cannot be used without the special ~ option');

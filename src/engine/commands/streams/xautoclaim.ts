@@ -18,11 +18,11 @@ import { groupIn, readStream } from './streamKeys.ts';
 const DEFAULT_COUNT = 100;
 /** Number of pending entries that are scanned for each entry that may be claimed. */
 const ATTEMPTS_FACTOR = 10;
-/** LONG_MAX divided by the 16 bytes of an ID. */
+/** The largest COUNT that Redis accepts: LONG_MAX divided by the 16 bytes of an ID. */
 const COUNT_MAX = 2n ** 59n - 1n;
 /**
- * Redis preallocates an array for the IDs that it may drop. Differs from Redis: here that fails
- * only where it would on every machine, beyond a 47-bit address space.
+ * Redis preallocates an array for the IDs that it may drop. Differs from Redis: here the allocation
+ * fails only if it exceeds a 47-bit address space, which would fail on every machine.
  */
 const RESERVABLE_IDS = 2 ** 43;
 const OUT_OF_MEMORY = error(

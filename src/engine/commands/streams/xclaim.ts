@@ -88,7 +88,8 @@ function takeValue(call: Call, options: Options, option: string, word: string): 
     return error(`ERR Invalid ${option.toUpperCase()} option argument for XCLAIM`);
   if (option === 'retrycount') options.count = Number(value) < 0 ? null : value;
   else {
-    // An impossible time is not an error, because the clocks of master and replica differ.
+    // A negative or future delivery time is not an error, because the clocks of master and replica
+    // may differ.
     const nowMs = serverMs(call.world, call.server);
     const atMs = option === 'idle' ? nowMs - Number(value) : Number(value);
     options.atMs = atMs < 0 || atMs > nowMs ? null : atMs;

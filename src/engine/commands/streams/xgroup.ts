@@ -20,7 +20,10 @@ import { readCounter, readId, readLooseId } from './readId.ts';
 import { changeGroup, changeStream, createStream, findStream } from './streamKeys.ts';
 import { noSuchGroup, notifyStream } from './streamKeys.ts';
 
-/** XGROUP, the subcommand, key, group, and an ID or a consumer. */
+/**
+ * The arguments of XGROUP: the command name, the subcommand, the key, the group, and an ID or a
+ * consumer.
+ */
 type Words = readonly [string, string, string, string, string];
 
 interface GroupOptions {

@@ -1,5 +1,5 @@
 /**
- * XINFO: a stream, its groups, their consumers.
+ * XINFO: information about a stream, its consumer groups and their consumers.
  *
  * Source: redis 7.0.15, t_stream.c, xinfoCommand, xinfoReplyWithStreamInfo. Rules XS5, XS13.
  */

@@ -1,6 +1,6 @@
 /**
- * XREAD and XREADGROUP: read entries after an ID from several streams, or block until one of them
- * has some.
+ * XREAD and XREADGROUP: read the entries after an ID from several streams, or block until one of
+ * the streams has such entries.
  *
  * Source: redis 7.0.15, t_stream.c, xreadCommand; blocked.c, serveClientsBlockedOnStreamKey,
  * unblockDeletedStreamReadgroupClients. Rules XS8 to XS11.

@@ -13,7 +13,7 @@ import { changeStream, findStream, notifyStream } from './streamKeys.ts';
 
 interface Counters {
   added: Counter | null;
-  /** 0-0 leaves the value unchanged. */
+  /** The MAXDELETEDID option. 0-0 leaves the stream's value unchanged. */
   maxDeletedId: StreamId;
 }
 

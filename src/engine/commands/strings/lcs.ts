@@ -1,8 +1,8 @@
 /**
- * LCS: the longest common subsequence of two strings, and the positions of its parts.
+ * LCS: the longest common subsequence of two strings, and the positions of the matches.
  *
- * Only two rows of the usual length table are kept, plus one bit for each cell that records the
- * direction for backtracking. Source: redis 7.0.15, t_string.c, lcsCommand.
+ * Only two rows of the dynamic programming table are kept, plus one bit for each cell that records
+ * the direction for backtracking. Source: redis 7.0.15, t_string.c, lcsCommand.
  */
 import { isString, textOf, type Entry } from '../../keyspace/Entry.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';

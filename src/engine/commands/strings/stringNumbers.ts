@@ -20,7 +20,10 @@ import { lookupToOverwrite, lookupKeyWrite, setKey } from '../../database/lookup
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import { storedValue } from '../../keyspace/storedValue.ts';
 
-/** Adds a number that a double holds exactly; falls back to big integers near the limits. */
+/**
+ * Adds an amount that a double represents exactly. Near the limits, it falls back to BigInt
+ * arithmetic.
+ */
 function add(call: Call, amount: number): Reply {
   const key = call.argv[1] as string;
   const old = lookupToOverwrite(call, key);

@@ -90,8 +90,8 @@ function expiryOf(call: Call, spec: string, options: SetOptions): number | Error
 }
 
 /**
- * Performs the write. `done` and `refused` are the replies for a met and an unmet condition, which
- * differ between SET and SETNX.
+ * Performs the write. `done` is the reply if the key is set, and `refused` is the reply if NX or XX
+ * prevents that. They differ between SET and SETNX.
  */
 function setGeneric(
   call: Call,

@@ -1,4 +1,7 @@
-/** One input of ZUNION and its relatives: a sorted set, a set (all scores 1), or nothing. */
+/**
+ * One input of ZUNION and related commands: a sorted set, a plain set (in which every score is 1),
+ * or a missing key.
+ */
 import type { Entry } from '../../keyspace/Entry.ts';
 import { SetValue } from '../../keyspace/SetValue.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';

@@ -1,6 +1,6 @@
 /**
- * Converts two range arguments (by rank, by score or lexicographic) to a run of ranks in a sorted
- * set.
+ * Converts two range arguments (by rank, by score or lexicographic) to a contiguous range of ranks
+ * in a sorted set.
  *
  * Source: redis 7.0.15, t_zset.c, zslParseRange, zslParseLexRange, genericZrangebyrankCommand,
  * genericZrangebyscoreCommand, genericZrangebylexCommand.
@@ -89,8 +89,8 @@ interface LexRange {
 }
 
 /**
- * Parses a bound as a predicate, or returns null if it is invalid. `side` is 1 for members above it
- * and -1 for those below.
+ * Parses a lexicographic bound as a predicate, or returns null if it is invalid. `side` is 1 to
+ * select the members above the bound and -1 for those below.
  */
 function lexBound(word: string, side: 1 | -1): ((member: string) => boolean) | null {
   const text = word.slice(1);

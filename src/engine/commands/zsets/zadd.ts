@@ -41,7 +41,7 @@ interface Tally {
   isNaN: boolean;
 }
 
-/** Runs ZADD with the given arguments. GEOADD builds its own. */
+/** Runs ZADD with the given arguments. GEOADD calls it with arguments that it has generated. */
 export function zaddWithArguments(call: Call, argv: readonly string[], isIncrement = false): Reply {
   const options: Options = {
     nx: false,

@@ -1,9 +1,9 @@
 /**
  * ZRANDMEMBER: random members.
  *
- * The selection is random, but the order follows Redis: a whole set is returned from its end, and a
- * few members of a large listpack keep its order. Source: redis 7.0.15, t_zset.c,
- * zrandmemberWithCountCommand.
+ * The selection is random, but the order follows Redis: if all members are requested, they are
+ * returned in reverse, and a small sample of a large listpack keeps the listpack's order. Source:
+ * redis 7.0.15, t_zset.c, zrandmemberWithCountCommand.
  */
 import { INT64_MAX } from '../../keyspace/integers.ts';
 import type { Below } from '../../keyspace/randomKey.ts';

@@ -83,7 +83,7 @@ function readRequest(argv: readonly string[], form: Form): Request | ErrorReply 
   const isReverse = options.isReverse ?? false;
   const first = argv[form.source + 1] as string;
   const last = argv[form.source + 2] as string;
-  // A reversed score or lexicographic range gives its greater bound first.
+  // In a reversed score or lexicographic range, the greater bound is the first argument.
   const isByRank = kind === null || kind === byRank;
   const isSwapped = isReverse && !isByRank;
   const range = (kind ?? byRank)(isSwapped ? last : first, isSwapped ? first : last);
@@ -123,7 +123,8 @@ function zrangestore(call: Call): Reply {
   if (zset !== undefined && !(zset instanceof SortedSet)) return zset;
   const limits = packedLimits(call.server);
   const taken = zset === undefined ? { members: [], scores: [] } : take(call, zset, request);
-  // A range by rank knows its length in advance. Other ranges start as a listpack.
+  // For a range by rank the size of the result is known in advance, so Redis picks the encoding up
+  // front. Other results start as a listpack.
   const isPacked = !request.isByRank || taken.members.length <= limits.entries;
   const result = setOf(taken, limits, isPacked);
   storeZset(call, argv[1] as string, result, 'zrangestore', 1);

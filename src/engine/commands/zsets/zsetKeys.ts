@@ -22,8 +22,8 @@ import {
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 
 /**
- * Reads the limits by literal name, because every change needs them and a dynamic lookup would take
- * as long as the change.
+ * The listpack limits for sorted sets. They are read by literal property name, because every write
+ * needs them and a dynamic lookup would take as long as the write itself.
  */
 export function packedLimits({ numbers }: ServerState): PackedLimits {
   return {
