@@ -65,7 +65,7 @@ function cutOffAndKill(label: LocalizedText, master: number): Run {
 const THOUSAND: Scenario = {
   name: 'thousand',
   about: {
-    en: 'At 10 s, site 3 is partitioned and a master on the majority side is killed. About 25 s later, the replicas of site 3’s 166 masters start elections; many collide and retry a minute later. A shard whose only replica is in site 3 needs manual action: look for red.',
+    en: 'At 10 s, site 3 is partitioned and a master on the majority side is killed. About 25 s later, the replicas of site 3’s 166 masters start elections; many collide and retry a minute later. A shard whose only replica is in site 3 needs manual action: it is shown in red.',
     zh: '第 10 秒机房 3 因网络分区被隔离，多数派一侧的一个主节点被终止。约 25 秒后，机房 3 的 166 个主节点的副本发起选举；许多选举互相冲突，一分钟后才重试。唯一的副本在机房 3 的分片需要人工处理：请留意红色标记。',
   },
   setting: { en: 'The killed master’s replica is', zh: '被终止的主节点的副本' },
@@ -101,8 +101,8 @@ const RACK_LOST: Scenario = {
 const DROWNED: Scenario = {
   name: 'drowned',
   about: {
-    en: 'In a cluster of 1000 nodes, A is killed at 10 s. A short timeout speeds up the failover but adds constant heartbeat traffic: compare the messages per second. At 5000, the simulation may run slower than real time.',
-    zh: '在 1000 个节点的集群中，A 在第 10 秒被终止。超时越短，故障转移越快，但平时的心跳流量也越大：请比较每秒消息数。设为 5000 时，模拟可能慢于真实时间。',
+    en: 'In a cluster of 1000 nodes, A is killed at 10 s. A short timeout speeds up the failover but adds constant heartbeat traffic: compare the messages per second. At 5000 ms, the simulation may run slower than real time.',
+    zh: '在 1000 个节点的集群中，A 在第 10 秒被终止。超时越短，故障转移越快，但平时的心跳流量也越大：请比较每秒消息数。超时设为 5000 ms 时，模拟可能慢于真实时间。',
   },
   setting: { en: 'cluster-node-timeout', zh: 'cluster-node-timeout' },
   choices: choicesOf(

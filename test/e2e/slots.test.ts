@@ -50,7 +50,7 @@ test('a job killed halfway leaves a slot open, which fix closes as previewed', a
   await kill.click();
   await expect(open).toContainText('is stuck in migration');
   await expect(page.getByText('1 open slot')).toBeVisible();
-  await expect(open.getByText(/^It tells every master/)).toBeVisible();
+  await expect(open.getByText(/^The fix tells every master/)).toBeVisible();
   await open.getByRole('button', { name: 'Run fix' }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(open).toBeHidden();

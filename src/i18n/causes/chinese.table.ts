@@ -163,7 +163,10 @@ export const CHINESE_CAUSES: Words = {
   masterNotFail: { why: '它还没有将主节点标记为 FAIL' },
   noReplicaFailover: {
     why: '它的 cluster-replica-no-failover 为 yes',
-    advice: { do: '在 {{node}} 上用 CONFIG SET 将该配置改为 no。', loses: null },
+    advice: {
+      do: '在 {{node}} 上用 CONFIG SET 将该配置改为 no。',
+      loses: null,
+    },
   },
   masterWithoutSlots: { why: '它的主节点不负责任何槽，无需接管' },
   masterTakenForReplica: {
@@ -215,7 +218,7 @@ export const CHINESE_CAUSES: Words = {
       loses: null,
     },
   },
-  inTilt: { why: '{{sentinel}} 检测到时钟跳变或进程卡顿，30 秒内不采取任何行动（TILT）' },
+  inTilt: { why: '{{sentinel}} 检测到时钟跳变或进程停顿，30 秒内不采取任何行动（TILT）' },
   tooFewAgree: {
     why: '判定它下线需要 {{need}} 个哨兵同意（法定人数），目前只有 {{have}} 个能参与',
     advice: BY_HAND,
@@ -336,15 +339,15 @@ export const CHINESE_CAUSES: Words = {
       loses: null,
     },
   },
-  down: { why: '它自己也已下线', advice: { do: '恢复 {{node}}。', loses: null } },
-  disconnected: { why: '与它的连接刚刚断开' },
-  silent: { why: '它已有 5 秒没有响应' },
+  down: { why: '该副本也已下线', advice: { do: '恢复 {{node}}。', loses: null } },
+  disconnected: { why: '哨兵与该副本的连接刚刚断开' },
+  silent: { why: '该副本已有 5 秒没有响应' },
   priorityZero: {
     why: '它的 replica-priority 为 0，即永不提升',
     advice: { do: '在 {{node}} 上执行 CONFIG SET replica-priority 100。', loses: null },
   },
   oldInfo: {
-    why: '它已有 5 秒没有响应 INFO',
+    why: '该副本已有 5 秒没有响应 INFO',
     advice: { do: '允许哨兵在 {{node}} 上执行 INFO。', loses: null },
   },
   longWithoutMaster: {

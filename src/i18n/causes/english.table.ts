@@ -163,12 +163,15 @@ export const ENGLISH_CAUSES = {
   loading: { why: 'it is loading its data from disk' },
   clientsPaused: {
     why: 'its clients are paused (CLIENT PAUSE)',
-    advice: { do: 'Run CLIENT UNPAUSE on {{node}} to resume them.', loses: null },
+    advice: { do: 'Run CLIENT UNPAUSE on {{node}} to resume its clients.', loses: null },
   },
   masterNotFail: { why: 'it has not yet marked its master as FAIL' },
   noReplicaFailover: {
     why: 'its cluster-replica-no-failover is yes',
-    advice: { do: 'Use CONFIG SET on {{node}} to change that setting to no.', loses: null },
+    advice: {
+      do: 'Use CONFIG SET on {{node}} to change that setting to no.',
+      loses: null,
+    },
   },
   masterWithoutSlots: { why: 'its master owns no slots, so there is nothing to take over' },
   masterTakenForReplica: {

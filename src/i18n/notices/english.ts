@@ -2,7 +2,7 @@ export const english = {
   fileBadQuestion: 'This question cannot be opened. {{why}}',
   lessonBad: 'This lesson cannot be opened: {{why}}.',
   branched:
-    'You acted at an earlier time, so a new branch was created. The original branch is still available.',
+    'You performed an action while viewing an earlier time, so a new branch was created. The original branch is still available.',
   copied: 'Copied',
   copyFailed: 'The browser blocked access to the clipboard. Copy the text manually.',
   wallSeparatesNobody:

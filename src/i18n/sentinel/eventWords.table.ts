@@ -49,7 +49,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
     zh: '服务器报告的角色与预期不同。',
   },
   '+sdown': {
-    en: 'Subjectively down: this Sentinel has had no valid reply for too long.',
+    en: 'Subjectively down: this Sentinel has not received a valid reply within the timeout.',
     zh: '主观下线：该哨兵太久没有收到有效响应。',
   },
   '-sdown': { en: 'The node is responding again.', zh: '该节点恢复响应。' },
@@ -129,7 +129,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '+slave-reconf-sent-be': {
     en: 'The replica was reconfigured once more, without waiting for the result.',
-    zh: '再次重新配置该副本，但不等待结果。',
+    zh: '已再次向该副本发送重新配置命令，不等待结果。',
   },
   '+failover-end': { en: 'The failover is complete.', zh: '故障转移完成。' },
   '+switch-master': {
@@ -138,7 +138,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '+config-update-from': {
     en: 'A newer configuration was received from this Sentinel and adopted.',
-    zh: '收到该哨兵发来的较新配置，并已采用。',
+    zh: '已收到并采用该哨兵发来的较新配置。',
   },
   '+convert-to-slave': {
     en: 'An old master came back and is being demoted to a replica.',
@@ -150,7 +150,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '+tilt': {
     en: 'This Sentinel detected a clock jump or a stall, so it monitors but takes no action.',
-    zh: '该哨兵检测到时钟跳变或进程卡顿，因此只监控，不采取行动。',
+    zh: '该哨兵检测到时钟跳变或进程停顿，因此只监控，不采取行动。',
   },
   '-tilt': {
     en: 'This Sentinel left TILT mode and is operating normally again.',

@@ -30,7 +30,7 @@ export const DELAY: Lesson = {
       waits: { event: 'node.fail' },
       quickly: true,
       says: {
-        en: 'The FAIL message is sent. A master that has not received it would not vote.',
+        en: 'The FAIL message has been sent. A master does not vote until it has received it.',
         zh: 'FAIL 消息刚刚发出。还没收到它的主节点不会投票。',
       },
     },
@@ -45,7 +45,7 @@ export const DELAY: Lesson = {
     {
       waits: { event: 'failover.won' },
       says: {
-        en: 'The random part lets one replica ask first. Two asking at once could split the vote.',
+        en: 'The random delay lets one replica ask first. Two requests at once could split the vote.',
         zh: '随机等待让一个副本先请求。两个同时请求，可能分散选票。',
       },
     },

@@ -84,7 +84,7 @@ export const MOVING: Lesson = {
       look: 'slots',
       says: {
         en: '{reply}: this key is already on D, so only this request goes there. Now repair the slot.',
-        zh: '{reply}：这个键已迁到 D，仅本次改问 D。现在修复这个槽。',
+        zh: '{reply}：这个键已迁到 D，仅本次请求转向 D。现在修复这个槽。',
       },
       acts: [
         {
@@ -99,7 +99,7 @@ export const MOVING: Lesson = {
       look: 'slots',
       says: {
         en: 'That slot is repaired. The other slots stay where they are until you rebalance.',
-        zh: '这个槽已修复。其余的槽要再次 rebalance 才迁移。',
+        zh: '这个槽已修复。再次执行 rebalance 才会迁移其余的槽。',
       },
       acts: [{ ...REBALANCE, says: { en: 'Rebalance again', zh: '再次 rebalance' } }],
     },

@@ -15,7 +15,7 @@ export const RANKS: Lesson = {
         zh: 'A/2 优先级最高，A/1 数据最新。A 即将宕机。',
       },
       bet: {
-        asks: { en: 'Which one takes over?', zh: '谁来接替它？' },
+        asks: { en: 'Which one takes over?', zh: '哪个副本会接替 A？' },
         options: [
           { says: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'failover.won', node: 'A/2' } },
           { says: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'failover.won', node: 'A/1' } },
@@ -35,7 +35,7 @@ export const RANKS: Lesson = {
       reveals: true,
       says: {
         en: 'A/1 is elected. Cluster ignores replica-priority; only Sentinel uses it.',
-        zh: 'A/1 当选。集群不看优先级，只有哨兵才看。',
+        zh: 'A/1 当选。集群不考虑副本优先级，只有哨兵才考虑。',
       },
     },
     {
@@ -49,7 +49,7 @@ export const RANKS: Lesson = {
       again: BEFORE,
       says: {
         en: 'A will crash again. Make A/2 win, and see what it costs.',
-        zh: 'A 将再次宕机。想办法让 A/2 胜出，看看代价。',
+        zh: 'A 将再次宕机。请设法让 A/2 胜出，并观察代价。',
       },
       acts: [
         {

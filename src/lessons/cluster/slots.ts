@@ -39,7 +39,7 @@ export const SLOTS: Lesson = {
     {
       look: 'slots',
       says: {
-        en: 'A key’s slot is the CRC16 of its name, modulo 16384. Each master owns about {share}.',
+        en: 'A key’s slot is the CRC16 of its name modulo 16384. Each master has about {share} slots.',
         zh: '键名的 CRC16 模 16384，就是槽号。各主节点约有 {share} 个槽。',
       },
       acts: [

@@ -30,8 +30,8 @@ const CASES: readonly Case[] = [
     },
     ...KILL_A,
     after: {
-      en: 'Seven nodes are running, but only masters vote, and one of two is not a majority.',
-      zh: '七个节点还在运行，但只有主节点能投票，两个中的一个不构成多数。',
+      en: 'Seven nodes are up, but only masters vote. One master out of two is not a majority.',
+      zh: '七个节点还在运行，但只有主节点能投票，两个主节点只剩一个，不构成多数。',
     },
   },
   {
@@ -57,7 +57,7 @@ const CASES: readonly Case[] = [
     kill: { en: 'Kill A and B', zh: '终止 A 和 B' },
     does: ['kill A', 'kill B'],
     after: {
-      en: 'Half is not a majority. It takes three of four masters, counting the failed ones.',
+      en: 'Half is not a majority. Failed masters still count, so three of the four must agree.',
       zh: '一半不算多数：四个主节点要有三个同意，宕机的也计入总数。',
     },
   },
@@ -88,7 +88,7 @@ export const ANYBODY: Lesson = {
   steps: CASES.flatMap(stepsOf),
   knows: {
     en: 'Count masters, not nodes. More than half must be running, and the failed master needs a replica.',
-    zh: '要数主节点，而不是全部节点：过半的主节点必须在线，宕机的主节点还得有副本。',
+    zh: '多数只按主节点计算：过半的主节点必须在线，宕机的主节点还得有副本。',
   },
   goal: { not: ELECTED },
   idle: { not: ELECTED },

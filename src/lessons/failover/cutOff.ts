@@ -11,7 +11,7 @@ export const CUT_OFF: Lesson = {
   steps: [
     {
       says: {
-        en: 'In a network partition, A will reach its clients but no other node.',
+        en: 'A network partition will cut A off from the other nodes, but not from its clients.',
         zh: '即将发生网络分区：A 连不上其他节点，客户端却仍能连上它。',
       },
       bet: {
@@ -105,7 +105,7 @@ export const CUT_OFF: Lesson = {
       waitsS: 1.1,
       says: {
         en: 'WAIT returns {reply}, but it covers only your own writes, not those of other clients.',
-        zh: 'WAIT 返回 {reply}，但它只管你自己的写入，不管其他客户端的。',
+        zh: 'WAIT 返回 {reply}，但只针对你自己的写入，不含其他客户端的写入。',
       },
       orElse: {
         en: 'A replies “{reply}”. Now see what is left after the partition heals.',

@@ -32,8 +32,8 @@ export const HOW_MANY: Lesson = {
     {
       waits: { event: 'node.pfail', times: 8 },
       says: {
-        en: 'Four nodes suspect them, but only masters vote. One master of three is not a majority.',
-        zh: '四个节点都怀疑它们，但只有主节点能投票：三个只剩一个，不构成多数。',
+        en: 'Four nodes suspect A and B, but only masters vote, and one of three is not a majority.',
+        zh: '四个节点怀疑 A 和 B，但能投票的主节点三个只剩一个，不构成多数。',
       },
     },
     {
@@ -41,7 +41,7 @@ export const HOW_MANY: Lesson = {
       reveals: true,
       says: {
         en: 'Without a majority, C rejects commands for its own keys too.',
-        zh: '联系不上多数主节点，C 拒绝命令，包括自己的键。',
+        zh: 'C 连不上多数主节点，因此 C 拒绝命令，即使访问的是它自己的键。',
       },
     },
     {

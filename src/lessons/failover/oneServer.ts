@@ -85,7 +85,7 @@ export const ONE_SERVER: Lesson = {
       says: { en: 'The replica was promoted to master.', zh: '副本已被提升为主节点。' },
       orElse: {
         en: 'A/1 has the data, but it waits. Alone it cannot tell a crash from a broken cable.',
-        zh: 'A/1 有数据，却只能等待：单凭自己，它分不清是宕机还是断网。',
+        zh: 'A/1 有数据，却只能等待：它无法独自区分 A 是宕机还是断网。',
       },
     },
     {

@@ -29,8 +29,8 @@ export const PATIENCE: Lesson = {
   steps: [
     {
       says: {
-        en: 'These nodes wait only 0.5 s for a reply: their timeout. A will freeze for 1.5 s.',
-        zh: '节点等待回复的超时只有 0.5 秒。A 将卡顿 1.5 秒。',
+        en: 'The timeout is short: nodes wait only 0.5 s for a reply. A will freeze for 1.5 s.',
+        zh: '节点等待回复的超时只有 0.5 秒。A 将无响应 1.5 秒。',
       },
       bet: {
         asks: { en: 'What happens to A?', zh: 'A 会怎样？' },
@@ -47,7 +47,7 @@ export const PATIENCE: Lesson = {
       },
       acts: [
         {
-          says: { en: 'Freeze A', zh: '让 A 卡顿' },
+          says: { en: 'Freeze A', zh: '让 A 暂停' },
           does: ['pause A'],
           script: ['9.5 resume A'],
           solves: true,
@@ -72,8 +72,8 @@ export const PATIENCE: Lesson = {
       world: { config: { 'cluster-node-timeout': '15000' } },
       look: 'timeout',
       says: {
-        en: 'Choose a timeout. Writes must resume within 4 s of a crash; a frozen A must stay master.',
-        zh: '选择超时：宕机后，写入要在 4 秒内恢复；卡顿则不应触发故障转移。',
+        en: 'Choose a timeout that restores writes within 4 s of a crash but tolerates A’s freeze.',
+        zh: '选择超时：宕机后，写入要在 4 秒内恢复；同时要能容忍 A 短暂停顿。',
       },
       acts: [
         wait('0.5', false),
@@ -95,7 +95,7 @@ export const PATIENCE: Lesson = {
       again: ['8 pause A', '9.5 resume A'],
       says: {
         en: 'The timeout is the same, but now A only freezes for 1.5 s.',
-        zh: '超时不变，但这次 A 只是卡顿 1.5 秒。',
+        zh: '超时不变，但这次 A 只是无响应 1.5 秒。',
       },
     },
     {
@@ -107,7 +107,7 @@ export const PATIENCE: Lesson = {
       },
       orElse: {
         en: 'The timeout was longer than the freeze, so there was no failover.',
-        zh: '超时比卡顿时间长，没有发生故障转移。',
+        zh: '超时比无响应的时间长，没有发生故障转移。',
       },
     },
     {
@@ -115,7 +115,7 @@ export const PATIENCE: Lesson = {
       waitsS: 0,
       says: {
         en: 'Solved. A timeout of {timeout} detects a crash quickly and still tolerates a short freeze.',
-        zh: '成功：{timeout} 的超时能及时发现宕机，也能容忍短暂卡顿。',
+        zh: '成功：{timeout} 的超时能及时发现宕机，也能容忍短暂停顿。',
       },
       orElse: {
         en: 'The timeout must pass both tests, and {timeout} fails one of them.',
@@ -125,7 +125,7 @@ export const PATIENCE: Lesson = {
   ],
   knows: {
     en: 'A short timeout causes unnecessary failovers; a long one prolongs every outage. Set it longer than your longest freeze.',
-    zh: '超时太短会引发误切换，太长会延长每次中断。它应当大于最长的卡顿时间。',
+    zh: '超时太短会引发误切换，太长会延长每次中断。超时应大于节点最长的停顿时间。',
   },
   goal: BOTH,
   idle: { figure: 'replaced', atMost: 0 },

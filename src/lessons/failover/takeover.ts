@@ -8,7 +8,7 @@ export const TAKEOVER: Lesson = {
   steps: [
     {
       says: {
-        en: 'Three masters split the keys, grouped into 16384 slots. Each master has a replica.',
+        en: 'Keys are grouped into 16384 slots, divided among three masters. Each has a replica.',
         zh: '所有键分在 16384 个槽里，由三个主节点分管。它们各有一个副本。',
       },
       bet: {
@@ -47,7 +47,7 @@ export const TAKEOVER: Lesson = {
       waits: { event: 'node.fail' },
       says: {
         en: 'Red means a majority agrees that A has failed (FAIL). A/1 waits for FAIL to spread.',
-        zh: '红色：多数主节点认定 A 故障（FAIL）。A/1 等消息传开。',
+        zh: '红色：多数主节点认定 A 故障（FAIL）。A/1 等待消息传播。',
       },
     },
     {

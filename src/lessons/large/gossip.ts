@@ -60,19 +60,19 @@ export const GOSSIP: Lesson = {
       reveals: true,
       says: {
         en: 'The average is now {heartbeats}. With no client traffic, each node sends {gossip} a second.',
-        zh: '现在平均 {heartbeats} 次。没有客户端，每个节点每秒也发送 {gossip}。',
+        zh: '现在每秒 {heartbeats} 次心跳。没有客户端，各节点每秒也发送 {gossip}。',
       },
     },
     {
       says: {
-        en: 'A node pings a peer after half the timeout passes with no direct or gossiped update on it.',
+        en: 'A node pings a peer if it has had no direct or gossiped update for half the timeout.',
         zh: '半个超时内没有某节点的消息（含 gossip），就向它发 PING。',
       },
     },
     {
       says: {
-        en: 'Gossip takes seconds to spread. Given 7.5 s it saves most pings; given 2.5 s, far fewer.',
-        zh: 'gossip 几秒才传遍：7.5 秒能省去多数 PING，2.5 秒则少得多。',
+        en: 'Gossip takes seconds to spread: a 7.5 s wait avoids most pings, a 2.5 s wait far fewer.',
+        zh: 'gossip 需数秒传遍：等 7.5 秒可省多数 PING，2.5 秒则省得少。',
       },
     },
     {
@@ -130,8 +130,8 @@ export const GOSSIP: Lesson = {
     },
     {
       says: {
-        en: 'The replica A/1 has received it too. It waits briefly, then asks 499 masters for votes.',
-        zh: '副本 A/1 也收到了。它稍等片刻，再向 499 个主节点请求投票。',
+        en: 'The replica A/1 has received FAIL too. It waits briefly, then asks 499 masters for votes.',
+        zh: '副本 A/1 也收到 FAIL，稍等片刻，再向 499 个主节点请求投票。',
       },
     },
     {

@@ -21,7 +21,7 @@ export const RACK: Lesson = {
       },
       bet: {
         asks: {
-          en: 'A rack of 40 masters loses power. When are all replaced?',
+          en: 'A rack of 40 masters loses power. How long until all have failed over?',
           zh: '有 40 个主节点的机架断电，多久能全部恢复？',
         },
         options: [
@@ -49,14 +49,14 @@ export const RACK: Lesson = {
       quickly: true,
       says: {
         en: 'After {elapsed}, most of the 40 are marked FAIL. The other two racks hold a majority.',
-        zh: '{elapsed} 后，40 个大多已标记为 FAIL。另两个机架构成多数。',
+        zh: '{elapsed} 后，40 个主节点大多已标记 FAIL。另两个机架构成多数。',
       },
     },
     {
       waits: { event: 'failover.started' },
       quickly: true,
       says: {
-        en: 'Their replicas ask for votes almost at once. A master votes once per epoch, or round.',
+        en: 'Their replicas ask for votes almost at once. Each master votes once per epoch (round).',
         zh: '它们的副本几乎同时请求投票。每个纪元（即每轮），主节点只有一票。',
       },
     },
@@ -92,11 +92,11 @@ export const RACK: Lesson = {
       reveals: true,
       says: {
         en: 'After {elapsed}, all 40 have failed over and the cluster is up, with no manual action.',
-        zh: '{elapsed} 后，40 个全部完成故障转移，服务恢复，无需人工干预。',
+        zh: '{elapsed} 后，40 个分片都完成故障转移并恢复，无需人工干预。',
       },
       orElse: {
         en: 'After {elapsed}, only {replaced} failed over. The rest are too stale and need a manual failover.',
-        zh: '{elapsed} 后只恢复了 {replaced} 个。其余副本数据太旧，需人工处理。',
+        zh: '{elapsed} 后只有 {replaced} 个分片恢复。其余副本太旧，需人工处理。',
       },
     },
   ],

@@ -42,8 +42,8 @@ const MYTHS: readonly Myth[] = [
     isTrue: { figure: 'share', atLeast: 700, atMost: 900 },
     look: 'slots',
     after: {
-      en: 'The masters split 16384 slots, here {share} each. Only with 20 masters is it about 800.',
-      zh: '共 16384 个槽，这里各 {share} 个；20 个主节点才约 800 个。',
+      en: 'There are 16384 slots, {share} per master here. It takes 20 masters to get about 800 each.',
+      zh: '共 16384 个槽，各主节点 {share} 个；20 个主节点时才约 800。',
     },
   },
   {
@@ -85,8 +85,8 @@ const MYTHS: readonly Myth[] = [
     isTrue: { event: 'repl.fullresync' },
     look: 'replication',
     after: {
-      en: 'There was none in 40 s. Replicas run a full sync at startup, then receive each write.',
-      zh: '40 秒内一次也没有。副本启动时全量同步，之后只接收新写入。',
+      en: 'No full sync ran in 40 s. Replicas run one at startup, then receive each write.',
+      zh: '40 秒内没有全量同步。副本只在启动时全量同步，之后只接收新写入。',
     },
   },
   {
@@ -139,8 +139,8 @@ const MYTHS: readonly Myth[] = [
     waitsS: 10,
     isTrue: { not: { event: 'sentinel.event', facts: { event: '+switch-master' } } },
     after: {
-      en: 'The leader finished the failover alone. The others vote for a leader, not on its actions.',
-      zh: '领导者独自完成了故障转移：其他哨兵只选举它，不表决它的操作。',
+      en: 'The leader finished the failover alone. Sentinels vote on a leader, not on its actions.',
+      zh: '领导者独自完成了故障转移：其他哨兵只选举领导者，不对其操作投票。',
     },
   },
   {
@@ -237,14 +237,14 @@ export const MYTHS_LESSON: Lesson = {
     {
       says: {
         en: 'Here are twelve claims about Redis. Predict whether each is true; a run then tests it.',
-        zh: '关于 Redis 的十二种说法。先判断对错，再由模拟运行验证。',
+        zh: '关于 Redis 的十二种说法。先判断对错，再通过模拟验证。',
       },
     },
     ...MYTHS.flatMap(stepsOf),
   ],
   knows: {
-    en: 'You can test a common belief: a run takes only seconds.',
-    zh: '常见的说法都可以验证：运行一次只需几秒。',
+    en: 'You can test common assumptions: a simulation takes only seconds.',
+    zh: '常见的说法都可以验证：模拟一次只需几秒。',
   },
   goal: { reply: '*', like: 'OK' },
   idle: { figure: 'served', atLeast: 3 },

@@ -64,7 +64,7 @@ export const LOG: Lesson = {
       again: FAILS,
       look: 'disk',
       says: {
-        en: 'The power will fail again. Lose no writes, and see what it costs.',
+        en: 'The power will fail again. Prevent the loss of writes, and see what that costs.',
         zh: '即将再次断电。请避免丢失写入，并看看代价。',
       },
       acts: [

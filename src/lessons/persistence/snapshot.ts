@@ -11,8 +11,8 @@ export const SNAPSHOT: Lesson = {
   steps: [
     {
       says: {
-        en: 'A server with default settings has taken writes for eleven seconds. Its power will fail.',
-        zh: '一台默认配置的服务器，已经写入了十一秒。它即将断电。',
+        en: 'A server with default settings has accepted writes for 11 s. It is about to lose power.',
+        zh: '一台默认配置的服务器，已持续写入 11 秒。它即将断电。',
       },
       bet: {
         asks: { en: 'Which writes survive?', zh: '哪些写入能保留下来？' },
@@ -71,7 +71,7 @@ export const SNAPSHOT: Lesson = {
       },
       orElse: {
         en: 'A snapshot was saved every second. Only the {lost} writes after the last one are lost.',
-        zh: '每秒都保存快照：只有最后一份之后的 {lost} 次写入丢失。',
+        zh: '每秒都保存快照：只有最后一次快照后的 {lost} 次写入丢失。',
       },
     },
   ],

@@ -29,7 +29,7 @@ export const LAST_WRITES: Lesson = {
     {
       says: {
         en: 'A is down. Its replica had not caught up yet: this gap is called replication lag.',
-        zh: 'A 已宕机，而副本还没追上它。这个差距叫复制延迟。',
+        zh: 'A 已宕机，而副本还没追上 A。这个差距叫复制延迟。',
       },
     },
     {

@@ -10,7 +10,7 @@ export const QUORUM: Lesson = {
     {
       look: 'sentinels',
       says: {
-        en: 'Two of three Sentinels are down. With a quorum of 1, one can mark a master as down.',
+        en: 'Two of three Sentinels are down. The quorum is 1, so one Sentinel can mark a master down.',
         zh: '三个哨兵中有两个宕机。法定人数是 1：一个哨兵就能判定主节点下线。',
       },
       bet: {
@@ -47,8 +47,8 @@ export const QUORUM: Lesson = {
     {
       waits: { event: 'sentinel.event', facts: { event: '+switch-master' } },
       says: {
-        en: 'S1 and S3 are two of three, so they promoted a replica to master.',
-        zh: 'S1 和 S3 占了三个中的两个，于是把一个副本提升为主节点。',
+        en: 'S1 and S3 are a majority of the three Sentinels, so they promoted a replica to master.',
+        zh: 'S1 和 S3 已构成三个哨兵的多数，于是把一个副本提升为主节点。',
       },
       acts: [{ says: { en: 'Restart A', zh: '重启 A' }, does: ['restart A'], solves: true }],
     },

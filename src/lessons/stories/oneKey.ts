@@ -40,7 +40,7 @@ export const ONE_KEY: Lesson = {
       waitsS: 1.2,
       reveals: true,
       says: {
-        en: 'It is still {rate} a second: a key belongs to one master, and the others are idle.',
+        en: 'Throughput stays at {rate} a second: one master owns the key, and the others are idle.',
         zh: '还是每秒 {rate} 条：一个键只属于一个主节点，其他主节点都空闲。',
       },
     },
@@ -68,11 +68,11 @@ export const ONE_KEY: Lesson = {
       // By then the clients have refreshed their list of replicas.
       waitsS: 5,
       says: {
-        en: 'Now it is {rate} commands a second, with {stale} stale reads.',
+        en: 'Throughput is now {rate} commands a second, with {stale} stale reads.',
         zh: '现在每秒 {rate} 条，有 {stale} 次读到了旧数据。',
       },
       orElse: {
-        en: 'It is still {rate} a second: one master handles them all.',
+        en: 'Throughput stays at {rate} a second: one master handles every command.',
         zh: '还是每秒 {rate} 条：全由一个主节点处理。',
       },
     },

@@ -108,7 +108,7 @@ export const TICKETS: Lesson = {
       look: 'console',
       says: {
         en: 'A lacked replicas and rejected the sale (NOREPLICAS). Ticket 5 is sold once, by A/1.',
-        zh: '副本不足，A 拒绝了写入（NOREPLICAS）。票 5 只由 A/1 卖出。',
+        zh: '副本不足，A 拒绝了写入（NOREPLICAS）。5 号票只由 A/1 卖出。',
       },
       orElse: {
         en: 'Ticket 5 is sold twice again: A wrote the sale to disk, but no replica received it.',

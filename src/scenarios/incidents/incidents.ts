@@ -35,7 +35,7 @@ export const TWO_SENTINELS = scenario(
 export const PRIORITY_ZERO = scenario(
   'priorityZero',
   {
-    en: 'A crashes at 8 s. The Sentinel leader finds no replica that it may promote. A/2 becomes eligible at 14 s, but the retry comes later.',
+    en: 'A crashes at 8 s. The Sentinel leader finds no eligible replica. A/2 becomes eligible at 14 s, but the failover waits for the next retry.',
     zh: 'A 在第 8 秒宕机。哨兵领导者找不到可以提升的副本。第 14 秒 A/2 具备了资格，但仍要等到下一次重试。',
   },
   { en: 'replica-priority', zh: 'replica-priority' },
@@ -66,7 +66,7 @@ export const RESTARTS_EMPTY = scenario(
 export const SHORT_FREEZE = scenario(
   'shortFreeze',
   {
-    en: 'A is healthy but blocked for 2.5 s, as by a slow command, a fork or a slow disk. Does that trigger a failover?',
+    en: 'A is healthy but blocked for 2.5 s, for example by a slow command, a fork or a slow disk. Does that trigger a failover?',
     zh: 'A 是健康的，只是因慢命令、fork 或慢磁盘阻塞了 2.5 秒。这会触发故障转移吗？',
   },
   { en: 'down-after-milliseconds', zh: 'down-after-milliseconds' },
@@ -81,9 +81,9 @@ export const FROZEN_SENTINELS = scenario(
   'frozenSentinels',
   {
     en: 'A snapshot freezes the Sentinels at 8 s. They resume and look healthy. Half a second later, A crashes.',
-    zh: '第 8 秒，一次快照使所有哨兵卡顿。它们恢复后看起来一切正常；半秒后 A 宕机。',
+    zh: '第 8 秒，一次快照使所有哨兵暂停。哨兵恢复后看起来一切正常；半秒后 A 宕机。',
   },
-  { en: 'Frozen for', zh: '卡顿时长' },
+  { en: 'Frozen for', zh: '暂停时长' },
   [3, 1].map((seconds) => [
     `${seconds} s`,
     // With a shorter value, no replica would be eligible for promotion after 30 s of TILT.
@@ -149,7 +149,7 @@ export const MASTERAUTH_MISSING = scenario(
 export const CONFIG_FORBIDDEN = scenario(
   'configForbidden',
   {
-    en: 'A crashes at 8 s. A Sentinel promotes a replica in one transaction with CONFIG REWRITE, which fails if CONFIG is forbidden. It is allowed from 20 s on.',
+    en: 'A crashes at 8 s. A Sentinel promotes a replica in one transaction with CONFIG REWRITE, which fails if CONFIG is forbidden. CONFIG is allowed from 20 s on.',
     zh: 'A 在第 8 秒宕机。哨兵提升副本的命令与 CONFIG REWRITE 在同一个事务里；如果禁用了 CONFIG，事务就会失败。第 20 秒起解除禁用。',
   },
   { en: 'CONFIG is', zh: 'CONFIG' },

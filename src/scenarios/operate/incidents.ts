@@ -99,7 +99,7 @@ export const SLOW_MIGRATE = operation(
   'slowMigrate',
   {
     en: 'A freezes at 8 s, while E migrates a key to it. With a short timeout, E gives up and the key ends up on both nodes; fix fails at 24 s, until it is allowed to replace the key. With a long timeout, E blocks too. Does that trigger a failover?',
-    zh: '第 8 秒 A 卡顿，这时 E 正向它迁移一个键。超时较短时，E 会放弃，键却同时留在两个节点上；第 24 秒 fix 也会失败，直到允许它覆盖该键。超时较长时，E 也会阻塞。这会触发故障转移吗？',
+    zh: '第 8 秒 A 暂停响应，这时 E 正向它迁移一个键。超时较短时，E 会放弃，键却同时留在两个节点上；第 24 秒 fix 也会失败，直到允许它覆盖该键。超时较长时，E 也会阻塞。这会触发故障转移吗？',
   },
   { en: 'MIGRATE timeout', zh: 'MIGRATE 的超时' },
   [
@@ -135,7 +135,7 @@ export const BARRIER = operation(
   'barrier',
   {
     en: 'A has two replicas, B has one, and C never had any. B loses its replica at 8 s. A replica migrates to B only if A keeps at least cluster-migration-barrier replicas. C gets none, because it never had one.',
-    zh: 'A 有两个副本，B 有一个，C 从未有过。第 8 秒 B 失去副本。只有 A 剩余的副本数不少于 cluster-migration-barrier，才会有副本迁移到 B。C 从未有过副本，因此不参与副本迁移。',
+    zh: 'A 有两个副本，B 有一个，C 从未有过副本。第 8 秒 B 失去副本。只有 A 剩余的副本数不少于 cluster-migration-barrier，才会有副本迁移到 B。C 从未有过副本，因此不参与副本迁移。',
   },
   { en: 'cluster-migration-barrier', zh: 'cluster-migration-barrier' },
   ['2', '1'].map((barrier) => [

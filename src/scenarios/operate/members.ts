@@ -28,7 +28,7 @@ export const ORPHAN = operation(
   'orphan',
   {
     en: 'A has two replicas. B has one and loses it at 8 s. One of A’s replicas may migrate to B. At 20 s, B crashes too. Which node takes over its slots?',
-    zh: 'A 有两个副本。B 只有一个，并在第 8 秒失去了它。A 的一个副本可以迁移到 B。第 20 秒 B 也宕机：哪个节点来接管它的槽？',
+    zh: 'A 有两个副本。B 只有一个副本，并在第 8 秒失去该副本。A 的一个副本可以迁移到 B。第 20 秒 B 也宕机：哪个节点来接管它的槽？',
   },
   { en: 'cluster-allow-replica-migration', zh: 'cluster-allow-replica-migration' },
   ['no', 'yes'].map((isAllowed) => [
@@ -42,7 +42,7 @@ export const TAKEOVERS = operation(
   'takeovers',
   {
     en: 'A crashes at 8 s. Two operators each run TAKEOVER, which needs no votes, on a different replica. Split brain: two masters claim the same slots. Which one wins, and what happens to the writes?',
-    zh: 'A 在第 8 秒宕机。两名运维人员分别在不同的副本上执行 TAKEOVER，它不需要投票。于是出现脑裂：两个主节点声称拥有相同的槽。哪个胜出？写入会怎样？',
+    zh: 'A 在第 8 秒宕机。两名运维人员分别在不同的副本上执行 TAKEOVER，该命令不需要投票。于是出现脑裂：两个主节点声称拥有相同的槽。哪个胜出？写入会怎样？',
   },
   { en: 'The second operator acts', zh: '第二名运维人员执行' },
   [
@@ -63,7 +63,7 @@ export const FORGOTTEN = operation(
   'forgotten',
   {
     en: 'C/1 is stopped at 8 s and removed with CLUSTER FORGET at 10 s. After a minute, any node that still knows it adds it back by gossip. At 20 s, C/1 is restarted and still knows every node.',
-    zh: 'C/1 在第 8 秒停止，第 10 秒被 CLUSTER FORGET 移除。一分钟后，仍记得它的节点会通过 gossip 把它加回来。第 20 秒 C/1 重启，它仍记得所有节点。',
+    zh: 'C/1 在第 8 秒停止，第 10 秒被 CLUSTER FORGET 移除。一分钟后，仍保留其记录的节点会通过 gossip 把它加回集群。第 20 秒 C/1 重启，它的节点表中仍有所有节点。',
   },
   { en: 'CLUSTER FORGET on', zh: '执行 CLUSTER FORGET 的节点' },
   [
@@ -95,7 +95,7 @@ function containerIp(node: number): string {
 export const NEW_ADDRESSES = operation(
   'newAddresses',
   {
-    en: 'At 8 s, all nodes announce new addresses. For four seconds clients notice nothing, because their connections stay open. Then A crashes, and clients refresh the slot map and get the announced addresses. An operator corrects them at 24 s.',
+    en: 'At 8 s, every node announces a new IP address. Clients are unaffected at first, because their connections stay open. Four seconds later A crashes, so they refresh the slot map and get the new addresses. An operator corrects these at 24 s.',
     zh: '第 8 秒所有节点都宣告了新地址。已有连接不受影响，所以前四秒一切正常。随后 A 宕机，客户端刷新槽位映射，拿到的是节点宣告的新地址。第 24 秒运维人员改正地址。',
   },
   { en: 'cluster-announce-ip', zh: 'cluster-announce-ip' },

@@ -48,7 +48,7 @@ function remove(seconds: number, nodes: readonly number[]): ReturnType<typeof at
 export const SHRINK = operation(
   'shrink',
   {
-    en: 'D, E and F are to be removed from six masters. del-node fails while they own slots, so the slots are migrated from 10 s on. But a master that loses its last slot may become a replica, which stops redis-cli halfway.',
+    en: 'A cluster of six masters is being scaled down by removing D, E and F. del-node fails while they own slots, so the slots are migrated from 10 s on. But a master that loses its last slot may become a replica, which stops redis-cli halfway.',
     zh: '要从六个主节点中移除 D、E、F。节点还有槽时 del-node 会失败，所以从第 10 秒起先迁走槽。但失去最后一个槽的主节点可能变成副本，导致 redis-cli 中途退出。',
   },
   { en: 'cluster-allow-replica-migration', zh: 'cluster-allow-replica-migration' },
@@ -75,7 +75,7 @@ const CTRL_C: WorldInput = { type: 'console.interrupt', console: OPERATOR };
 export const CRASH_MIDWAY = operation(
   'crashMidway',
   {
-    en: '1000 slots migrate from A to B. A crash at 10 s leaves one slot stuck in migration. A crashed node restarts at 20 s, and fix repairs the slot at 26 s.',
+    en: '1000 slots migrate from A to B. A crash at 10 s leaves one slot stuck in migration. If a node crashed, it restarts at 20 s, and fix repairs the slot at 26 s.',
     zh: '1000 个槽从 A 迁往 B。第 10 秒发生崩溃，一个槽卡在迁移中。宕机的节点在第 20 秒重启，第 26 秒 fix 修复这个槽。',
   },
   { en: 'Process that crashes', zh: '崩溃的进程' },

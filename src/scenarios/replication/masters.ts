@@ -94,8 +94,8 @@ const POWER_CUT = [
 export const POWER_AND_FSYNC = scenario(
   'powerAndFsync',
   {
-    en: 'A writes every change to its append-only file. It loses power at 12.5 s and is back at 14 s. Which acknowledged writes reached the disk? The Persistence tab shows this beforehand.',
-    zh: 'A 把每次修改写入 AOF 文件。它在第 12.5 秒断电，第 14 秒恢复。已确认的写入有多少已经刷盘？在“持久化”页可以提前看到。',
+    en: 'A writes every change to its append-only file. It loses power at 12.5 s and is back at 14 s. Which acknowledged writes reached the disk? The Persistence tab shows this before the outage.',
+    zh: 'A 把每次修改写入 AOF 文件。它在第 12.5 秒断电，第 14 秒恢复。已确认的写入有多少已经刷盘？在“持久化”页可以在断电前查看。',
   },
   { en: 'appendfsync', zh: 'appendfsync' },
   (['no', 'everysec', 'always'] as const).map((policy) => [

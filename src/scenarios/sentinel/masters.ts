@@ -18,13 +18,13 @@ import {
 export const MASTER_GONE = scenario(
   'masterGone',
   {
-    en: 'A fails at 8 s and is back at 24 s. Which nodes detect it, which one runs the failover, and what role does A return in?',
+    en: 'A fails at 8 s and is back at 24 s. Which nodes detect it, which one runs the failover, and what is A’s role when it returns?',
     zh: 'A 在第 8 秒故障，第 24 秒恢复。哪些节点发现故障？由谁执行故障转移？A 恢复后是什么角色？',
   },
   { en: 'A is', zh: 'A' },
   [
     [{ en: 'killed', zh: '被终止' }, {}, [...at(8, ...kill(A)), ...at(24, ...restart(A))]],
-    [{ en: 'frozen', zh: '卡顿' }, {}, [...at(8, ...pause(A)), ...at(24, ...resume(A))]],
+    [{ en: 'frozen', zh: '暂停' }, {}, [...at(8, ...pause(A)), ...at(24, ...resume(A))]],
     [
       { en: 'powered off', zh: '断电' },
       {},

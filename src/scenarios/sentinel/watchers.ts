@@ -31,7 +31,7 @@ function quorumOf(quorum: number, count: number): Run {
 export const QUORUM = scenario(
   'quorum',
   {
-    en: 'At 8 s, only S1 cannot reach A, which is healthy. At 20 s, S3 crashes, and then A does. Too low a quorum fails over a healthy master; too high a quorum blocks any failover.',
+    en: 'At 8 s, only S1 cannot reach A, which is healthy. At 20 s, S3 crashes, and then A does. A low quorum can cause an unnecessary failover; a high one can block a necessary one.',
     zh: '第 8 秒只有 S1 连不上健康的 A。第 20 秒 S3 宕机，接着 A 宕机。法定人数太小会引发误切换，太大则无法故障转移。',
   },
   { en: 'Quorum', zh: '法定人数' },
@@ -45,9 +45,9 @@ export const SENTINELS_GONE = scenario(
   'sentinelsGone',
   {
     en: 'At 10 s, the master becomes unreachable. One Sentinel can mark it as down, but a failover needs two of three. Some Sentinels return later.',
-    zh: '第 10 秒起主节点无法访问。一个哨兵就能判定它下线，但故障转移需要三个中的两个。部分哨兵稍后会恢复。',
+    zh: '第 10 秒起主节点无法访问。一个哨兵就能判定它下线，但故障转移需要三个哨兵中的两个同意。部分哨兵稍后会恢复。',
   },
-  { en: 'Also unreachable', zh: '同样无法访问的' },
+  { en: 'Also unreachable', zh: '同样无法访问的哨兵' },
   [
     [
       { en: 'two Sentinels', zh: '两个哨兵' },

@@ -87,7 +87,7 @@ export const chinese: Translated<typeof english> = {
   whyWon:
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。写入在 {{outage}} 后恢复。',
   whyWonCut:
-    '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始后 {{outage}}，它接受了第一个写入。',
+    '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始后 {{outage}}，新主节点首次接受写入。',
   whyWonWaiting:
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。还没有写入成功。',
   whyWonOrdered: '{{fault}}运维人员用 CLUSTER FAILOVER 提升了 {{winner}}。',
@@ -117,10 +117,10 @@ export const chinese: Translated<typeof english> = {
   sentinelWon:
     '{{fault}}{{odown}} 后，{{agreed}} 个哨兵（需要 {{quorum}} 个）一致认为它已下线；{{leader}} 获得 {{votes}} 票（需要 {{votesNeeded}} 票），并提升了 {{winner}}。',
   sentinelOrdered:
-    '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。它没有询问其他哨兵，直接提升了 {{winner}}。',
+    '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。该哨兵没有询问其他哨兵，直接提升了 {{winner}}。',
   sentinelUnrest: '{{master}} 本身正常：{{reason}}。',
   sentinelWrites: '写入在 {{outage}} 后恢复。',
-  sentinelFirst: '网络分区开始 {{outage}} 后，它接受了第一次写入。',
+  sentinelFirst: '网络分区开始 {{outage}} 后，新主节点首次接受写入。',
   sentinelNoWrites: '{{winner}} 还没有收到写入。',
   sentinelFollowing:
     '其他副本正在改为从 {{winner}} 复制，每次 {{parallel}} 个（parallel-syncs）：已完成 {{following}} 个。',
@@ -168,7 +168,7 @@ export const chinese: Translated<typeof english> = {
   waveReplace: '提升',
   wavePace: '每秒 {{rate}} 个，还剩 {{count}} 个',
   waveReturned: '{{count}} 个已自行恢复',
-  waveLast: '最后一个在 {{after}} 之后',
+  waveLast: '最后一个在 {{after}} 后完成',
   waveDetectHint: '各主节点从故障发生到首次被标记为 PFAIL 的最短和最长耗时。',
   waveAgreeHint: '各主节点从首次被标记为 PFAIL 到被标记为 FAIL 的最短和最长耗时。',
   waveReplaceHint: '每个主节点在每个纪元只投一票，因此同时请求投票的副本可能分散选票，只能重试。',

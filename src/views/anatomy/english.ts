@@ -66,7 +66,7 @@ export const english = {
   hintReconfigure:
     'From the promotion until all other replicas replicate from the new master, or until failover-timeout ({{timeout}}) expires. They are reconfigured {{parallel}} at a time (parallel-syncs). This phase is not part of the total.',
   hintSwitch:
-    'From the promotion until all Sentinels give clients the new address (+switch-master). The leader switches last. This phase is not part of the total.',
+    'This phase lasts from the promotion until every running Sentinel has published +switch-master, which the leader usually does last. It is not part of the total.',
   notYet: '–',
   never: 'not reached',
   onceHealed: 'once reachable',
@@ -138,7 +138,7 @@ export const english = {
   waitOdown:
     'So far, {{have}} of the required {{need}} Sentinels have marked {{master}} as down (+sdown). They poll each other once a second.',
   waitSentinelVotes:
-    '{{sentinel}} is seeking election to lead the failover of {{master}}. It has {{have}} of the {{need}} votes it needs and gives up in {{left}}.',
+    '{{sentinel}} is asking for votes to lead the failover of {{master}}. It has {{have}} of the {{need}} votes it needs and gives up in {{left}}.',
   waitChoice:
     '{{sentinel}} was elected to lead the failover of {{master}} and is selecting a replica.',
   waitPromotion:

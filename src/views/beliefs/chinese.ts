@@ -4,7 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   tab: '故障检测',
   title: '故障检测',
-  waiting: '还没有收到各节点的视图。如果运行已暂停，请按播放。',
+  waiting: '还没有收到各节点的视图。如果模拟已暂停，请点击“播放”继续。',
   matrix: '每个节点（行）对其他节点（列）的标记；用方向键逐格移动',
   help: '方向键逐格移动；Enter 打开产生该标记的事件。',
   axes: '行：观察者 · 列：被观察节点',

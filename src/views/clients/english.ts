@@ -29,29 +29,29 @@ export const english = {
     'These are built-in clients. They time out after 1 s, refresh the slot map and never retry a write. Most client libraries wait longer; you can choose one in the setup.',
   conductOf: 'They behave like {{name}}.',
   conduct_ioredis:
-    'It has no command timeout, so it blocks for as long as the master is frozen. It resends unanswered commands after a disconnect, so a write can be applied twice.',
+    'This library has no command timeout, so it blocks for as long as the master is frozen. It resends unanswered commands after a disconnect, so a write can be applied twice.',
   'conduct_node-redis':
-    'It has no command timeout, so it blocks for as long as the master is frozen. After a master is killed, it looks up the new one 5 to 6 s later.',
+    'This library has no command timeout, so it blocks for as long as the master is frozen. After a master is killed, it looks up the new one 5 to 6 s later.',
   'conduct_redis-py-4':
-    'It has no command timeout, so it blocks for as long as the master is frozen. It tries a refused connection five times before it looks up another master.',
+    'This library has no command timeout, so it blocks for as long as the master is frozen. It tries a refused connection five times before it looks up another master.',
   'conduct_redis-py-8':
-    'It waits 5 s for a reply and then looks up another master. It resends commands that got no reply, so a write can be applied twice.',
+    'This library waits 5 s for a reply and then looks up another master. It resends commands that got no reply, so a write can be applied twice.',
   'conduct_go-redis':
-    'It waits 5 s for a reply and retries the same node, so it can take up to a minute to discover a new master. A write can be applied twice.',
+    'This library waits 5 s for a reply and retries the same node, so it can take up to a minute to discover a new master. A write can be applied twice.',
   watchedOurs:
     'These are built-in clients. They ask the Sentinels for the master, subscribe to master changes, time out after 1 s without a reply and never retry a write. Choose a client library in the setup to see how it behaves.',
   watched_ioredis:
-    'It asks a Sentinel only when it connects. It never drops an open connection, so it blocks on a frozen master and keeps writing to a replaced one.',
+    'This library asks a Sentinel only when it connects. It never drops an open connection, so it blocks on a frozen master and keeps writing to a replaced one.',
   'watched_node-redis':
-    'It subscribes to a Sentinel and switches to the new master within seconds. While it looks for the master, commands wait instead of failing.',
+    'This library subscribes to a Sentinel and switches to the new master within seconds. While it looks for the master, commands wait instead of failing.',
   'watched_redis-py-4':
-    'It asks a Sentinel only when it connects, and fails immediately if there is no master. It keeps using an open connection even if that master is frozen or has been replaced.',
+    'This library asks a Sentinel only when it connects, and fails immediately if there is no master. It keeps using an open connection even if that master is frozen or has been replaced.',
   'watched_redis-py-8':
-    'It asks a Sentinel only when it connects, and fails immediately if there is no master. It leaves a frozen master after 5 s, but stays with a replaced master until that master closes the connection.',
+    'This library asks a Sentinel only when it connects, and fails immediately if there is no master. It disconnects from a frozen master after 5 s, but keeps using a replaced master until that master closes the connection.',
   'watched_go-redis':
-    'It leaves the old master as soon as a Sentinel announces a new one. It resends commands that got no reply, so a write can be applied twice.',
+    'This library disconnects from the old master as soon as a Sentinel announces a new one. It resends commands that got no reply, so a write can be applied twice.',
   fixed:
-    'They use a fixed address and never look up another. After a failover they keep connecting to the old master, and write to it when it is back.',
+    'These clients use a fixed address and never look up another. After a failover they keep connecting to the old master, and write to it when it is back.',
   pathTold: '{{sentinel}} directed them to {{node}}.',
   pathFixed: 'They write to {{node}}.',
   pathSearched: 'They are looking for the master.',
@@ -121,24 +121,24 @@ export const english = {
     'Each option repeats this run in a what-if simulation. Select several to test them together. Settings that protect writes also reject some, so compare both counts.',
   compareEach: 'Compare individually',
   compareChosen: 'Compare selected together',
-  lossAsyncReplication: 'the master stopped or was replaced before they reached a replica',
+  lossAsyncReplication: 'the master stopped or was replaced before the writes reached a replica',
   lossPromotedByHand:
-    'the old master kept accepting them after a replica was promoted manually; pause its clients first (CLIENT PAUSE)',
+    'the old master kept accepting writes after a replica was promoted manually; pause its clients first (CLIENT PAUSE)',
   lossMinorityMaster: 'accepted on the minority side of a network partition',
   lossReplacedMaster:
     'accepted by the old master after the Sentinels had promoted a replica, but before they demoted it',
   lossResumedMaster: 'accepted by a paused master that resumed after it had been replaced',
   lossIsolatedRestart: 'accepted by a restarted master that had already been replaced',
   lossEmptyRestart: 'the master restarted without its data',
-  lossNotOnDisk: 'the master stopped before they were flushed to disk',
-  lossNotPersisted: 'the last node that held them is down, and no file has them',
-  lossReplicaWrite: 'a writable replica accepted them and did not propagate them',
+  lossNotOnDisk: 'the master stopped before the writes were flushed to disk',
+  lossNotPersisted: 'the last node that held the writes is down, and no file contains them',
+  lossReplicaWrite: 'a writable replica accepted the writes and did not propagate them',
   lossStaleVote: 'a replica with older data won the election',
   lossNeverSynced: 'a replica that had never synced with its master took over',
-  lossBehindCopy: 'a replica that was down when they were written became the master',
+  lossBehindCopy: 'a replica that was down during the writes became the master',
   lossSlotSteal: 'a node with a higher config epoch took over the slot',
-  lossClustersMet: 'their master was joined to another cluster, which took over its slots',
-  lossOverwrittenByOlder: 'MIGRATE overwrote the key with a value that did not include them',
+  lossClustersMet: 'the master was joined to another cluster, which took over its slots',
+  lossOverwrittenByOlder: 'MIGRATE overwrote the key with a value that did not include the writes',
   howAsyncReplication:
     'Replication is asynchronous: a master replies OK immediately, and its replicas receive the write a moment later.',
   howMinorityMaster:

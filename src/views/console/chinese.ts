@@ -12,7 +12,7 @@ export const chinese: Translated<typeof english> = {
   welcomeAlone:
     '可在任意服务器上运行 redis-cli。试试 SET user:1 hello，再试 INFO replication。Tab 补全，↑ 查看历史命令。',
   tooLong:
-    '未发送：该行有 {{bytes}} 字节，而一次运行的历史最多容纳 {{max}} 字节。内容仍保留在输入框中。',
+    '未发送：该行有 {{bytes}} 字节，而一次模拟的操作记录最多容纳 {{max}} 字节。内容仍保留在输入框中。',
   noSuchEndpoint: '无法连接：集群中没有该地址的节点。',
   tooManyRepeats: '一条命令最多重复 100 次。',
   log: '回复',
@@ -21,6 +21,6 @@ export const chinese: Translated<typeof english> = {
   listening: '收到的消息会实时显示。',
   working: '命令正在执行或等待输入。现在停止，操作将无法完成。',
   interrupt: '停止',
-  still: '运行已暂停。继续运行后才会收到回复。',
+  still: '模拟已暂停。继续运行后才会收到回复。',
   past: '你正在回看。下一条命令会产生新的分支。',
 };

@@ -46,7 +46,7 @@ export const english = {
   copies_other: '{{count}} replicas',
   why_noReplica: 'it has no running replica',
   why_apart: 'its replicas cannot reach a majority',
-  why_noMajority: 'only {{have}} can vote, and {{need}} are needed',
+  why_noMajority: 'only {{have}} nodes can vote, and {{need}} votes are needed',
   why_unfit: 'no replica is eligible for promotion',
   why_unwatched: 'a replica must be promoted manually',
   why_forgotten: 'it restarted with no persisted data',

@@ -31,7 +31,7 @@ export const chinese: Translated<typeof english> = {
   cutTakes_other:
     '{{name}} 已确认 {{count}} 次写入，但尚未落盘。kill -9 不会丢失这些写入，断电则会。',
   killTakes_other:
-    '{{name}} 已确认 {{count}} 次写入，但它们只在内存里。终止进程后，该节点就会失去它们。',
+    '{{name}} 已确认 {{count}} 次写入，但它们只在内存里。终止进程后，该节点就会丢失这些写入。',
   dark: '如果这些节点全部断电：',
   darkOther: '提升 {{name}}。它缺少 {{count}} 次写入，{{master}} 自己缺少 {{own}} 次。',
   darkOwn: '{{master}} 的数据最全，缺少 {{own}} 次写入。',

@@ -8,7 +8,7 @@ export const chinese: Translated<typeof english> = {
   mark_master: '实心圆：主节点。弧长表示它在 16384 个槽中的占比',
   mark_replica: '圆环：副本，与主节点相连。缺口表示复制延迟',
   mark_belief:
-    '节点周围的刻度：它所见的其他各节点状态。灰色短线为正常，橙色为 PFAIL，红色长线为 FAIL',
+    '节点周围的刻度：该节点所见的其他各节点状态。灰色短线为正常，橙色为 PFAIL，红色长线为 FAIL',
   mark_messages: '消息：灰点为 gossip，红色菱形为 FAIL，绿点为复制流，深色点为客户端流量',
   mark_ballots: '紫色三角：空心为投票请求，实心为选票。尖端指向传输方向',
   mark_down: '叉号表示已终止，双竖线表示已暂停，虚线轮廓表示已断电',
@@ -23,7 +23,7 @@ export const chinese: Translated<typeof english> = {
   word_gossip: 'gossip',
   meaning_gossip: '每个 PING 和 PONG 都会附带发送方所知的其他几个节点的状态。',
   word_pfail: 'PFAIL',
-  meaning_pfail: '疑似故障。某个节点在节点超时时间内没有收到对方的响应。',
+  meaning_pfail: '疑似故障。某个节点在节点超时时间内没有收到另一个节点的响应。',
   word_fail: 'FAIL',
   meaning_fail: '确认故障。多数主节点都报告了该节点故障，结果会广播给所有节点。',
   word_epoch: '纪元',

@@ -15,7 +15,7 @@ export const english = {
     'Violet clock hand: the election delay. Violet ring: one segment per voter, with a notch that marks the majority',
   mark_sentinel: 'Square: a Sentinel. Its ring shows which nodes it has marked as down',
   mark_quorum:
-    'Red ring: the Sentinels that see this master as down, with a notch that marks the quorum. Dotted segments are Sentinels that are down; they still count but cannot agree',
+    'Red ring: the Sentinels that see this master as down, with a notch that marks the quorum. Dotted segments are Sentinels that are down; they count toward the total but cannot vote',
   mark_wall: 'Hatched line: a network partition. Click its cross to heal it',
   words: 'Glossary',
   word_slot: 'slot',

@@ -36,7 +36,7 @@ export const chinese: Translated<typeof english> = {
   says_ask: 'ASK，槽 {{slot}}',
   keys: '消息列表中的快捷键',
   key_walk: '上一条消息、下一条消息',
-  key_go: '选中发送者与接收者，并跳到那一刻',
+  key_go: '选中发送者与接收者，并跳转到该消息的时刻',
   kept: '未引起状态变化的心跳不会记录；重定向每秒只记录第一条。',
   columnTime: '时间',
   columnWay: '发送方 → 接收方',

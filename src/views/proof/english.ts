@@ -35,7 +35,7 @@ export const english = {
   lackingReplica: 'no replica was available to take over',
   lackingMaster: 'too few masters were left for a majority',
   lackingSentinel: 'too few Sentinels were left for a majority',
-  unset: 'setting {{name}} to {{value}} would have prevented it',
+  unset: 'setting {{name}} to {{value}} would have prevented the problem',
   and: '{{first}}, and {{second}}',
   empty: 'empty',
   givenUp: 'timeout: {{ms}} ms',
@@ -93,9 +93,9 @@ export const english = {
   provenFree: 'Tested: no writes lost',
   provenUseless: 'Tested: writes keep failing',
   untried_one:
-    '{{count}} more was not tested, because each simulation is slow with this many nodes.',
+    '{{count}} more option was not tested, because each simulation is slow with this many nodes.',
   untried_other:
-    '{{count}} more were not tested, because each simulation is slow with this many nodes.',
+    '{{count}} more options were not tested, because each simulation is slow with this many nodes.',
   copyWith: 'what-if: {{what}}',
   writesEach: '{{count}} writes each',
   askAsNow: 'Unchanged: all sent to {{node}}',

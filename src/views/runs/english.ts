@@ -55,7 +55,7 @@ export const english = {
   caseName: 'Name',
   faults: 'Timed faults, one per line',
   faultHelp:
-    'Write the time in seconds, then a fault in the syntax used by lessons and the control port. Each seed starts the list at a different time. A range such as 2..8 picks a random time for that line.',
+    'Write the time in seconds, then a fault in the syntax used by lessons and the control port. The list starts at a different time for each seed. A range such as 2..8 picks a random time for that line.',
   shownFigures: 'Name and metrics to chart',
   search: 'Worst-case search',
   search_0: 'no search',
@@ -138,7 +138,8 @@ export const english = {
   broken_replaced: 'a healthy master is replaced',
   broken_lost: 'more than {{bound}} acknowledged writes are lost',
   broken_lostAny: 'acknowledged writes are lost',
-  broken_atRisk: 'acknowledged writes are at risk (no node that serves their keys holds them)',
+  broken_atRisk:
+    'acknowledged writes are at risk (they are missing from the nodes that serve those keys)',
   broken_unsafe: 'more than {{bound}} acknowledged writes are lost, or writes are at risk,',
   broken_unsafeAny: 'acknowledged writes are lost or at risk',
   brokenOther: '“{{figure}}” is above {{bound}}',
@@ -147,10 +148,11 @@ export const english = {
   toldAsItIs: '{{median}} with the current settings',
   toldNever: 'no recovery',
   toldChoice: '{{median}} with {{choice}}',
-  toldRuns_one: '{{figure}} when {{case}} (runs affected, out of {{runs}}): {{medians}}.',
-  toldRuns_other: '{{figure}} when {{case}} (runs affected, out of {{runs}}): {{medians}}.',
+  toldRuns_one: '{{figure}} when {{case}} (number of runs affected, out of {{runs}}): {{medians}}.',
+  toldRuns_other:
+    '{{figure}} when {{case}} (number of runs affected, out of {{runs}}): {{medians}}.',
   never: 'no recovery',
-  invalid: 'The experiment was not valid, so no requirement counts as met.',
+  invalid: 'The experiment was not valid, so it cannot confirm any requirement.',
   invalidPlain: 'The experiment was not valid.',
   problem_refused: '“{{line}}” had no effect in {{runs}}: {{why}}.',
   problem_partlyRefused: 'Part of “{{line}}” had no effect in {{runs}}: {{why}}.',
@@ -266,7 +268,7 @@ export const english = {
     '“{{line}}” has no effect, because this deployment has only one site. Write “sites 2; {{line}}”.',
   error_noMaster: 'The Sentinels have no master named {{name}}; they monitor {{names}}.',
   error_badSentinelLine:
-    '“{{line}}” is not a line of sentinel.conf, such as “sentinel down-after-milliseconds mymaster 5000”. For the number of Sentinels, write “sentinels 5”.',
+    '“{{line}}” is not a valid sentinel.conf line. A valid example is “sentinel down-after-milliseconds mymaster 5000”. For the number of Sentinels, write “sentinels 5”.',
   error_noSentinels:
     '{{name}} applies only to Sentinels, and this deployment has none. Add “mode sentinel”.',
   error_tooManyRuns: 'This question needs {{runs}} runs, but the limit is {{max}}.',

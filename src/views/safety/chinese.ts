@@ -14,7 +14,7 @@ export const chinese: Translated<typeof english> = {
   warnTogether: '{{nodes}} 都运行在 {{place}} 上。如果它发生故障，{{outcome}}。',
   thenNobody: '所有写入都会失败',
   thenSome_other: '{{count}} 个槽的写入会失败',
-  once: '每种故障单独验证一次。换一个种子，时间会不同，正在途中的写入也可能丢失。',
+  once: '每种故障单独验证一次。换一个种子，时间会不同，传输中的写入也可能丢失。',
   site: '机房 {{name}}',
   kill: '终止 {{place}}',
   lose: '{{place}} 断电',

@@ -134,9 +134,9 @@ export const english = {
   confTaken_one: '{{count}} directive applied:',
   confTaken_other: '{{count}} directives applied:',
   confUnknown: '{{name}} is not a simulated directive and is ignored',
-  confIdle: 'These are accepted but have no effect in the simulation: {{names}}.',
-  confDiffers: 'These differ between the files, so the last value applies: {{names}}.',
-  confOwn: 'These are specific to each node, so the simulation sets them: {{names}}.',
+  confIdle: 'These directives are accepted but have no effect in the simulation: {{names}}.',
+  confDiffers: 'These directives differ between the files, so the last value applies: {{names}}.',
+  confOwn: 'These directives are specific to each node, so the simulation sets them: {{names}}.',
   repeat: 'Repeat this run',
   repeatWhy_one:
     'Uses these settings with the same seed, and repeats your {{count}} action at the same time',
@@ -154,7 +154,7 @@ export const english = {
   warnTwoSentinels:
     'A majority of two Sentinels is two, so if one fails, the other cannot start a failover.',
   warnEvenSentinels:
-    'An even number of Sentinels tolerates no more failures than the odd number below it.',
+    'An even number of Sentinels tolerates no more failures than one Sentinel fewer would.',
   warnQuorumAbove:
     'The quorum is higher than the number of Sentinels, so no master is ever marked ODOWN or replaced.',
   warnQuorumOne: 'One Sentinel that cannot reach a healthy master is enough to trigger a failover.',
@@ -170,7 +170,7 @@ export const english = {
   cfg_cluster_node_timeout: 'Node timeout (ms)',
   cfg_cluster_replica_validity_factor:
     'How stale a replica can be and still start an election (0 = no limit)',
-  cfg_cluster_migration_barrier: 'Replicas that a master must keep when one migrates',
+  cfg_cluster_migration_barrier: 'Minimum replicas a master keeps after replica migration',
   cfg_cluster_require_full_coverage: 'Stop serving when a slot has no owner',
   cfg_cluster_allow_reads_when_down: 'Allow reads while the cluster is down',
   cfg_cluster_allow_replica_migration: 'Allow replicas to migrate to orphaned masters',

@@ -12,7 +12,7 @@ export const chinese: Translated<typeof english> = {
   refuses: '拒绝写入',
   clientsFail: '客户端失败',
   selectShard: '选中分片 {{letter}} 的所有节点',
-  empty: '打开一次运行后，分片会显示在这里。',
+  empty: '开始模拟后，分片会显示在这里。',
   wide_other: '{{count}} 个节点',
   add: '添加服务器',
   addWhy: '在独立的机器上启动一台空服务器，并用 CLUSTER MEET 将它加入集群',

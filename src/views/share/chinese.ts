@@ -3,9 +3,9 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   title: '分享这次运行',
-  intro: '链接包含种子、设置和所有操作，任何人打开都会看到同样的运行。',
+  intro: '链接包含种子、设置和所有操作，任何人打开都会看到同样的模拟过程。',
   save: '保存为文件',
-  tooLong: '这次运行太长，无法生成链接。请保存为文件，把文件拖到本页面即可打开。',
+  tooLong: '本次模拟的记录太长，无法生成链接。请保存为文件，把文件拖到本页面即可打开。',
   name: '标题',
   nameHint: '这次运行展示了什么',
   start: '起始位置',
@@ -16,7 +16,7 @@ export const chinese: Translated<typeof english> = {
   hash: '当前时刻的状态哈希',
   actions_other: '{{count}} 个操作，{{length}} 个字符。',
   copy: '复制链接',
-  paused: '关闭此窗口之前，运行保持暂停。',
+  paused: '关闭此窗口之前，模拟保持暂停。',
   waiting: '正在生成…',
   failed: '无法生成链接：{{text}}',
 };

@@ -136,11 +136,12 @@ export const english = {
   fixesAll: 'It closes all {{count}} open slots.',
   fixElects:
     'Several nodes have keys in this slot. {{owner}} has the most, so it becomes the owner.',
-  fixCarries_one: 'It migrates the key from {{from}} to {{to}}.',
-  fixCarries_other: 'It migrates the {{count}} keys from {{from}} to {{to}}.',
-  fixTells: 'It tells every master that {{owner}} owns slot {{slot}}.',
-  fixCloses: 'It closes the slot on {{at}}, as if the migration had not started.',
-  fixGivesUp: 'It would not repair this slot, and would print: {{why}}',
+  fixCarries_one: 'The fix migrates the key from {{from}} to {{to}}.',
+  fixCarries_other: 'The fix migrates the {{count}} keys from {{from}} to {{to}}.',
+  fixTells: 'The fix tells every master that {{owner}} owns slot {{slot}}.',
+  fixCloses:
+    'The fix clears the slot’s migration state on {{at}}, as if the migration had not started.',
+  fixGivesUp: 'The fix would not repair this slot, and would print: {{why}}',
   servedBySite: 'Served, by site',
   columnMasters: 'Masters',
   uneven: 'Far from the typical {{usual}} slots',

@@ -41,7 +41,7 @@ export const chinese: Translated<typeof english> = {
   yours: '我的运行',
   yoursWords: '自己的、我的、已保存、保留',
   keptHere: '保存在此浏览器中',
-  noneKept: '对某次运行执行操作后，它会自动保存在这里。',
+  noneKept: '在模拟中执行操作后，该次运行会自动保存在这里。',
   noneFound: '你的运行中没有匹配项。',
   trouble_full: '浏览器存储空间已满，当前运行没有保存。请删除一次运行，或将当前运行保存为文件。',
   trouble_forbidden: '此浏览器不允许页面保存运行。请把需要的运行存为文件。',

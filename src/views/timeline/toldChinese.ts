@@ -42,6 +42,6 @@ export const toldChinese: Translated<typeof toldEnglish> = {
   '+config-update-from': '{{node}} 从 {{subject}} 得知 {{master}} 的新地址',
   '+convert-to-slave': '{{node}} 将 {{subject}} 降为副本',
   '+fix-slave-config': '{{node}} 让 {{subject}} 改为从正确的主节点复制',
-  '+tilt': '{{node}} 检测到时钟跳变或进程卡顿，30 秒内不采取任何行动',
+  '+tilt': '{{node}} 检测到时钟跳变或进程停顿，30 秒内不采取任何行动',
   '-tilt': '{{node}} 恢复正常工作',
 };

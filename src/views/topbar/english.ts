@@ -108,7 +108,7 @@ export const english = {
   until_won: 'promotion',
   until_lost: 'lost write',
   branchWhy:
-    'Acting at an earlier time creates a new branch. The original branch stays in this list.',
+    'An action performed while viewing an earlier time creates a new branch. The original branch stays in this list.',
   share: 'Share this run',
   present: 'Presentation mode',
   presentEnd: 'Exit presentation',

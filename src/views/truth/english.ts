@@ -9,7 +9,7 @@ export const english = {
     '{{runs}} real runs of {{experiments}} experiments provide {{judged}} comparable metrics. Matching: {{agrees}}. Uncertain: {{uncertain}}. Not matching: {{differs}}. Another {{tooFew}} have too few recordings and are not counted.',
   real: 'real',
   simulated: 'simulated',
-  stalled: 'real, but excluded because the recording machine stalled',
+  stalled: 'real run, excluded because the test host stalled',
   median: 'median',
   rule: 'A simulated median matches if it is within 5 % of the real median, or within its 99 % confidence interval. Below 200 ms, the tolerance is 3 ms for times read from a log and 20 ms for polled times. The tolerance ignores the sampling error of the simulated median (at most 40 runs here), so some metrics differ by chance. Times are measured from the fault unless stated otherwise.',
   repeat: 'To repeat these experiments with your own seeds and values:',
@@ -19,7 +19,7 @@ export const english = {
     'The difference exceeds the tolerance but is within the sampling error of the real runs.',
   tooFew: 'Too few recordings',
   tooFewNote:
-    'Fewer than 8 recorded values are not enough to detect a difference, so the metric does not count as matching.',
+    'Fewer than 8 recorded values are not enough to detect a difference, so the metric is not reported as a match.',
   all: 'All experiments',
   figures_one: '{{count}} metric',
   figures_other: '{{count}} metrics',
@@ -34,7 +34,7 @@ export const english = {
   verdict_agrees: 'matches',
   verdict_notJudged: 'not compared',
   hintNotJudged:
-    'This metric measures the recording machine rather than Redis, or it exists only for real runs or only for simulated ones.',
+    'This metric is not compared, because it reflects the test host’s performance rather than Redis, or because it was measured in only the real or only the simulated runs.',
   apart: 'difference {{difference}}; tolerance {{allowed}}',
 
   scenario_kill: 'A master is killed',
@@ -206,7 +206,7 @@ export const english = {
   figure_acked_behind_ms_med: 'median lag as seen by the master',
   figure_acked_behind_ms_max: 'maximum lag as seen by the master',
   figure_lost_ms: 'window of lost writes',
-  figure_lost_ms_by_window: 'window of lost writes when the TCP window is full',
+  figure_lost_ms_by_window: 'time span of lost writes when the TCP window is full',
   figure_rate: 'writes per second',
   figure_restart_load_ms: 'time to load the data files',
   figure_failovers: 'failovers',

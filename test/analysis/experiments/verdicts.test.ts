@@ -98,7 +98,9 @@ describe('a fault line without effect', () => {
     const { conclusion, json } = await tried('', faults, { seeds: 2 });
 
     expect(conclusion).toBe('invalid');
-    expect(json.answer[0]).toBe('The experiment was not valid, so no requirement counts as met.');
+    expect(json.answer[0]).toBe(
+      'The experiment was not valid, so it cannot confirm any requirement.',
+    );
     expect(json.errors).toHaveLength(1);
     expect(json.errors[0]).toContain(`“${faults.split(', ').at(-1)}” had no effect in 2 of 2 runs`);
     expect(json.errors[0]).toMatch(cause);

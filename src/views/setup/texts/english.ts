@@ -19,10 +19,10 @@ export const english = {
     'This server is a replica of {{master}}, and its link has been down for {{seconds}} s.',
   infoLinkNever: 'This server is a replica of {{master}}, and its link is down.',
   infoStaleSentinel:
-    'Sentinels will not promote it if the link went down more than 10 × down-after-milliseconds before they marked the master as down.',
+    'Sentinels will not promote this replica if its link went down more than 10 × down-after-milliseconds before they marked the master as down.',
   infoStaleCluster:
-    'It can start an election only if the link has been down for less than cluster-node-timeout × (cluster-replica-validity-factor + 1) + repl-ping-replica-period. A factor of 0 removes this limit.',
-  infoNever: 'Its replica-priority is 0, so Sentinels never promote it.',
+    'This replica can start an election only if the link has been down for less than cluster-node-timeout × (cluster-replica-validity-factor + 1) + repl-ping-replica-period. A factor of 0 removes this limit.',
+  infoNever: 'This replica has replica-priority 0, so Sentinels never promote it.',
   infoOfCluster:
     "To open this cluster, paste the output of CLUSTER NODES. To import all of its settings, paste the output of CONFIG GET '*'.",
   logWatches: 'This Sentinel monitors {{name}} at {{address}}.',
