@@ -64,7 +64,7 @@ test.each(THEMES)('in the %s theme no shard colour resembles a status colour', (
   expect(tooNear(withAll(OTHERS), theme, BLIND, 3)).toEqual([]);
 });
 
-test.each(THEMES)('in the %s theme shards are told apart by hue, or by pattern', (theme) => {
+test.each(THEMES)('in the %s theme shards differ by hue or by pattern', (theme) => {
   const pairs = HUES.flatMap((one) => HUES.slice(one + 1).map((other) => [one, other] as const));
   const named = (some: typeof pairs) =>
     some.map(([one, other]) => [`shard-${one}`, `shard-${other}`] as const);

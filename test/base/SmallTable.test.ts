@@ -46,7 +46,7 @@ test('behaves as a Map, including order, and copies are independent', () => {
   );
 });
 
-test('keys whose hashes are equal are told apart', () => {
+test('keys with equal hashes are distinguished', () => {
   const table = new SmallTable<number>();
   for (let i = 0; i < 4; i++) set(table, `k${i}`, i, 0xffff_ffff);
   const held = [0, 1, 2, 3].map((i) => table.valueAt(table.find(`k${i}`, 0xffff_ffff)));

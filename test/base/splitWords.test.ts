@@ -37,7 +37,7 @@ describe('splitWords follows sdssplitargs of redis 7.0.15', () => {
 });
 
 test.each(['2000', '', 'a b', 'say "hi"', "it's", 'back\\slash', '900 1 300 10'])(
-  'what quoteArgument writes is read back: %j',
+  'the output of quoteArgument round-trips: %j',
   (text) => {
     expect(splitWords(`CONFIG SET x ${quoteArgument(text)}`)).toEqual(['CONFIG', 'SET', 'x', text]);
   },

@@ -65,7 +65,7 @@ function misfits(page: Page): Promise<readonly string[]> {
 }
 
 for (const language of ['en', 'zh'] as const)
-  test(`the longest words of lessons fit, ${language}`, async ({ page }) => {
+  test(`the longest lesson texts fit, ${language}`, async ({ page }) => {
     await page.goto(`./#takeover?lang=${language}`);
     const bar = page.getByRole('region', { name: /^(Lesson|课程)$/ });
     await expect(bar).toBeVisible();

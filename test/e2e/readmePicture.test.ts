@@ -8,7 +8,7 @@ const NEAR = 12;
 
 test.use({ openDocks: [] });
 
-test('the picture in the README shows today’s page; npm run screenshots takes it anew', async ({
+test('the picture in the README matches the page; npm run screenshots updates it', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });

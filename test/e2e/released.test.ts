@@ -6,7 +6,7 @@ import { test } from './fixtures.ts';
 import { createDatabase } from './savedRuns.ts';
 
 for (const { name, link, facts } of KEPT_RUNS) {
-  test(`a link of a released page opens whole: ${name}`, async ({ page }) => {
+  test(`a link of a released page opens completely: ${name}`, async ({ page }) => {
     await openPage(page, link);
 
     const { facts: now } = await shownRun(page);
@@ -20,7 +20,7 @@ for (const { name, link, facts } of KEPT_RUNS) {
 }
 
 for (const { name, text, read } of KEPT_FILES) {
-  test(`a file that a released page replayed is read alike: ${name}`, async ({ page }) => {
+  test(`a file that a released page replayed is read the same way: ${name}`, async ({ page }) => {
     await openPage(page);
     await dropFile(page, text);
 

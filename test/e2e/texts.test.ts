@@ -18,7 +18,7 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
     await expect(form.getByText(/1 directive applied: min-replicas-to-write 1/)).toBeVisible();
     await expect(form.getByText('10.4.0.1:6379 is A')).toBeVisible();
   });
-  await test.step('a log that comes later tells why a failover was given up', async () => {
+  await test.step('a log that is pasted later explains why a failover was aborted', async () => {
     await paste(page, `${LOG} -failover-abort-not-elected master orders 10.4.0.1 6379`);
     await expect(form.getByText(/failover of orders was aborted/)).toBeVisible();
     await page.keyboard.press('Escape');

@@ -91,7 +91,7 @@ for (const [trouble, script, said] of [
     'is full',
   ],
 ] as const)
-  test(`storage that is ${trouble} is said, and costs nothing else`, async ({ page }) => {
+  test(`storage that is ${trouble} is reported, and nothing else fails`, async ({ page }) => {
     await page.addInitScript(script);
     await openPage(page);
     await kill(page, 'A');

@@ -19,7 +19,7 @@ const WINDOW_MS = 30_000;
 /** The maximum number of concurrent servers. More would compete for the CPU. */
 const SERVERS = 48;
 
-/** What one node believes: nodes it knows, whether it is linked to all, whether their epochs differ. @param {Redis} client */
+/** One node's view: the nodes it knows, whether all are linked, and whether their epochs differ. @param {Redis} client */
 async function viewOf(client) {
   const lines = (await cluster(client, 'NODES')).trim().split('\n');
   const known = lines

@@ -13,11 +13,11 @@ function gapsAfter(costsMs: readonly number[], isBehind = false): number[] {
   });
 }
 
-test('what is cheap, or dear once, keeps its beat', () => {
+test('work that is cheap, or expensive only once, keeps its interval', () => {
   expect(gapsAfter([1, 1, 40, 1, 1])).toEqual([15, 15, 15, 15, 15]);
 });
 
-test('what stays dear takes an eighth of the time, and comes once a second at least', () => {
+test('work that stays expensive takes an eighth of the time, and runs at least once a second', () => {
   expect(gapsAfter([10, 10, 500, 500, 1])).toEqual([15, 80, 80, 1_000, 15]);
   expect(gapsAfter([10, 10], true)).toEqual([15, 160]);
 });

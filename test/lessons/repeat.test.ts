@@ -98,7 +98,7 @@ test('before and long after a failover there is none to see again', async () => 
   expect(failedOverSince({ ...written, facts: { ...facts, summary } })).toBeNull();
 });
 
-test('what was changed in one lesson does not reach the next', async () => {
+test('changes in one lesson do not affect the next', async () => {
   const { player } = new LessonBench();
   await player.open(PATIENCE, 0, 42);
   await player.bet(0);

@@ -13,7 +13,7 @@ test('a comma stays with the word before it, names and numbers stay whole', () =
   ]);
 });
 
-test('what readers take for one word stays on one line', () => {
+test('a Chinese word stays on one line', () => {
   expect(phrasesOf('健康的主节点也会被换掉')).toEqual(['健康的', '主节点', '也会被换掉']);
 });
 

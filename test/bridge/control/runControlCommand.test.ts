@@ -39,7 +39,7 @@ class Control {
 
 const OK = { simple: 'OK' };
 
-test('nodes die, come back, stop and go on; STATUS tells', () => {
+test('nodes can be killed, restarted, paused and resumed, and STATUS reports it', () => {
   const control = new Control();
 
   expect(control.status()).toContain('7000 A up master slots 5461 cluster ok keys 0 clients 0\n');
@@ -134,7 +134,7 @@ test('links are cut, slowed and healed, one by one or all', () => {
   expect(control.status()).toMatch(/latency 0\.025 ms\n$/);
 });
 
-test('a disk is full, slow and free, a clock jumps and is set right; STATUS tells', () => {
+test('disk faults and clock jumps can be applied and undone, and STATUS reports them', () => {
   const control = new Control();
   const inForce = (): string => control.status().split('latency 0.025 ms\n')[1] ?? '';
 
@@ -151,7 +151,7 @@ test('a disk is full, slow and free, a clock jumps and is set right; STATUS tell
   expect(inForce()).toBe('');
 });
 
-test('a name is gone, slow to be missed, and back; STATUS tells', () => {
+test('hostname lookups can fail, fail slowly and recover, and STATUS reports it', () => {
   const control = new Control();
   const inForce = (): string => control.status().split('latency 0.025 ms\n')[1] ?? '';
 
@@ -214,7 +214,7 @@ test.each([
   expect(control.status()).toBe(before);
 });
 
-test('what redis-cli and libraries say by themselves is answered', () => {
+test('the handshake commands of redis-cli and client libraries are answered', () => {
   const control = new Control();
 
   expect(control.order('PING')).toEqual({ simple: 'PONG' });
@@ -278,7 +278,7 @@ test('SAVE-WORKLOAD writes a file that the page can replay, and overwrites none'
   expect(readdirSync(folder)).toContain('für.txt');
 });
 
-test('a password that nobody asked for changes nothing', () => {
+test('an unneeded password is ignored', () => {
   const control = new Control();
   const session = { ...control.session, hasToken: false, login: () => false };
   const context = {} as ControlContext;

@@ -37,7 +37,7 @@ describe('redis-cli and a cluster of three masters with a replica each', () => {
     }
   });
 
-  test('--cluster check finds every slot covered and everybody agreeing', async () => {
+  test('--cluster check finds every slot covered and all nodes in agreement', async () => {
     const { stdout, code } = await runProgram('redis-cli', [
       '--cluster',
       'check',

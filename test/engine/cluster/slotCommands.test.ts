@@ -47,7 +47,7 @@ test.each(['007', '-0', '+7', ' 7', '7 ', '1e1'])(
   },
 );
 
-test('[CC1] of several ranges the first that is wrong is named', () => {
+test('[CC1] the error names the first invalid range', () => {
   const a = strangers(1).node('A');
   expect(a.ask('CLUSTER', 'ADDSLOTS', '1')).toBe('OK');
   expect(a.ask('CLUSTER', 'ADDSLOTSRANGE', '0', '3', 'x', 'y')).toBe('ERR Slot 1 is already busy');

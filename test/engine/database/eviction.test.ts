@@ -159,7 +159,7 @@ describe('when maxmemory is reached', () => {
     expect(numbers[5]).toBeGreaterThan(30);
   });
 
-  test('INFO tells for how long memory was over the limit', () => {
+  test('INFO reports how long memory was over the limit', () => {
     const server = withEviction();
     const info = (): string => server.resp('INFO stats');
     fill(server, 'k');
@@ -179,7 +179,7 @@ describe('when maxmemory is reached', () => {
     expect(info()).toContain('evicted_keys:0');
   });
 
-  test('a replica evicts nothing unless it is told to', () => {
+  test('a replica evicts nothing unless it is configured to', () => {
     const server = withEviction();
     fill(server, 'k');
     server.server.isReplica = true;

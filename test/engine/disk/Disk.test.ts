@@ -136,7 +136,7 @@ test('[DK2] a failing disk rejects all writes', () => {
   expect(readFile(world, 0, path)).toBeNull();
 });
 
-test('[DK4] what was wiped does not come back with a power cut', () => {
+test('[DK4] wiped files do not return after a power failure', () => {
   const world = oneHost();
   for (const text of ['first', 'second']) {
     writeFile(world, 0, path, value(text));

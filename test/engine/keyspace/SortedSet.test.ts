@@ -151,7 +151,7 @@ test('a set built from pairs uses the compact encoding if it fits, and rejects d
   ).toBeNull();
 });
 
-test('what is packed can be read back from the bytes', () => {
+test('a packed set round-trips through its bytes', () => {
   const flat = filled(100, (i) => i * 1.1).flat();
 
   expect(decodeListpack(encodeListpack(flat))).toEqual(flat);

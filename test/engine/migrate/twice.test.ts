@@ -70,7 +70,7 @@ test('[MG3] ten seconds are counted from the last use', () => {
   expect(movers.there).toContain('4:later');
 });
 
-test('[MG3] a new connection selects anew', () => {
+test('[MG3] a new connection sends SELECT again', () => {
   const movers = new Movers();
   for (const key of ['a', 'b']) {
     expect(movers.move(key, 6)).toBe('OK');

@@ -25,7 +25,7 @@ test.each([
   },
 );
 
-test('[NT13] what was under way when the path broke is lost and sent again, in order', () => {
+test('[NT13] segments in flight when the path breaks are lost and retransmitted in order', () => {
   const w = wires({ latencyUs: 5_000 });
   const socket = w.connect();
   w.run(20);

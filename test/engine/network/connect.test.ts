@@ -11,7 +11,7 @@ test('[NT1] a connect takes a round trip, its acceptance one way more', () => {
   expect(w.momentOf('b', 'accepted')).toBe(750);
 });
 
-test('[NT1] what is sent before the connect succeeds goes out with it', () => {
+test('[NT1] data written before the connect completes is sent once it does', () => {
   const w = wires();
   const socket = w.dial();
   w.write(socket, 'early');

@@ -256,7 +256,7 @@ test('a replica behind a slow link lags by the bytes in flight and their age', (
   expect(field(frame, 0, 'lagBytes')).toBe(0);
 });
 
-test('the states of a process and of its host are told apart', () => {
+test('process states and host states are distinguished', () => {
   const run = new WatchedRun().to(2_000);
   expect(field(look(new WatchedRun()), 0, 'state')).toBe(ProcessState.starting);
   run.give({ type: 'node.pause', node: 1 }).give({ type: 'host.powerCut', node: 2 }).kill(3);

@@ -22,7 +22,7 @@ test('the hottest keys are those of the last 500 commands with a key, inside tra
   });
 });
 
-test('the biggest keys of all databases have the bytes that MEMORY USAGE tells', () => {
+test('the biggest keys of all databases have the size that MEMORY USAGE reports', () => {
   const server = oneServer({ extensions: [listsExtension] });
   for (let key = 1; key <= 300; key++)
     server.command('SET', `k${key}`, 'x'.repeat(key === 77 ? 5000 : 9));

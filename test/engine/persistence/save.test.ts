@@ -129,7 +129,7 @@ describe('snapshots', () => {
     expect(Math.max(...waits) - Math.min(...waits)).toBeGreaterThan(10);
   });
 
-  test('[PS6] what survives a kill, a shutdown, a power cut', () => {
+  test('[PS6] the expected data survives a kill, a shutdown and a power failure', () => {
     const s = alone({ save: '3600 1' });
     s.ask(0, 'SET a 1');
     restart(s);

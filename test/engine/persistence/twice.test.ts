@@ -40,7 +40,7 @@ test('[PS7] each failed save stops the writes, each that succeeds lets them go o
   }
 });
 
-test('[PS1] what was scheduled is done once', () => {
+test('[PS1] a scheduled save runs once', () => {
   const s = alone(SLOW_CHILD);
   s.ask(0, 'SET a 1');
   for (let round = 1; round <= 2; round++) {

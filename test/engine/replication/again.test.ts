@@ -57,7 +57,7 @@ describe('a second time', () => {
     expect(s.server(A).stats.syncFull + s.server(B).stats.syncFull).toBe(1);
   });
 
-  test('[RP16] who is promoted keeps its history for repl-backlog-ttl from then on', () => {
+  test('[RP16] a promoted replica keeps its history for repl-backlog-ttl after the promotion', () => {
     const s = new Servers({ count: 2, config: { 'repl-backlog-ttl': '10' } });
     s.follow(B, A);
     s.run(20_000);

@@ -181,7 +181,7 @@ describe('restarts', () => {
   });
 });
 
-describe('what is shown', () => {
+describe('reported state', () => {
   test('[RP43] INFO replication of a master', () => {
     const s = new Servers();
     s.follow(1, 0);

@@ -67,7 +67,7 @@ test('[LU16] a library that cannot be loaded, or restored, changes nothing', () 
   expect(caller.ask('FUNCTION', 'DUMP')).toBe(bulk(dump));
 });
 
-test('[LU15] DEBUG RELOAD loads libraries anew; beside those that are there only with MERGE', () => {
+test('[LU15] DEBUG RELOAD reloads libraries, and needs MERGE if they already exist', () => {
   const caller = new ScriptCaller(new LiveBench({ config: { 'enable-debug-command': 'yes' } }));
   caller.ask('FUNCTION', 'LOAD', counter('f'));
   caller.ask('FCALL', 'f', '0');

@@ -33,7 +33,7 @@ test('EXEC is unknown, like any other command that a Sentinel lacks', () => {
   });
 });
 
-test('COMMAND INFO tells the categories of SENTINEL', () => {
+test('COMMAND INFO lists the categories of SENTINEL', () => {
   const told = encodeReply(monitored().ask(SENTINEL, 'COMMAND INFO sentinel|set'), 2);
 
   expect(told).toContain('+@admin\r\n+@slow\r\n+@dangerous\r\n');

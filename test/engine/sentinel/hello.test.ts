@@ -29,7 +29,7 @@ describe('hello messages', () => {
     expect(messages).toContain(`10.0.0.4,22004,${id},0,mymaster,10.0.0.1,22001,0`);
   });
 
-  test('[SH1] a replica hears each message twice: from the Sentinel, and through its master', () => {
+  test('[SH1] a replica receives each message twice: from the Sentinel and through its master', () => {
     const d = new Deployment().settle();
     const own = heard(d, R1, 20_000).length;
 

@@ -13,7 +13,7 @@ function calls(d: Deployment, node: number, name: string): number {
 }
 
 describe('a link', () => {
-  test('[SN5] a subscription that is 15 s old and silent for 6 s is opened anew', () => {
+  test('[SN5] a subscription that is 15 s old and silent for 6 s is reopened', () => {
     const lines = { 'sentinel rename-command mymaster PUBLISH': 'NOWHERE' };
     const d = new Deployment({ sentinels: 1, quorum: 1, lines });
     d.run(14_000);

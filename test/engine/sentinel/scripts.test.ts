@@ -19,7 +19,7 @@ test('[SE5] a warning about a master calls its notification-script', () => {
   expect(scripts(d).slice(before)).toEqual(['/notify.sh +sdown master mymaster 10.0.0.1 22001']);
 });
 
-test('[SE6] clients are pointed to the new master: by the leader at once, by others when they hear of it', () => {
+test('[SE6] the leader runs the client-reconfig-script at once, and the others when they learn of the switch', () => {
   const lines = { 'sentinel client-reconfig-script mymaster': '/clients.sh' };
   const d = new Deployment({ lines }).settle();
   d.kill(MASTER);

@@ -257,7 +257,7 @@ describe('events', () => {
 });
 
 describe('commands', () => {
-  test('[SC1] SENTINEL MASTER tells the fields of a real one, in its order', () => {
+  test('[SC1] SENTINEL MASTER returns the fields of a real Sentinel, in the same order', () => {
     const pair = monitored();
     pair.run(3_000);
     const known = fields(pair);

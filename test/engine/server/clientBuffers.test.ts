@@ -72,7 +72,7 @@ describe('the query buffer', () => {
     expect(w.figures()).toEqual([0, 20_474, 11, 0, 1_024, 0, 22_307]);
   });
 
-  test('INFO tells the largest of the last seconds', () => {
+  test('INFO reports the largest size of the last few seconds', () => {
     const w = new Watched();
     const recent = (): string[] => w.ask('INFO', 'clients').match(/(?<=recent_max_.*:)\d+/g) ?? [];
     expect(recent()).toEqual(['20480', '0']);

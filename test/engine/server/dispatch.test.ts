@@ -59,7 +59,7 @@ describe('command lookup', () => {
     );
   });
 
-  test('[DI1] what is unknown is quoted up to 128 bytes, on one line', () => {
+  test('[DI1] an unknown command is quoted up to 128 bytes, on one line', () => {
     expect(unknownCommand(['a\r\nb', 'x\ny']).error).toBe(
       "ERR unknown command 'a  b', with args beginning with: 'x y' ",
     );

@@ -314,7 +314,7 @@ describe('an idle server', () => {
     expect(server.tickMs).toBe(20);
   });
 
-  test('tells rates as if every tick had been sampled', () => {
+  test('reports rates as if every tick had been sampled', () => {
     const c = healthyCluster({ masters: 3 });
     const ops = (): number => {
       const line = String(c.node('A').ask('INFO', 'stats')).match(/per_sec:(\d+)/);

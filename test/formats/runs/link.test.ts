@@ -158,7 +158,7 @@ describe('links', () => {
     expect(read('x'.repeat(70_000))).toMatchObject({ code: 'linkTooLong' });
   });
 
-  test('what it holds is checked like any other request', () => {
+  test("a link's content is validated like any other request", () => {
     const kill = { atUs: 1, input: { type: 'node.kill', node: 77 } } as const;
     expect(read(linkOf({ inputs: [kill] }))).toMatchObject({
       code: 'badNumber',

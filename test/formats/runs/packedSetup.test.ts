@@ -28,7 +28,7 @@ test.each(SCENARIOS)('counts come back as they were: $scenario', (setup) => {
   expect(unpackSetup(packSetup(expandSetup(setup)))).toEqual(told);
 });
 
-test('what was absent is absent again, and directives keep their order', () => {
+test('absent fields stay absent, and directives keep their order', () => {
   const config = { 'repl-timeout': '9', 'cluster-enabled': 'yes' };
   const unpacked = unpackSetup(packSetup({ ...DEFAULT_RUN, config }));
 

@@ -23,7 +23,7 @@ test('directives, counts and clients are set together, and the later of two valu
   expect(setup.workload).toMatchObject({ waitMs: 500, library: 'ioredis' });
 });
 
-test('a cluster that grows to hundreds starts settled, unless it is told otherwise', () => {
+test('a cluster that grows to hundreds of nodes starts settled by default', () => {
   expect(deployed('masters 500; sites 3')).toMatchObject({ settled: true, shards: 500 });
   expect(deployed('masters 500; start cold').settled).toBeUndefined();
   expect(deployed('masters 50').settled).toBeUndefined();

@@ -51,7 +51,7 @@ test('CLUSTER NODES starts with the settings of a redis.conf', async () => {
   });
 });
 
-test('of several nodes the last file counts, and what differs is named', async () => {
+test('with files from several nodes the last one wins, and the differences are listed', async () => {
   const { settings } = await gatherAll({ a: 'hz 10\nappendonly yes', b: 'hz 20\nappendonly yes' });
 
   expect(configOfAll(settings)).toEqual({ hz: '20', appendonly: 'yes' });
@@ -68,7 +68,7 @@ test('a file that was corrected replaces what it said before', async () => {
   expect(withoutSource(after, 's.conf').watched).toBeNull();
 });
 
-test('what was typed into the form stays when another text comes', async () => {
+test('values typed into the form stay when another text is added', async () => {
   const first = await gatherAll({ 'r.conf': 'hz 10' });
   const form = withTexts(formOf(DEFAULT_SETUP), first, NOTHING);
   const typed = { ...form, config: { ...form.config, appendonly: 'yes' } };

@@ -58,7 +58,7 @@ data:
     expect((await summaryOf(text)).config).toEqual({ appendonly: 'yes', hz: '20' });
   });
 
-  test('Docker Compose with Sentinels tells how many there are of each', async () => {
+  test('Docker Compose with Sentinels gives the count of each kind', async () => {
     const text = `services:
   one: { image: "redis:7", command: redis-server }
   two: { image: "redis:7", command: redis-server --replicaof one 6379 }

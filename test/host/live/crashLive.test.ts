@@ -41,7 +41,7 @@ describe.each([false, true])('a live world, with a viewer: %s', (isWatched) => {
     expect(bench.world.nodes().map(({ state }) => state)).toEqual(['dead', 'up']);
   });
 
-  test('starts it again when told to', () => {
+  test('restarts it on request', () => {
     breakCommand('echo');
     const bench = twoServers(isWatched);
     bench.connect(0).send('ECHO hello\r\n');

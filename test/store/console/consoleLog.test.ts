@@ -49,7 +49,7 @@ test('a background job prints to the console without changing its pending state'
   });
 });
 
-test('what a program prints stays in one piece until it ends', () => {
+test("a job's output stays in one block until it ends", () => {
   setPendingCommand('program');
   for (const text of ['Waiting', '.', '.\n[OK]\n'])
     applyConsoleReply({ console: 0, node: -1, text, kind: 'output' });

@@ -29,7 +29,7 @@ test.each(['s2.1d6hdss.hdLNjoIwEA', 's1.a', '', 'Takeover', 'takeover/x'])(
   },
 );
 
-test('what is written is read again', () => {
+test('a lesson address round-trips', () => {
   expect(writeLessonAddress({ lesson: TAKEOVER, at: 0, seed: 42 })).toBe('takeover');
   expect(writeLessonAddress({ lesson: TAKEOVER, at: 4, seed: 7 })).toBe('takeover/5?seed=7');
 });

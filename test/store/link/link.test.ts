@@ -126,7 +126,7 @@ test('without a selection, a shortcut acts like the button that displays it', as
   expect(planFault('kill')).toMatchObject({ whyNot: 'nothingSelected' });
 });
 
-test('a crash is kept with its reproduction, and a new host starts anew', async () => {
+test('a crash is kept with its reproduction, and a new host starts fresh', async () => {
   host.crash();
   expect(runStore.getState()).toMatchObject({
     phase: 'crashed',

@@ -18,7 +18,7 @@ import { FakeHost } from '../../support/fakeHost.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 import { recordedAnatomy } from '../../support/traceFixtures.ts';
 
-test('what differs between two configurations, with the value of the second', () => {
+test("the differences between two configurations are listed with the second one's values", () => {
   const from = { 'cluster-node-timeout': '2000', appendonly: 'yes', hz: '10' };
   const to = { 'cluster-node-timeout': '1000', 'min-replicas-to-write': '1', hz: '10' };
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { measureLostShard } from '../../../tools/benchmarks/diagnosisBenchmark.ts';
 
-test('the time to the cause and the time to the last remedy are told apart', () => {
+test('the time to the cause and the time to the last remedy are measured separately', () => {
   let ms = 0;
   const figures = measureLostShard(3, () => (ms += 100));
   expect(figures).toEqual({

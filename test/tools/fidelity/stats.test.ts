@@ -23,7 +23,7 @@ test('a median of equal values is certain, of scattered ones not', () => {
   expect(medianHalfWidth(scattered, 0.99)).toBeGreaterThan(50);
 });
 
-test('two samples of one distribution are not told apart, a shifted one is', () => {
+test('two samples of one distribution do not differ significantly, but a shifted one does', () => {
   const uniform = (from: number, n: number): number[] =>
     Array.from({ length: n }, (_, i) => from + i / n);
   expect(ksTest(uniform(0, 100), uniform(0, 300)).p).toBeGreaterThan(0.5);

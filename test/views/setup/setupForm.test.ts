@@ -215,7 +215,7 @@ const MASTER = { name: 'm', address: '10.1.1.1 6379', quorum: 1, options: {} };
 test.each([
   [{ replicas: [], peers: [] }, ['copies', 'sentinels'], 6],
   [{ replicas: ['10.1.1.2 6379'], peers: ['a'.repeat(40)] }, [], 4],
-])('of a sentinel.conf with %j the form asks for %j only', (known, asked, nodes) => {
+])('for a sentinel.conf with %j the form asks only for %j', (known, asked, nodes) => {
   const sentinels = { id: null, own: {}, masters: [{ ...MASTER, ...known }] };
   const form = withSentinels(formOf(DEFAULT_SETUP), sentinels);
   const run = runOf(form);

@@ -92,7 +92,7 @@ describe('events in words', () => {
     },
   );
 
-  test('a setting and an address of Sentinels are told with their values', () => {
+  test('Sentinel settings and addresses are shown with their values', () => {
     const set = {
       event: '+set',
       text: 'master mymaster 10.0.0.1 7000 quorum 3',
@@ -126,7 +126,7 @@ describe('events in words', () => {
     );
   });
 
-  test('a fault tells by how much, ahead or back', () => {
+  test('a clock fault shows its amount and direction', () => {
     const back = event('fault.clockJump', NODES.B, { byUs: -3_600_000_000 });
 
     expect(say(event('fault.diskSlow', NODES.B, { addedUs: 250_000 }))).toBe(

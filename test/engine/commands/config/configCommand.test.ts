@@ -258,7 +258,7 @@ describe('CONFIG SET', () => {
 });
 
 describe('CONFIG REWRITE', () => {
-  test('what was set survives a restart only if it was rewritten', () => {
+  test('a setting survives a restart only if the file was rewritten', () => {
     const c = strangers(1);
     const node = c.node('A');
     node.ask('CONFIG', 'SET', 'maxmemory', '100mb', 'timeout', '30');

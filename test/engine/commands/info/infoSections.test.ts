@@ -76,7 +76,7 @@ test('large values and flushed keys that are freed in the background are counted
   expect(freed(`${fill}DEL h s\r\n`)).toBe('1');
 });
 
-test('what replication sends and receives is also counted by itself', () => {
+test('replication traffic also has its own counters', () => {
   const c = cluster({ masters: 1, replicasPerMaster: 1 });
   c.run(3_000);
   const stats = (name: string, field: string): string | undefined =>

@@ -35,7 +35,7 @@ test('commands are logged by the virtual time that they cost', () => {
   expect(server.command('SLOWLOG', 'LEN')).toBe(1);
 });
 
-test('what runs inside EXEC is logged, EXEC itself is not; passwords never are', () => {
+test('commands inside EXEC are logged, but not EXEC itself or passwords', () => {
   const server = oneServer({ config: SLOW });
   for (const line of ['MULTI', 'GET a', 'EXEC', 'AUTH default x', 'CONFIG SET masterauth x hz 10'])
     server.command(...line.split(' '));
@@ -69,7 +69,7 @@ test('slowlog-max-len and slowlog-log-slower-than hold from the next command on'
   expect(server.command('SLOWLOG', 'LEN')).toBe(0);
 });
 
-test('SLOWLOG GET shows ten entries unless told otherwise', () => {
+test('SLOWLOG GET shows ten entries by default', () => {
   const server = oneServer({ config: SLOW });
   for (let i = 0; i < 12; i++) server.command('GET', String(i));
 

@@ -85,7 +85,7 @@ describe('SENTINEL DEBUG', () => {
   });
 });
 
-describe('what is monitored', () => {
+describe('monitored masters', () => {
   test.each([
     ['MONITOR other 10.0.0.2 22002 1', '+OK'],
     ['MONITOR other 10.0.0.2 22002 0', '-ERR Quorum must be 1 or greater.'],
@@ -114,7 +114,7 @@ describe('what is monitored', () => {
     expect(d.resp(S1, 'SENTINEL MASTERS')).toBe('*0\r\n');
   });
 
-  test('[SC10] INFO-CACHE tells the last INFO of a master and its replicas, with its age', () => {
+  test('[SC10] INFO-CACHE returns the last INFO of a master and its replicas, with its age', () => {
     const d = new Deployment({ sentinels: 1 }).settle();
     const [name, nodes] = d.ask(S1, 'SENTINEL INFO-CACHE mymaster other') as [string, unknown[][]];
 

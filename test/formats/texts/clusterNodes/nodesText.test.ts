@@ -47,7 +47,7 @@ function isNodesText(text: string): boolean {
   return textsIn(text).some((given) => nodes?.isLike(given));
 }
 
-describe('what CLUSTER NODES prints', () => {
+describe('CLUSTER NODES output', () => {
   test('is distinguished from commands, configuration files and runs', () => {
     expect(isNodesText(TEXT)).toBe(true);
     expect(isRedisConf(TEXT.split('\n'))).toBe(false);
