@@ -60,7 +60,7 @@ const BATCHES_PER_LIFE = 12;
 
 /** The last argument of the command that marks the end of a batch in the replication stream. */
 const STREAM_MARK = 'end of batch';
-/** Its slot is in the lower half. */
+/** The marker key's slot is in the lower half, which the cluster node owns. */
 const MARK: Argv = ['SET', '{b}conformance', STREAM_MARK];
 
 interface Drawn {

@@ -50,7 +50,7 @@ async function rewritten(client: RealClient): Promise<void> {
   }
 }
 
-/** What both hold after loading the same folder. */
+/** The data of the real and the simulated server after loading the same folder. */
 async function loadedBy(files: readonly UploadedFile[]): Promise<readonly [string, string]> {
   const server = await real(
     AOF,

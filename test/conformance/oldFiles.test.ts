@@ -33,7 +33,7 @@ interface Told {
   readonly digest: string;
 }
 
-/** What a real server with these files in its folder holds. */
+/** The data of a real server that starts with these files. */
 async function real(
   files: readonly UploadedFile[],
   config: Readonly<Record<string, string>>,

@@ -148,7 +148,7 @@ function step(draw: Draw): Argv[] {
 }
 
 const IS_MESSAGE = /^(>|\*3\r\n\$7\r\nmessage\r\n)/;
-/** Of the replies themselves only this is compared: other tests compare the rest. */
+/** The parts of the replies that this test compares. Other tests compare the rest. */
 const OF_TRACKING =
   /tracking_\w+:\d+|flags=\w+|redir=\S+|^-ERR (Prefix|CLIENT|You).*|^..\r\n\$5\r\nflags[^]*/g;
 

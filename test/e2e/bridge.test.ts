@@ -15,7 +15,7 @@ import { test as base } from './fixtures.ts';
 
 /** A page attached to a bridge that the test starts. */
 interface Attached {
-  /** What the bridge hosts: nodes, and further flags. */
+  /** The bridge's node count and additional flags. */
   readonly world: { readonly nodes: number; readonly flags: readonly string[] };
   readonly bridge: RunningBridge;
 }
@@ -49,7 +49,7 @@ async function expectWhyNot(page: Page, name: string | RegExp, reason: string): 
   await expect.poll(isSaid).toBe(true);
 }
 
-test('a node killed in the page makes a real program fail over', async ({ page, bridge }) => {
+test('a node killed in the page makes an external client fail over', async ({ page, bridge }) => {
   const cluster = new Cluster([{ host: '127.0.0.1', port: bridge.portOf(1) }]);
   cluster.on('error', () => {});
   // Slots 3300, 866 and 12182: two of A's, one of C's.
@@ -113,7 +113,7 @@ test('the commands that clients sent can be saved from the page', async ({ page,
 test.describe('with Sentinels', () => {
   test.use({ world: { nodes: 6, flags: ['--mode', 'sentinel', '--down-after', '1000'] } });
 
-  test('a master killed in the page is replaced for a program that asks the Sentinels', async ({
+  test('a master killed in the page is replaced for a client that uses the Sentinels', async ({
     page,
     bridge,
   }) => {

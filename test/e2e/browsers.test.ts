@@ -93,7 +93,7 @@ function hashOfRun(question: string): Promise<unknown> {
   });
 }
 
-/** What a screen reader hears of a node. */
+/** A node's text for screen readers. */
 function textOf(name: string): string {
   const nodes = [...document.querySelectorAll('[data-node]')].map((node) => node.textContent);
   return nodes.find((text) => text.startsWith(`${name},`)) ?? '';

@@ -84,7 +84,7 @@ test('a built-in question is run, stopped and resumed, and its workers end with 
   await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
 });
 
-test('the worst run is opened by keys before its fault, and loses what its dot said', async ({
+test('the worst run opens by keyboard before its fault, and loses the writes that its dot showed', async ({
   page,
 }) => {
   await openPage(page, LINK);

@@ -128,7 +128,7 @@ test('with down-after 1000 some failovers are followed by another one, of a heal
   throw new Error('none in a hundred: it was one recorded run in eight');
 });
 
-test('a master that was cut off keeps nothing that it acknowledged meanwhile', () => {
+test('a partitioned master keeps no write that it acknowledged meanwhile', () => {
   const options = { ...DEFAULT_SCENARIO, masters: 1, replicas: 2, minReplicas: 1, maxLag: 2 };
   const { phases } = runSentinelTrial(options, 'sentinel-split', 1);
 

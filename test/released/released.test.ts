@@ -26,7 +26,7 @@ const STATES: Readonly<Record<number, string>> = {
   [ProcessState.starting]: ', not started',
 };
 
-/** What the page would show of the opened run. */
+/** The values that the page would display for the opened run. */
 function factsOf(bench: HostBench, { nowUs, setup, summary }: RunOpened): ShownFacts {
   bench.wait(1_000);
   const buffer = bench.events('frame').at(-1)?.buffer ?? new ArrayBuffer(0);

@@ -71,7 +71,7 @@ test.each([
   ['rate 20; reads 90', '0 A> CLIENT PAUSE 200000 WRITE'],
   ['rate 20; reads 90', '0 A> CONFIG SET maxmemory 1'],
 ])(
-  'writes that stop for good, late or beside reads, are an endless outage: %s, %s',
+  'writes that stop permanently count as an endless outage, even late or while reads continue: %s, %s',
   async (given, faults) => {
     const { conclusion, metrics } = await tried(given, faults, {
       must: [{ ...NO_LOSS, figure: 'outage', atMost: 100 }],

@@ -69,7 +69,7 @@ test.each([
   ['POWEROFF 7000', 'KILL', 'use POWERON to power it on'],
   ['POWEROFF 7000', 'RESTART', 'use POWERON to power it on'],
   ['POWEROFF 7000', 'CLOCK', 'use POWERON to power it on'],
-])('after %s, %s says how to go on', (before, word, advice) => {
+])('after %s, %s explains how to continue', (before, word, advice) => {
   const control = new Control();
   expect(control.order(before)).toEqual(OK);
 
@@ -229,7 +229,7 @@ test('the handshake commands of redis-cli and client libraries are answered', ()
   expect(control.order('HELP')).toContainEqual({
     simple: 'DISK port SLOW ms - add this delay to each fsync',
   });
-  // What is sent are bytes.
+  // Replies are sent as bytes, so the help must be ASCII.
   expect(JSON.stringify(control.order('HELP'))).toMatch(/^[\x20-\x7e]+$/);
   expect(control.order('QUIT')).toEqual(OK);
   expect(control.session.isEnding).toBe(true);
@@ -310,7 +310,7 @@ test('RESTART takes directives for one start', () => {
   expect(refused('--port 1')).toHaveProperty('error', expect.stringMatching(/cannot be changed/));
 });
 
-test('DISK damages files of a dead node', () => {
+test('DISK corrupts the files of a stopped node', () => {
   const control = new Control();
   expect(control.order('DISK 7000 TEAR 5')).toHaveProperty(
     'error',

@@ -21,7 +21,7 @@ test('each phase begins where the previous one ended, and none has a negative le
   ]);
 });
 
-test('the phase under way lasts until now, and what follows is not shown', () => {
+test('the current phase lasts until now, and later phases are not shown', () => {
   expect(syncPhases({ ...SYNC, receivedAtUs: -1, loadedAtUs: -1, onlineAtUs: -1 }, 7_000)).toEqual([
     { name: 'wait', lastsUs: 4_000, isRunning: false },
     { name: 'send', lastsUs: 2_000, isRunning: true },

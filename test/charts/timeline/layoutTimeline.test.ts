@@ -157,7 +157,7 @@ describe('shapes of a recorded failover', () => {
     expect(delay?.x1).toBeCloseTo(688.5, 0);
   });
 
-  test('zoomed out, what is narrower than a pixel is merged and the greatest count stays', () => {
+  test('zoomed out, shapes narrower than a pixel are merged and keep the greatest count', () => {
     const shapes = layoutRecorded(-6_000, 600_000);
     const pfail = shapesOf(ShapeKind.pfail, shapes);
 

@@ -54,7 +54,7 @@ test('a client that does not read is closed at its limit, without affecting anot
   other.destroy();
 });
 
-test('a program that reads slowly gets every byte', async () => {
+test('a client that reads slowly gets every byte', async () => {
   await bridge.cli(['config', 'set', 'client-output-buffer-limit', 'normal 0 0 0']);
   await bridge.cli(['-x', 'set', 'big'], { input: 'abcdefgh'.repeat(125_000) });
   const reader = await open();

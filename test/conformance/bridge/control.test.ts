@@ -94,7 +94,7 @@ test('an endless argument is rejected before it fills the memory', async () => {
   expect(await bridge.control('ping')).toBe('PONG');
 });
 
-/** What redis-cli prints into a terminal. */
+/** Returns redis-cli's output when it runs in a terminal. */
 async function inTerminal(...words: string[]): Promise<string> {
   const command = ['redis-cli', '-p', String(bridge.controlPort), ...words].join(' ');
   // The BSD `script` of macOS takes its command after the file.

@@ -115,7 +115,7 @@ test('faults between a client and its node: silence, lost replies, latency and r
   expect((await world.status()).faults).toMatchObject([{ addedMs: 60_000, withClients: true }]);
 });
 
-test('a forced error reaches the program', async () => {
+test('an injected error reaches the client', async () => {
   const world = await kept(startCluster());
   const redis = clusterClient(world);
   const node = await world.ownerOf('order');

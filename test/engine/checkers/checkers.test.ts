@@ -184,7 +184,7 @@ describe('states from which Redis cannot recover either are identified', () => {
     expect(findings.map(({ exception }) => exception)).toEqual(['stranger', 'addressTaken']);
   });
 
-  test('two of three masters gone for good', () => {
+  test('two of three masters fail permanently', () => {
     const run = runWorld({ topology: { replicasPerMaster: 1 } });
     run.run(4);
     for (const node of [0, 1]) run.give({ type: 'node.kill', node });

@@ -115,7 +115,7 @@ describe('when maxmemory is reached', () => {
     },
   );
 
-  test('allkeys-lru keeps what was used lately', () => {
+  test('allkeys-lru keeps recently used keys', () => {
     const server = withEviction();
     server.command('CONFIG', 'SET', 'maxmemory-samples', '10');
     fill(server, 'old');
@@ -132,7 +132,7 @@ describe('when maxmemory is reached', () => {
     ).toBeGreaterThan(45);
   });
 
-  test('allkeys-lfu keeps what was used often', () => {
+  test('allkeys-lfu keeps frequently used keys', () => {
     const server = withEviction({ config: { 'maxmemory-policy': 'allkeys-lfu' } });
     server.command('CONFIG', 'SET', 'maxmemory-samples', '10');
     fill(server, 'k');

@@ -76,7 +76,7 @@ test('[DK2] a rename is durable once its directory is synced', () => {
   expect(readFile(world, 0, path)).toEqual(value('second'));
 });
 
-test('[DK2] the kernel wrote back what is half a minute old', () => {
+test('[DK2] data older than 30 s has been written back by the kernel', () => {
   const world = oneHost();
   writeFile(world, 0, path, value('old'));
   world.nowUs = 31_000_000;

@@ -102,17 +102,20 @@ describe('replayed writes', () => {
     expect(summary.lostByReason).toEqual({ asyncReplication: lost });
   });
 
-  test.each([3, 4])('accepted by a master cut off with its clients, seed %i', (seed) => {
-    const { lost, missing, summary } = replayThrough(seed, [
-      6,
-      { type: 'link.cut', from: [1], to: [0, 2, 3, 4, 5], ways: 'both', clients: false },
-      8,
-      { type: 'link.heal', fault: 'all' },
-    ]);
-    expect(lost).toBeGreaterThan(100);
-    expect(lost).toBe(missing);
-    expect(summary.lostByReason).toEqual({ minorityMaster: lost });
-  });
+  test.each([3, 4])(
+    'accepted by a master that is partitioned with its clients, seed %i',
+    (seed) => {
+      const { lost, missing, summary } = replayThrough(seed, [
+        6,
+        { type: 'link.cut', from: [1], to: [0, 2, 3, 4, 5], ways: 'both', clients: false },
+        8,
+        { type: 'link.heal', fault: 'all' },
+      ]);
+      expect(lost).toBeGreaterThan(100);
+      expect(lost).toBe(missing);
+      expect(summary.lostByReason).toEqual({ minorityMaster: lost });
+    },
+  );
 
   test('are lost after replication if the master restarts empty and its replica syncs from it', () => {
     const { lost, missing, summary } = replayThrough(5, [

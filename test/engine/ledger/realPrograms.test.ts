@@ -99,7 +99,7 @@ test('a console write counts, even if it follows an abandoned command', () => {
   expect(summarizeLedger(run.world).acked).toBe(1);
 });
 
-test('the workload of a master that is cut off is at risk until it is lost', () => {
+test('workload writes on a partitioned master are at risk until they are lost', () => {
   const run = runWorld({ config: { 'cluster-node-timeout': '4000' } });
   run.run(6);
   expect(summarizeLedger(run.world).atRisk).toBe(0);

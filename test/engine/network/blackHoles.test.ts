@@ -7,7 +7,7 @@ test.each([
   [3_000, 3_325],
   [8_000, 13_441],
 ])(
-  '[NT13] cut for %i ms, what was sent arrives with the retransmission at %i ms, as measured',
+  '[NT13] after a partition of %i ms, data arrives with the retransmission at %i ms, as measured',
   (forMs, atMs) => {
     const w = wires();
     const socket = w.connect();
@@ -52,7 +52,7 @@ test('[NT13] after 15 retransmissions, about a quarter of an hour, the connectio
   expect(w.story('a')).toEqual(['reset']);
 });
 
-test('[NT13] a path that gets slow while it is cut does not put the attempts off', () => {
+test('[NT13] added latency during a partition does not delay the retransmissions', () => {
   const w = wires();
   const socket = w.connect();
   w.cut();
@@ -65,7 +65,7 @@ test('[NT13] a path that gets slow while it is cut does not put the attempts off
   expect(w.story('b')).toEqual(['data one']);
 });
 
-test('[NT14] a one-way cut: ten segments get through, their acknowledgements do not', () => {
+test('[NT14] a one-way partition: ten segments get through, but their ACKs do not', () => {
   const w = wires();
   const socket = w.connect();
   w.cut('bToA');
@@ -83,7 +83,7 @@ test('[NT14] a one-way cut: ten segments get through, their acknowledgements do 
 test.each([
   ['after the first time-out', true, 250],
   ['while Nagle waits for the first acknowledgement', false, 10],
-])('[NT14] a one-way cut: nothing follows %s', (_, noDelay, gapMs) => {
+])('[NT14] a one-way partition: nothing follows %s', (_, noDelay, gapMs) => {
   const w = wires();
   const socket = w.connect(noDelay);
   w.cut('bToA');
@@ -94,7 +94,7 @@ test.each([
   expect(w.story('b')).toEqual(['data one']);
 });
 
-test('[NT14] a one-way cut: what comes against it waits', () => {
+test('[NT14] a one-way partition: traffic in the blocked direction waits', () => {
   const w = wires();
   const socket = w.connect();
   w.cut('aToB');

@@ -70,7 +70,7 @@ test('[NT5] healed, the next SYN gets through', () => {
   expect(Math.round(w.momentOf('a', 'connected') / 1e6)).toBe(7);
 });
 
-test('[NT5] a one-way cut keeps connections from forming in either direction', () => {
+test('[NT5] a one-way partition prevents new connections in either direction', () => {
   for (const ways of ['aToB', 'bToA'] as const) {
     const w = wires();
     w.cut(ways);

@@ -125,7 +125,7 @@ describe('a failover that cannot happen names its blocker', () => {
     });
   });
 
-  test('the replica was cut off for too long', () => {
+  test('the replica was partitioned for too long', () => {
     const config = { 'cluster-replica-validity-factor': '1', 'repl-timeout': '2' };
     const run = new WatchedRun({ config }).to(4_000);
     run.give({ type: 'link.slow', from: [0], to: [3], addedUs: 60_000_000 });
@@ -153,7 +153,7 @@ describe('a failover that cannot happen names its blocker', () => {
     expect(run.failover).toMatchObject({ outcome: 'won', winner: 3 });
   });
 
-  test('the only replica was cut off together with its master', () => {
+  test('the only replica was partitioned together with its master', () => {
     const run = new WatchedRun().to(4_000);
     run.give({ type: 'link.cut', from: [0, 3], to: [1, 2, 4, 5], ways: 'both', clients: false });
 
@@ -234,7 +234,7 @@ test('a replica whose delay has passed requests no votes until its next cron tic
   expect(run.failover.waitingFor).toMatchObject({ kind: 'delay', candidate: 3 });
 });
 
-test('a cut counts as the fault of the master on the smaller side only', () => {
+test('a partition counts as the fault only for masters on the smaller side', () => {
   const run = new WatchedRun().to(4_000);
   run.give({ type: 'link.cut', from: [0], to: [1, 2, 3, 4, 5], ways: 'both', clients: false });
   run.to(14_000);

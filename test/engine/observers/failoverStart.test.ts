@@ -21,7 +21,7 @@ function joinedByHand(run: WatchedRun): WatchedRun {
   return run.to(25_000);
 }
 
-describe('nodes that were joined by hand', () => {
+describe('nodes that were joined manually', () => {
   test.each([
     ['strangers', { ...SHAPE, start: 'strangers' }],
     ['empty nodes', { masters: 0, replicasPerMaster: 0, emptyNodes: 6 }],

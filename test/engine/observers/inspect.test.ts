@@ -33,7 +33,7 @@ describe('inspecting a node', () => {
     expect(seen.join()).toContain('master,fail');
   });
 
-  test('a dead node is shown what its nodes.conf holds', () => {
+  test('a stopped node shows the contents of its nodes.conf', () => {
     const { text } = inspectNode(run.world, 0, 'clusterNodes');
 
     expect(text.split('\n')).toHaveLength(8);

@@ -25,7 +25,7 @@ const ISOLATE = {
   clients: false,
 } as const;
 
-test('a lost write leads back through the promotion to the cut', () => {
+test('a lost write leads back through the promotion to the partition', () => {
   const run = new WatchedRun(GUARDED).to(12_000).give(ISOLATE).to(24_000);
   run.give({ type: 'link.heal', fault: 'all' }).to(45_000);
   const why = whyLast(run, 'write.lost');

@@ -88,7 +88,7 @@ test('a master partitioned with a minority of Sentinels is replaced, and that Se
   expect(run.sentinelFailover.switchedAtUs).toBeGreaterThan(20_000_000);
 });
 
-test('clients whom the old master served behind a cut write to the new one once it has stepped down', () => {
+test('clients that the old master served behind a partition write to the new master once it is demoted', () => {
   const run = guarded()
     .give({ ...CUT, from: [0, 3], to: [1, 2, 4, 5] })
     .to(20_000);

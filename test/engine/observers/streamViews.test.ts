@@ -7,7 +7,7 @@ const PLAIN = {
   config: { 'cluster-enabled': 'no', 'repl-timeout': '3', 'repl-backlog-size': '131072' },
 } as const;
 
-test('a short cut and one that outlasts the backlog, with the numbers that were compared', () => {
+test('a short partition and one that outlasts the backlog are reported with the compared offsets', () => {
   const run = new WatchedRun(PLAIN).to(8_000);
   run.give({ type: 'link.cut', from: [2], to: [0], ways: 'both', clients: false }).to(22_000);
   run.give({ type: 'link.cut', from: [1], to: [0], ways: 'both', clients: false }).to(26_500);

@@ -88,7 +88,7 @@ test('a lagging replica is waited for, and a failed one until its failure is det
   expect(portsIn(told(bench, 5, 'CLUSTER SLOTS'))).not.toContain(7003);
 });
 
-test('a cut between a master and its replica alone is no reason for a failover', () => {
+test('a partition between only a master and its replica causes no failover', () => {
   const bench = new LiveBench({ mode: 'cluster', masters: 3, replicas: 1 });
   bench.give({ type: 'link.cut', from: [3], to: [0], ways: 'both', clients: false });
 

@@ -102,7 +102,7 @@ describe('snapshots', () => {
     expect(s.server(0).stats.latestForkUs).toBeLessThan(450);
   });
 
-  test('[PS5] the old file stays until the new one is whole', () => {
+  test('[PS5] the old file stays until the new one is complete', () => {
     const s = alone();
     s.ask(0, 'SET a old');
     s.ask(0, 'SAVE');

@@ -15,8 +15,8 @@ function isolated(minReplicas: number): Deployment {
   return d;
 }
 
-describe('a master that is cut off', () => {
-  test('[SR3] loses what it acknowledged after the cut', () => {
+describe('a partitioned master', () => {
+  test('[SR3] loses the writes that it acknowledged during the partition', () => {
     const d = isolated(0);
     for (let second = 0; second < 8; second++) {
       expect(d.resp(MASTER, `SET key:${second} 1`)).toBe('+OK\r\n');

@@ -96,7 +96,7 @@ describe('the link', () => {
     expect(calls(pair, 'info')).toBe(6);
   });
 
-  test('[SN3] a dead master is dialled once a second', () => {
+  test('[SN3] a Sentinel reconnects to a dead master once a second', () => {
     const pair = monitored();
     pair.run(1_000);
     pair.kill(MASTER);

@@ -103,7 +103,7 @@ describe('real-world MONITOR output', () => {
     line('1700000002.300000', '"get" "a'),
     '17',
     '1700000002.300000 [0 1',
-  ])('a last line that was cut off is left out, and that is said: %s', (torn) => {
+  ])('a truncated last line is skipped and reported: %s', (torn) => {
     const parsed = parseReplay(`${set}\n${get}\n${torn}`);
 
     expect(parsed).toMatchObject({ value: { commands: SET_AND_GET, remarks: ['torn'] } });

@@ -36,7 +36,7 @@ describe('blocked clients are served', () => {
     expect(server.server.waitingKeys.clients.size).toBe(0);
   });
 
-  test('after the whole transaction, with what it left', () => {
+  test('after the whole transaction, with the elements that remain', () => {
     const server = listServer();
     send(server, 1, 'BLPOP l 0');
     for (const line of ['MULTI', 'RPUSH l a', 'DEL l', 'EXEC']) send(server, 0, line);
@@ -101,7 +101,7 @@ describe('blocked clients are served', () => {
     expect(server.stream).toEqual(['[0] RPUSH l a b', '[0] RPOP l 2']);
   });
 
-  test('and go on with what they sent meanwhile', () => {
+  test('and then run the commands that they sent meanwhile', () => {
     const server = listServer();
     send(server, 1, 'BLPOP l 0');
     expect(send(server, 1, 'PING')).toBe(undefined);

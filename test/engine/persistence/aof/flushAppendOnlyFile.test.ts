@@ -129,7 +129,7 @@ test('[AO6] a kill loses the writes buffered in the process', () => {
   expect(s.ask(0, 'GET b')).toBeNull();
 });
 
-test('[AO7] with no the kernel writes back what is half a minute old', () => {
+test('[AO7] with appendfsync no, the kernel writes back data older than 30 s', () => {
   const s = withAof({ appendfsync: 'no' });
   s.run(1_000);
   s.ask(0, 'SET old 1');

@@ -83,7 +83,7 @@ test('[AO13] a torn tail costs the last command', () => {
   expect(s.ask(0, 'DBSIZE')).toBe(10);
 });
 
-test('[AO13] an unfinished transaction is taken back whole', () => {
+test('[AO13] an unfinished transaction is discarded entirely', () => {
   const s = killed();
   const unit = '*1\r\n$5\r\nMULTI\r\n*3\r\n$3\r\nSET\r\n$1\r\nx\r\n$1\r\n1\r\n';
   const whole = aofBytes(s, INCR);
