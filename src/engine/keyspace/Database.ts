@@ -31,7 +31,10 @@ const NO_SLOT_KEYS = new Int32Array(SLOT_COUNT);
 
 export class Database {
   readonly index: number;
-  /** Records are modified in place, so `keys.sum` would miss their changes. */
+  /**
+   * The records by key. They are modified in place, so `keys.sum` must not be used: it would miss
+   * their changes.
+   */
   keys = new ChunkedMap<KeyRecord>();
   /** Expiry times in wall-clock ms of the keys that have a TTL, for sampling. */
   expires = new ChunkedMap<number>();
@@ -45,10 +48,10 @@ export class Database {
   slotKeys: Int32Array | null;
   /** Mean TTL in ms, as estimated by the expire cycle. */
   averageTtlMs = 0;
-  /** The position at which the expire cycle continues. */
+  /** The cursor at which the active expire cycle resumes. */
   expireCursor = 0;
   private nextSeq = 1;
-  /** Bytes of keys and values, without tables. */
+  /** Memory used by keys and values, excluding the hash tables. */
   private contentBytes = 0;
   /**
    * Ownership stamp of the records that this copy may modify. Other records are shared. Not part of
@@ -95,8 +98,8 @@ export class Database {
   }
 
   /**
-   * Like `get`, for a key that always has the same number. A cache hit does not read the key's
-   * name.
+   * Like `get`, for a key that the caller also identifies by a fixed number. A cache hit avoids
+   * reading the key's name.
    */
   getNumbered(key: string, number: number): Entry | undefined {
     return number < this.#numbered.length
@@ -113,7 +116,7 @@ export class Database {
     return record;
   }
 
-  /** Sets a key's value and time to live (`expireMs`: wall ms, NO_EXPIRE = none). */
+  /** Sets a key's value and expiry. `expireMs` is in wall-clock ms, or `NO_EXPIRE` for no TTL. */
   set(key: string, value: Value, expireMs: number, lru: number, isRaw = false): void {
     this.put(key, this.keys.get(key), value, expireMs, lru, isRaw);
   }
@@ -244,7 +247,7 @@ export class Database {
     this.contentBytes += value.memoryBytes - bytesBefore;
   }
 
-  /** Keys of a slot, newest first, at most `count`. */
+  /** Up to `count` keys of a slot, newest first. */
   keysInSlot(slot: number, count: number): string[] {
     this.#slots ??= SlotIndex.of(this.keys);
     return this.#slots.newest(slot, count);
@@ -284,7 +287,10 @@ export class Database {
     return this.contentBytes + this.tableBytes + this.expires.size * ENTRY_BYTES;
   }
 
-  /** The part of `memoryBytes` that is tables and records, not keys and values. */
+  /**
+   * The part of `memoryBytes` that is used by hash tables and their entries, rather than by keys
+   * and values.
+   */
   get overheadBytes(): number {
     const entry = this.slotKeys === null ? ENTRY_BYTES : CLUSTER_ENTRY_BYTES;
     return this.tableBytes + this.keys.size * entry + this.expires.size * ENTRY_BYTES;
@@ -306,7 +312,7 @@ export class Database {
     return (this.slotKeys === null ? ENTRY_BYTES : CLUSTER_ENTRY_BYTES) + sdsBytes(key.length);
   }
 
-  /** Exchanges contents with another database (SWAPDB); the numbers stay. */
+  /** Exchanges contents with another database (SWAPDB). Both keep their database numbers. */
   swap(other: Database): void {
     [this.keys, other.keys] = [other.keys, this.keys];
     [this.expires, other.expires] = [other.expires, this.expires];
@@ -343,17 +349,17 @@ export class Database {
   }
 
   /**
-   * Compacts the data that `present`, a later copy, no longer shares.
+   * Compacts the data that this database no longer shares with `present`, a later copy.
    *
-   * @returns whether there was any
+   * @returns whether anything was compacted
    */
   pack(present: Database, twins: Map<object, object>): boolean {
     return this.keys.pack(present.keys, twins, packRecords);
   }
 
   /**
-   * Like `copy`, for replacing `old` in its server. The tables are sized for their content, as
-   * after loading.
+   * Like `copy`, for a database that replaces `old` in a server. The tables are sized for their
+   * content, as they would be after loading a file.
    */
   copyFor(old: Database): Database {
     const isCluster = old.slotKeys !== null;

@@ -22,7 +22,7 @@ export interface Entry {
   readonly value: Value;
   /** Expiry time in wall-clock ms, or `NO_EXPIRE`. */
   readonly expireMs: number;
-  /** Seconds of the LRU clock at the last access. */
+  /** The LRU clock at the last access, in seconds, or the LFU bits (see `access.ts`). */
   readonly lru: number;
   /** Creation order within the database. Later keys have greater numbers. */
   readonly seq: number;

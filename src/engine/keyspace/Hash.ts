@@ -78,7 +78,7 @@ export class Hash implements Collection {
     return this.fields;
   }
 
-  /** The listpack's bytes; null once it is a hash table. */
+  /** The encoded listpack, or null if the hash has been converted to a hash table. */
   listpack(): string | null {
     return this.packed === null ? null : encodeListpack(this.flat());
   }

@@ -15,7 +15,7 @@ import { rdbBlobBytes, rdbLengthBytes } from './rdbString.ts';
 
 export type ListEnd = 'head' | 'tail';
 
-/** sizeof(robj), and of struct quicklist as allocated. */
+/** The allocated sizes of a robj and of struct quicklist. */
 const HEADER_BYTES = 16 + 48;
 
 export class List implements Collection {
@@ -25,7 +25,7 @@ export class List implements Collection {
   readonly fill: number;
   private nodes = new ListNodes();
 
-  /** @param maxListpackSize list-max-listpack-size */
+  /** @param maxListpackSize the value of `list-max-listpack-size` */
   constructor(maxListpackSize: number) {
     this.fill = effectiveFill(maxListpackSize);
   }
@@ -190,7 +190,7 @@ export class List implements Collection {
   }
 }
 
-/** Positions of elements that equal `wanted`, the first `limit` of them from an end. */
+/** The positions of up to `limit` elements that equal `wanted`, searching from the given end. */
 function matchesIn(
   elements: readonly string[],
   wanted: string,

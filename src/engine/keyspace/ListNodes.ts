@@ -29,7 +29,7 @@ export class ListNodes {
   size = 0;
   /** Number of nodes. */
   count = 0;
-  /** Memory of all nodes. */
+  /** Memory used by all nodes, in bytes. */
   memoryBytes = 0;
   private blocks: Block[] = [];
   private stamp: object = {};
@@ -158,8 +158,8 @@ export class ListNodes {
   }
 
   /**
-   * The position of that node, or of the next block's first node if the index is past the block's
-   * end.
+   * The position of the given node, or of the next block's first node if `node` is past the end of
+   * the block.
    */
   private placeFrom(block: number, node: number): ListPosition | null {
     const here = this.blocks[block];

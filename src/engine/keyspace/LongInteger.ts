@@ -34,7 +34,7 @@ export class LongInteger implements Collection {
     return this.rdbBytes;
   }
 
-  /** The value is immutable, so it is its own copy. */
+  /** The value is immutable, so it does not need to be copied. */
   copy(): LongInteger {
     return this;
   }

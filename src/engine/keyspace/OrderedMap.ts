@@ -1,14 +1,14 @@
 /**
- * A map that keeps its binary string keys in byte order. It replaces Redis's radix tree.
+ * A map that keeps its binary string keys in byte order. It takes the place of Redis's radix tree.
  *
  * It consists of sorted copy-on-write chunks, so copying a million keys copies 8,000 pointers.
- * Values are shared too; `editable` returns one that may be modified.
+ * Values are shared too; `editable` returns a value that may be modified.
  */
 
 const CHUNK_KEYS = 128;
 
 interface Chunk<V> {
-  /** Ascending, never empty. */
+  /** The keys in ascending order. A chunk is never empty. */
   readonly keys: string[];
   readonly values: V[];
 }
@@ -107,7 +107,7 @@ export class OrderedMap<V> {
     }
   }
 
-  /** Maps up to `count` entries, starting at `from`, through `make`. */
+  /** Returns the results of calling `make` on up to `count` entries, starting at key `from`. */
   list<T>(make: (value: V, key: string) => T, count = Infinity, from = ''): T[] {
     const made: T[] = [];
     if (count > 0) this.each((value, key) => made.push(make(value, key)) < count, from);

@@ -1,5 +1,6 @@
 /**
- * A sequential reader of RDB bytes. Invalid bytes produce null, and so does everything after them.
+ * A sequential reader of RDB bytes. A read returns null if the bytes are invalid or truncated, and
+ * the rest of the input is then unusable.
  *
  * Source: redis 7.0.15, rdb.c, rdbLoadLenByRef, rdbGenericLoadStringObject, rdbLoadDoubleValue.
  */

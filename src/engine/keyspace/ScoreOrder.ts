@@ -83,14 +83,16 @@ export class ScoreOrder {
     this.cut(at, place, place + 1);
   }
 
-  /** Number of entries before this one, which need not be present. */
+  /** Number of entries that sort before the given entry, which need not be present. */
   rank(score: number, member: string): number {
     if (this.size === 0) return 0;
     const at = this.chunkFor(score, member);
     return this.before(at) + indexIn(this.chunks[at] as Chunk, score, member);
   }
 
-  /** Number of entries whose score is below `score`, or (`isInclusive`) not above it. */
+  /**
+   * Number of entries with a score below `score`. If `isInclusive` is set, equal scores count too.
+   */
   countBelow(score: number, isInclusive: boolean): number {
     const isLow = isInclusive
       ? (head: number): boolean => head <= score
@@ -251,7 +253,7 @@ export class ScoreOrder {
     return this.chunks[at]?.members.length ?? 0;
   }
 
-  /** Joins a small chunk with the one after it, if they fit. */
+  /** Merges a small chunk with the next chunk, if their combined size is small enough. */
   private merge(at: number): void {
     const next = this.chunks[at + 1];
     const chunk = this.chunks[at] as Chunk;
@@ -282,8 +284,8 @@ export class ScoreOrder {
   }
 }
 
-// Each array has its own loop, because a loop shared by both element types is half as fast and
-// `splice` allocates.
+// Inserts an entry into a chunk. Each array is shifted in its own loop, because a loop shared by
+// both element types is half as fast and `splice` allocates.
 
 function insertInto(
   { scores, members }: Chunk,

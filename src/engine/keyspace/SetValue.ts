@@ -29,7 +29,7 @@ export class SetValue implements Collection {
   /** Cached RDB size of the intset, or -1 if it must be recomputed. Not part of the state. */
   #savedBytes = -1;
 
-  /** @param intsetMax set-max-intset-entries */
+  /** @param intsetMax the value of `set-max-intset-entries` */
   static of(members: Iterable<string>, intsetMax: number): SetValue {
     const set = new SetValue();
     for (const member of members) set.add(member, intsetMax);
@@ -93,7 +93,7 @@ export class SetValue implements Collection {
   }
 
   /**
-   * @param intsetMax set-max-intset-entries
+   * @param intsetMax the value of `set-max-intset-entries`
    * @returns whether the member is new
    */
   add(member: string, intsetMax: number): boolean {

@@ -1,11 +1,11 @@
 /**
  * A sorted set, which indexes its members by name and by score.
  *
- * A small one counts as a listpack (encoding `listpack`), in which a score of -0 is 0. Once it is
- * too big, it becomes a hash table with an ordered index (encoding `skiplist`) until it is stored
- * afresh. Up to `SEARCHED_MAX` listpack members are found by linear search, so that a small set is
- * just one chunk. Source: redis 7.0.15, t_zset.c, zsetAdd, zsetConvert,
- * zsetConvertToListpackIfNeeded.
+ * A small set has the encoding `listpack`, which stores a score of -0 as 0. Once it is too big, it
+ * becomes a hash table with an ordered index (encoding `skiplist`). It converts back only when it
+ * is rebuilt and stored as a new value. Up to `SEARCHED_MAX` listpack members are found by linear
+ * search, so that a small set is just one chunk. Source: redis 7.0.15, t_zset.c, zsetAdd,
+ * zsetConvert, zsetConvertToListpackIfNeeded.
  */
 import { must } from '../../base/assert.ts';
 import { ChunkedMap } from '../../base/ChunkedMap.ts';
@@ -16,7 +16,7 @@ import { allocated, sdsBytes, tableBytes } from './memory.ts';
 import { rdbBlobBytes, rdbLengthBytes, rdbStringBytes } from './rdbString.ts';
 import { ScoreOrder, type ScoredRange } from './ScoreOrder.ts';
 
-/** zset-max-listpack-entries and zset-max-listpack-value. */
+/** The limits for the listpack encoding: zset-max-listpack-entries and zset-max-listpack-value. */
 export interface PackedLimits {
   readonly entries: number;
   /** Maximum length of a member in bytes. */
@@ -124,7 +124,9 @@ export class SortedSet implements Collection {
     return score === undefined ? -1 : this.order.rank(score, member);
   }
 
-  /** Number of members with a score below `score`, or (`isInclusive`) not above it. */
+  /**
+   * Number of members with a score below `score`. If `isInclusive` is set, equal scores count too.
+   */
   countBelow(score: number, isInclusive: boolean): number {
     return this.order.countBelow(score, isInclusive);
   }
@@ -173,7 +175,10 @@ export class SortedSet implements Collection {
     return OBJECT_BYTES + TABLED_BYTES + tableBytes(this.size) + entries + this.contentBytes;
   }
 
-  /** RDB_TYPE_ZSET_2: members with binary doubles; RDB_TYPE_ZSET_LISTPACK: one string. */
+  /**
+   * Size in an RDB file. A skiplist is stored as members with binary doubles (RDB_TYPE_ZSET_2), and
+   * a listpack as one string (RDB_TYPE_ZSET_LISTPACK).
+   */
   get rdbBytes(): number {
     if (!this.isPacked) {
       const table = must(this.scores, 'a set that is not packed has a table');

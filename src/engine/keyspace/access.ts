@@ -7,7 +7,7 @@
  * LFUDecrAndReturn.
  */
 
-/** LRU_CLOCK_MAX. */
+/** The largest value of the 24-bit LRU clock (LRU_CLOCK_MAX in Redis). */
 const CLOCK_MAX = 2 ** 24 - 1;
 /**
  * LFU_INIT_VAL: the initial counter of a new key, which keeps it from being evicted immediately.
@@ -16,7 +16,7 @@ const LFU_INITIAL = 5;
 const COUNTER_MAX = 255;
 const MINUTES = 2 ** 16;
 
-/** Seconds of the LRU clock; wraps after 194 days. */
+/** The LRU clock, in seconds. It wraps after 194 days. */
 export function lruClock(unixtime: number): number {
   return unixtime % (CLOCK_MAX + 1);
 }
@@ -38,7 +38,7 @@ function minutesOf(unixtime: number): number {
   return Math.floor(unixtime / 60) % MINUTES;
 }
 
-/** The bits of a key with this counter, accessed now. */
+/** The LFU bits of a key that has this counter and was just accessed. */
 export function frequencyBits(counter: number, unixtime: number): number {
   return minutesOf(unixtime) * 256 + counter;
 }

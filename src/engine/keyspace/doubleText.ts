@@ -7,12 +7,15 @@
 
 /** The maximum digits of `%.17g`, which are enough for every double to round-trip. */
 const DIGITS = 17;
-/** An exact tie at 17 digits has 18 digits, and therefore at most 25 binary places. */
+/**
+ * A value that lies exactly halfway between two 17-digit numbers has 18 digits, and therefore at
+ * most 25 binary places.
+ */
 const HALFWAY_SCALE = 2 ** 25;
 /** Enough digits to distinguish an exact tie from a nearby number. */
 const DIGITS_EXACT = 60;
 
-/** `%.17g`; infinities as `inf` and `-inf`, a negative zero as `-0`. */
+/** Formats a double as `%.17g` does, including `inf`, `-inf` and `-0`. */
 export function printDouble(value: number): string {
   if (Number.isSafeInteger(value)) return Object.is(value, -0) ? '-0' : String(value);
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : value < 0 ? '-inf' : 'nan';
@@ -76,7 +79,7 @@ function parts(value: number): [bigint, number] {
   return exponent === 0 ? [fraction, -1074] : [fraction | (1n << 52n), exponent - 1075];
 }
 
-/** value / 2^places, rounded to nearest with ties to even. */
+/** Computes value / 2^places, rounded to nearest with ties to even. */
 function halved(value: bigint, places: number): bigint {
   const shift = BigInt(places);
   const quotient = value >> shift;
@@ -86,7 +89,7 @@ function halved(value: bigint, places: number): bigint {
   return isUp ? quotient + 1n : quotient;
 }
 
-/** LLONG_MAX / 2 as a double. */
+/** The largest score that a listpack stores as an integer: LLONG_MAX / 2 as a double. */
 const PACKED_INTEGER_MAX = 2 ** 62;
 
 /**

@@ -20,7 +20,10 @@ const CARET = 94;
 /** Redis recurses at each run of stars that does not end the pattern, and reports no match beyond this depth. */
 const NESTING_MAX = 1000;
 
-/** Whether a name passes a KEYS or SCAN pattern. A lone `*` accepts everything without matching. */
+/**
+ * Whether a name matches a KEYS or SCAN pattern. The pattern `*` accepts every name without running
+ * the matcher.
+ */
 export function passesPattern(pattern: string, name: string): boolean {
   return pattern === '*' || matchGlob(pattern, name);
 }

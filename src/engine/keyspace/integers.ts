@@ -43,7 +43,7 @@ export function parseInteger64(text: string): bigint | null {
   return isInteger64(text) ? BigInt(text) : null;
 }
 
-/** The number itself when `text` is an integer that a double holds exactly (±(2^53-1)), else null. */
+/** Parses `text` as an integer that a double holds exactly (up to ±(2^53-1)), or returns null. */
 export function parseSafeInteger(text: string): number | null {
   if (text.length > 17 || !isCanonical(text)) return null;
   const value = Number(text);

@@ -1,7 +1,8 @@
 /**
- * Hash slot of a key: CRC16 of the key, or of its hash tag, modulo 16384.
+ * The hash slot of a key: the CRC16 of the key, or of its hash tag, modulo 16384. Only the first
+ * `{` can start a hash tag, and the key is hashed as bytes.
  *
- * Source: redis 7.0.15, cluster.c, keyHashSlot. Only the first `{` counts; bytes, not characters.
+ * Source: redis 7.0.15, cluster.c, keyHashSlot.
  */
 import { crc16 } from '../../base/crc16.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';

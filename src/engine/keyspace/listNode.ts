@@ -20,7 +20,7 @@ export interface ListNode {
   rdbBytes: number;
 }
 
-/** optimization_level: the maximum node size for the limits -1, -2, … */
+/** The maximum node size for list-max-listpack-size -1, -2, … (optimization_level in Redis). */
 const BYTES_MAX = [4096, 8192, 16_384, 32_768, 65_536];
 /** SIZE_SAFETY_LIMIT: the maximum size of a node whose limit is an element count. */
 const SAFE_BYTES_MAX = 8192;
@@ -31,7 +31,7 @@ const MERGE_SAVES_BYTES = 11;
 const FILL_MIN = -5;
 const FILL_MAX = 32_767;
 
-/** struct quicklistNode as allocated. */
+/** The allocated size of struct quicklistNode. */
 const NODE_STRUCT_BYTES = 48;
 
 /** Clamps list-max-listpack-size to the range that Redis uses. */

@@ -8,7 +8,7 @@
  */
 import { isInteger64 } from './integers.ts';
 
-/** Header of 6 bytes and the end mark. */
+/** Size of a listpack's 6-byte header plus its end marker. */
 export const LISTPACK_FRAME_BYTES = 7;
 const HEADER_BYTES = 6;
 const END = 0xff;

@@ -14,9 +14,12 @@ export interface LongDouble {
 const BITS = 64;
 /** Numbers from 2^16384 on are infinite. */
 const TOP_BIT_MAX = 16_384;
-/** Bits below this one are lost: the smallest number is 2^-16445. */
+/** Exponent of the lowest representable bit. The smallest positive number is 2^-16445. */
 const BOTTOM_BIT_MIN = -16_445;
-/** A number with more or fewer decimal digits before its point is either infinite or 0. */
+/**
+ * Bounds of the decimal exponent. Larger numbers overflow to infinity, and smaller numbers
+ * underflow to 0.
+ */
 const DIGITS_MAX = 4933;
 const DIGITS_MIN = -4951;
 
@@ -93,7 +96,10 @@ export function addLongDouble(a: LongDouble, b: LongDouble): LongDouble {
   return rounded(sum, 1n, exponent);
 }
 
-/** The product with an integer, rounded up to an integer; 2^16384 on overflow. */
+/**
+ * Multiplies a value by an integer and rounds the product up to an integer. Returns 2^16384 on
+ * overflow.
+ */
 export function ceilOfProduct(value: LongDouble, factor: bigint): bigint {
   const product = rounded(value.mantissa * factor, 1n, value.exponent);
   const { mantissa, exponent } = product;

@@ -114,7 +114,7 @@ function finish(text: string, from: number, at: number, open: number): number {
 function tripleHash(text: string, at: number): number {
   const value =
     (text.charCodeAt(at) << 16) | (text.charCodeAt(at + 1) << 8) | text.charCodeAt(at + 2);
-  // IDX of VERY_FAST.
+  // The hash function of liblzf's VERY_FAST mode (the IDX macro).
   return ((value >> (3 * 8 - TABLE_BITS)) - value * 5) & ((1 << TABLE_BITS) - 1);
 }
 
@@ -126,7 +126,7 @@ function findMatch(text: string, at: number, start: number): number {
   const hash = tripleHash(text, at);
   const before = (table[hash] as number) - start;
   table[hash] = start + at;
-  // The first byte is never referred to.
+  // As in liblzf, a back reference never points to the first byte.
   if (before <= 0 || before >= at || at - before - 1 >= OFFSET_MAX) return -1;
   for (let i = 0; i < 3; i++)
     if (text.charCodeAt(before + i) !== text.charCodeAt(at + i)) return -1;
@@ -134,9 +134,9 @@ function findMatch(text: string, at: number, start: number): number {
 }
 
 /**
- * The length of a match whose first three bytes are known to be equal. As in the unrolled loop, the
- * next sixteen bytes are compared without checking the maximum if that is larger, so a match may
- * exceed it by two.
+ * The length of a match whose first three bytes are known to be equal. If the maximum length
+ * exceeds sixteen, liblzf's unrolled loop compares the next sixteen bytes without checking it. A
+ * match may therefore exceed the maximum by two.
  */
 function runLength(text: string, from: number, at: number): number {
   const max = Math.min(REFERENCE_MAX, text.length - at - 2);
@@ -150,7 +150,10 @@ function runLength(text: string, from: number, at: number): number {
   return run;
 }
 
-/** Records the last two positions of a match, which are the only ones that VERY_FAST records. */
+/**
+ * Adds the last two positions of a match to the hash table. VERY_FAST mode skips the other
+ * positions.
+ */
 function noteAfterRun(text: string, next: number, start: number): void {
   for (const at of [next - 2, next - 1])
     if (at + 2 < text.length) table[tripleHash(text, at)] = start + at;
@@ -173,7 +176,7 @@ export function lzfDecompress(packed: string, length: number): string | null {
     if (count === SHORT_RUN) count += packed.charCodeAt(at++);
     const from = size - ((control & 0x1f) << 8) - packed.charCodeAt(at++) - 1;
     count += 2;
-    // A missing byte makes these NaN, which fails every comparison.
+    // If an input byte is missing, `from` or `count` is NaN, which fails the comparisons.
     if (!(from >= 0 && size + count <= length)) return null;
     for (let i = 0; i < count; i++) bytes[size++] = bytes[from + i] as number;
   }

@@ -1,7 +1,8 @@
 /**
  * The bucket counts of a database's hash tables, which are powers of two. A full table doubles,
  * except while a child is writing a snapshot (rehashing would copy shared memory) or if the new
- * table would exceed maxmemory. Long chains override both exceptions. Only the cron shrinks tables.
+ * table would exceed maxmemory. If the load factor gets too high, the table grows even then. Only
+ * the cron shrinks tables.
  *
  * Differs from Redis: all entries move at once, whereas Redis keeps both tables for a while.
  * Source: redis 7.0.15, dict.c, _dictExpandIfNeeded, dictResize; server.c, dictExpandAllowed,
@@ -38,8 +39,8 @@ export function bucketsToAdd(buckets: number, entries: number, limits: TableLimi
 }
 
 /**
- * Whether one more entry needs a larger table. The first table is always allocated, so it does not
- * count.
+ * Whether adding one more entry needs a larger table. Allocating the initial table does not count,
+ * because it is always allowed.
  */
 export function isFull(buckets: number, entries: number): boolean {
   return buckets > 0 && entries >= buckets;

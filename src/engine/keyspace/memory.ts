@@ -6,7 +6,7 @@
  * doubling).
  */
 
-/** The size class that serves a request of at least 1 byte. */
+/** The jemalloc size class for an allocation of `bytes`, which must be at least 1. */
 export function allocated(bytes: number): number {
   if (bytes <= 8) return 8;
   if (bytes <= 128) return (bytes + 15) & ~15;
@@ -19,7 +19,7 @@ export function sdsBytes(length: number): number {
   return allocated(length + 1 + (length < 32 ? 1 : length < 256 ? 3 : length < 65_536 ? 5 : 9));
 }
 
-/** OBJ_ENCODING_EMBSTR_SIZE_LIMIT. */
+/** The maximum length of an `embstr` string (OBJ_ENCODING_EMBSTR_SIZE_LIMIT in Redis). */
 export const EMBEDDED_MAX = 44;
 
 /** Size of a robj. */
@@ -36,9 +36,9 @@ export function integerBytes(value: number): number {
   return value >= 0 && value < 10_000 ? 0 : OBJECT_BYTES;
 }
 
-/** DICT_HT_INITIAL_SIZE. */
+/** The initial bucket count of a hash table (DICT_HT_INITIAL_SIZE in Redis). */
 export const BUCKETS_MIN = 4;
-/** A bucket is a pointer. */
+/** Size of a hash table bucket, which is one pointer. */
 export const BUCKET_BYTES = 8;
 
 /** The bucket count of the smallest hash table for this many entries, which is a power of two. */

@@ -18,26 +18,36 @@ import { SortedSet } from './SortedSet.ts';
 import { Stream } from './stream/Stream.ts';
 import { streamComputeSize } from './stream/streamSize.ts';
 
-/** OBJ_COMPUTE_SIZE_DEF_SAMPLES. */
+/**
+ * The default number of elements that MEMORY USAGE samples (OBJ_COMPUTE_SIZE_DEF_SAMPLES in Redis).
+ */
 export const DEFAULT_SAMPLES = 5;
 
-/** sizeof(dictEntry), and the two pointers that chain the keys of a slot. */
+/**
+ * The size of a dictEntry, and of the two extra pointers that link the keys of a slot in cluster
+ * mode.
+ */
 export const DICT_ENTRY_BYTES = 24;
 export const SLOT_LINK_BYTES = 16;
-/** sizeof(dict), quicklist, quicklistNode. */
+/** The sizes of Redis's structs dict, quicklist and quicklistNode. */
 const DICT_BYTES = 56;
 const QUICKLIST_BYTES = 40;
 const QUICKLIST_NODE_BYTES = 40;
-/** sizeof(zset) and zskiplist, and its first node, which has 32 levels. */
+/**
+ * The sizes of the structs zset and zskiplist, plus the skiplist's head node, which has 32 levels.
+ */
 const SKIPLIST_BYTES = 16 + 32 + 640;
-/** 48 bytes with one level, plus 16 for each further level, which has a probability of 1/4. */
+/**
+ * The average size of a skiplist node: 48 bytes with one level, plus 16 for each further level,
+ * which has a probability of 1/4.
+ */
 const SKIPLIST_NODE_BYTES = 48 + 16 / 3;
 
 /** @param samples the number of elements or list nodes to sample; Infinity for all */
 export function memoryUsage(key: string, { value, isRaw, slot }: Entry, samples: number): number {
   const own = DICT_ENTRY_BYTES + (slot < 0 ? 0 : SLOT_LINK_BYTES) + sdsBytes(key.length);
   if (typeof value === 'object') return own + Math.floor(objectComputeSize(value, samples));
-  // A shared integer is counted too.
+  // MEMORY USAGE also counts the object of a shared integer.
   return own + (typeof value === 'number' ? OBJECT_BYTES : valueBytes(value, isRaw));
 }
 

@@ -18,7 +18,7 @@ export interface NumberedTexts {
 
 const numbered: { texts: NumberedTexts | null } = { texts: null };
 
-/** Registers the generator of most strings in a keyspace. */
+/** Registers the generator that can rebuild most of a keyspace's strings from their numbers. */
 export function recallTextsWith(texts: NumberedTexts): void {
   numbered.texts = texts;
 }

@@ -120,7 +120,7 @@ function readHex(parts: RegExpExecArray): Prefix {
 const LOWEST_EXPONENT = -1074;
 const MANTISSA_BITS = 53;
 
-/** mantissa × 2^exponent, to the nearest double, ties to even. */
+/** Converts mantissa × 2^exponent to the nearest double, with ties to even. */
 function scaled(mantissa: bigint, exponent: number): number {
   if (mantissa === 0n) return 0;
   const bits = mantissa.toString(2).length;

@@ -11,7 +11,10 @@ import type { Entries } from '../../base/SmallTable.ts';
 /** Returns a random integer in 0..bound-1 from a named stream. */
 export type Below = (bound: number) => number;
 
-/** Positions in a chunk. Chunks split early enough that only hash collisions can exceed this. */
+/**
+ * Number of positions that are sampled in a chunk. Chunks split early enough that only hash
+ * collisions can make one larger than this.
+ */
 const CHUNK_POSITIONS = 256;
 
 /** @param map must not be empty */

@@ -40,7 +40,7 @@ export function byteStringRdbBytes(value: Pieced): number {
   return 1 + rdbLengthBytes(packed) + rdbLengthBytes(size) + packed;
 }
 
-/** @param isCompressed rdbcompression */
+/** @param isCompressed the value of `rdbcompression` */
 export function putByteString(out: RdbWriter, value: Pieced, isCompressed: boolean): void {
   const { size, pieceCount } = value;
   if (size <= WHOLE_BYTES_MAX) return out.put(rdbString(value.text(), isCompressed));

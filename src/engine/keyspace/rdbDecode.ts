@@ -3,10 +3,10 @@
  * reads.
  *
  * Collections get the encoding that this server's limits require, as after loading a file. Invalid
- * bytes and collections with duplicate elements give null. An empty collection gives undefined,
- * because files of old servers may contain some, which are skipped. Differs from Redis: compact
- * encodings are always fully validated (`sanitize-dump-payload no` would trust them), and module
- * values are rejected. Source: redis 7.0.15, rdb.c, rdbLoadObject.
+ * bytes and collections with duplicate elements are decoded as null. An empty collection is decoded
+ * as undefined, because the files of old servers may contain empty collections, which are skipped.
+ * Differs from Redis: compact encodings are always fully validated (`sanitize-dump-payload no`
+ * would trust them), and module values are rejected. Source: redis 7.0.15, rdb.c, rdbLoadObject.
  */
 import type { Value } from './Entry.ts';
 import { Hash } from './Hash.ts';

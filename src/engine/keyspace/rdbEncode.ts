@@ -58,7 +58,7 @@ export function rdbType(value: Value): number {
 /**
  * The value's bytes as one string.
  *
- * @param isCompressed rdbcompression
+ * @param isCompressed the value of `rdbcompression`
  */
 export function rdbValue(value: Value, isCompressed: boolean): string {
   if (value instanceof ByteString) return rdbString(value.text(), isCompressed);
@@ -67,7 +67,7 @@ export function rdbValue(value: Value, isCompressed: boolean): string {
   return out.takeAll().join('');
 }
 
-/** @param isCompressed rdbcompression */
+/** @param isCompressed the value of `rdbcompression` */
 export function putRdbValue(out: RdbWriter, value: Value, isCompressed: boolean): void {
   if (value instanceof ByteString) return putByteString(out, value, isCompressed);
   if (isString(value)) return out.put(rdbString(textOf(value), isCompressed));

@@ -18,7 +18,7 @@ import type { RdbWriter } from './RdbWriter.ts';
 
 /** Options for writing a file: the configuration and the clock when writing started. */
 export interface RdbOptions {
-  /** rdbcompression. */
+  /** The value of `rdbcompression`. */
   readonly isCompressed: boolean;
   /**
    * The access information stored for each key, by maxmemory-policy: none, idle seconds, or the LFU
@@ -26,7 +26,7 @@ export interface RdbOptions {
    */
   readonly access: 'none' | 'idle' | 'frequency';
   readonly unixtime: number;
-  /** lfu-decay-time. */
+  /** The value of `lfu-decay-time`. */
   readonly decayMinutes: number;
 }
 
@@ -76,7 +76,8 @@ const momentByte = new Uint8Array(moment.buffer);
 
 /** Encodes a time as 64 bits, little-endian. */
 function rdbTime(ms: number): string {
-  // As doubles, the largest times round up beyond 64 bits.
+  // The largest expiry times round up to 2^63 as doubles, which does not fit in a signed 64-bit
+  // integer.
   moment.setBigInt64(0, ms >= 2 ** 63 ? INT64_MAX : BigInt(ms), true);
   return String.fromCharCode.apply(null, momentByte as unknown as number[]);
 }

@@ -9,7 +9,7 @@ import { rdbLengthBytes } from './rdbString.ts';
 
 export function rdbDatabaseBytes(db: Database, options: RdbOptions): number {
   if (db.size === 0) return 0;
-  // SELECTDB, and RESIZEDB with the sizes of both tables.
+  // Count the SELECTDB opcode, and the RESIZEDB opcode with the sizes of both tables.
   let bytes = 2 + rdbLengthBytes(db.index);
   bytes += rdbLengthBytes(db.size) + rdbLengthBytes(db.expires.size);
   for (let i = 0; i < db.keys.chunkCount; i++) {

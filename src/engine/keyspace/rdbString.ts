@@ -1,9 +1,9 @@
 /**
  * Encodes strings and lengths in RDB version 10, and computes their encoded size.
  *
- * A string is written as an integer if it is a short one, compressed if that is shorter, and
- * otherwise verbatim. Source: redis 7.0.15, rdb.c, rdbSaveLen, rdbTryIntegerEncoding,
- * rdbSaveRawString, rdbSaveLzfStringObject.
+ * A string that represents a small integer is written as an integer. Other strings are compressed
+ * if that makes them shorter, and otherwise written verbatim. Source: redis 7.0.15, rdb.c,
+ * rdbSaveLen, rdbTryIntegerEncoding, rdbSaveRawString, rdbSaveLzfStringObject.
  */
 import { isInteger64 } from './integers.ts';
 import { littleEndian } from './listpack.ts';
@@ -29,7 +29,7 @@ export function rdbLengthBytes(length: number): number {
   return length <= 0xffff_ffff ? 5 : 9;
 }
 
-/** Bytes of a string that is neither a number nor compressed. */
+/** Encoded size of a string that is stored verbatim, without integer encoding or compression. */
 export function rdbBlobBytes(length: number): number {
   return rdbLengthBytes(length) + length;
 }
@@ -64,7 +64,7 @@ function rdbInteger(value: number): string {
   return rdbLength(String(value).length) + String(value);
 }
 
-/** @param isCompressed rdbcompression */
+/** @param isCompressed the value of `rdbcompression` */
 export function rdbStringBytes(text: string, isCompressed: boolean): number {
   const { length } = text;
   if (length <= NUMBER_CHARS && isInteger64(text)) return rdbIntegerBytes(Number(text));
@@ -74,7 +74,7 @@ export function rdbStringBytes(text: string, isCompressed: boolean): number {
   return packed === 0 ? plain : 1 + rdbLengthBytes(packed) + rdbLengthBytes(length) + packed;
 }
 
-/** @param isCompressed rdbcompression */
+/** @param isCompressed the value of `rdbcompression` */
 export function rdbString(text: string, isCompressed: boolean): string {
   const { length } = text;
   if (length <= NUMBER_CHARS && isInteger64(text)) return rdbInteger(Number(text));

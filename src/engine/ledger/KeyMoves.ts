@@ -5,14 +5,14 @@
 import { EntryKind, type WriteLog } from './WriteLog.ts';
 
 /**
- * One location of a write: under one key, in every data set that contains `since` and none of
- * `ends`.
+ * One location of a write. The write is stored under `key` in every data set that contains the log
+ * entry `since` and none of the entries in `ends`.
  */
 export interface Stay {
   readonly since: number;
   readonly key: number;
   readonly ends: number[];
-  /** The `send` entries of this key that no target has executed. */
+  /** The `send` log entries of this key whose RESTORE no target has executed. */
   readonly unrestored: number[];
 }
 
@@ -53,7 +53,7 @@ export class KeyMoves {
 
   catchUp(): void {
     const { log } = this;
-    // Renames matter only to a move that follows them.
+    // Index only up to the last move, because a rename matters only if a move follows it.
     for (this.end = Math.max(this.end, log.start); this.end <= log.lastMove; this.end++) {
       const serial = this.end;
       const kind = log.kind(serial);
@@ -74,15 +74,16 @@ export class KeyMoves {
     if (!this.byKey.has(key) && !this.bySlot.has(slot)) return null;
     const stays: Stay[] = [{ since: serial, key, ends: [], unrestored: [] }];
     let isReleased = false;
-    // `follow` appends to the list.
+    // `follow` appends to `stays`, so this loop also visits the new locations.
     for (const stay of stays) if (this.follow(stay, slot, stays)) isReleased = true;
     return { stays, isReleased };
   }
 
   /**
-   * Finds the ends of a stay and adds the stays that follow from it.
+   * Finds the log entries that end a write's stay at one location, and adds the locations that the
+   * write moved to.
    *
-   * @returns whether it was released
+   * @returns whether the slot was released after the key had ceased to exist
    */
   private follow(stay: Stay, slot: number, stays: Stay[]): boolean {
     const { log } = this;
@@ -109,7 +110,8 @@ export class KeyMoves {
   private isPresentAt(event: number, { since, ends }: Stay): boolean {
     const { log } = this;
     const processOf = (serial: number): number => log.history(log.historyOf(serial)).process;
-    // No later entry descends from a drop, because it is not propagated.
+    // A drop is not propagated, so no later log entry descends from it. It applies only to the
+    // process that executed it.
     const isEnded = (end: number): boolean =>
       log.kind(end) === EntryKind.drop
         ? processOf(end) === processOf(event)

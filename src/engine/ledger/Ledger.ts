@@ -27,12 +27,14 @@ export interface Ledger {
   readonly lateWrites: Map<number, number>;
   acked: number;
   staleReads: number;
-  /** The writes that have left the log, with the status that they had then. */
+  /** Counts of the writes that have been retired from the log, by their status at that time. */
   readonly retired: LossCounts;
   readonly watch: LossWatch;
 }
 
-/** Schedules the ledger's checks for new losses to put in the trace; see `reportLosses.ts`. */
+/**
+ * The schedule on which the ledger checks for new losses and traces them; see `reportLosses.ts`.
+ */
 export interface LossWatch {
   /** When a process last started, stopped, changed its role or replaced its data, in virtual ms. */
   changedMs: number;
@@ -69,7 +71,7 @@ export function createLedger(world: World): void {
   };
 }
 
-/** Registers a process that has joined the world. */
+/** Registers a process that has joined the simulation. */
 export function admitToLedger(world: World): void {
   admitToRoleTerms(world.ledger.terms);
 }

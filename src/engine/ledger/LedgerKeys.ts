@@ -8,7 +8,7 @@
 export const KeyField = {
   /** Number of the write that was acknowledged last, unless it is known to be lost. */
   acked: 0,
-  /** The entry of that write in the write log. */
+  /** The serial of the last acknowledged write in the write log. */
   ackedSerial: 1,
   /** The highest write number that any server has executed. */
   newest: 2,
@@ -48,7 +48,7 @@ export class LedgerKeys {
     this.writable(key)[keyOffset(key) + field] = value;
   }
 
-  /** The array that holds the key's numbers, for writing; they start at `keyOffset(key)`. */
+  /** A writable array that holds the key's fields, starting at `keyOffset(key)`. */
   private writable(key: number): Int32Array {
     if (key >= DENSE) return this.writableChunk((key - DENSE) >>> CHUNK_BITS);
     if (this.denseOwner !== this.stamp || key * WIDTH >= this.dense.length) this.ownDense(key);

@@ -15,11 +15,16 @@ import { replacedMasters } from './replacedMasters.ts';
 const NO_OWNER = -1;
 
 export class ServingNodes {
-  /** The process with the strongest claim to each slot; empty outside a cluster. */
+  /**
+   * For each slot, the process whose claim takes precedence. The array is empty without Cluster.
+   */
   readonly owners: Int16Array;
   /** For each slot in migration, the processes to which its keys are moving. */
   readonly importers = new Map<number, number[]>();
-  /** The nodes that serve each owner's slots. Those of `NO_OWNER` replicate a master that has forgotten its slots. */
+  /**
+   * For each slot owner, the nodes that serve its slots. The nodes under `NO_OWNER` replicate from
+   * a master that has forgotten its slots.
+   */
   readonly byOwner = new Map<number, number[]>();
   /** Nodes that serve any key that they hold: those outside a cluster, and masters of a separate cluster. */
   readonly anySlot: number[] = [];
@@ -95,7 +100,8 @@ export class ServingNodes {
    */
   private isOutbidByStranger({ process, cluster }: ServerState): boolean {
     const { world, owners } = this;
-    // A node nearly always knows all others, in which case its slots need not be searched.
+    // A node nearly always knows all other nodes, in which case there is no separate cluster to
+    // search for.
     if (!cluster || cluster.known.length >= world.servers.length) return false;
     const rivals = new Set(owners.filter((_, slot) => cluster.owner[slot] === cluster.myself));
     return [...rivals].some(
@@ -123,7 +129,9 @@ function isServing(world: World, server: ServerState | null): server is ServerSt
   );
 }
 
-/** A node that is down keeps its claim for as long as a running node still assigns slots to it. */
+/**
+ * A node that is down still counts as a slot owner as long as a running node assigns slots to it.
+ */
 function isRecognised(world: World, { node }: SlotClaim): boolean {
   if (world.servers[node] !== null) return true;
   const { bus } = world;

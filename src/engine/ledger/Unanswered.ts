@@ -1,17 +1,17 @@
 import type { AckedWrite } from '../../protocol/Writes.ts';
 
-/** Writes that were executed and have no reply yet, as serials of the write log. */
+/** Writes that were executed but whose clients have no reply yet, as serials of the write log. */
 export interface Unanswered {
-  /** By the workload's write number. A write that is sent again counts with its last execution. */
+  /** Workload writes, keyed by write number. If a write is resent, its last execution counts. */
   readonly workload: Map<number, number>;
-  /** By console or recorded connection, each of which has one command in flight. */
+  /** Writes keyed by console or replayed connection, each of which has one command in flight. */
   readonly simulated: Map<number, number[]>;
-  /** By the connection of an external client, oldest first. */
+  /** Writes of external clients, keyed by connection, oldest first. */
   readonly external: Map<number, ExternalWrite[]>;
 }
 
 interface ExternalWrite extends AckedWrite {
-  /** Bytes that the client gets on this connection before the reply. */
+  /** The byte offset at which the write's reply starts on this connection. */
   readonly replyAt: number;
 }
 

@@ -1,9 +1,9 @@
 /**
  * The single definition of a write's status:
  *
- * - *safe*: a node that serves its key holds it (`ServingNodes.ts`);
- * - *at risk*: only a file, or a node that is down, paused or replaced, holds it;
- * - *lost*: no process and no file holds it.
+ * - *safe*: the write is held by a node that serves its key (`ServingNodes.ts`);
+ * - *at risk*: the write is held only by a file, or by a node that is down, paused or replaced;
+ * - *lost*: no process and no file holds the write.
  *
  * A data set holds a write if its content is the result of that write and later ones, so an
  * overwritten, expired or evicted key is not a loss. A write to several keys has the worst status
@@ -19,7 +19,9 @@ import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 /** The owner value for a write without a key, which any serving node may hold. */
 const ANY_OWNER = -2;
 
-/** Classifies writes at one point in time. It must not be used after the world changes. */
+/**
+ * Classifies writes at one point in time. It must not be used after the simulation state changes.
+ */
 export class WriteClassifier {
   readonly copies: readonly DataCopy[];
   readonly serving: ServingNodes;
@@ -28,7 +30,9 @@ export class WriteClassifier {
   private readonly moves: KeyMoves;
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
-  /** For each owner, the newest entry of each history that its serving nodes hold. */
+  /**
+   * For each slot owner and each history, the newest log entry that the owner's serving nodes hold.
+   */
   private readonly safeLimits = new Map<number, Map<number, number>>();
   private readonly heldLimits = new Map<number, number>();
 

@@ -24,9 +24,12 @@ export const EntryKind = {
   restoreOver: 5,
   /** MIGRATE deleted the key at its source. */
   remove: 6,
-  /** The key was still here when its slot was released; `release` follows. */
+  /** The key was still on this server when its slot was released. A `release` entry follows. */
   leftBehind: 7,
-  /** The slot went to another master; the detail is the serial of the first of its `leftBehind` entries. */
+  /**
+   * The slot moved to another master. The detail is the serial of the slot's first `leftBehind`
+   * entry.
+   */
   release: 8,
   /** The server deleted the keys of a slot that another master took. */
   drop: 9,
@@ -54,7 +57,7 @@ export interface History {
   /** Serial of the data set's last entry when this history began, or 0 if it had none. */
   readonly parent: number;
   readonly process: number;
-  /** See `roleTerms.ts`. */
+  /** The role term of the process that wrote this history; see `roleTerms.ts`. */
   readonly term: number;
 }
 
@@ -217,7 +220,7 @@ export class WriteLog {
     return twin;
   }
 
-  /** The whole content, for hashing. */
+  /** Iterates over the whole content of the log, for the state hash. */
   *entries(): IterableIterator<readonly (number | Int32Array)[]> {
     for (const { parent, process, term } of this.histories) yield [parent, process, term];
     for (const [at, { numbers }] of this.chunks.entries()) yield [this.firstChunk + at, numbers];

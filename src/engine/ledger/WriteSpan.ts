@@ -1,6 +1,9 @@
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 
-/** Unsafe writes of one history and shard with the same status and reason, from serial `first` to serial `last`. */
+/**
+ * A range of lost or at-risk writes, from serial `first` to serial `last`, that share a history,
+ * shard, status and reason.
+ */
 export interface WriteSpan {
   readonly history: number;
   readonly shard: number;

@@ -22,13 +22,16 @@ export function senderOf({ world: { net, clients }, client }: Call): number | nu
   if (client.outside !== null) return ref;
   if (net.words[row + SocketField.process] !== clients.process) return null;
   const conn = clients.conns[ref];
-  // The client may have closed this connection and reused its row.
+  // The client may have closed this connection and reused its table entry.
   if (conn?.socket !== (client.socket ^ 1)) return null;
   if (conn.use === ConnUse.console) return consoleSender(conn.owner);
   return conn.use === ConnUse.replay ? conn.owner : null;
 }
 
-/** Consoles use negative keys, and recorded connections non-negative ones. */
+/**
+ * The sender ID of a console. Consoles use negative IDs, and replayed connections use non-negative
+ * IDs.
+ */
 function consoleSender(console: number): number {
   return -1 - console;
 }
@@ -69,7 +72,10 @@ function onSimulatedReply(world: World, sender: number, end: ReplayEnd): void {
   simulated.delete(sender);
 }
 
-/** Handles `pieces` that were sent to an external client after `before` earlier bytes. */
+/**
+ * Handles `pieces` that were sent to an external client, starting at byte offset `before` of its
+ * connection.
+ */
 function onBytesSent(world: World, conn: number, before: number, pieces: readonly string[]): void {
   const { external } = world.ledger.unanswered;
   const waiting = external.get(conn);
@@ -82,7 +88,7 @@ function onBytesSent(world: World, conn: number, before: number, pieces: readonl
     const text = pieces[piece];
     if (text === undefined) break;
     answered++;
-    // Only an error begins with this byte.
+    // In RESP, only an error reply begins with `-`.
     if (text.charAt(replyAt - start) === '-') continue;
     acknowledge(world, serial);
     world.trace.writes?.push({ serial, key, argv });

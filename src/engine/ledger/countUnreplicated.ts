@@ -31,7 +31,10 @@ export function countUnreplicated(world: World, counts = countIfAny(world)): num
   return count;
 }
 
-/** For the current history of each master that has had a replica: the newest entry that another server holds. */
+/**
+ * For each master that has had a replica, maps its current history to the newest log entry that
+ * another server holds.
+ */
 function replicatedUpTo({ servers, ledger }: World): ReadonlyMap<number, number> {
   const { log } = ledger;
   const newest = new Map<number, number>();

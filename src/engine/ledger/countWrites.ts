@@ -70,7 +70,10 @@ export function countWrites(world: World): WriteCounts {
   return { classifier, chunks, total };
 }
 
-/** Everything that statuses and reasons depend on, except the slots' owners and the positions of the copies. */
+/**
+ * A cache key that covers everything that statuses and reasons depend on, except the slot owners
+ * and the log positions of the data copies.
+ */
 function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): string {
   return JSON.stringify([
     world.ledger.terms.next,
@@ -93,8 +96,8 @@ function unchangedUntil(log: WriteLog, before: WriteCounts, now: WriteClassifier
   for (const [at, { position }] of now.copies.entries()) {
     const earlier = (before.classifier.copies[at] as DataCopy).position;
     if (position === earlier) continue;
-    // A copy that has only advanced just gains newer entries, unless they include a key move, which
-    // affects older writes too.
+    // If a data copy has only advanced, older writes keep their status, unless the new entries
+    // include a key move.
     if (!log.holds(position, earlier) || log.lastMove > earlier) return 0;
     until = Math.min(until, earlier + 1);
   }

@@ -76,8 +76,8 @@ function filesOn({ ledger }: World, { names }: Disk): readonly DataFile[] {
 
 /**
  * A stopped master may have sent writes that its replica has not executed yet. While segments are
- * in flight, everything that the master had counts as in flight, so that a write is never reported
- * lost just before it arrives.
+ * in flight, all of the master's data counts as in transit, so that a write is never reported lost
+ * just before it arrives.
  */
 function streamInFlight(world: World, { replication }: ServerState): Provenance | undefined {
   const { master, socket } = replication;
@@ -95,7 +95,7 @@ function streamInFlight(world: World, { replication }: ServerState): Provenance 
   return { position: position ?? 0, localPositions: [] };
 }
 
-/** The stamps of the RESTORE commands that a target of MIGRATE has received while it is paused. */
+/** The stamps of the RESTORE commands that a paused MIGRATE target has received but not read. */
 export function unreadRestores(world: World): ReadonlySet<number> {
   const stamps = new Set<number>();
   const hasPaused = world.processes.some(({ state }) => state === 'paused');

@@ -1,4 +1,7 @@
-/** Keys in the write log are integers: a workload key `key:<n>` of database 0 is n, any other key a negative hash. */
+/**
+ * The write log stores keys as integers. A workload key `key:<n>` in database 0 is stored as n, and
+ * any other key as a negative hash.
+ */
 import { fnv1a } from '../../base/fnv.ts';
 
 const WORKLOAD_KEY = /^key:(?:0|[1-9]\d{0,8})$/;

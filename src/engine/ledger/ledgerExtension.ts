@@ -9,13 +9,13 @@ import { noteArrival, noteRejection } from './repeatedErrors.ts';
 import { onLedgerTick, watchForLosses } from './reportLosses.ts';
 import { beginTerm, endTerm } from './roleTerms.ts';
 
-/** Called once for all worlds of this thread. */
+/** Registers the ledger's client hooks. One call covers all simulations in this thread. */
 export function listenToWrites(): void {
   observeWrites(replyRecorder);
   onEveryTick(onLedgerTick);
 }
 
-/** The last gate. A command that reaches it is executed next. */
+/** The last check before execution. A command that reaches it is executed next. */
 function onExecuting(call: Call, spec: CommandSpec): null {
   if (call.world.ledger.refusals.sent.size > 0) noteArrival(call, spec);
   noteRestoreTarget(call);

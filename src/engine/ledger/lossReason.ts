@@ -48,7 +48,9 @@ export function explainLoss(
   return { reason, isFinal: false };
 }
 
-/** A write that has moved is explained by its arrival at the last master that had it. */
+/**
+ * For a write whose key has moved, the loss is explained by the last master that received the key.
+ */
 function executedWrite({ ledger }: World, serial: number, since: number): ExecutedWrite {
   const { log, terms } = ledger;
   const { term } = log.history(log.historyOf(since));
@@ -79,7 +81,7 @@ function reasonWithMaster(
   if (term.ended === 'died' && successor.began === 'boot' && !write.isCut)
     return restartReason(master);
   const wasReplaced = successor.startMs <= write.atMs;
-  // Without Cluster and Sentinels only an operator replaces a master.
+  // Without Cluster or Sentinel, only an operator can replace a master.
   if (master.cluster === null) return wasReplaced ? 'promotedByHand' : 'asyncReplication';
   return clusterReason(world, write, term, successor);
 }
@@ -117,9 +119,11 @@ function clusterReason(
 ): WriteLossReason {
   if (term.ended === 'no') return 'slotSteal';
   const wasReplaced = successor.startMs <= atMs;
-  // The slot may also have been migrated to that master, while the demoted one follows its own former replica.
+  // The slot may instead have been migrated to the successor, while the demoted master replicates
+  // from its own former replica.
   const followsOwner = masterNodeOf(world, term.process) === successor.process;
-  // A promoted replica can also lose to its old master in an epoch collision.
+  // A promoted replica can also be demoted by its old master in an epoch collision, which does not
+  // involve a separate cluster.
   const wasStranger = term.began !== 'promoted' && followsOwner;
   if (term.ended === 'demoted' && wasStranger && wasAlwaysMaster(world, successor))
     return 'clustersMet';
@@ -133,7 +137,10 @@ function clusterReason(
   return hasNeverSynced ? 'neverSynced' : 'asyncReplication';
 }
 
-/** In a cluster only a replica replaces a master, so a successor that never was one came from another cluster. */
+/**
+ * Whether the successor has never been a replica. Within a cluster only a replica can replace a
+ * master, so such a successor came from another cluster.
+ */
 function wasAlwaysMaster({ ledger }: World, term: RoleTerm): boolean {
   for (const { process, isMaster } of ledger.terms.known.values())
     if (process === term.process && !isMaster) return false;
@@ -145,7 +152,8 @@ function heldAtExit({ ledger }: World, process: number, { serial }: ExecutedWrit
 }
 
 /**
- * The reason for a loss in a restart: the files lacked either all data or only the unsynced writes.
+ * The reason for a loss during a restart: either the server started with no data, or its files
+ * lacked the unsynced writes.
  */
 function restartReason({ aof }: ServerState): WriteLossReason {
   return aof?.hasLoaded === true ? 'notOnDisk' : 'emptyRestart';

@@ -96,7 +96,7 @@ function recordWrite(call: Call, keys: readonly DatabaseKey[], shownKey: string)
 }
 
 /**
- * Whether the key of the RESTORE that last passed the gates already existed. It has no meaning
+ * Whether the key of the RESTORE that is being executed already existed. The value has no meaning
  * between events.
  */
 let isRestoringOver = false;
@@ -122,7 +122,10 @@ function onSlotReleased(world: World, server: ServerState, slot: number): void {
   append(world, server, EntryKind.release, slot, NO_KEY, first);
 }
 
-/** Redis 7.0 does not propagate these deletions, so the entry gets a history of its own. */
+/**
+ * Records that a server deleted a lost slot's keys. Redis 7.0 does not propagate these deletions,
+ * so the log entry gets a history of its own.
+ */
 function onSlotDropped(world: World, server: ServerState, slot: number): void {
   const { provenance } = server;
   const { log } = world.ledger;

@@ -48,7 +48,10 @@ const BREAK_MS = 5_000;
  */
 const FOLLOWING_MS = 1_000;
 const IN_FLIGHT_MS = 50;
-/** A series with fewer errors or a shorter duration is incidental, or the client has adapted. */
+/**
+ * A series with fewer errors or a shorter duration is not reported, because it is transient or the
+ * client has adapted.
+ */
 const TIMES_MIN = 5;
 const LASTS_MIN_MS = 2_000;
 /** A series counts as over after this many ms without an error. */
@@ -59,8 +62,8 @@ export function createRepeatedErrors(): RepeatedErrors {
 }
 
 /**
- * Connections that carry application traffic, as opposed to a client library's or an operator
- * program's own commands.
+ * Connections that carry application traffic, as opposed to the internal commands of a client
+ * library or of `redis-cli --cluster`.
  */
 const APPLICATION_USES: ReadonlySet<number> = new Set([
   ConnUse.workload,

@@ -9,8 +9,8 @@ import type { ServerState } from '../server/ServerState.ts';
 import { shardOf } from '../topology/identity.ts';
 
 /**
- * With Sentinels, the one with the newest configuration decides. Otherwise the most recently
- * promoted master has replaced the others in its shard.
+ * With Sentinel, the newest Sentinel configuration determines the current master. Otherwise the
+ * most recently promoted master has replaced the other masters of its shard.
  *
  * @param running the servers that are up
  */
@@ -37,9 +37,9 @@ export function replacedMasters(
 }
 
 /**
- * For each monitored name, the record with the greatest configuration epoch among all Sentinels. A
- * promotion counts once its leader has seen and announced it, because until then the failover can
- * still be aborted.
+ * For each monitored master name, the record with the greatest configuration epoch among all
+ * Sentinels. A promotion counts only after the failover leader has seen and announced it, because
+ * until then the failover can still be aborted.
  */
 function newestRecords(world: World): Iterable<Master> {
   const newest = new Map<string, Master>();

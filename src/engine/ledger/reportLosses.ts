@@ -1,6 +1,7 @@
 /**
- * Reports losses in the trace. Counts are always exact on request, but the `write.lost` event is
- * emitted only once the reason is final, which is when a master runs without the write.
+ * Reports lost writes in the trace. The counts are always exact when queried, but the `write.lost`
+ * event is emitted only once the reason is final, which is when a master is running without the
+ * write.
  */
 import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
 import { armTick } from '../connections/connections.ts';
@@ -12,14 +13,16 @@ import { notePausedProcesses, nowMs } from './roleTerms.ts';
 import { forgetLostWrite } from './staleReads.ts';
 import { CHUNK_ENTRIES } from './WriteLog.ts';
 
-/** For this long after a change the ledger checks at every tick, and later once a second. */
+/**
+ * After a change, the ledger checks for losses on every tick for this long, and then once a second.
+ */
 const ALERT_MS = 10_000;
 const CHECK_MS = 1_000;
 /**
  * The log is limited to 32 MiB. Older writes keep the status that they had when they were retired.
  */
 const LOG_ENTRIES_MAX = 2 ** 21;
-/** Chunks are retired in batches, because each retirement needs a count. */
+/** Chunks are retired in batches, because the writes must be recounted each time. */
 const RETIRED_CHUNKS = 32;
 
 /** Starts checking for losses, after an event that may have endangered or lost writes. */
@@ -77,7 +80,7 @@ function check(world: World): void {
 interface Loss {
   readonly shard: number;
   readonly reason: WriteLossReason;
-  /** The trace event that began the term of the slot's current master. */
+  /** The trace event that made the slot's current master a master. */
   readonly cause: number;
   writes: number;
 }

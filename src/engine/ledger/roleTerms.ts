@@ -33,7 +33,10 @@ export interface RoleTerm {
   ended: 'no' | 'died' | 'demoted' | 'promoted';
 }
 
-/** An executed write: its term, its time, and whether its master was partitioned. */
+/**
+ * An executed write, with the role term and the time of its execution, and whether its master was
+ * partitioned.
+ */
 export interface ExecutedWrite {
   /** The write's entry in the write log. */
   readonly serial: number;
@@ -49,7 +52,7 @@ export interface RoleTerms {
   next: number;
   /** When each process was last seen paused, in virtual ms; -1 if never. */
   pausedMs: number[];
-  /** The position of each process's data set when it last exited. */
+  /** The write log position of each process's data set when the process last exited. */
   exitPositions: number[];
 }
 
@@ -168,8 +171,8 @@ export function nowMs(world: World): number {
 }
 
 /**
- * Whether a newly promoted replica won with votes from an earlier election. The sign is that a
- * running master claims its slots with an equal or greater epoch.
+ * Whether a newly promoted replica won with votes from an earlier election. This is inferred if a
+ * running master claims the same slots with an equal or greater epoch.
  */
 function isStaleWinner(world: World, server: ServerState): boolean {
   const { cluster } = server;

@@ -36,7 +36,10 @@ export function sentinelLossReason(
   return pausedMs >= successor.startMs ? 'resumedMaster' : 'replacedMaster';
 }
 
-/** The first master that had replaced the writer by `atMs`. It may have been replaced in turn since. */
+/**
+ * The first master that had replaced the write's original master by `atMs`. It may itself have been
+ * replaced since.
+ */
 function firstSuccessor(
   world: World,
   term: RoleTerm,
@@ -50,8 +53,8 @@ function firstSuccessor(
     (other.began === 'promoted' || other === owner) &&
     other.startMs <= atMs &&
     (other.ended === 'no' || other.endMs >= term.startMs) &&
-    // The master that the writer itself replaced does not count, unless the Sentinels failed back
-    // to it.
+    // Ignore the predecessor of the write's original master, unless the Sentinels failed back to
+    // it.
     (term.began !== 'promoted' ||
       other.number > term.number ||
       (other === owner && term.ended === 'demoted'));

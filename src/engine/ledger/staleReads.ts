@@ -10,8 +10,8 @@ import type { Ledger } from './Ledger.ts';
 import { KeyField, LedgerKeys } from './LedgerKeys.ts';
 
 /**
- * The number of late writes to keep. A read can only encounter one that was in flight at about the
- * same time.
+ * The number of out-of-order writes to keep. A read can return such a write only if both were in
+ * flight at about the same time.
  */
 const LATE_WRITES_MAX = 4_096;
 
@@ -32,7 +32,9 @@ export function forgetAllKeys(ledger: Ledger): void {
   ledger.keys = new LedgerKeys();
 }
 
-/** Once a write is known to be lost, reading the value before it is not stale. */
+/**
+ * Once a write is known to be lost, a read that returns the previous value does not count as stale.
+ */
 export function forgetLostWrite(ledger: Ledger, serial: number): void {
   const id = ledger.log.key(serial);
   if (id >= 0 && ledger.keys.get(id, KeyField.ackedSerial) === serial) forgetKey(ledger, id);
@@ -55,8 +57,8 @@ export function isOlder({ lateWrites }: Ledger, write: number, expected: number)
 }
 
 /**
- * The write that produced a value, or -1 if it is not a workload value. A short value maps to the
- * newest matching write.
+ * The write that produced a value, or -1 if it is not a workload value. A value that is too short
+ * to identify one write maps to the newest matching write.
  */
 function writeOfValue({ keys }: Ledger, key: number, value: string): number {
   const parsed = writeIn(key, value);
@@ -67,8 +69,8 @@ function writeOfValue({ keys }: Ledger, key: number, value: string): number {
 }
 
 /**
- * The write whose value a server has for a workload key, expired or not; 0 if there is none, or -1
- * for another client's value.
+ * The number of the write whose value a server holds for a workload key, even if the key has
+ * expired. Returns 0 if the key is missing, or -1 if another client wrote the value.
  */
 export function storedWrite(world: World, server: ServerState, key: number): number {
   const entry = server.keyspace.databases[0]?.get(keyText(key));

@@ -8,7 +8,10 @@ import { addSpan, type WriteSpan } from './WriteSpan.ts';
 /** Maximum number of groups of each status in a summary. */
 const GROUPS_MAX = 3;
 
-/** The largest groups of lost writes, then those of writes at risk. Writes that have left the log are in no group. */
+/**
+ * The largest groups of lost writes, followed by the largest groups of writes at risk. Writes that
+ * have been retired from the log are not included.
+ */
 export function unsafeGroups(world: World, counts: WriteCounts | null): readonly UnsafeGroup[] {
   if (counts === null) return [];
   const spans: WriteSpan[] = [];
@@ -40,8 +43,8 @@ function groupOf(world: World, classifier: WriteClassifier, span: WriteSpan): Un
 }
 
 /**
- * Finds what holds a span. A data set that holds the last write of a history also holds the earlier
- * ones.
+ * Finds the node or file that holds a span of writes. A data set that holds the last write of a
+ * history also holds the earlier writes.
  */
 function holderOf(
   { ledger: { log } }: World,

@@ -17,7 +17,7 @@ export interface Migration {
   readonly ip: string;
   readonly port: number;
   readonly db: number;
-  /** The source's database. */
+  /** The database on the source server. */
   readonly fromDb: number;
   readonly timeoutUs: number;
   readonly isCopy: boolean;

@@ -41,7 +41,7 @@ export function migrateGetSocket(
     known.lastUseS = server.unixtime;
     return known;
   }
-  // Redis closes a random connection. Here the oldest is closed.
+  // When the cache is full, Redis closes a random connection. The simulation closes the oldest.
   if (state.targets.length === TARGETS_MAX)
     migrateCloseSocket(world, server, state.targets[0] as CachedTarget);
   const { connections } = state;

@@ -1,11 +1,11 @@
 /**
- * The network's state: TCP connections as records of numbers.
+ * The network's state: TCP connections stored as records of numbers.
  *
- * A connection has two sides: 0 connected and 1 accepted. A *socket* is `connection * 2 + side`,
- * and the *direction* with the same number carries what that side sends. Data travels as segments
- * `{bytes, payload}`, one for each application write. Segments arrive in order and are never lost
- * while the connection is open. Buffering, Nagle's algorithm and retransmission are modelled on
- * whole segments.
+ * A connection has two sides: side 0 initiated it and side 1 accepted it. A *socket* is `connection
+ * * 2 + side`, and the *direction* with the same number carries the data that this side sends. Data
+ * travels as segments `{bytes, payload}`, one for each application write. Segments arrive in order
+ * and are never lost while the connection is open. Buffering, Nagle's algorithm and retransmission
+ * are modelled on whole segments.
  */
 import { randomStream } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -46,7 +46,7 @@ export const SocketBit = {
 export const SocketField = {
   process: 0,
   bits: 1,
-  /** What the owner uses this socket for. The owner defines the values of `role` and `ref`. */
+  /** The purpose of the socket. Its owner defines the values of `role` and `ref`. */
   role: 2,
   ref: 3,
   /** The queue of received, unread segments. */
@@ -113,8 +113,8 @@ export interface Stall {
   /** Segments in flight when the path broke, in order. */
   lost: number[];
   /**
-   * Once the path works again: the time in µs until which retransmission waits for data in flight.
-   * Otherwise -1.
+   * After the path recovers, the time in µs until which retransmission waits for data that is still
+   * in flight. Otherwise -1.
    */
   resumedUs: number;
 }
@@ -137,7 +137,9 @@ export interface Network {
    * Maps `host * 65536 + port` to the listening process, or to `~process` after that has exited.
    */
   listeners: Map<number, number>;
-  /** Every IP that was ever connected to, and the index of each in this list. */
+  /**
+   * Every IP that was ever a connection target. `ipNumbers` maps each IP to its index in this list.
+   */
   ips: string[];
   ipNumbers: Map<string, number>;
   faults: NetworkFault[];
@@ -145,8 +147,8 @@ export interface Network {
   /** The host of the workload's clients. Inter-node latency does not apply to it. */
   clientHost: number;
   /**
-   * The host of external connections, which the real network has already delayed; -2 if there is
-   * none.
+   * The host of external connections, or -2 if there is none. It has no simulated latency, because
+   * the real network already adds latency.
    */
   outsideHost: number;
   /** The real source `ip:port` of each connection whose address differs from its host's. */

@@ -76,7 +76,7 @@ export function resumeConnect(
   return socket;
 }
 
-/** The next SYN to arrive for a connect that began at `sinceUs`. */
+/** The arrival time and attempt number of the next SYN, for a connect that began at `sinceUs`. */
 export function nextSyn(
   world: World,
   from: number,
@@ -189,7 +189,7 @@ function sendSyn(world: World, conn: number, attempt: number, atUs: number): voi
   );
 }
 
-/** Handler of `netSyn`. */
+/** Handles the `netSyn` event: a SYN reaches the listening host. */
 export function onNetSyn(world: World, conn: number, generation: number, attempt: number): void {
   const { net } = world;
   if (net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] !== generation) return;
@@ -222,7 +222,7 @@ export function onNetSyn(world: World, conn: number, generation: number, attempt
   world.wheel.push(world.nowUs + back + back, EventKind.netAccept, conn, generation);
 }
 
-/** Handler of `netSynRetry`. */
+/** Handles the `netSynRetry` event: a SYN has timed out without a reply. */
 export function onNetSynRetry(
   world: World,
   conn: number,
@@ -234,7 +234,7 @@ export function onNetSynRetry(
   else raise(world, conn * 2, SocketBit.connectFailed);
 }
 
-/** Handler of `netConnected`. */
+/** Handles the `netConnected` event: the initiator gets the result of its connect. */
 export function onNetConnected(
   world: World,
   conn: number,
@@ -254,7 +254,7 @@ export function onNetConnected(
     releaseHeld(world, conn * 2);
 }
 
-/** Handler of `netAccept`. */
+/** Handles the `netAccept` event: a connection is ready to be accepted. */
 export function onNetAccept(world: World, conn: number, generation: number): void {
   const { net } = world;
   if (net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] !== generation) return;

@@ -40,15 +40,21 @@ export function healFault(world: World, id: number | 'all'): boolean {
   return net.faults.length < before;
 }
 
-/** A connection's plane (cluster bus or data), determined by its initiator's use. */
+/**
+ * Whether a connection belongs to the cluster bus or carries data, according to the role of its
+ * initiating socket.
+ */
 export function planeOf(net: Network, conn: number): CutPlane {
   return net.words[conn * 2 * SOCKET_FIELDS + SocketField.role] === BUS_ROLE ? 'bus' : 'data';
 }
 
-/** The number that servers give to their outgoing bus links (`SocketRole.busOut`). */
+/** The socket role of outbound cluster bus links (`SocketRole.busOut`). */
 const BUS_ROLE = 2;
 
-/** Whether a packet that leaves `from` now reaches `to` on a connection of this plane. */
+/**
+ * Whether a packet sent now from host `from` reaches host `to`, on a connection of the given kind
+ * (cluster bus or data).
+ */
 export function isReachable(world: World, from: number, to: number, plane: CutPlane): boolean {
   if (world.hosts[to]?.isUp === false || world.hosts[from]?.isUp === false) return false;
   const { net } = world;
@@ -110,7 +116,10 @@ function isBetween(net: Network, fault: NetworkFault, from: number, to: number):
   return fault.ways === 'both' && (here & Side.to) !== 0 && (there & Side.from) !== 0;
 }
 
-/** A host's sides in a fault. If the fault includes the clients, their host is on the `to` side. */
+/**
+ * The `Side` bits of a host in a fault. If the fault includes the clients, their host is on the
+ * `to` side.
+ */
 function sidesOf(net: Network, { sides, clients }: NetworkFault, host: number): number {
   if (host === net.clientHost || host === net.outsideHost) return clients ? Side.to : 0;
   return host >= 0 && host < sides.length ? (sides[host] as number) : 0;

@@ -11,7 +11,10 @@ function isIpV4(text: string): boolean {
   );
 }
 
-/** Eight groups of hex digits, or fewer around one `::`; the last two may be an IPv4 address. */
+/**
+ * Whether the text is an IPv6 address: eight groups of hex digits, or fewer groups with one `::`.
+ * The last two groups may be written as an IPv4 address.
+ */
 function isIpV6(whole: string): boolean {
   const tail = whole.slice(whole.lastIndexOf(':') + 1);
   const text = isIpV4(tail) ? `${whole.slice(0, -tail.length)}0:0` : whole;

@@ -1,15 +1,16 @@
 /**
  * Models when a kernel timer fires: on a jiffy boundary, with coarser granularity for longer waits.
  *
- * Linux keeps timers in wheels. Waits below 63 jiffies end on a jiffy, longer ones on every 8th,
- * from 504 on every 64th and so on, always after the requested time. So a SYN retry after 1 s is
- * sent 1.004 to 1.036 s after the first SYN, and then every 1.024 s. That is too late for a link
- * that a cron drops after 1, 2 or 5 s.
+ * Linux keeps timers in hierarchical wheels. A wait below 63 jiffies is rounded up to the next
+ * jiffy, a longer wait to a multiple of 8 jiffies, a wait of 504 or more to a multiple of 64, and
+ * so on. A timer always fires after the requested time. So a SYN retry after 1 s is sent 1.004 to
+ * 1.036 s after the first SYN, and then every 1.024 s. That is too late for a link that a cron
+ * drops after 1, 2 or 5 s.
  *
  * Source: Linux, kernel/time/timer.c, calc_wheel_index; measured on 6.18. Rule NT20.
  */
 
-/** HZ = 250, as Debian builds its kernels. */
+/** The length of a jiffy. Debian builds its kernels with HZ = 250. */
 export const JIFFY_US = 4_000;
 /** Waits of at least this many jiffies go to the second wheel. */
 const SECOND_WHEEL = 63;

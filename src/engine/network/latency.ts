@@ -2,8 +2,9 @@
  * The one-way delay of a segment: median latency, right-skewed jitter, added latency, queueing on a
  * slow link, and retransmission of lost segments.
  *
- * Jitter comes from an inverse distribution table in 1/256 of the configured value. It has a light
- * left tail and an exponential-like right tail, as measured on loopback and LAN links.
+ * Jitter is sampled from a quantile table, in units of 1/256 of the configured jitter. The
+ * distribution has a light left tail and an exponential-like right tail, as measured on loopback
+ * and LAN links.
  */
 import { nextUint32 } from '../../base/random.ts';
 import { processAt, type Process } from '../kernel/Process.ts';
@@ -11,7 +12,10 @@ import type { World } from '../kernel/World.ts';
 import { addedLatencyUs, isUneven, lossPermille } from './faults.ts';
 import { NONE, SOCKET_FIELDS, SocketBit, SocketField, type Network } from './Network.ts';
 
-/** Quantiles 1/64, 3/64, … of the spread, in 1/256 jitter relative to the median. */
+/**
+ * The quantiles 1/64, 3/64, … of the jitter distribution, relative to the median, in units of 1/256
+ * of the configured jitter.
+ */
 const SPREAD = [
   -120, -96, -84, -74, -64, -54, -44, -34, -26, -20, -14, -9, -5, -3, -1, 0, 2, 6, 12, 20, 30, 42,
   56, 74, 96, 122, 154, 196, 256, 350, 520, 900,
@@ -70,7 +74,10 @@ function sampleJitteredUs(world: World, baseUs: number): number {
   return Math.max(1, baseUs + ((net.options.jitterUs * (SPREAD[draw & 31] as number)) >> 8));
 }
 
-/** Waits for the link to be free, then occupies it for the time the bytes take. */
+/**
+ * The delay caused by the bandwidth limit. The segment waits until the link is free, then occupies
+ * it for its transmission time.
+ */
 function queueingUs(world: World, from: number, bytes: number): number {
   const { net } = world;
   const free = Math.max(world.nowUs, net.linkFreeUs[from] ?? 0);
@@ -80,9 +87,9 @@ function queueingUs(world: World, from: number, bytes: number): number {
 }
 
 /**
- * The maximum delay of a lost segment, in µs. Each further loss doubles the delay, but on a link
- * that loses only some segments, the ACKs of later ones make Linux retransmit within a round trip.
- * A longer delay sampled here would also outlast the fault.
+ * The maximum delay of a lost segment, in µs. Each further loss doubles the delay. The cap exists
+ * because, on a link that loses only some segments, the ACKs of later segments make Linux
+ * retransmit within a round trip. A longer delay could also outlast the fault.
  */
 const LATE_MAX_US = 1_600_000;
 

@@ -17,8 +17,9 @@ const directories = new WeakMap<readonly Host[], Directory>();
 
 /**
  * The host that a packet from `from` to this address reaches, or `NONE` if no host has the IP and
- * the packet is dropped. A loopback address is the sender's own host. If several hosts share an IP
- * (nodes reached by external clients), it is the one that listens, or last listened, on the port.
+ * the packet is dropped. A loopback address refers to the sender's own host. Nodes that external
+ * clients can reach share one IP; in that case the result is the host that listens, or last
+ * listened, on the port.
  */
 export function hostAt(world: World, from: number, ip: string, port: number): number {
   const hosts = hostsWith(world, ip);

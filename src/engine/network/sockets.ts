@@ -26,8 +26,8 @@ const ONCE =
   SocketBit.connected | SocketBit.connectFailed | SocketBit.acceptPending | SocketBit.writable;
 
 /**
- * Combined size of the sender's and receiver's kernel socket buffers, measured on the reference
- * machine: about 4 MB.
+ * Combined size of the sender's and receiver's kernel socket buffers: about 4 MB, as measured on
+ * the host on which the real runs were recorded.
  */
 export const SOCKET_BUFFER_BYTES = 4_194_304;
 
@@ -43,7 +43,7 @@ export function peerSocket(socket: number): number {
   return socket ^ 1;
 }
 
-/** Host at the other end. */
+/** The host at the other end of a socket. */
 export function peerHost(world: World, socket: number): number {
   const process = processAt(
     world,
@@ -183,7 +183,10 @@ function popUnread(net: Network, socket: number, seg: number): void {
   freeSegment(net, seg);
 }
 
-/** Opens the window by the bytes read. A blocked sender finds out one latency later. */
+/**
+ * Opens the TCP receive window by the number of bytes read. A blocked sender is notified after one
+ * network latency.
+ */
 export function acknowledgeRead(world: World, socket: number, bytes: number): void {
   const { words } = world.net;
   const row = (socket ^ 1) * SOCKET_FIELDS;
@@ -205,7 +208,7 @@ function tellOfRoom(world: World, socket: number): void {
   world.wheel.push(at, EventKind.netWritable, sender, generationOf(net, socket));
 }
 
-/** Handler of `netWritable`. */
+/** Handles the `netWritable` event: a blocked sender may write again. */
 export function onNetWritable(world: World, socket: number, generation: number): void {
   if (world.net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.generation] === generation)
     raise(world, socket, SocketBit.writable);
@@ -225,8 +228,8 @@ export function closeSocket(world: World, socket: number, atUs = world.nowUs): v
   if (!peerOpen) return freeConnection(net, socket >> 1);
   const isEstablished =
     net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] === ConnState.established;
-  // The connecting end may abort and free the row. The accepting end may not, because the initiator
-  // still uses it, so its kernel replies with a reset.
+  // During the handshake, the initiator may abort and free the connection's row. The acceptor must
+  // keep the row, because the initiator still uses it, so its kernel replies with a reset.
   const isInitiator = (socket & 1) === 0;
   if (!isEstablished && isInitiator) return freeConnection(net, socket >> 1);
   if (net.words[socket * SOCKET_FIELDS + SocketField.heldHead] !== NONE) return;
@@ -258,7 +261,7 @@ export function sendEnd(world: World, socket: number, kind: number, atUs: number
 const END_RETRY_US = 1_000_000;
 
 /**
- * Restores the state of a socket that was closed at `closedUs` and whose FIN has not got through
+ * Restores the state of a socket that was closed at `closedUs` and whose FIN has not been delivered
  * yet.
  */
 export function resumeFin(world: World, socket: number, closedUs: number): void {
@@ -269,7 +272,7 @@ export function resumeFin(world: World, socket: number, closedUs: number): void 
   world.wheel.push(atUs, EventKind.netFin, socket, generationOf(net, socket));
 }
 
-/** Handler of `netFin` and `netReset`: `socket` is the closing end. */
+/** Handles the `netFin` and `netReset` events. `socket` is the end that closed. */
 export function onNetEnd(world: World, socket: number, generation: number, bit: number): void {
   const { net } = world;
   if (net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.generation] !== generation) return;
@@ -279,7 +282,7 @@ export function onNetEnd(world: World, socket: number, generation: number, bit: 
     net.words[socket * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
   const reaches = isReachable(world, from.host, peerHost(world, socket), planeOf(net, socket >> 1));
-  // It must wait behind data that is still being retransmitted.
+  // A FIN or RST must wait until the peer is reachable and earlier data has been retransmitted.
   if (!reaches || net.stalls.has(socket)) {
     const kind = bit === SocketBit.eof ? EventKind.netFin : EventKind.netReset;
     // Differs from Redis: a FIN that is lost is retried every second instead of with the kernel's back-off.

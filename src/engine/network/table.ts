@@ -12,8 +12,8 @@ import {
 type Column = Int32Array | Float64Array;
 
 /**
- * Takes a free, cleared row. Its generation distinguishes it from events of the row's earlier
- * connections.
+ * Allocates a cleared connection row. Its generation number lets handlers ignore events of earlier
+ * connections that used the same row.
  */
 export function takeConnection(net: Network, nowUs: number): number {
   let conn = net.freeHead;

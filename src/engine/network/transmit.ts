@@ -4,9 +4,9 @@
  *
  * ACKs are computed rather than sent: a direction's `ackDueUs` is when its sender will know that
  * everything arrived. In "pingpong" mode (the receiver usually replies immediately), Linux delays
- * an ACK by up to 40 ms unless it sends data first. A delayed ACK that has to be sent alone ends
- * that mode. Redis's outbound bus links do not set TCP_NODELAY, so a second packet waits for the
- * ACK of the first. This causes the 40 ms step of rules NT3 and NT4 in SPEC.md.
+ * an ACK by up to 40 ms unless it sends data first. A delayed ACK that has to be sent without data
+ * ends that mode. Redis's outbound bus links do not set TCP_NODELAY, so a second packet waits for
+ * the ACK of the first. This causes the 40 ms delay in rules NT3 and NT4 of SPEC.md.
  */
 import { isOutside } from '../../protocol/deployment.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -159,7 +159,7 @@ function isQuiet({ faults, stalls }: Network): boolean {
   return faults.length === 0 && stalls.size === 0;
 }
 
-/** Bits that mean that a socket has more to handle than the data arriving now. */
+/** Socket bits that indicate pending events other than the data that is arriving now. */
 const EVENTFUL =
   SocketBit.listed |
   SocketBit.connected |
@@ -170,7 +170,8 @@ const EVENTFUL =
   SocketBit.writable;
 
 /**
- * Whether nothing is waiting in or for the socket, so that arriving data can be read immediately.
+ * Whether the socket has no queued data or pending events, so that arriving data can be read
+ * immediately.
  */
 export function isClear(net: Network, socket: number): boolean {
   const row = socket * SOCKET_FIELDS;
@@ -231,8 +232,9 @@ function getsThrough(world: World, socket: number, seg: number): boolean {
 }
 
 /**
- * Whether a direction that gets no ACKs can still send. It can until its window is full or its
- * first timeout expires (rule NT14). With Nagle's algorithm it waits for the first ACK.
+ * Whether a sender that receives no ACKs can still transmit. It can until its congestion window is
+ * full or its first timeout expires (rule NT14). With Nagle's algorithm, it waits for the first ACK
+ * instead.
  */
 function isWithinWindow(net: Network, socket: number): boolean {
   const stalled = net.stalls.get(socket);
@@ -307,7 +309,7 @@ function startStall(world: World, socket: number): Stall {
   return stalled;
 }
 
-/** Handler of `netRetransmit`. */
+/** Handles the `netRetransmit` event: a stalled sender's retransmission timer expires. */
 export function onNetRetransmit(world: World, socket: number, generation: number): void {
   const { net } = world;
   const stalled = net.stalls.get(socket);
@@ -320,8 +322,8 @@ export function onNetRetransmit(world: World, socket: number, generation: number
   const plane = planeOf(net, socket >> 1);
   if (passesBothWays(world, from.host, toHost, plane)) {
     const last = net.times[socket * SOCKET_TIMES + Time.lastArrivalUs] as number;
-    // Later segments that are still in flight must not overtake, so they queue behind the lost
-    // ones.
+    // Later segments that are still in flight must not overtake the lost segments, so they are
+    // queued behind them.
     if (last >= world.nowUs && last > stalled.resumedUs) {
       stalled.resumedUs = last;
       world.wheel.push(last, EventKind.netRetransmit, socket, generation);
@@ -353,7 +355,7 @@ function resume(world: World, socket: number, stalled: Stall): void {
   releaseHeld(world, socket);
 }
 
-/** Handler of `netUnhold`. */
+/** Handles the `netUnhold` event: data held back by Nagle's algorithm may be sent. */
 export function onNetUnhold(world: World, socket: number, generation: number): void {
   const { net } = world;
   if (generationOf(net, socket) !== generation || net.stalls.has(socket)) return;

@@ -1,7 +1,8 @@
 /**
- * A snapshot, computed once for each summary, of which nodes are running, vote, replicate from
- * which master and can reach each other. After a site failure these questions are asked for
- * hundreds of masters, and each answer would otherwise scan all pairs of nodes.
+ * A snapshot of which nodes are running, which can vote, which master each replicates from, and
+ * which can reach each other. It is computed once for each summary. After a site failure this
+ * information is needed for hundreds of masters, and each lookup would otherwise scan all pairs of
+ * nodes.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -26,8 +27,8 @@ export class ClusterSnapshot {
    */
   readonly followers = new Map<NodeIndex, NodeIndex[]>();
   /**
-   * Each node's side. Nodes that every partition treats alike share a side, identified by its first
-   * node.
+   * The partition side of each node. Nodes that all partitions affect in the same way share a side,
+   * which is identified by its first node.
    */
   private readonly sideOf: readonly NodeIndex[];
   private readonly votersOfSide = new Map<NodeIndex, number>();
@@ -102,8 +103,8 @@ function sidesOf(world: World): readonly NodeIndex[] {
     const host = hostOf(world, node);
     let key = world.hosts[host]?.isUp === false ? 'down' : '';
     for (const [from, to] of cuts) {
-      // A host on both sides of a partition reaches itself but no other such host, so it gets its
-      // own side.
+      // A host that is listed on both sides of a partition can reach itself but no other such host,
+      // so it forms its own side.
       if (from.has(host) && to.has(host)) key += `(${host})`;
       else key += from.has(host) ? 'f' : to.has(host) ? 't' : '-';
     }

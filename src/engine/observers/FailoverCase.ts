@@ -30,11 +30,11 @@ export interface FailoverCase {
   fail: TraceEvent | null;
   readonly attempts: Attempt[];
   won: TraceEvent | null;
-  /** Whether the winner acted on CLUSTER FAILOVER. */
+  /** Whether the winner was promoted by CLUSTER FAILOVER (a manual failover). */
   isForced: boolean;
   /**
-   * The latest event of a node accepting the winner. `spread` is the event at which all running
-   * nodes had.
+   * The latest event in which a node accepted the winner. `spread` is the event in which the last
+   * running node accepted it.
    */
   lastAccepted: TraceEvent | null;
   readonly accepted: Set<NodeIndex>;

@@ -1,6 +1,6 @@
 /**
- * The active PFAIL events about nodes whose unresponsiveness no known fault explains. Only the
- * event numbers are stored, because a partitioned site marks every other node PFAIL.
+ * The active PFAIL events that no known fault explains. Only the event numbers are stored, because
+ * the nodes of a partitioned site mark every other node PFAIL.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -9,7 +9,7 @@ import type { BySeq } from './chainOf.ts';
 const NONE = -1;
 
 export class PendingPfails {
-  /** For each subject, the PFAIL event of each observer. */
+  /** For each suspected node, the PFAIL event of each node that suspects it. */
   private readonly seqs = new Map<NodeIndex, Float64Array>();
   private readonly nodeCount: number;
   private readonly bySeq: BySeq;
@@ -30,7 +30,7 @@ export class PendingPfails {
     if (seqs !== undefined) seqs[observer] = NONE;
   }
 
-  /** Removes and returns the events about one subject, oldest first. */
+  /** Removes and returns the PFAIL events about one node, oldest first. */
   take(subject: NodeIndex): readonly TraceEvent[] {
     const seqs = [...(this.seqs.get(subject)?.sort() ?? [])];
     this.seqs.delete(subject);

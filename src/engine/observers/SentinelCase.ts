@@ -32,7 +32,7 @@ export interface SentinelCase {
   readonly following: Set<NodeIndex>;
   reconfigured: TraceEvent | null;
   readonly switched: Set<NodeIndex>;
-  /** The event at which all running Sentinels had switched. */
+  /** The event in which the last running Sentinel switched to the new master. */
   spread: TraceEvent | null;
   recovered: TraceEvent | null;
   returned: TraceEvent | null;

@@ -1,6 +1,6 @@
 /**
- * Reads a run's Sentinel failovers from its trace. There is one case for each failure of a master
- * and each manual failover.
+ * Reads a run's Sentinel failovers from its trace. Each failure of a master and each manual
+ * failover is recorded as one case.
  *
  * A case begins with the fault that makes a monitored master unreachable (kill, pause, power
  * failure, or a partition from most Sentinels). If no such fault is known, it begins when most
@@ -17,13 +17,14 @@ import { ABORTS, type SentinelCase, type SentinelAttempt } from './SentinelCase.
 
 export class SentinelCases {
   readonly list: SentinelCase[] = [];
-  /** For each master name, its case that has no winner yet. */
+  /** For each master name, the failover case in which no replica has been promoted yet. */
   private readonly open = new Map<string, SentinelCase>();
   private readonly down = new Set<NodeIndex>();
   private readonly cuts = new Map<number, TraceEvent>();
   private readonly busy = new Map<NodeIndex, TraceEvent>();
   /**
-   * Full and slow disks. A master that cannot write replies to PING with an error, or not at all.
+   * The active full-disk and slow-disk faults, by node. A master that cannot write replies to PING
+   * with an error, or not at all.
    */
   private readonly disks = new Map<NodeIndex, TraceEvent>();
   /** Shards whose clients get errors or no reply. */
@@ -134,7 +135,8 @@ export class SentinelCases {
   }
 
   /**
-   * Ends a case if the master returned before any Sentinel marked it as down, or none still does.
+   * Ends a failover case if the master returned before any Sentinel marked it as down, or if all
+   * Sentinels have since cleared that flag.
    */
   private endUnnoticed(one: SentinelCase, event: TraceEvent): void {
     if (one.sdown === null && one.tries.length === 0) this.endReturned(one, event);
@@ -142,8 +144,8 @@ export class SentinelCases {
   }
 
   /**
-   * Ends a case unless the master is still failing or a failover is in progress, which continues
-   * even if the master is back.
+   * Ends a failover case, unless a Sentinel still marks the master as down or a failover is in
+   * progress. A failover continues even if the master has returned.
    */
   private endUndoubted(one: SentinelCase, event: TraceEvent): void {
     const isDoubted = (this.doubts.get(one.name)?.size ?? 0) > 0;
@@ -176,7 +178,7 @@ export class SentinelCases {
     const isAboutMaster = subject === this.watched.get(name) && isMasters(event);
     switch (told) {
       case '+monitor':
-        // A restarted Sentinel may have an older address.
+        // Keep the known master, because a restarted Sentinel may report an outdated address.
         if (!this.watched.has(name)) this.watched.set(name, subject);
         return;
       case '+sdown':
@@ -279,8 +281,8 @@ export class SentinelCases {
   }
 
   /**
-   * From now on only the winner accepts writes. Clients that the old master served until now had no
-   * outage.
+   * Handles the demotion of an old master, after which only the new master accepts writes. If the
+   * old master served its clients until now, they had no outage.
    */
   private onDemoted(event: TraceEvent): void {
     for (const one of this.list) {
@@ -352,8 +354,8 @@ function isSoonAfter(demotion: TraceEvent | null, { atUs }: TraceEvent): boolean
 }
 
 /**
- * Records the chosen replica. Any recovery so far can only have come from the old master, so it is
- * reset.
+ * Records the replica that was chosen for promotion. Any client recovery so far must have come from
+ * the old master, so it is reset.
  */
 function onChosen(one: SentinelCase, attempt: SentinelAttempt, event: TraceEvent): void {
   attempt.chosen = event;

@@ -62,7 +62,8 @@ function isKeptFromMost(
 }
 
 /**
- * Whether the node is on the side of the fault with fewer masters (either side, if they are equal).
+ * Whether the node is on the side of the fault that has fewer masters. If both sides have the same
+ * number, either side counts.
  */
 function isLostBy(scene: ActiveFaults, fault: TraceEvent, subject: NodeIndex): boolean {
   const side = sideOf(fault, subject);
@@ -89,7 +90,8 @@ function sideOf(fault: TraceEvent, node: NodeIndex): number {
 }
 
 /**
- * Cache of parsed sides. Every PFAIL needs them, and a side may be a string of hundreds of numbers.
+ * Cache of each fault's parsed node lists. Every PFAIL needs them, and a list may be a string of
+ * hundreds of numbers.
  */
 const knownSides = new WeakMap<TraceEvent, readonly ReadonlySet<NodeIndex>[]>();
 
@@ -120,8 +122,8 @@ export function linkFaultBehind(
 }
 
 /**
- * Whether a fault can cause the PFAIL. A slow link does only if the round trip exceeds half of the
- * timeout.
+ * Whether a fault can have caused the PFAIL. A slow link can cause it only if the round-trip time
+ * exceeds half of the node timeout.
  */
 function isLongEnough(fault: TraceEvent, suspicion: TraceEvent): boolean {
   const thereAndBackMs = (2 * num(fault, 'amount')) / 1_000;
@@ -151,14 +153,18 @@ export function commandBehind(
   suspicion: TraceEvent,
 ): TraceEvent | undefined {
   const command = busy.get(subject);
-  // The PFAIL may come shortly after the command ended, if the observer got no reply in between.
+  // The PFAIL may come shortly after the command ended, if the detecting node got no reply in
+  // between.
   const silentUs = num(suspicion, 'silentMs') * 1_000;
   const isBehind =
     command !== undefined && command.atUs + num(command, 'lastsUs') > suspicion.atUs - silentUs;
   return isBehind ? command : undefined;
 }
 
-/** When a node became unresponsive. For a PFAIL, that is well before the event itself. */
+/**
+ * When a node became unresponsive. For a PFAIL event, this is when the node stopped replying, well
+ * before the event itself.
+ */
 export function sinceUs(event: TraceEvent): number {
   return event.kind === 'node.pfail' ? event.atUs - num(event, 'silentMs') * 1_000 : event.atUs;
 }

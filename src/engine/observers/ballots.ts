@@ -10,8 +10,8 @@ import type { Command } from '../server/Command.ts';
 import type { Reply } from '../server/Reply.ts';
 
 /**
- * The candidate that a Sentinel sends when it only asks whether others also consider the master
- * down.
+ * The candidate argument that a Sentinel sends when it only asks whether the master is down and
+ * does not request a vote.
  */
 const NO_CANDIDATE = '*';
 
@@ -24,15 +24,18 @@ export function ballotKind(world: World, to: number, payload: unknown): number |
   if ('commands' in payload && (payload.commands as readonly Command[]).some(isRequest))
     return PacketKind.sentinelRequest;
   const { id, currentEpoch } = world.servers[to]?.sentinel ?? {};
-  // A Sentinel that does not vote now replies with its last vote, which may have been for the same
-  // candidate.
+  // A Sentinel that denies its vote replies with its previous vote, which may have been for the
+  // same candidate in an earlier epoch.
   const isYes = (reply: Reply): boolean =>
     Array.isArray(reply) && reply.length === 3 && reply[1] === id && reply[2] === currentEpoch;
   const hasVote = 'replies' in payload && (payload.replies as readonly Reply[]).some(isYes);
   return hasVote ? PacketKind.sentinelVote : undefined;
 }
 
-/** `SENTINEL is-master-down-by-addr <ip> <port> <epoch> <candidate>` */
+/**
+ * Whether a command is a vote request: `SENTINEL is-master-down-by-addr <ip> <port> <epoch>
+ * <candidate>`.
+ */
 function isRequest({ argv }: Command): boolean {
   return argv[1] === 'is-master-down-by-addr' && argv[5] !== NO_CANDIDATE;
 }

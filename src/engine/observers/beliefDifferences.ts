@@ -1,9 +1,9 @@
 /**
- * Computes the node views of a large cluster for each frame without reading a million cells.
+ * Computes each node's view of a large cluster for every frame, without reading a million cells.
  *
- * Rows are cached for each world. A row is read again when its node's count of failing nodes, known
- * nodes or links changes, and otherwise round-robin. While the run is playing, a newly connected
- * link may therefore show late. A paused run is read in full.
+ * Rows are cached for each simulation. A row is read again when its node's count of failing nodes,
+ * known nodes or links changes; the other rows are refreshed round-robin. While the run is playing,
+ * a newly connected link may therefore appear late. When the run is paused, all rows are read.
  */
 import { differencesIn, packBeliefs } from '../../base/beliefLists.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
@@ -21,7 +21,7 @@ interface Reading {
   readonly lists: (Uint16Array | null)[];
   /** The result of `countsOf` for each row when it was last read. */
   readonly counts: Float64Array;
-  /** The rows' lists by checksum. Identical rows share one list. */
+  /** The rows' difference lists by checksum. Identical rows share one list. */
   known: Map<number, Uint16Array>;
   nextRow: number;
   packed: Uint16Array | null;
@@ -63,7 +63,7 @@ function readingOf(world: World, nodes: number): Reading {
   return fresh;
 }
 
-/** Greater than any node count. */
+/** The radix for packing several counts into one number. It is greater than any node count. */
 const BASE = 2_048;
 
 function countsOf(cluster: ClusterState | null): number {

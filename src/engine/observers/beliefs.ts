@@ -1,6 +1,6 @@
 /**
- * The matrix of each node's view of the others. Rows are observers and columns are subjects, both
- * as processes.
+ * The matrix of each node's view of the others. Each row is an observing process, and each column
+ * an observed process.
  */
 import type { Beliefs } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_LINKED } from '../../protocol/Frame.ts';
@@ -22,7 +22,7 @@ export function fillBeliefs(world: World, cells: Beliefs): void {
 }
 
 /**
- * Fills one observer's cell for each node.
+ * Fills the row of one observing process, with a cell for each node.
  *
  * @returns whether the process has a cluster view
  */

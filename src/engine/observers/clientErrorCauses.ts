@@ -11,7 +11,8 @@ import type { World } from '../kernel/World.ts';
 import { masterNodeOf } from '../topology/identity.ts';
 
 /**
- * @param told the known causes for nodes that reject all clients, which are not a client's fault
+ * @param told the known causes for nodes that reject all clients; such errors are not the client's
+ *   fault
  */
 export function clientErrorCauses(
   world: World,

@@ -23,10 +23,10 @@ export function exposedInCluster(roll: ClusterSnapshot): readonly Exposure[] {
 }
 
 /**
- * The first obstacle that a failover of this master would meet.
+ * The first obstacle that would block a failover of this master.
  *
- * @param hasOrphans whether a running replica has a dead master; if it can be elected, there will
- *   soon be one more voter
+ * @param hasOrphans whether a running replica has a dead master; if that replica can be elected,
+ *   there will soon be one more voter
  */
 function exposureOf(
   roll: ClusterSnapshot,
@@ -52,7 +52,10 @@ function facts(master: NodeIndex): Omit<Exposure, 'id'> {
   return { master, ...nobody, have: 0, need: 0, keys: 0, ageUs: NONE };
 }
 
-/** Why no replica would start an election; null if one would, or is completing its first sync. */
+/**
+ * Why no replica would start an election. Returns null if a replica would start one, or is
+ * completing its first sync.
+ */
 function noEligibleReplica(
   world: World,
   master: NodeIndex,

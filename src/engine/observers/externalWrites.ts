@@ -1,18 +1,22 @@
 /**
- * Real clients do not report their failures as simulated ones do. For them, a failover ends with
- * the first write that the new master acknowledged, which is found in the ledger's log.
+ * External clients do not report their failures as simulated clients do. For them, a failover ends
+ * with the first write that the new master acknowledged. This module searches the ledger's log for
+ * that write.
  */
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { World } from '../kernel/World.ts';
 import { EntryFlag, EntryKind, type WriteLog } from '../ledger/WriteLog.ts';
 
 interface Search {
-  /** No entry before this one can be the write. */
+  /** The log entry at which the search resumes. No earlier entry can be the write. */
   next: number;
   foundUs: number | undefined;
 }
 
-/** Each search resumes where the previous summary left it. This cache is not part of the state. */
+/**
+ * Each search resumes where it stopped in the previous summary. This cache is not part of the
+ * state.
+ */
 const searches = new WeakMap<WriteLog, Map<string, Search>>();
 
 export function withExternalWrite(world: World, failover: FailoverPhases): FailoverPhases {

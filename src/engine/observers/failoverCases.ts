@@ -1,5 +1,5 @@
 /**
- * Reads a run's Cluster failovers from its trace, with one case for each failure of a master.
+ * Reads a run's Cluster failovers from its trace. Each failure of a master is recorded as one case.
  *
  * A case begins with the fault that makes a master unresponsive: a kill, pause or power failure, a
  * partition that leaves it in the minority, or a command that outlasts the node timeout. If no such
@@ -22,20 +22,23 @@ import {
   type ActiveFaults,
 } from './activeFaults.ts';
 
-/** CLUSTER_MF_TIMEOUT. */
+/** The timeout of a manual failover (CLUSTER_MF_TIMEOUT in Redis). */
 const MANUAL_US = 5_000_000;
 
 export class FailoverCases {
   readonly list: FailoverCase[] = [];
   private readonly scene: ActiveFaults;
   private readonly doubts: PendingPfails;
-  /** Number of nodes that must accept a winner. */
+  /** Number of nodes that must accept the new master before a failover is complete. */
   private readonly members: number;
-  /** For each node, the cases that it has won, and its attempts with their cases. */
+  /**
+   * For each node, the failovers that it has won, and its election attempts with the failover that
+   * each belongs to.
+   */
   private readonly wins = new Map<NodeIndex, FailoverCase[]>();
   private readonly attempts = new Map<NodeIndex, (readonly [FailoverCase, Attempt])[]>();
   private readonly orderedUs = new Map<NodeIndex, number>();
-  /** The open case of each master. */
+  /** The unfinished failover case of each master. */
   private readonly open = new Map<NodeIndex, FailoverCase>();
 
   /**
@@ -219,8 +222,8 @@ export class FailoverCases {
   }
 
   /**
-   * Handles a cleared flag. If all nodes clear theirs before an election is won, the master has
-   * returned.
+   * Handles a cleared PFAIL or FAIL flag. If all nodes clear their flags before an election is won,
+   * the master has recovered.
    */
   private onCleared(event: TraceEvent): void {
     const subject = num(event, 'subject');
@@ -289,7 +292,7 @@ export class FailoverCases {
   }
 
   private onAccepted(event: TraceEvent): void {
-    // Nodes that were added manually count as masters from here on.
+    // A node that receives slots counts as a master from now on, even if it was added manually.
     const winner = num(event, 'to');
     this.setMaster(winner, true);
     for (const one of this.wins.get(winner) ?? []) {
@@ -325,7 +328,10 @@ export class FailoverCases {
     }
   }
 
-  /** Opens a case for a PFAIL that no fault on the node explains, if a network fault does. */
+  /**
+   * Opens a failover case for a PFAIL that was caused by a network fault rather than by a fault on
+   * the node.
+   */
   private beginByLink(subject: NodeIndex, suspicion: TraceEvent): FailoverCase | null {
     if (!this.scene.masters.has(subject)) return null;
     const fault = linkFaultBehind(this.scene, subject, suspicion);

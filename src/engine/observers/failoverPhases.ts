@@ -75,7 +75,10 @@ function countsOf(
   };
 }
 
-/** The cluster may have been resized since the FAIL, so only a size that has the majority of that time is used. */
+/**
+ * The number of voting masters at the time of the FAIL. The cluster may have been resized since, so
+ * a size is used only if it matches the majority that was needed then.
+ */
 function votingMastersOf({ world }: ClusterSnapshot, { fail }: FailoverCase): number {
   const needed = fail === null ? 0 : num(fail, 'needed');
   const fits = (size: number): boolean =>

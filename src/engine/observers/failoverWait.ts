@@ -1,6 +1,6 @@
 /**
- * Determines what is blocking a failover, temporarily or permanently. It reports the first obstacle
- * in the order in which Redis would meet them.
+ * Determines what is blocking a failover, temporarily or permanently. It checks the conditions in
+ * the same order as Redis and reports the first that fails.
  */
 import { keyCount } from '../persistence/dataset.ts';
 import { cellOf, NEAR, Near, NodeFlag } from '../cluster/BusTable.ts';
@@ -25,8 +25,8 @@ import { syncFailureOf } from './ongoingCauses.ts';
 const NEVER = -1;
 const NONE = -1;
 /**
- * FAIL is broadcast immediately. A node that has not received it after this many µs missed it and
- * must detect the failure itself.
+ * FAIL is broadcast immediately. If a node has not received it after this many µs, the message was
+ * lost, and the node must detect the failure itself.
  */
 const FAIL_PROPAGATION_US = 1_000_000;
 
@@ -92,8 +92,8 @@ function bestCandidate(roll: ClusterSnapshot, master: NodeIndex): Voters | null 
 }
 
 /**
- * Counts other failed masters that have an electable replica, which will also vote once it is
- * elected.
+ * Counts the other failed masters that have an electable replica. Each such replica will become a
+ * voter once it is elected.
  */
 function electableReplicasSeenBy(
   roll: ClusterSnapshot,
@@ -131,10 +131,7 @@ function nodesFlagging(
   );
 }
 
-/**
- * Whether a master that was marked PFAIL is back, and only nodes that are not running still flag
- * it.
- */
+/** Whether a master that was marked PFAIL has recovered, and no running node still flags it. */
 export function isCleared(roll: ClusterSnapshot, { master, firstPfail }: FailoverCase): boolean {
   if (firstPfail === null || !isAlive(roll.world, master)) return false;
   const isHeard = roll.running.every((node) => roll.canTalk(master, node));
@@ -142,7 +139,8 @@ export function isCleared(roll: ClusterSnapshot, { master, firstPfail }: Failove
 }
 
 /**
- * The obstacle before FAIL: either no node has marked the master PFAIL, or too few masters have.
+ * What is blocking a failover before the master is marked FAIL: either no node has marked it PFAIL,
+ * or too few masters have.
  */
 function detection(roll: ClusterSnapshot, one: FailoverCase, need: number): FailoverWait {
   const doubters = nodesFlagging(roll, one.master);
@@ -152,8 +150,8 @@ function detection(roll: ClusterSnapshot, one: FailoverCase, need: number): Fail
 }
 
 /**
- * The highest number of masters, including itself, that any of these nodes knows to be flagging the
- * master.
+ * The highest count of failure reports about the master that any of these nodes has, including the
+ * node's own vote.
  */
 export function mostReports(
   { world, clusters, voters }: ClusterSnapshot,
@@ -186,7 +184,10 @@ function firstPfailUs({ world, running, clusters }: ClusterSnapshot, master: Nod
   return earliest === Infinity ? NEVER : earliest;
 }
 
-/** The obstacle after FAIL, taken from the most advanced candidate. */
+/**
+ * What is blocking a failover after the master is marked FAIL, according to the candidate that is
+ * closest to winning.
+ */
 function election(roll: ClusterSnapshot, one: FailoverCase): FailoverWait {
   const waits = candidatesOf(roll, one.master).map((node) => candidateWait(roll.world, one, node));
   const order = (a: FailoverWait, b: FailoverWait): number =>
@@ -207,8 +208,8 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
   const cluster = clusterAt(world, candidate);
   if (cluster === null) return wait('schedule', { candidate });
   const block = electionBlock(world, server);
-  // Right after the FAIL, the candidate may simply not have received it yet. Other reasons are real
-  // obstacles.
+  // Right after the FAIL broadcast, the candidate may simply not have received it yet. Any other
+  // reason really blocks the election.
   const isFresh = world.nowUs - (one.fail?.atUs ?? world.nowUs) < FAIL_PROPAGATION_US;
   if (block === 'masterNotFail' && isFresh) return wait('schedule', { candidate });
   if (block !== 'none')

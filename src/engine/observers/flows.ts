@@ -1,8 +1,9 @@
 /**
- * Flows: the number of segments of each kind sent between two ends in the last full virtual second.
+ * Traffic flows: the number of segments of each kind that were sent between two endpoints in the
+ * last full virtual second.
  *
- * They change once a second, so the last list of each world is cached. They come from the network's
- * own counters, and a finished second never changes.
+ * Flows change once a second, so the last list is cached for each simulation. They come from the
+ * network's own counters, which never change for a completed second.
  */
 import { FlowField, PacketKind } from '../../protocol/Frame.ts';
 import { readSentKey } from '../cluster/resting/SocketlessLinks.ts';
@@ -12,7 +13,7 @@ import { SocketRole } from '../server/Extension.ts';
 import { endOf, isReplication } from './packets.ts';
 
 const FLOWS_MAX = 2_000;
-/** With more flows than this, the strongest could not be distinguished from the rest. */
+/** With more flows than this, the display could not distinguish the largest flows from the rest. */
 const DISTINGUISHABLE_MAX = 20_000;
 
 export interface FlowList {

@@ -1,6 +1,6 @@
 /**
- * Reads a node's state and the replies that it would give, without running a command, using time or
- * touching keys.
+ * Reads a node's state and the replies that it would give, without running a command, advancing
+ * time or touching keys.
  *
  * For a process that is not running, only the content of its files is available.
  */

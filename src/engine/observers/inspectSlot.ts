@@ -6,7 +6,7 @@ import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';
 import { fillSlotOwners } from '../topology/slotOwners.ts';
 
-/** @param seenBy the observing node, or -1 for the actual state */
+/** @param seenBy the node whose view is used, or -1 for the actual state */
 export function inspectSlot(world: World, key: string, seenBy: NodeIndex): SlotAnswer {
   const owners = new Int16Array(SLOT_COUNT);
   fillSlotOwners(world, seenBy, owners);
@@ -14,7 +14,7 @@ export function inspectSlot(world: World, key: string, seenBy: NodeIndex): SlotA
   return { slot, owner: owners[slot] as number, hashedPart: hashedPart(key) };
 }
 
-/** The hash tag when there is one, else the whole key. */
+/** The part of a key that is hashed: its hash tag if it has one, otherwise the whole key. */
 function hashedPart(key: string): string {
   const open = key.indexOf('{');
   const close = open < 0 ? -1 : key.indexOf('}', open + 1);

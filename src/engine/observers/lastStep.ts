@@ -4,7 +4,10 @@ import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { isBetweenNodes } from './packets.ts';
 
-/** Whether that event delivered a message from node to node, or made some server run its cron. */
+/**
+ * Whether the most recent event delivered a message between nodes or made a server run its cron,
+ * depending on `by`.
+ */
 export function wasStep(world: World, by: 'message' | 'tick'): boolean {
   const { kind, a } = world.wheel;
   if (kind === EventKind.beatArrive) return by === 'message' || ranCron(world, a);
@@ -17,8 +20,8 @@ export function wasStep(world: World, by: 'message' | 'tick'): boolean {
 }
 
 /**
- * Whether the last loop iteration ran the cron, which shows in a next deadline one period after a
- * time within that iteration.
+ * Whether the node's last loop iteration ran the cron. If it did, the next cron deadline is one
+ * period after a time within that iteration.
  */
 function ranCron(world: World, node: number): boolean {
   const server = world.servers[node] ?? null;

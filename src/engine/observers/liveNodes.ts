@@ -1,4 +1,4 @@
-/** The node information that a live world's control port and TCP listeners need. */
+/** The node information that the bridge's control port and TCP listeners need. */
 import { isSentinel } from '../../protocol/deployment.ts';
 import { keyCount, memoryBytes } from '../persistence/dataset.ts';
 import type { TraceSink } from '../kernel/TraceSink.ts';
@@ -129,7 +129,7 @@ export function nodeFaults(world: World): readonly NodeFault[] {
   return world.nodeFaults;
 }
 
-/** Makes the world write its events to `sink`. */
+/** Makes the simulation write its events to `sink`. */
 export function attachSink(world: World, sink: TraceSink): void {
   world.trace = sink;
 }

@@ -12,7 +12,8 @@ import { readTrace } from './readTrace.ts';
 class ManualFailoverEvents {
   readonly kinds = new Set<TraceKind>(['failover.ordered', ...STEPS]);
   /**
-   * Each list starts with a failover command, or else a pause, and holds the events that follow it.
+   * One event list for each manual failover. A list starts with the failover command (or with the
+   * pause, if no command was traced) and holds the events that follow.
    */
   lists: TraceEvent[][] = [];
 
@@ -39,7 +40,10 @@ function isRestartedBy([order, ...later]: readonly TraceEvent[], event: TraceEve
 }
 
 const HANDOVERS_MAX = 50;
-/** CLUSTER_MF_TIMEOUT. An election that starts later is an automatic one. */
+/**
+ * The timeout of a manual failover (CLUSTER_MF_TIMEOUT). An election that starts after it belongs
+ * to an automatic failover.
+ */
 const TIMEOUT_US = 5_000_000;
 
 const STEPS: ReadonlySet<TraceKind> = new Set([

@@ -1,6 +1,6 @@
 /**
- * Detects two clusters that merged: both owned the slots, the newer epochs won, and the losing
- * masters became replicas.
+ * Detects two clusters that merged. Both clusters owned the slots, the newer epochs won, and the
+ * losing masters became replicas.
  *
  * Unlike in a failover, the node that takes the slots was already a master before the nodes met,
  * and no slots were migrated to it. Source: redis 7.0.15, cluster.c, clusterUpdateSlotsConfigWith.
@@ -14,7 +14,10 @@ import type { World } from '../kernel/World.ts';
 import { num } from './activeFaults.ts';
 import { readTrace } from './readTrace.ts';
 
-/** Slots that are taken more than this many µs after the first belong to a separate merger. */
+/**
+ * A slot takeover that comes more than this many µs after the first belongs to a separate cluster
+ * merge.
+ */
 const MERGER_WINDOW_US = 60_000_000;
 
 /** A key for an unordered pair of nodes. */
@@ -63,7 +66,7 @@ class Mergers {
   }
 }
 
-/** The most recent merger, if there was one. */
+/** The most recent merge of two clusters, if there was one. */
 export function lastMerger({ traceSeq }: World, past: TracePast): readonly Merger[] {
   return readTrace(past, 'mergers', traceSeq, '', () => new Mergers()).list.slice(-1);
 }

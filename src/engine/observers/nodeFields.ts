@@ -54,7 +54,7 @@ const LINKS: Readonly<Record<LinkState, number>> = {
  */
 const READ_IN_TURN = 160;
 
-/** The previous values for worlds with more than `READ_IN_TURN` nodes. */
+/** The previous frame's values, cached for simulations with more than `READ_IN_TURN` nodes. */
 const kept = new WeakMap<World, { readonly fields: Float64Array; readonly turn: number }>();
 
 /**
@@ -93,7 +93,8 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
     if (server !== null && isRead) fillServer(world, server, fields, at);
     if (server?.cluster) fillCluster(world, server, server.cluster, fields, at);
     if (isAlive(world, node)) continue;
-    // A dead node is shown with its last slots that no other node has taken yet.
+    // A dead node is shown with the slots that it last owned, except those that another node has
+    // taken over.
     claimed ??= globalSlotCounts(world);
     fields[at + NodeField.slots] = claimed[node] as number;
   }
@@ -191,7 +192,7 @@ function fillElection(
   if (!isFailed || ageMs > timeoutMs) return;
   const { authSent, authCount } = cluster.election;
   const failedMs = cluster.failTimeMs.get(master) ?? authTimeMs;
-  // A later attempt is scheduled when the previous one is abandoned, not when FAIL was set.
+  // A retried election is scheduled when the previous attempt is abandoned, not when FAIL was set.
   const plannedMs = Math.max(
     failedMs,
     authTimeMs - LONGEST_DELAY_MS - cluster.election.authRank * 1_000,
@@ -213,8 +214,8 @@ function opsPerSecond(world: World, server: ServerState): number {
 }
 
 /**
- * The fraction of one CPU used in the last measured second. Only a running server updates it, once
- * a second.
+ * The fraction of one CPU that the server used in the last measured second. Only a running server
+ * updates this value, once a second.
  */
 function cpuFraction(world: World, { stats, cronRanUs }: ServerState): number {
   const isAwake = world.nowUs - cronRanUs < 1_000_000;

@@ -38,8 +38,8 @@ import { replicationLag } from './replicationLag.ts';
 export type CommandOf = (node: NodeIndex) => string | undefined;
 
 /**
- * Returns one entry for each reason, with all affected nodes. Reasons that explain others come
- * first.
+ * Returns one entry for each ongoing cause, with all affected nodes. Root causes come before their
+ * consequences.
  */
 export function ongoingCauses(
   world: World,
@@ -84,8 +84,8 @@ export function syncFailureOf(world: World, server: ServerState): SyncCause | nu
 const LATE_SECONDS = 2;
 
 /**
- * Whether nothing arrives although the master is running and reachable. Data lost in a partition is
- * resent only when TCP's back-off expires.
+ * Whether a replica receives no data although its master is running and reachable. Data lost in a
+ * partition is resent only when TCP's back-off expires.
  */
 function isStalled(world: World, server: ServerState): boolean {
   const master = masterNodeOf(world, server.process);
@@ -93,7 +93,7 @@ function isStalled(world: World, server: ServerState): boolean {
   if (!source) return false;
   const period = configNumber(source, 'repl-ping-replica-period');
   const isLate = secondsSinceMasterInteraction(server) > period + LATE_SECONDS;
-  // A master that is a replica itself sends no pings of its own.
+  // In chained replication, an intermediate replica sends no pings of its own.
   return isLate && replicationLag(world, server).bytes > 0 && syncCause(world, server) === null;
 }
 
@@ -129,8 +129,8 @@ function writeCause(
 }
 
 /**
- * Whether clients write to this node. In a Cluster, that is every master with slots. Otherwise it
- * is every master, and any node that was one when its clients connected.
+ * Whether clients write to this node. In a Cluster, they write to every master with slots.
+ * Otherwise they write to every master, and to any replica that was a master when they connected.
  */
 function isWrittenTo(world: World, server: ServerState): boolean {
   const { process, isReplica } = server;

@@ -1,6 +1,6 @@
 /**
- * Lists the slots that some node has marked as migrating or importing, with each master's part in
- * them. Has no side effects.
+ * Lists the slots that some node has marked as migrating or importing, with the state of each on
+ * every involved master. Has no side effects.
  */
 import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 import { processOf } from '../cluster/BusTable.ts';
@@ -8,10 +8,7 @@ import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt, isMasterNode, everyNode } from '../topology/identity.ts';
 
-/**
- * Maximum number of listed slots. With more open slots than this, the individual slots are not the
- * problem.
- */
+/** Maximum number of open slots to list. A longer list would not help to diagnose the problem. */
 const SLOTS_MAX = 256;
 const KEYS_SHOWN = 8;
 
@@ -41,7 +38,7 @@ function mastersOf(world: World): number[] {
   return nodes.filter((node) => clusterAt(world, node) !== null && isMasterNode(world, node));
 }
 
-/** A node's part in a slot, or an empty list if it has none. */
+/** A node's state for a slot, or an empty list if the node is not involved in that slot. */
 function sideOf(world: World, node: number, slot: number): readonly SlotSide[] {
   const server = world.servers[node];
   const cluster = clusterAt(world, node);

@@ -1,4 +1,7 @@
-/** The outcome of an operator program after a dry run in a copy of the world. */
+/**
+ * The outcome of an operator program such as `redis-cli --cluster`, after a dry run in a copy of
+ * the simulation.
+ */
 import type { DryRunResult } from '../../protocol/messages.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { dumpPayload } from '../commands/dump/dump.ts';

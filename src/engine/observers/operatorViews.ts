@@ -4,8 +4,8 @@ import { answersSince } from '../operator/Operator.ts';
 import { clusterAt } from '../topology/identity.ts';
 
 /**
- * Lists operator programs: the last finished one that moved slots, then the running ones. Has no
- * side effects.
+ * Lists the operator programs (such as `redis-cli --cluster`): the last finished program that moved
+ * slots, then the running programs. Has no side effects.
  */
 export function operatorViews(world: World): OperatorView[] {
   const { operators = [], formerOperator } = world.clients;

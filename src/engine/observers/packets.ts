@@ -1,4 +1,4 @@
-/** Packets in flight: the network's pending arrivals. */
+/** Lists the packets in flight, which are the network's pending arrival events. */
 import { isSentinel } from '../../protocol/deployment.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { CLIENT_END, PacketField, PacketKind } from '../../protocol/Frame.ts';
@@ -18,7 +18,7 @@ import { SocketRole } from '../server/Extension.ts';
 import { ballotKind } from './ballots.ts';
 import { isFlagged, flaggedNodeOf, packetKind } from './packetKind.ts';
 
-/** Maximum number of packets. More could not be distinguished on a screen. */
+/** Maximum number of packets in a frame. The display could not show more packets distinctly. */
 const PACKETS_MAX = 4_000;
 
 /** A per-thread scratch buffer that is filled and copied out within one query. */

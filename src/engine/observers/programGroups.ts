@@ -16,13 +16,13 @@ import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, isVoter } from '../topology/identity.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
 
-/** A slow command, and a client's last command, are shown for this many seconds. */
+/** A slow command, and a client's last command, remain visible for this many seconds. */
 const RECENT_S = 10;
 const CALLERS_MAX = 3;
 const CHANNELS_MAX = 4;
 const ARGUMENTS_MAX = 4;
 const ABOUT_CHARS_MAX = 80;
-/** Maximum number of groups, which is more than a user would read. */
+/** Maximum number of client groups to list. It is more than a user would read. */
 const GROUPS_MAX = 200;
 
 const ORDER: readonly ExternalClientState[] = [
@@ -117,7 +117,7 @@ function behind(server: ServerState, programs: readonly Client[]): readonly Exte
   ];
 }
 
-/** The latest recent slow log entry that was long enough to affect other clients. */
+/** The newest slow log entry that is recent and took long enough to affect other clients. */
 function slowLately({ monitoring: { slowlog }, unixtime }: ServerState): SlowEntry | undefined {
   for (let at = slowlog.length - 1; at >= 0; at--) {
     const entry = slowlog.at(at) as SlowEntry;

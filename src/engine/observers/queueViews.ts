@@ -26,8 +26,8 @@ interface Held {
 const cut = (word: string): string => shorten(word, WORD_BYTES);
 
 /**
- * Lists the streams. Those with groups come first, because users usually look for them, and then
- * they are sorted by name.
+ * Lists the streams, sorted by name. Streams with consumer groups come first, because users usually
+ * look for them.
  */
 export function queueViews(world: World, server: ServerState): QueueViews {
   const held: Held[] = [];

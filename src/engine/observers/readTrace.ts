@@ -1,8 +1,8 @@
 /**
  * Incremental trace readers. A reader consumes events one by one and keeps its result, so each
- * summary costs only the new events. After a rewind, or after the oldest events were dropped, it
- * starts over so that the same time always gives the same result. As an exception, a long trace is
- * not reread because of dropped events.
+ * summary processes only the new events. After a rewind, or after the oldest events were dropped,
+ * the reader starts over, so that the same point in time always gives the same result. As an
+ * exception, a long trace is not reread because of dropped events.
  */
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';
@@ -15,7 +15,7 @@ interface Reader {
 
 interface Reading {
   readonly reader: Reader;
-  /** A key for everything other than the events that the result depends on. */
+  /** A cache key that covers everything that the result depends on, apart from the events. */
   readonly key: string;
   /** Number of the first event that was available to the reader. */
   readonly from: number;

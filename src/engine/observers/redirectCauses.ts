@@ -13,7 +13,10 @@ import { addressNamed } from '../network/names.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, columnAt, everyNode, isAlive, isVoter } from '../topology/identity.ts';
 
-/** A larger cluster is sampled: a summary must not grow with the square of the nodes. */
+/**
+ * Maximum number of nodes whose view is checked. Larger clusters are sampled, so that the cost of a
+ * summary does not grow quadratically.
+ */
 const OBSERVERS_MAX = 8;
 
 /** @param known causes found so far; a master that rejects writes anyway is not listed again */
@@ -21,8 +24,8 @@ export function redirectCauses(
   world: World,
   known: readonly ActiveCause[],
 ): readonly ActiveCause[] {
-  // Real clients may reach a live world through DNS or port forwarding, which the simulation cannot
-  // see.
+  // External clients may reach a live simulation through DNS or port forwarding, which the
+  // simulation cannot see.
   if (world.shared.setup.live !== undefined) return [];
   const members = everyNode(world).filter((node) => isAlive(world, node) && clusterAt(world, node));
   const stride = Math.ceil(members.length / OBSERVERS_MAX);

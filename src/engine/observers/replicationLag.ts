@@ -16,8 +16,8 @@ export interface Lag {
 const NO_LAG: Lag = { bytes: 0, us: 0 };
 
 /**
- * The lag is zero for a master, and for a replica whose master is gone, because no node is ahead of
- * it.
+ * Computes a replica's lag. It is zero for a master, and for a replica whose master is gone,
+ * because no node is ahead of it.
  */
 export function replicationLag(world: World, server: ServerState): Lag {
   const { replication } = server;

@@ -2,9 +2,9 @@
  * Finds running nodes that mark each other as failed because the round-trip time is too long for
  * their timeout.
  *
- * A waiting node drops the connection after half of its timeout, which loses the reply, so half the
- * timeout is the limit. Source: redis 7.0.15, cluster.c, clusterCron; sentinel.c,
- * sentinelCheckSubjectivelyDown.
+ * A node that is waiting for a reply drops the connection after half of its timeout, which loses
+ * the reply. The round-trip time must therefore stay below half the timeout. Source: redis 7.0.15,
+ * cluster.c, clusterCron; sentinel.c, sentinelCheckSubjectivelyDown.
  */
 import type { FalseFailureCause } from '../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -29,7 +29,7 @@ export function roundTripCauses(
   world: World,
   sentinels: readonly SentinelView[],
 ): readonly ActiveCause[] {
-  // The network is faster than any configurable timeout.
+  // At this latency, no configurable timeout can expire.
   if (world.net.options.latencyUs < CRON_MS * 250 && !isSlowed(world)) return [];
   // There are many node pairs, so compare them only if some timeout could be exceeded.
   if (roundTripBoundMs(world) <= shortestWaitMs(world, sentinels) / 2) return [];
@@ -80,7 +80,7 @@ export function longestAnswerMs(world: World): number {
   return Number(longest.toPrecision(2));
 }
 
-/** Members whose replies would be too late for most masters. */
+/** Finds the cluster members whose replies would arrive too late at most masters. */
 function amongNodes(world: World): readonly ActiveCause[] {
   const members = everyNode(world).filter(
     (node) => isAlive(world, node) && clusterAt(world, node) !== null,
@@ -101,7 +101,7 @@ function lateness(world: World, from: NodeIndex, to: NodeIndex): Wait | null {
   return answer > timeoutMs / 2 + CRON_MS ? { from, to, answerMs: answer, timeoutMs } : null;
 }
 
-/** Masters that enough Sentinels would mark as down. */
+/** Finds the masters that enough Sentinels would mark as down because of the round-trip time. */
 function bySentinels(world: World, views: readonly SentinelView[]): readonly ActiveCause[] {
   const names = [...new Set(views.map(({ name }) => name))];
   return names.flatMap((name) => {

@@ -41,7 +41,7 @@ export function sentinelFailovers(
   });
 }
 
-/** Records which node was replaced by the first switch of each master name. */
+/** Records, for each master name, which node was replaced by the first `+switch-master` event. */
 class FirstSwitches {
   readonly from = new Map<string, NodeIndex>();
 
@@ -53,8 +53,8 @@ class FirstSwitches {
 }
 
 /**
- * The master of each name at the start of the retained trace. A long run has dropped its earliest
- * events.
+ * The node that was the master for each name at the start of the retained trace. In a long run, the
+ * earliest events have been dropped.
  */
 function initialMasters(
   { traceSeq }: World,
@@ -116,8 +116,8 @@ function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number
 }
 
 /**
- * When writes resumed. The old master's demotion implies a write to the winner only if some client
- * would send one there.
+ * When writes resumed. The old master's demotion counts as that time only if some client would then
+ * write to the new master.
  */
 function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   const { asksSentinels, cache, load } = world.clients;
@@ -195,8 +195,8 @@ type PhaseTimes = Pick<
 >;
 
 /**
- * The timestamps of a failover's phases. For an aborted attempt, only those up to the agreement
- * count.
+ * The timestamps of a failover's phases. For an aborted attempt, only the phases up to the
+ * agreement (ODOWN) count.
  */
 function phaseTimesOf(one: SentinelCase, attempt: SentinelAttempt | undefined): PhaseTimes {
   const at = (event: TraceEvent | null | undefined): number => event?.atUs ?? -1;

@@ -66,8 +66,8 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
 }
 
 /**
- * Until when a vote is shown. It applies to the current election, which a candidate abandons after
- * some seconds.
+ * The time until which a Sentinel's vote is displayed. A vote applies to the current election,
+ * which the candidate abandons after a few seconds.
  */
 function voteUntilUs(me: Sentinel, master: Master): number {
   const { leader, leaderEpoch, failoverStartMs } = master;
@@ -119,7 +119,8 @@ function peerView({ world, state }: Sentinel, peer: Peer): PeerView {
 }
 
 /**
- * Finds a running Sentinel by its ID, or returns -1. A dead Sentinel has its ID only in its file.
+ * Finds a running Sentinel by its ID, or returns -1. A dead Sentinel cannot be found, because its
+ * ID is stored only in its configuration file.
  */
 function sentinelOf(world: World, id: string | null): NodeIndex {
   return id === null ? -1 : world.servers.findIndex((server) => server?.sentinel?.id === id);

@@ -1,6 +1,6 @@
 /**
- * Determines what is blocking a Sentinel failover, temporarily or permanently. It reports the first
- * obstacle in the order in which the Sentinels would meet them.
+ * Determines what is blocking a Sentinel failover, temporarily or permanently. It checks the
+ * conditions in the same order as the Sentinels and reports the first that fails.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -19,8 +19,8 @@ import { unfitReplicas } from './unfitReplicas.ts';
 const NONE = -1;
 const NEVER = -1;
 /**
- * A successful promotion command takes effect immediately. If it takes longer than this many µs, it
- * was rejected.
+ * A successful promotion command takes effect immediately. If the promotion takes longer than this
+ * many µs, the command was rejected.
  */
 const PROMOTION_US = 1_000_000;
 
@@ -59,7 +59,8 @@ export function sentinelWait(
   if (best === undefined) return blocked('noSentinel', { missing: deadSentinel(world) });
   const isForced = one.tries.at(-1)?.started.facts['forced'] === 1;
   const obstacle = isForced && leader !== undefined ? null : quorumMissing(world, there, best);
-  // The Sentinel that made the last attempt has evaluated the replicas.
+  // Prefer the view of the Sentinel that made the last attempt, because it has already evaluated
+  // the replicas.
   const tried = there.find(({ node }) => node === one.tries.at(-1)?.sentinel);
   const view = leader ?? tried ?? best.view;
   const unfit =
@@ -83,8 +84,8 @@ const BYPASSED_BY_MANUAL_FAILOVER: ReadonlySet<SentinelWait['block']> = new Set(
 ]);
 
 /**
- * Detects that no promotable replica has synced since it started, so a manual failover would lose
- * the data.
+ * Detects the case in which none of the promotable replicas has synced since it started, so that a
+ * manual failover would lose the data.
  */
 function unsyncedCandidate(world: World, { replicas }: SentinelView): Partial<SentinelWait> {
   const heirs = replicas.flatMap(({ node, unfit }) => {
@@ -99,14 +100,17 @@ function unsyncedCandidate(world: World, { replicas }: SentinelView): Partial<Se
 interface Reach {
   readonly view: SentinelView;
   /**
-   * Number of Sentinels that this one knows and can reach, including itself: those that are
-   * running, and those of them that evaluate the master.
+   * Counts of the Sentinels that this Sentinel knows and can reach, including itself. `awake`
+   * counts those that are running, and `judging` those that are running and not in TILT mode.
    */
   readonly awake: number;
   readonly judging: number;
 }
 
-/** The Sentinel that can reach the most others, which is the closest to completing a failover. */
+/**
+ * The Sentinel that can reach the most other Sentinels, and is therefore the most likely to
+ * complete a failover.
+ */
 export function bestOf(world: World, there: readonly SentinelView[]): Reach | undefined {
   const all = reachesOf(world, there);
   return all.toSorted((a, b) => b.judging - a.judging || b.awake - a.awake)[0];
@@ -123,7 +127,10 @@ function reachesOf(world: World, there: readonly SentinelView[]): readonly Reach
   });
 }
 
-/** The obstacle if too few Sentinels can agree or vote; otherwise null. */
+/**
+ * Reports that too few Sentinels are available to agree or vote, or returns null if there are
+ * enough.
+ */
 export function quorumMissing(
   world: World,
   there: readonly SentinelView[],
@@ -151,8 +158,8 @@ function nearTo(world: World, from: NodeIndex, there: readonly SentinelView[]): 
 }
 
 /**
- * Until a leader is elected, any Sentinel that reaches enough others may become it. The replicas
- * are an obstacle only if none of those knows a usable one.
+ * Until a leader is elected, any Sentinel that reaches enough others may become the leader. A lack
+ * of replicas blocks the failover only if none of these Sentinels knows a promotable replica.
  */
 function missingToAll(
   world: World,
@@ -167,7 +174,7 @@ function missingToAll(
   return isKnown ? null : replicasMissing(world, one, first);
 }
 
-/** The obstacle if no replica can be promoted and waiting will not change that. */
+/** Reports that no replica can be promoted, or returns null if one can be promoted now or soon. */
 function replicasMissing(world: World, one: SentinelCase, view: SentinelView): SentinelWait | null {
   const { unfit, isHopeless } = unfitReplicas(world, one.master, view);
   const last = one.tries.at(-1);
@@ -178,7 +185,7 @@ function replicasMissing(world: World, one: SentinelCase, view: SentinelView): S
   return isStuck ? blocked('noGoodReplica', { sentinel, untilUs, unfit }) : null;
 }
 
-/** Describes the current wait when nothing is blocking the failover. */
+/** Describes the step that a failover is waiting for when nothing is blocking it. */
 function normalWait(world: World, there: readonly SentinelView[]): SentinelWait {
   const leader = there.find(({ step }) => step !== 'none');
   if (leader !== undefined) {

@@ -1,6 +1,6 @@
 /**
- * Describes who is serving: groups of slots that one probe write can represent, and the running
- * masters and replicas.
+ * Describes the availability of a deployment: groups of slots that one probe write can test, and
+ * the running masters and replicas.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -15,7 +15,10 @@ import { nodeState } from './liveNodes.ts';
 import { openSlots } from './openSlots.ts';
 import { sentinelViews } from './sentinelViews.ts';
 
-/** A group of slots that every node assigns identically, so that they behave the same. */
+/**
+ * A group of slots that have the same owner in each node's view, so that one probe can test all of
+ * them.
+ */
 export interface SlotFate {
   readonly slots: readonly number[];
   /** A key in one of these slots. */
@@ -34,8 +37,7 @@ export interface Standing {
   /** Each node's master in its own view, or -1 for none. */
   readonly follows: readonly NodeIndex[];
   /**
-   * Slots that are migrating or stuck in migration. If there are very many, only the first are
-   * listed.
+   * Slots that are migrating or stuck in migration. The list is truncated if there are very many.
    */
   readonly openSlots: readonly number[];
 }
@@ -71,7 +73,7 @@ function fatesInCluster(world: World, running: readonly NodeIndex[]): readonly S
   }));
 }
 
-/** Groups the slots by their value. */
+/** Groups the slot numbers by their value in the array. */
 function groupSlotsByValue(values: ArrayLike<number>): ReadonlyMap<number, readonly number[]> {
   const groups = new Map<number, number[]>();
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
@@ -84,8 +86,8 @@ function groupSlotsByValue(values: ArrayLike<number>): ReadonlyMap<number, reado
 }
 
 /**
- * The master that the clients of a non-Cluster shard write to: the one that they discovered, else
- * the one that the Sentinels report, else the first running one.
+ * The master that the clients of a non-Cluster shard write to. This is the master that they
+ * discovered, or else the master that the Sentinels report, or else the first running master.
  */
 function masterInUse(world: World, shard: number): NodeIndex {
   const { cache, load } = world.clients;

@@ -22,7 +22,8 @@ export function slotOwnership(world: World, faults: readonly LinkFault[]): SlotO
 /** For each slot, the running master with the lowest epoch that claims it. */
 function weakestClaims(world: World): Int16Array {
   const running = slotClaims(world).filter(({ node }) => isAlive(world, node));
-  // Ties between equal epochs are broken by node number, so that order is reversed too.
+  // Negate the epochs to find the lowest. Ties are broken by node number, so that order is reversed
+  // too.
   const reversed = running.map((one) => ({ ...one, epoch: one.node / SLOT_COUNT - one.epoch }));
   const weakest = new Int16Array(SLOT_COUNT).fill(NONE);
   fillStrongestClaims(world, reversed, () => true, weakest);

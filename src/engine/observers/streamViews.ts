@@ -21,11 +21,15 @@ import type { ServerState } from '../server/ServerState.ts';
 import { readTrace } from './readTrace.ts';
 
 /**
- * Maximum number of masters. A user would not look at more, and each adds cost in a large cluster.
+ * Maximum number of masters to include. A user would not look at more, and each adds cost in a
+ * large cluster.
  */
 const MASTERS_MAX = 40;
 
-/** Collects the steps of full syncs by node: a replica's own steps, and a master's saves. */
+/**
+ * Collects the trace events of full syncs by node: the sync steps of each replica, and the saves of
+ * each master.
+ */
 class SyncSteps {
   readonly kinds = STEPS;
   private readonly steps = new Map<number, TraceEvent[]>();
@@ -67,7 +71,7 @@ export function streamViews(world: World, past: TracePast, shard?: number): read
     .map((server) => viewOf(world, server, steps));
 }
 
-/** Whether a server has replicas. A replica in the middle of a chain has a stream too. */
+/** Whether a server has replicas. In chained replication, this can also be true of a replica. */
 function isFollowed({ replication }: ServerState): boolean {
   return replication.backlog !== null && replication.replicas.length > 0;
 }

@@ -19,7 +19,7 @@ export function nodeSummaries(world: World): readonly NodeSummary[] {
   });
 }
 
-/** The shards as they were at the start. A node without a shard forms its own. */
+/** The shards of the initial layout. A node that belongs to no shard forms a shard of its own. */
 export function shardSummaries(world: World): readonly ShardSummary[] {
   const nodes: number[][] = [];
   world.shared.processes.forEach(({ shard }, index) => {

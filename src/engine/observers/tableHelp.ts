@@ -1,5 +1,5 @@
 /**
- * The command table for completion, and the directives for validation. The engine must be
+ * The command table for autocompletion, and the directives for validation. The engine must be
  * assembled.
  */
 import type { NodeKind } from '../../protocol/deployment.ts';

@@ -1,13 +1,13 @@
 /**
- * The node timeout that determines how soon a master's failure is detected, which is that of the
- * other nodes rather than its own.
+ * The node timeout that determines how soon a master's failure is detected. This is the other
+ * nodes' timeout, not the master's own.
  */
 import type { FailoverCase } from './FailoverCase.ts';
 import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 
 /**
- * Uses the median, because a majority must agree. The values are those at detection time, or the
- * current ones before detection.
+ * The median of the other nodes' timeouts, because a majority must agree. It uses their values at
+ * the time of detection, or the current values if the failure has not been detected yet.
  */
 export function timeoutOfOthersMs(
   roll: ClusterSnapshot,

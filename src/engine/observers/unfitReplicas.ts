@@ -1,6 +1,6 @@
 /**
- * Why the replicas of a failed master cannot be promoted: the Sentinel's reasons for those it
- * knows, and the replicas that it does not know.
+ * Explains why the replicas of a failed master cannot be promoted. It lists the Sentinel's reason
+ * for each known replica, and the replicas that the Sentinel has not discovered.
  */
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { UnfitReplica } from '../../protocol/Summary.ts';
@@ -10,8 +10,8 @@ import type { World } from '../kernel/World.ts';
 import { isAlive, masterNodeOf, everyNode } from '../topology/identity.ts';
 
 /**
- * Reasons that the next reply may resolve, because a query that is sent every second is answered
- * within five.
+ * Reasons that may go away with the replica's next reply. The Sentinel queries the replica every
+ * second, and accepts replies that are up to five seconds old.
  */
 const TRANSIENT_CAUSES: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);
 

@@ -1,27 +1,29 @@
 /**
- * Estimates the memory of one more copy of a world, to keep checkpoints within a budget.
+ * Estimates the memory that one more copy of a simulation needs, to keep checkpoints within a
+ * budget.
  *
- * Tables are measured directly. Everything else is counted and multiplied by its size in a browser,
- * whose pointers are half as long as Node's. Only values are assumed to be shared with other
- * copies, which is true after a few seconds of writes across the key space.
+ * Tables are measured directly. Other objects are counted and multiplied by their size in a
+ * browser, whose pointers are half as large as Node's. Only values are assumed to be shared with
+ * other copies, which is true after a few seconds of writes across the key space.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
 import type { World } from '../kernel/World.ts';
 
-/** A packed record's numbers, its value reference, and the ledger's numbers. */
+/** Memory for each key: a packed record's numbers, its value reference, and the ledger's fields. */
 const BYTES_PER_KEY = 56;
-/** A command of a replication stream, stored as numbers. */
+/** Memory for each command of a replication stream, which is stored as numbers. */
 const BYTES_PER_COMMAND = 20;
 const BYTES_PER_SEGMENT = 200;
 const BYTES_PER_SERVER = 110_000;
-/** An unpacked record. */
+/** Memory for each key in a saved file, which is stored as an unpacked record. */
 const BYTES_PER_SAVED_KEY = 200;
 
 export interface WorldWeight {
   readonly bytes: number;
   /**
-   * Immutable files that copies of the world share, with the size of each, which counts only once.
+   * The immutable files that copies of the simulation share, with their sizes. Each file counts
+   * only once.
    */
   readonly files: ReadonlyMap<unknown, number>;
 }

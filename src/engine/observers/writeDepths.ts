@@ -1,7 +1,7 @@
 /**
- * How durable each write is: in a process's memory, in the kernel's page cache, or on disk. It is
- * reported in the time of the master's stream, and as the writes that each kind of failure would
- * lose. Rows are `DEPTH_FIELDS`.
+ * Reports how durable the writes are: in a process's memory, in the kernel's page cache, or on
+ * disk. Each level is reported as a time in the master's replication stream, and as the number of
+ * writes that each kind of failure would lose. `DEPTH_FIELDS` defines the layout of a row.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import { writtenBack } from '../disk/appending.ts';

@@ -14,7 +14,8 @@ export interface Member {
   epoch: number;
   isReplica: boolean;
   /**
-   * Whether some node reports it as failed or without an address, in which case redis-cli skips it.
+   * Whether some node reports this node as failed or without an address, in which case redis-cli
+   * skips it.
    */
   isUnusable: boolean;
   /** ID of the node's current or planned master. */
@@ -81,7 +82,7 @@ export interface NodesLine {
   readonly masterId: string;
   readonly epoch: number;
   readonly isLinked: boolean;
-  /** Ranges, single slots and open slots, as written. */
+  /** The slot fields of the line, unparsed: ranges, single slots and open slots. */
   readonly slots: readonly string[];
 }
 
@@ -103,8 +104,8 @@ export function readNodes(text: string): NodesLine[] {
 }
 
 /**
- * Updates a member from a CLUSTER NODES line of any node. A node once reported as a replica remains
- * one.
+ * Updates a member from a CLUSTER NODES line of any node. Once a node has been reported as a
+ * replica, it stays marked as a replica.
  */
 export function describe(member: Member, line: NodesLine): void {
   member.id = line.id;

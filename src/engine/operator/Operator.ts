@@ -1,6 +1,6 @@
 /**
- * The plain-data state of an operator program running in a console: the answers it has received,
- * and its progress for display.
+ * The state of an operator program (such as `redis-cli --cluster`) that runs in a console, as plain
+ * data: the answers that it has received, and its progress for display.
  */
 import type { AnswerCounts, SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { World } from '../kernel/World.ts';
@@ -10,11 +10,14 @@ export interface Operator {
   readonly console: number;
   readonly argv: readonly string[];
   /**
-   * The program's answers so far. Copies of a world share the list, and `count` says how much of it
-   * is theirs.
+   * The answers that the program has received so far. Copies of a simulation share the list, and
+   * `count` is the number of entries that belong to this copy.
    */
   answers: { shared: Answer[]; count: number };
-  /** The rows of the program's connections in the order of opening; -1 if closed. */
+  /**
+   * The connection table index of each connection that the program has opened, in order; -1 if it
+   * is closed.
+   */
   readonly lines: number[];
   /**
    * What the program is waiting for: a reply on the connection with this number, a timer, or user

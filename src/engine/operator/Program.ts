@@ -13,7 +13,7 @@ export type Step =
   | { readonly do: 'sleep'; readonly ms: number }
   | { readonly do: 'read' }
   | { readonly do: 'draw'; readonly below: number }
-  /** Announces the planned moves, for display. */
+  /** A step that publishes the planned slot moves, for display. */
   | { readonly do: 'plan'; readonly moves: readonly PlannedMove[] };
 
 export interface PlannedMove {
@@ -23,8 +23,11 @@ export interface PlannedMove {
 }
 
 /**
- * The result of a step. `connect`: the connection's number, or an error. `ask`: the reply, or
- * undefined if the connection is dead. `read`: the input line. `draw`: a random number.
+ * The result of a step, which depends on its kind:
+ * - `connect`: the connection's number, or an error;
+ * - `ask`: the reply, or undefined if the connection is dead;
+ * - `read`: the input line;
+ * - `draw`: a random number.
  */
 export type Answer = Reply | undefined;
 
@@ -34,7 +37,7 @@ export function* print(text: string): Program<void> {
   yield { do: 'print', text };
 }
 
-/** Text of an error reply, null for any other answer. */
+/** The text of an error reply, or null for any other answer. */
 export function errorIn(answer: Answer): string | null {
   return typeof answer === 'object' && answer !== null && 'error' in answer ? answer.error : null;
 }

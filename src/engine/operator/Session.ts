@@ -44,7 +44,10 @@ export function* ask(member: Member, ...argv: readonly string[]): Program<Answer
   return yield { do: 'ask', line: member.line, argv };
 }
 
-/** Whether a command succeeded. An error reply is printed, but a dead connection is not. */
+/**
+ * Whether a command succeeded. Prints the error if there was an error reply, and nothing if the
+ * connection is dead.
+ */
 export function* expectFine(member: Member, answer: Answer): Program<boolean> {
   const error = errorIn(answer);
   if (error !== null) yield* printNodeError(member, error);
@@ -75,7 +78,10 @@ export function* confirm(
   return isYes(yield { do: 'read' });
 }
 
-/** redis-cli reads four bytes and compares three. */
+/**
+ * Whether the input confirms a prompt. redis-cli reads four bytes and compares only the first
+ * three.
+ */
 export function isYes(typed: Answer): boolean {
   return typeof typed === 'string' && typed.startsWith('yes');
 }

@@ -43,8 +43,8 @@ export function* create(session: Session, addresses: readonly string[]): Program
 }
 
 /**
- * Loads a cluster node that has no keys and knows no other nodes. Otherwise prints the problem and
- * returns null. Also used by `add-node`.
+ * Loads a cluster node, which must have no keys and know no other nodes. If it does not qualify,
+ * prints the problem and returns null. Also used by `add-node`.
  *
  * @param regret an extra message to print if the node is unreachable
  */

@@ -1,6 +1,6 @@
 /**
- * `--cluster fix` for unassigned slots. A slot goes to a node that has keys in it, or to any master
- * if none has.
+ * `--cluster fix` for unassigned slots. Each slot is assigned to a node that has keys in it, or to
+ * any master if no node has such keys.
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerFixSlotsCoverage.
  */
@@ -117,7 +117,7 @@ function* coverWithFullest(session: Session, { slot, holders }: Uncovered): Prog
   if (target === null || !(yield* cover(session, slot, target, 'moving keys'))) return false;
   for (const source of holders) {
     if (source === target) continue;
-    // A node that imports a slot is not redirected when it migrates the keys away.
+    // Set the slot to IMPORTING on the source, so that its MIGRATE commands are not redirected.
     for (const state of ['NODE', 'IMPORTING'] as const) {
       const told = yield* setSlot(source, slot, state, target, true);
       if (!told.isDone) return false;

@@ -18,7 +18,7 @@ interface Claims {
   readonly owners: readonly Member[];
   migrating: Member[];
   importing: Member[];
-  /** The nodes as first found, for messages. */
+  /** The nodes that were initially found migrating and importing, formatted for messages. */
   readonly texts: { migrating: string; importing: string };
 }
 
@@ -148,8 +148,8 @@ function* gather(session: Session, claims: Claims, owner: Member): Program<boole
 }
 
 /**
- * Case 3: several nodes are importing and none has keys. Returns null if one has keys, which
- * redis-cli cannot handle.
+ * Case 3: several nodes are importing the slot and none of them has keys in it. Returns null if one
+ * of them has keys, which redis-cli cannot handle.
  */
 function* followTarget(
   session: Session,

@@ -1,6 +1,6 @@
 /**
- * `--cluster fix` for a slot that several nodes own or hold keys in. The node with the most keys
- * gets it.
+ * `--cluster fix` for a slot that several nodes own or hold keys in. The slot is assigned to the
+ * node with the most keys.
  */
 import { placeOf, type Member } from './Member.ts';
 import { print, type Program } from './Program.ts';

@@ -26,7 +26,10 @@ export interface Move {
 }
 
 const FAILED: Outcome = { isDone: false, error: null };
-/** The error from a source that has lost its last slot and already replicates the target. */
+/**
+ * The error that a source returns if it has lost its last slot and has already become a replica of
+ * the target.
+ */
 const NO_MASTER_ANY_MORE = 'ERR Please use SETSLOT only with masters.';
 
 export function* moveSlot(session: Session, move: Move): Program<Outcome> {
@@ -54,8 +57,8 @@ export function* moveSlot(session: Session, move: Move): Program<Outcome> {
 }
 
 /**
- * Announces the new owner, to the target first. If the target died before being told, the slot
- * would have no owner.
+ * Announces the slot's new owner, starting with the target. If the target were informed last and
+ * died first, the slot would have no owner.
  */
 function* announceOwner(
   session: Session,

@@ -2,9 +2,9 @@
  * Runs operator programs (`redis-cli --cluster …` in a console) on the clients' process, one for
  * each console.
  *
- * A running program is a generator, which cannot be copied with a world. Its state is therefore the
- * list of answers that it has received. In a copy, the program restarts and replays those answers
- * without side effects.
+ * A running program is a generator, which cannot be copied with the simulation. Its state is
+ * therefore the list of answers that it has received. In a copy, the program restarts and replays
+ * those answers without side effects.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -37,7 +37,8 @@ import { programResult } from './programResult.ts';
 const programs = new WeakMap<Operator, Program<number>>();
 
 /**
- * Whether a console line is for a program, because it starts one or one is running in this console.
+ * Whether a console line belongs to an operator program, because it starts a program or a program
+ * is already running in this console.
  */
 export function isForOperator(world: World, { console, argv }: ConsoleCommand): boolean {
   return isOperatorLine(argv) || operatorOf(world, console) !== undefined;
@@ -160,7 +161,8 @@ function isRemembered({ do: what }: Step): boolean {
 }
 
 function remember({ answers }: Operator, answer: Answer): void {
-  // Another copy has diverged from here, so this one needs its own list.
+  // Another copy of the simulation has appended to the shared list, so this copy needs its own
+  // list.
   if (answers.shared.length > answers.count)
     answers.shared = answers.shared.slice(0, answers.count);
   answers.shared.push(answer);
@@ -257,5 +259,5 @@ function onDown(world: World, conn: Connection, reason: DownReason): void {
   deliverAnswer(world, operator, isRefused ? { error: connectError(world, conn) } : undefined);
 }
 
-// The kernel ends a connect that gets no response. Replies have no timeout.
+// Operator programs have no timeout. The kernel ends a connection attempt that gets no response.
 serveConnections(ConnUse.operator, { onUp, onReply, onDown, timeoutUs: 0 });

@@ -46,7 +46,10 @@ const VALUES: Readonly<Record<string, (options: Mutable, value: string) => void>
     (options.threshold = Math.fround(Number.parseFloat(value) || 0)),
 };
 
-/** The error is the message that redis-cli prints before it exits. */
+/**
+ * Parses the command line. On failure, the error is the message that redis-cli prints before it
+ * exits.
+ */
 export function readOptions(argv: readonly string[]): Result<Invocation, string> {
   const options: Mutable = { ...DEFAULTS };
   let command: string | null = null;
@@ -77,7 +80,10 @@ export function readOptions(argv: readonly string[]): Result<Invocation, string>
   return ok({ command: command ?? '', words, options });
 }
 
-/** The deployment's credentials apply unless the command line has its own, as REDISCLI_AUTH does. */
+/**
+ * Applies the deployment's credentials unless the command line has its own, like the REDISCLI_AUTH
+ * environment variable.
+ */
 export function withCredentials(options: Options, credentials: Credentials | null): Options {
   if (credentials === null || options.password !== null || options.user !== null) return options;
   const { user, password } = credentials;

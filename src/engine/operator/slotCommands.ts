@@ -1,4 +1,4 @@
-/** Single commands on one slot, with their error reporting. */
+/** Helpers that send one command about one slot and report its errors. */
 import type { Member } from './Member.ts';
 import { errorIn, isFine, listIn, type Program } from './Program.ts';
 import { ask, expectFine, sendExpectingOk, printNodeError, type Session } from './Session.ts';
@@ -38,7 +38,10 @@ export function* countKeys(at: Member, slot: number): Program<number | null> {
   return (yield* expectFine(at, answer)) && typeof answer === 'number' ? answer : null;
 }
 
-/** Whether a node has no owner for the slot. An error is printed and counts as false. */
+/**
+ * Whether the slot is unassigned in a node's view. If the query fails, the error is printed and the
+ * result is false.
+ */
 export function* isUnowned(session: Session, at: Member, slot: number): Program<boolean> {
   const answer = yield* ask(at, 'CLUSTER', 'SLOTS');
   if (!(yield* expectFine(at, answer))) return false;
@@ -79,7 +82,10 @@ export function* assignSlot(
   return error === null;
 }
 
-/** The first master with the most keys in a slot, or null if one did not reply. */
+/**
+ * The master with the most keys in a slot (the first in a tie), or null if any master did not
+ * reply.
+ */
 export function* fullest(members: readonly Member[], slot: number): Program<Member | null> {
   let found: Member | null = null;
   let most = 0;

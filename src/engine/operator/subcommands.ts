@@ -35,7 +35,10 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   call: { arity: -2, run: at(call, 1) },
   'set-timeout': { arity: 2, run: at(setTimeouts, 1) },
 };
-/** Subcommands that use files or a server outside the cluster. */
+/**
+ * Subcommands that are not simulated. They use files or a server outside the cluster, or print
+ * help.
+ */
 const ELSEWHERE: readonly string[] = ['backup', 'import', 'help'];
 
 /** Returns redis-cli's exit status. */

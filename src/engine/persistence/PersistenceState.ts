@@ -2,7 +2,7 @@
  * A server's persistence state: the running child, the save rules and their results, and the load
  * in progress.
  *
- * Large immutable values are in fields called `shared`, which copies of the world share by
+ * Large immutable values are in fields called `shared`, which copies of the simulation share by
  * reference.
  */
 import type { World } from '../kernel/World.ts';
@@ -20,10 +20,10 @@ export interface ReplicationAux {
 export interface RdbContent {
   readonly dataset: DatasetSnapshot;
   readonly replication: ReplicationAux | null;
-  /** ctime, Unix seconds. */
+  /** The file's creation time (`ctime`), in Unix seconds. */
   readonly createdUnix: number;
   readonly usedMemory: number;
-  /** rdbchecksum. If it is off, the checksum is all zeros. */
+  /** The value of `rdbchecksum`. If it is off, the checksum is all zeros. */
   readonly isChecked: boolean;
   /** Whether the RDB is the base of an append-only file. */
   readonly isAofBase: boolean;
@@ -131,9 +131,9 @@ export function createPersistence(_world: World, server: ServerState): void {
 export interface PersistenceWatcher {
   /** The replication fields for an RDB written now, or null if there are none. */
   readonly rdbFields: (server: ServerState) => ReplicationAux | null;
-  /** The child was reaped; `server.persistence.child` is null again. */
+  /** Called after the child was reaped, when `server.persistence.child` is null again. */
   readonly childReaped: (world: World, server: ServerState, child: ForkedChild) => void;
-  /** A socket child wrote to its pipe, or has nothing more to write. */
+  /** Called when a diskless-sync child has written to its pipe, or has nothing more to write. */
   readonly pipeReadable: (world: World, server: ServerState) => void;
   /** Called during a load, before each part but the first. */
   readonly loadGoesOn: (world: World, server: ServerState) => void;
@@ -143,7 +143,7 @@ export interface PersistenceWatcher {
   readonly booted: (world: World, server: ServerState, image: RdbImage | null) => void;
   /** Called when a full sync's load has finished. */
   readonly synced: (world: World, server: ServerState, image: RdbImage) => void;
-  /** A master found this key expired while loading. */
+  /** Called when a master finds an expired key while loading. */
   readonly expiredWhileLoading: (
     world: World,
     server: ServerState,

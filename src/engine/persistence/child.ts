@@ -1,8 +1,8 @@
 /**
- * Forked children, of which there is at most one at a time. The fork blocks the main thread, the
- * child then runs in parallel, and the cron notices its exit.
+ * Forked child processes. A server has at most one child at a time. The fork blocks the main
+ * thread, the child then runs in parallel, and the cron detects its exit.
  *
- * Differs from Redis: a child dies with its parent, whereas a real one finishes its file as an
+ * Differs from Redis: a child dies with its parent, whereas a real child finishes its file as an
  * orphan. Source: redis 7.0.15, server.c, redisFork and checkChildrenDone; rdb.c,
  * rdbSaveBackground.
  */
@@ -22,9 +22,10 @@ import { persistenceWatcher, type ForkedChild, type RdbImage } from './Persisten
 import { captureRdb, saveWorkUs } from './rdbImage.ts';
 
 /**
- * Time in µs from a child's last instruction until it is a zombie, spent tearing down its memory.
- * Tuned so that a replica's first ACK wins the race of rule RP22 as often as measured: it loses in
- * 9 of 12 runs with an empty data set, in 6 of 12 with 1000 keys, and never with 100 000.
+ * The time in µs that a child spends releasing its memory, from its last instruction until it
+ * becomes a zombie. It is tuned so that a replica's first ACK wins the race of rule RP22 as often
+ * as on real servers. There, the ACK lost in 9 of 12 runs with an empty data set, in 6 of 12 with
+ * 1000 keys, and never with 100,000 keys.
  */
 const EXIT_MIN_US = 50;
 const EXIT_SPREAD_US = 2_400;
@@ -108,7 +109,7 @@ export function killRdbChild(world: World, server: ServerState): void {
   endChildAt(world, server, serverNowUs(server) + sampleExitUs(world, server));
 }
 
-/** Handler of `EventKind.childDone`. */
+/** Handles the `childDone` event: a child has written to its pipe or exited. */
 export function onChildDone(
   world: World,
   index: number,
@@ -130,7 +131,10 @@ export function onChildDone(
   child.hasExited = true;
 }
 
-/** Differs from Redis: copy-on-write pages are not counted. */
+/**
+ * Logs the fork's copy-on-write statistics. Differs from Redis: copied pages are not counted, so
+ * the values are always 0.
+ */
 export function logCopied(world: World, server: ServerState): void {
   log(world, server, 'notice', 'Fork CoW for RDB: current 0 MB, peak 0 MB, average 0 MB');
 }
@@ -153,7 +157,7 @@ export function storeImage(world: World, server: ServerState, image: RdbImage): 
 /** The C library buffers this many bytes, so a smaller file fails only when it is flushed. */
 const STREAM_BYTES = 4_096;
 
-/** `rdbSave` without its time cost. Returns false if the disk is full. */
+/** Like `rdbSave`, but without charging any time. Returns false if the disk is full. */
 export function saveImage(world: World, server: ServerState, image: RdbImage): boolean {
   const isSaved = storeImage(world, server, image);
   if (isSaved) log(world, server, 'notice', 'DB saved on disk');

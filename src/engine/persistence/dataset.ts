@@ -34,7 +34,7 @@ export interface DatasetSnapshot {
   readonly shared: KeyspaceSnapshot;
 }
 
-/** A key found expired while loading. */
+/** A key that was found to be expired while loading. */
 export interface ExpiredKey {
   readonly db: number;
   readonly key: string;
@@ -57,7 +57,10 @@ export function loadDataset(server: ServerState, snapshot: DatasetSnapshot): voi
   replaceProvenance(server, snapshot.provenance ?? NO_PROVENANCE);
 }
 
-/** Merges a snapshot into the current data. The snapshot wins for keys that are in both. */
+/**
+ * Merges a snapshot into the current data. If a key is in both, the snapshot's value replaces the
+ * existing one.
+ */
 export function mergeDataset(server: ServerState, snapshot: DatasetSnapshot): void {
   mergeSnapshot(server, snapshot.shared);
   restoreLibraries(server, snapshot.libraries, 'replace');

@@ -1,8 +1,8 @@
 /**
- * Loads a dataset. The main thread serves its sockets only every 2 MiB, so replies (`-LOADING`)
- * come in bursts, and no cron runs meanwhile.
+ * Loads a dataset. The main thread serves its sockets only after every 2 MiB, so replies
+ * (`-LOADING`) come in bursts, and no cron runs meanwhile.
  *
- * Each part takes the CPU time of one loop iteration and then wakes the next. Source: redis 7.0.15,
+ * Each part is loaded in one loop iteration, which then schedules the next. Source: redis 7.0.15,
  * rdb.c, rdbLoadProgressCallback; networking.c, processEventsWhileBlocked.
  */
 import { pathOf, readFile } from '../disk/Disk.ts';

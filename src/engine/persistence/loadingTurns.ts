@@ -1,6 +1,6 @@
 /**
- * The parts that all loads share: event loop iterations without a cron, and making the server ready
- * at the end.
+ * Code shared by RDB and AOF loading: event loop iterations without a cron, and making the server
+ * ready at the end.
  *
  * Source: redis 7.0.15, networking.c, processEventsWhileBlocked; server.c, main.
  */
@@ -9,7 +9,7 @@ import type { World } from '../kernel/World.ts';
 import { kitOf } from '../server/kit.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 
-/** A cron deadline that never comes, because timers are suspended while loading. */
+/** A cron deadline that is never reached, used to suspend timers while loading. */
 const NEVER_US = Number.MAX_SAFE_INTEGER;
 
 export const READY = 'Ready to accept connections';

@@ -56,7 +56,9 @@ function forAof(step: ServerStep): Pick<OrderedStep, 'step' | 'isIdle'> {
 
 const hasNoChild = ({ persistence }: ServerState): boolean => persistence.child === null;
 
-/** Whether there are too few changes for any save rule to become due over time. */
+/**
+ * Whether there are too few changes for any save rule to trigger, no matter how much time passes.
+ */
 function mayNotSaveByRule({ persistence, dirty }: ServerState): boolean {
   for (const point of persistence.savePoints) if (dirty >= point[1]) return false;
   return true;
@@ -64,7 +66,7 @@ function mayNotSaveByRule({ persistence, dirty }: ServerState): boolean {
 
 const AOF_DIRECTIVE = /^(append|aof-|auto-aof|no-append)/;
 
-/** The phase of the load step, which is last in the iteration. */
+/** The position of the load step among the before-sleep steps. It runs last. */
 const LOAD_STEP = 95;
 /** Scheduled saves run after replication's cron, which may need to fork first. */
 const SCHEDULED_SAVE_CRON = CronOrder.replication + 5;
@@ -82,7 +84,7 @@ function checkSave(value: string): Result<string> {
     (number, at) => number !== null && number >= (at % 2 === 1 ? 0 : 1),
   );
   if (!isValid || words.length % 2 === 1) return fail('Invalid save parameters');
-  // Seconds have 64 bits, changes 32.
+  // Redis stores the seconds in 64 bits and the number of changes in 32 bits.
   const kept = (numbers as readonly bigint[]).map((number, at) =>
     at % 2 === 1 ? inCInt(number) : number,
   );

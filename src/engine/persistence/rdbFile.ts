@@ -12,7 +12,7 @@ import { RdbWriter } from '../keyspace/RdbWriter.ts';
 import { rdbLibraries } from '../scripting/libraries.ts';
 import type { RdbContent } from './PersistenceState.ts';
 
-/** RDB_VERSION. */
+/** The file signature, which ends with the format version (RDB_VERSION in Redis). */
 const MAGIC = 'REDIS0010';
 const AUX = '\xfa';
 const RESIZE_DATABASE = '\xfb';

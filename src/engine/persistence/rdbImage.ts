@@ -42,7 +42,10 @@ export function saveWorkUs(server: ServerState, image: RdbImage): number {
   );
 }
 
-/** The fixed cost of a load (opening the file, the header and cleanup), as a number of keys. */
+/**
+ * The fixed cost of a load (opening the file, reading the header and cleaning up), expressed as an
+ * equivalent number of keys.
+ */
 const LOAD_OVERHEAD_KEYS = 500;
 
 /** Time to load an RDB, in µs. */

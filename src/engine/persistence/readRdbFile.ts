@@ -21,7 +21,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { datasetOf, duplicatedKey } from './dataset.ts';
 import type { RdbContent, RdbImage, ReplicationAux } from './PersistenceState.ts';
 
-/** RDB_VERSION. */
+/** The newest supported RDB format version (RDB_VERSION in Redis). */
 const VERSION_MAX = 10;
 /** From this version on, the file ends with an 8-byte checksum. */
 const CHECKED_VERSION = 5;
@@ -100,7 +100,10 @@ function short(server: ServerState, position: number): string[] {
   return [SHORT[0], report(server, position, SHORT[1], 'Unexpected EOF reading RDB file')];
 }
 
-/** Formats a load error. The reported offset advances only each time clients are served. */
+/**
+ * Formats a load error. As in Redis, the reported offset is updated only each time the load pauses
+ * to serve clients.
+ */
 function report(server: ServerState, position: number, line: number, reason: string): string {
   const interval = configNumber(server, 'loading-process-events-interval-bytes');
   const offset = Math.floor(position / interval) * interval;
@@ -200,7 +203,11 @@ function readKey(reading: Reading, type: number): boolean | string {
   return true;
 }
 
-/** @returns whether the file has a checksum wherever one is expected */
+/**
+ * Verifies the file's checksum.
+ *
+ * @returns false if the file has no checksum, because it was written with `rdbchecksum no`
+ */
 function check(server: ServerState, text: string, reader: RdbReader): Result<boolean, string[]> {
   const end = reader.position;
   const found = reader.take(CHECKSUM_BYTES);

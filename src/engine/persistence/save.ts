@@ -82,8 +82,8 @@ function mayRetry({ persistence, unixtime }: ServerState): boolean {
 }
 
 /**
- * Cron step that starts a save for the first due rule. A rule needs strictly more than its seconds
- * and at least its changes.
+ * Cron step that starts a save for the first rule that is due. A rule is due after strictly more
+ * than its number of seconds and at least its number of changes.
  */
 export function saveByRule(world: World, server: ServerState): void {
   const { persistence } = server;
@@ -123,8 +123,8 @@ export function isAofStuck({ aof }: ServerState): boolean {
 }
 
 /**
- * Gate that rejects writes and PING with MISCONF after a failed save. A master's commands cannot be
- * rejected, so a replica exits rather than hold data that it cannot persist.
+ * Rejects writes and PING with MISCONF after a failed save. A replica cannot reject its master's
+ * commands, so it exits rather than hold data that it cannot persist.
  */
 export function diskErrorGate(call: Call, spec: CommandSpec): ErrorReply | Held | null {
   const { world, server, client } = call;

@@ -9,7 +9,10 @@ import type { KeyspaceEvent } from '../server/Extension.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { deliver } from './deliver.ts';
 
-/** Publishes the event on the key's channel, then the key on the event's channel. */
+/**
+ * Publishes the event name on the key's `__keyspace@` channel, then the key name on the event's
+ * `__keyevent@` channel.
+ */
 export function publishEvent(_world: World, server: ServerState, happened: KeyspaceEvent): void {
   const { channels, patterns } = server.pubsub;
   if (channels.size === 0 && patterns.size === 0) return;

@@ -10,7 +10,7 @@ import { subscribeRows } from './subscribeCommands.ts';
 export const pubsubExtension: ServerExtension = {
   name: 'pubsub',
   commands: [...subscribeRows, ...publishRows, ...pubsubRows],
-  // An ordinary client has no subscriptions.
+  // The check never applies to an ordinary client, which has no subscriptions.
   gates: [{ at: GateOrder.pubsubContext, gate: contextGate, isIdle: () => true }],
   onClientClosed: (_world, server, client) => unsubscribeFromAll(server, client),
   onClientReset: unsubscribeFromAll,

@@ -28,7 +28,7 @@ const NOT_IN_EXEC = error("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING clie
 
 function join(call: Call, kind: SubscriptionKind): ErrorReply | NoReply {
   const { server, client, argv } = call;
-  // Inside EXEC only SSUBSCRIBE is rejected.
+  // Inside a transaction, SSUBSCRIBE is the only subscribe command that is rejected.
   if (kind === 'shardChannels' && client.multi !== null) return NOT_IN_EXEC;
   const word = `${LETTER[kind]}subscribe`;
   for (let i = 1; i < argv.length; i++) {

@@ -16,7 +16,7 @@ import type { RdbImage } from '../persistence/PersistenceState.ts';
 import type { Backlog } from './backlog.ts';
 import type { StreamPayload } from './wire.ts';
 
-/** REPL_STATE_*: the replica's side of the link. */
+/** The state of the replication link as the replica sees it (REPL_STATE_* in Redis). */
 export type LinkState =
   | 'none'
   | 'connect'
@@ -31,14 +31,15 @@ export type LinkState =
   | 'connected';
 
 /**
- * SLAVE_STATE_*: the master's side of the link. `none` is a client that has not requested a sync.
+ * The state of a replica as its master sees it (SLAVE_STATE_* in Redis). `none` means that the
+ * client has not requested a sync.
  */
 export type ReplicaState = 'none' | 'waitBgsaveStart' | 'waitBgsaveEnd' | 'sendBulk' | 'online';
 
 /** The part of the dataset that a replica asked for (REPLCONF rdb-filter-only). */
 export type RdbFilter = 'everything' | 'functions' | 'nothing';
 
-/** A master's record of a client that is, or prepares to be, a replica. */
+/** A master's record of a client that is a replica or is preparing to become one. */
 export interface ReplicaOfUs {
   state: ReplicaState;
   /** Values from REPLCONF listening-port, ip-address, capa and rdb-only. */
@@ -73,12 +74,11 @@ export interface ReplicaOfUs {
   bulk: RdbImage | null;
   bulkSent: number;
   /**
-   * Since when the replica has not read from a diskless transfer, in Unix seconds; 0 if it is
-   * reading.
+   * When the replica stopped reading from a diskless transfer, in Unix seconds; 0 if it is reading.
    */
   stuckUnix: number;
   /**
-   * Since when the output buffer has exceeded the soft limit, in Unix seconds; 0 if it does not.
+   * When the output buffer exceeded the soft limit, in Unix seconds; 0 if it is within the limit.
    */
   softLimitUnix: number;
   /** The values that were compared for the replica's PSYNC. For the trace and for display. */
@@ -94,12 +94,12 @@ declare module '../server/Client.ts' {
 }
 
 /**
- * The cached state of a lost master for a partial resync, or our own state when we become a
- * replica.
+ * The state that is kept for a partial resync. It describes the master that we lost, or ourselves
+ * if we have just become a replica.
  */
 export interface CachedMaster {
   replId: string;
-  /** The offset up to which its stream was executed. */
+  /** The offset up to which the cached master's stream was executed. */
   offset: number;
   db: number;
 }
@@ -114,8 +114,8 @@ export interface Transfer {
   /** The image that the parts belong to, known once the first part has arrived. */
   source: RdbImage | null;
   /**
-   * In virtual µs. For a load from the socket, when the received data will have been parsed.
-   * Otherwise, when loading the file began.
+   * For a load from the socket, when the received data will have been parsed. For a load from a
+   * file, when loading began. Both are in virtual µs.
    */
   parsedUs: number;
   /** The announced size: -1 before the first line, or 0 for a transfer with an EOF marker. */
@@ -145,7 +145,7 @@ export interface ShutdownPlan {
 
 /** A FAILOVER in progress on a master. */
 export interface Failover {
-  /** FAILOVER_WAIT_FOR_SYNC, FAILOVER_IN_PROGRESS. */
+  /** The phase of the failover (FAILOVER_WAIT_FOR_SYNC or FAILOVER_IN_PROGRESS in Redis). */
   state: 'waitForSync' | 'inProgress';
   /** The deadline for the replica to catch up, in wall-clock ms; 0 for none. */
   readonly endMs: number;
@@ -166,7 +166,7 @@ export interface ReplicationState {
   /** Database of the last command in the stream; -1 if the next one needs a SELECT. */
   selectedDb: number;
   replicas: Client[];
-  /** Unix second at which the last replica left, or the time without replicas began. */
+  /** The Unix second since which the server has had no replicas. */
   noReplicasUnix: number;
   goodReplicas: number;
   cronLoops: number;
@@ -183,7 +183,7 @@ export interface ReplicationState {
   link: LinkState;
   /** Socket of the link to our master, or -1 if there is none. */
   socket: number;
-  /** Unix second of the last byte during connect and handshake. */
+  /** When data was last received during the connect and handshake, in Unix seconds. */
   linkIoUnix: number;
   /** Replies that the handshake has received but not yet processed. */
   inbox: Reply[];
@@ -213,8 +213,8 @@ export interface ReplicationState {
    */
   syncedWith: number;
   /**
-   * For the checkers: the server deleted keys without propagating that, and has not loaded another
-   * node's data since.
+   * True if the server deleted keys without propagating the deletion, and has not loaded another
+   * node's data since. Used only by the checkers.
    */
   lacksKeys: boolean;
   /**

@@ -1,8 +1,8 @@
 /**
- * Executes the master's stream. Its commands run like any client's, apart from the gates that
- * exempt it. The offset advances by each command's size, or at EXEC for a whole transaction. The
- * commands are then forwarded to our own replicas and backlog. Source: redis 7.0.15, networking.c,
- * commandProcessed; replication.c, replicationFeedStreamFromMasterStream.
+ * Executes the master's replication stream. Its commands run like any client's, except that some
+ * checks do not apply to them. The offset advances by each command's size, or at EXEC for a whole
+ * transaction. The commands are then forwarded to our own replicas and backlog. Source: redis
+ * 7.0.15, networking.c, commandProcessed; replication.c, replicationFeedStreamFromMasterStream.
  */
 import type { World } from '../kernel/World.ts';
 import { readSegments } from '../network/sockets.ts';
@@ -61,8 +61,8 @@ export function executeQueue(world: World, server: ServerState, master: Client):
 }
 
 /**
- * Counts the command as executed and forwards it. Inside MULTI, both wait for EXEC. Source:
- * networking.c, commandProcessed.
+ * Advances the offset for an executed command and forwards the command. Inside MULTI, both steps
+ * are deferred until EXEC. Source: networking.c, commandProcessed.
  */
 function commandProcessed(
   world: World,

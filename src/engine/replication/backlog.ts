@@ -17,7 +17,7 @@ export interface Block {
   readonly start: number;
   readonly size: number;
   used: number;
-  /** First entry that begins in this block, and the offset at which it begins. */
+  /** The sequence number and stream offset of the first entry that begins in this block. */
   readonly firstSeq: number;
   readonly firstSeqOffset: number;
 }
@@ -32,13 +32,13 @@ export interface Backlog {
   firstByteOffset: number;
 }
 
-/** PROTO_REPLY_CHUNK_BYTES. */
+/** The minimum size of a backlog block (PROTO_REPLY_CHUNK_BYTES in Redis). */
 const BLOCK_BYTES_MIN = 16_384;
-/** sizeof(replBufBlock). */
+/** The size of Redis's struct replBufBlock. */
 const BLOCK_HEADER_BYTES = 40;
 /** sizeof(listNode) + sizeof(replBufBlock): what a block costs beyond its payload. */
 const BLOCK_OVERHEAD_BYTES = 64;
-/** REPL_BACKLOG_TRIM_BLOCKS_PER_CALL. */
+/** Maximum number of blocks trimmed in one call (REPL_BACKLOG_TRIM_BLOCKS_PER_CALL in Redis). */
 export const TRIM_BLOCKS = 64;
 
 /** Source: replication.c, createReplicationBacklog. */
@@ -121,8 +121,8 @@ export function blockBytes(left: number, limit: number): number {
 }
 
 /**
- * Whether the backlog would be no longer than `limit` without its oldest block, so that nothing can
- * be trimmed.
+ * Whether nothing can be trimmed, because removing the oldest block would leave the backlog no
+ * longer than `limit`.
  */
 export function isWithin(backlog: Backlog, limit: number): boolean {
   return backlog.histlen - (backlog.blocks[0]?.used ?? 0) <= limit;
@@ -182,7 +182,7 @@ export function outputBytes(backlog: Backlog, offset: number): number {
   return unsentBlocks(backlog, offset).bytes;
 }
 
-/** The number and total memory of the blocks from the one that contains `offset` on. */
+/** The count and total memory of the blocks from `offset` to the end of the backlog. */
 export function unsentBlocks(backlog: Backlog, offset: number): { nodes: number; bytes: number } {
   const { blocks } = backlog;
   const last = blocks[blocks.length - 1];

@@ -83,8 +83,8 @@ export function onMasterClosed(world: World, server: ServerState, client: Client
   replication.socket = -1;
   replication.link = 'connect';
   replication.downUnix = server.unixtime;
-  // The master closed the link for an output buffer overflow, which will recur when the replica
-  // reconnects.
+  // If the master closed the link because of an output buffer overflow, the overflow will recur
+  // when the replica reconnects.
   if (syncCause(world, server) === 'outputOverflow') noteSyncFailure(world, server);
   if (replication.masterHost !== null) announceAndConnect(world, server, 'Reconnecting to');
 }

@@ -1,7 +1,7 @@
 /**
  * FAILOVER: a master hands its role to one of its replicas. It pauses writes until that replica has
- * acknowledged everything, and then replicates from it. The replica is promoted by that request,
- * `PSYNC … FAILOVER`.
+ * acknowledged everything, and then replicates from it. The old master's `PSYNC … FAILOVER` request
+ * is what promotes the replica.
  *
  * Source: redis 7.0.15, replication.c, failoverCommand, updateFailoverStatus, abortFailover,
  * clearFailoverState. Rules FV1-FV9.
@@ -158,8 +158,8 @@ const TO_MASTER = error("ERR PSYNC FAILOVER can't be sent to a master.");
 const OTHER_HISTORY = error('ERR PSYNC FAILOVER replid must match my replid.');
 
 /**
- * Handles our master's request to become our replica (FAILOVER). We are promoted and serve it like
- * any other replica.
+ * Handles `PSYNC … FAILOVER`, with which our master asks to become our replica. This node is
+ * promoted and then serves its old master like any other replica.
  */
 export function acceptFailoverRequest(
   { world, server, client, argv }: Call,
@@ -206,8 +206,8 @@ export function abortFailover(
 }
 
 /**
- * Ends a successful or aborted failover and unpauses the clients. After a success they find this
- * node to be a replica. Source: replication.c, clearFailoverState.
+ * Ends a successful or aborted failover and unpauses the clients. After a successful failover,
+ * their commands run on what is now a replica. Source: replication.c, clearFailoverState.
  */
 export function clearFailoverState(world: World, server: ServerState): void {
   const { failover } = server.replication;

@@ -30,7 +30,7 @@ import { selectCommand, type StreamPayload } from './wire.ts';
 
 /** Maximum number of blocks trimmed before each sleep: ten times the normal limit. */
 const SLEEP_TRIM_BLOCKS = 10 * TRIM_BLOCKS;
-/** Size at which a segment is closed, which matches one read. */
+/** The target size of a segment, which matches the size of one read. */
 const SEGMENT_BYTES = 16_384;
 /** Number of segments cached for other replicas. */
 const RECENT_MAX = 4;
@@ -173,8 +173,8 @@ function buildSegment(backlog: Backlog, from: number, end: number): StreamPayloa
 }
 
 /**
- * A segment with the tail of a command whose start was not requested. These bytes do not parse as a
- * command.
+ * Builds a segment that starts in the middle of a command, after a PSYNC to such an offset. These
+ * bytes do not parse as a command.
  */
 function tornSegment(backlog: Backlog, from: number, skip: number): StreamPayload {
   const whole = backlog.entries.at(from - backlog.firstSeq) as Command;

@@ -1,6 +1,6 @@
 /**
- * Gates that depend on replication, in Redis's order. Commands from our master are exempt. Source:
- * redis 7.0.15, server.c, processCommand.
+ * Pre-execution checks that depend on replication, in Redis's order. Commands from our master are
+ * exempt. Source: redis 7.0.15, server.c, processCommand.
  */
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { configBool } from '../server/config.ts';

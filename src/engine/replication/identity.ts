@@ -25,7 +25,8 @@ export function clearReplicationId2(server: ServerState): void {
 export function shiftReplicationId(world: World, server: ServerState): void {
   const { replication } = server;
   replication.replId2 = replication.replId;
-  // One past the last byte, which is the offset that a fully synced replica requests.
+  // The limit is one past the last byte, because that is the offset that a fully synced replica
+  // requests.
   replication.secondReplOffset = replication.masterReplOffset + 1;
   changeReplicationId(world, server);
   log(

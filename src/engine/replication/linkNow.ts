@@ -20,8 +20,8 @@ import { masterProcess } from './masterProcess.ts';
 /** A process that does not return to its loop for this many µs counts as busy. */
 const BUSY_US = 100_000;
 /**
- * For how many seconds an output buffer overflow counts as the cause. The replica reconnects
- * immediately and is likely to overflow again.
+ * How long an output buffer overflow is reported as the cause of a failing sync, in seconds. The
+ * replica reconnects immediately and is likely to overflow again.
  */
 const OVERFLOW_SECONDS = 60;
 
@@ -92,8 +92,8 @@ function isBusy(world: World, { busyUntilUs }: Process): boolean {
 }
 
 /**
- * Whether a node is still loading. A small file is loaded in one step, so the server's own flag is
- * cleared before the time has passed.
+ * Whether a node is still loading. A small file is loaded in one step, so the server clears its own
+ * flag before the simulated load time has elapsed.
  */
 export function isStillLoading(world: World, node: number): boolean {
   const [server, process] = [world.servers[node] ?? null, world.processes[node]];

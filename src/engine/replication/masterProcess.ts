@@ -13,7 +13,10 @@ import type { Client } from '../server/Client.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { ReplicationState } from './ReplicationState.ts';
 
-/** The current event's cause, or else the link's last one. */
+/**
+ * The trace event that caused the current event or, if there is none, the last recorded cause of
+ * the replication link.
+ */
 export function causeNow(world: World, replication: ReplicationState): number {
   return world.cause >= 0 ? world.cause : replication.cause;
 }

@@ -26,7 +26,7 @@ export function replconfCommand(call: Call): Reply | NoReply {
   return OK;
 }
 
-/** NET_HOST_STR_LEN, without the terminating zero. */
+/** The maximum length of an announced address: NET_HOST_STR_LEN without the terminating zero. */
 const ADDRESS_BYTES_MAX = 255;
 
 /** @returns null to continue with the next pair */
@@ -90,8 +90,8 @@ function setFilter(replica: ReplicaOfUs, text: string): ErrorReply | null {
 }
 
 /**
- * Handles an ACK. The offset only increases, and an ACK may start a held stream. Source:
- * replconfCommand.
+ * Handles REPLCONF ACK. The recorded offset never decreases, and an ACK may start a stream that was
+ * waiting for it. Source: replconfCommand.
  */
 function onAck(world: World, server: ServerState, client: Client, value: string): void {
   const replica = replicaOf(client);

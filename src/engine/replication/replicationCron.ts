@@ -111,8 +111,9 @@ function replicasCron(world: World, server: ServerState): void {
 }
 
 /**
- * Whether pings must stop to keep the offset fixed: during a Cluster manual failover, or a FAILOVER
- * with a timeout. A FAILOVER without one keeps pinging, ten times as often (rule FV5).
+ * Whether the master must stop its pings to keep the offset fixed. This applies during a Cluster
+ * manual failover, and during a FAILOVER with a timeout. A FAILOVER without a timeout keeps
+ * pinging, ten times as often (rule FV5).
  */
 function mustFreezeOffset(server: ServerState): boolean {
   const { failover } = server.replication;

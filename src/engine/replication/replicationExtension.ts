@@ -197,7 +197,7 @@ export const replicationExtension: ServerExtension = {
     { at: GateOrder.minReplicas, gate: minReplicasGate, isIdle: asksForNoReplicas },
     { at: GateOrder.readOnlyReplica, gate: readOnlyGate },
     { at: GateOrder.masterDown, gate: masterDownGate, isIdle: isMasterThere },
-    // An ordinary client is not a replica.
+    // The check never applies to an ordinary client, which is not a replica.
     { at: GateOrder.replicaKeyspace, gate: replicaKeyspaceGate, isIdle: () => true },
   ],
   cron: [

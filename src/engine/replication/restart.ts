@@ -57,7 +57,9 @@ export function onBooted(world: World, server: ServerState, image: RdbImage | nu
   replication.noReplicasUnix = server.unixtime;
 }
 
-/** Restores a replica's state, so that it can resume its master's stream where the dump ends. */
+/**
+ * Restores a replica's state, so that it can resume its master's stream where the RDB file ends.
+ */
 function continueAsReplica(
   world: World,
   server: ServerState,
@@ -71,8 +73,8 @@ function continueAsReplica(
 }
 
 /**
- * Starts a new history that continues the dump's, so that replicas that are not ahead of it can do
- * a partial resync.
+ * Takes a new replication ID and keeps the RDB file's ID as the second ID. Replicas that are not
+ * ahead of the file can then do a partial resync.
  */
 function continueAsMaster(server: ServerState, { replId, replOffset }: ReplicationAux): void {
   const { replication } = server;
@@ -83,8 +85,8 @@ function continueAsMaster(server: ServerState, { replId, replOffset }: Replicati
 }
 
 /**
- * Persistence callback for a key that was expired in the dump. Our replicas still have it, so its
- * deletion is propagated.
+ * Persistence callback for a key in the RDB file that had already expired. Our replicas still have
+ * the key, so its deletion is propagated.
  */
 export function onExpiredWhileLoading(
   world: World,

@@ -75,7 +75,10 @@ export function replicationUnsetMaster(world: World, server: ServerState): void 
   for (const extension of kitOf(server).extensions) extension.onRoleChanged?.(world, server);
 }
 
-/** Like `replicationSetMaster`, but also emits the trace event, for callers that do not. */
+/**
+ * Like `replicationSetMaster`, but also emits the trace event, for callers that do not emit their
+ * own.
+ */
 export function followTraced(world: World, server: ServerState, host: string, port: number): void {
   replicationSetMaster(world, server, host, port);
   emit(world, server.process, 'role.replica', { master: masterProcess(world, server) });
@@ -132,7 +135,8 @@ export function secondsSinceMasterInteraction(server: ServerState): number {
 }
 
 /**
- * Marks a cluster node as starting as a replica, so that its dump continues its master's history.
+ * Marks a cluster node as starting as a replica, so that it restores its master's replication ID
+ * and offset from its RDB file.
  */
 export function bootAsReplica(server: ServerState): void {
   server.replication.bootsAsReplica = true;

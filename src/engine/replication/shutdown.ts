@@ -3,9 +3,9 @@
  * nothing is saved, regardless of the options, because partial data would replace the complete
  * file.
  *
- * The wait compares ACKs with an offset that includes the GETACK itself, so even a healthy replica
- * satisfies it only with its next periodic ACK. Source: redis 7.0.15, server.c, prepareForShutdown,
- * finishShutdown.
+ * The server waits for ACKs of an offset that includes the GETACK command itself, so even a healthy
+ * replica reaches that offset only with its next periodic ACK. Source: redis 7.0.15, server.c,
+ * prepareForShutdown, finishShutdown.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { Process } from '../kernel/Process.ts';

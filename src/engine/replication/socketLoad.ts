@@ -55,8 +55,8 @@ export function loadFromSocket(
 }
 
 /**
- * Removes the socket from the ready list. Partial reads listed it for data that has now been read,
- * and only new events may end the wait.
+ * Removes the socket from the ready list. Partial reads put it there for data that has since been
+ * read, and only new events may end the blocking read.
  */
 function unlist(world: World, server: ServerState, socket: number): number {
   const bits = takeEvents(world.net, socket);

@@ -14,7 +14,7 @@ export function noteSyncFailure(world: World, server: ServerState): void {
   const { replication } = server;
   const reason = syncCause(world, server);
   if (reason === null || reason === replication.trouble) return;
-  // A newly started replica may be up before its master.
+  // Do not trace the failure of a newly started replica, which may simply be up before its master.
   if (isKnown(reason) && (replication.trouble !== null || !wasEverInSync(server))) return;
   replication.trouble = reason;
   const facts = { master: masterProcess(world, server), reason };
@@ -22,8 +22,8 @@ export function noteSyncFailure(world: World, server: ServerState): void {
 }
 
 /**
- * Whether the last attempts failed for a persistent reason. As in Redis, some are retried hundreds
- * of times a second, so only the first is traced.
+ * Whether the last sync attempts failed for a persistent reason. As in Redis, such attempts may be
+ * retried hundreds of times a second, so only the first is traced.
  */
 export function isStuck({ replication: { trouble } }: ServerState): boolean {
   return trouble !== null && !isKnown(trouble);

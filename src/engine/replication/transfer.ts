@@ -28,7 +28,9 @@ import { removeFileOfMaster } from './syncFiles.ts';
 import { isLastPart, NEWLINE_REQUEST, type BulkPart, type LinkPayload } from './wire.ts';
 import { trackingInvalidateKeysOnFlush } from '../server/tracking/invalidate.ts';
 
-/** Maximum bytes read in one iteration. They are charged as reads of 16 KB each. */
+/**
+ * Maximum number of bytes read in one loop iteration. The CPU cost is that of separate 16 KB reads.
+ */
 const BYTES_PER_LOOP = 262_144;
 const READ_BYTES = 16_384;
 
@@ -141,8 +143,8 @@ export function attachToNewMaster(world: World, server: ServerState): void {
 }
 
 /**
- * Completes the transfer: flushes the old data, installs the file as our dump and starts loading
- * it.
+ * Completes the transfer: flushes the old data, installs the received file as our RDB file and
+ * starts loading it.
  */
 function finishTransfer(world: World, server: ServerState, image: RdbImage): void {
   attachToNewMaster(world, server);
@@ -190,8 +192,7 @@ function noteSwap(world: World, server: ServerState): void {
  */
 export function onSynced(world: World, server: ServerState, image: RdbImage): void {
   const { replication } = server;
-  // Cluster may have changed our role or master in the meantime, so this data no longer belongs to
-  // a link.
+  // The cluster may have changed our role or master during the load, which cancels the transfer.
   if (replication.transfer === null) return;
   const { size, target, parsedUs } = replication.transfer;
   const wasStreamed = size === 0;

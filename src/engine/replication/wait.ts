@@ -23,7 +23,7 @@ const ON_REPLICA = error(
 );
 
 interface WaitFacts {
-  /** The offset to be acknowledged, and the number of replicas that must do so. */
+  /** The offset to be acknowledged, and the number of replicas that must acknowledge it. */
   readonly offset: number;
   readonly replicas: number;
 }

@@ -38,7 +38,7 @@ export function isLastPart({ from, bytes, shared }: BulkPart): boolean {
   return from + bytes === shared.bytes;
 }
 
-/** A single "\n". */
+/** A single newline, which is sent as a keep-alive. */
 export interface NewlinePayload {
   readonly newline: true;
 }

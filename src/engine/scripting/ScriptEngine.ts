@@ -1,5 +1,5 @@
 /**
- * The parts of scripting that need Lua, as one record of functions. The page loads it when the
+ * The parts of scripting that need Lua, as one object of functions. The page loads it when the
  * first script arrives. Commands that only read stored scripts do not need it.
  */
 import { must } from '../../base/assert.ts';
@@ -17,11 +17,11 @@ export interface ScriptEngine {
    * @param name the command's name
    */
   readonly runCommand: (call: Call, name: string) => Reply | NoReply;
-  /** SCRIPT LOAD. */
+  /** Implements SCRIPT LOAD. */
   readonly loadScript: (server: ServerState, body: string) => Reply;
   /**
-   * Runs a library's code without making its functions callable yet. The error is a reply's text
-   * without `ERR`.
+   * Runs a library's code without making its functions callable yet. On failure, the error is the
+   * reply text without the `ERR` prefix.
    *
    * @param isTaken whether a library name is unavailable
    */

@@ -68,9 +68,9 @@ export interface ScriptRun {
   readonly isShortOfMemory: boolean;
   /** The slot of the script's keys, or -1 if none is known yet. */
   slot: number;
-  /** The frozen wall-clock ms that key expiry uses, however long the script runs. */
+  /** The wall-clock time in ms that key expiry uses. It stays frozen while the script runs. */
   readonly snapshotMs: number;
-  /** `redis.set_repl`: 1 = the append-only file, 2 = replicas. */
+  /** The propagation targets set by `redis.set_repl`, as bits: 1 for the AOF and 2 for replicas. */
   targets: number;
   hasWritten: boolean;
   /** Whether the trace has reported that the server is busy. */
@@ -103,7 +103,7 @@ export interface ScriptingState {
   references: number;
   /** The 48-bit state of `math.random`, which both Lua states share. */
   random: number;
-  /** DEBUG SET-DISABLE-DENY-SCRIPTS. */
+  /** Whether scripts may call `noscript` commands (DEBUG SET-DISABLE-DENY-SCRIPTS). */
   allowsEveryCommand: boolean;
   /** The script that started in an earlier event and is still running. */
   running: ScriptRun | null;
@@ -118,7 +118,7 @@ declare module '../server/ServerState.ts' {
   }
 }
 
-/** Source: redis 7.0.15, rand.c, X0 to X2. */
+/** The initial state of the random number generator. Source: redis 7.0.15, rand.c, X0 to X2. */
 const FIRST_RANDOM = 0x1234_abcd_330e;
 
 export function createScripting(): ScriptingState {

@@ -52,7 +52,10 @@ function shownName({ commandName, record: { name, isEval } }: ScriptRun): string
   return `${commandName.toUpperCase()} ${name.slice(0, isEval ? SHORT_SHA : SHOWN_MAX)}`;
 }
 
-/** Traces that the server is busy once it has missed a tick. The duration is not known yet. */
+/**
+ * Traces that a script is blocking the server, once the server has missed a cron tick. The script's
+ * duration is not known yet.
+ */
 export function noteScriptSlow(world: World, server: ServerState, run: ScriptRun): void {
   if (run.isTold || world.nowUs - run.record.startUs < BUSY_US) return;
   run.isTold = true;

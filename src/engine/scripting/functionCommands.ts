@@ -1,4 +1,4 @@
-/** FUNCTION. Source: redis 7.0.15, functions.c. */
+/** The FUNCTION command and its subcommands. Source: redis 7.0.15, functions.c. */
 import { cString } from '../../base/cString.ts';
 import { FOOTER_BYTES, isIntact, withFooter } from '../commands/dump/dump.ts';
 import { matchGlob } from '../keyspace/glob.ts';

@@ -12,7 +12,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { scriptEngine } from './ScriptEngine.ts';
 import { createScripting, type Library } from './ScriptingState.ts';
 
-/** RDB_OPCODE_FUNCTION2. */
+/** The RDB opcode of a function library (RDB_OPCODE_FUNCTION2 in Redis). */
 export const LIBRARY_OPCODE = 0xf5;
 
 /**

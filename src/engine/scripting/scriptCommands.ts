@@ -12,8 +12,8 @@ import type { ScriptFlags } from './ScriptingState.ts';
 import { evalExtractShebangFlags, scriptFlagsToCmdFlags } from './shebang.ts';
 
 /**
- * Finds the flags of the script in a command's first argument. Returns null if it has none or does
- * not exist.
+ * Finds the flags of the script that a command's first argument refers to. Returns null if the
+ * script has no flags or does not exist.
  */
 type FlagsOf = (server: ServerState, word: string) => ScriptFlags;
 
@@ -54,7 +54,7 @@ function exists({ server, argv }: Call): Reply {
 
 const NO_DEBUGGER: ErrorReply = error('ERR The Lua debugger is not simulated');
 
-/** Differs from Redis: there is no debugger, so YES and SYNC are rejected. */
+/** SCRIPT DEBUG. Differs from Redis: there is no debugger, so YES and SYNC are rejected. */
 function debug({ client, argv }: Call): Reply {
   if (client.outputBytes > 0) return error('ERR SCRIPT DEBUG must be called outside a pipeline');
   const mode = optionOf(argv[2] as string);

@@ -82,8 +82,8 @@ interface Instance {
   sDownSinceMs: number;
   downAfterMs: number;
   /**
-   * Sort key among its siblings. It imitates a dictionary's order, which differs after each
-   * restart.
+   * The instance's sort key among the instances of its kind. It imitates the order of Redis's dict,
+   * which differs after each restart.
    */
   readonly place: number;
 }
@@ -119,7 +119,10 @@ export interface Master extends Instance, InfoFields {
   notificationScript: string | null;
   clientReconfigScript: string | null;
   configEpoch: number;
-  /** The Sentinel that this one voted for, and in which epoch. */
+  /**
+   * The Sentinel that we voted for as the leader of this master's failover, and the epoch of that
+   * vote.
+   */
   leader: string | null;
   leaderEpoch: number;
   failoverEpoch: number;

@@ -67,8 +67,8 @@ export function announceAddressAndPort(state: SentinelState, address: Address): 
 }
 
 /**
- * The master's current address, which is the promoted replica's once that reports the master role.
- * Source: sentinel.c, sentinelGetCurrentMasterAddress.
+ * The master's current address. During a failover, this is the promoted replica's address once that
+ * replica reports the master role. Source: sentinel.c, sentinelGetCurrentMasterAddress.
  */
 export function getCurrentMasterAddress(master: Master): Address {
   const { promoted, failoverState } = master;

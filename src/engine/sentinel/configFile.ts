@@ -2,8 +2,9 @@
  * A Sentinel's own lines in its configuration file. The file is rewritten on every persistent
  * change, so that a restarted Sentinel knows all instances and does not vote twice.
  *
- * For a repeatable line, the whole line is the directive's name; see `directives.ts`. Source: redis
- * 7.0.15, sentinel.c, rewriteConfigSentinelOption, sentinelFlushConfig. Rule SP1.
+ * A line that can occur several times is stored with the whole line as the directive's name; see
+ * `directives.ts`. Source: redis 7.0.15, sentinel.c, rewriteConfigSentinelOption,
+ * sentinelFlushConfig. Rule SP1.
  */
 import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -23,9 +24,9 @@ const PASSES = 2;
 const SYNCS = 3;
 
 /**
- * Saves the configuration and charges its cost. The file cannot be read before the loop iteration
- * ends, so all changes of one iteration are written together (`writeConfig`), because the file may
- * have a thousand lines. Source: sentinel.c, sentinelFlushConfig.
+ * Saves the configuration and charges the time for it. The file may have a thousand lines and
+ * cannot be read before the loop iteration ends, so all changes of one iteration are written
+ * together (`writeConfig`). Source: sentinel.c, sentinelFlushConfig.
  *
  * @returns false if the disk is full
  */

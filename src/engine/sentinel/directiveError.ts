@@ -30,7 +30,7 @@ export function directiveError(
   return handleConfiguration(me, words);
 }
 
-/** A dummy Sentinel that never runs, in its own world. */
+/** Creates a dummy Sentinel that never runs, in a simulation of its own. */
 function dummySentinel(): Sentinel {
   const world = createKernel(0, createTraceSink());
   world.hosts = [{ index: 0, ip: '127.0.0.1', isUp: true, wallOffsetUs: 0 }];

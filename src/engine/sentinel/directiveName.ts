@@ -14,7 +14,10 @@ export function argumentsOf(name: string, value: string): string[] {
   return [...words, ...(words[0] === 'monitor' ? value.split(' ').filter(isWord) : [value])];
 }
 
-/** Empty strings between spaces are dropped. They occur where a name did not resolve. */
+/**
+ * Filters out the empty strings between consecutive spaces, which occur where a host name did not
+ * resolve.
+ */
 function isWord(text: string): boolean {
   return text !== '';
 }

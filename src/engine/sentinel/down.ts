@@ -57,8 +57,8 @@ export function silenceOf({ link }: Monitored, now: number): number {
 }
 
 /**
- * Whether a master that replies still counts as down, because it has reported the replica role for
- * too long or has not been ready since its reboot.
+ * Whether a master counts as down even though it replies. That is the case if it has reported the
+ * replica role for too long, or has not become ready since its reboot.
  */
 function isUnfit({ state }: Sentinel, instance: Monitored, now: number): boolean {
   if (instance.kind !== 'master') return false;
@@ -70,7 +70,7 @@ function isUnfit({ state }: Sentinel, instance: Monitored, now: number): boolean
   );
 }
 
-/** Closes connections that have been silent for a long time, because a new one may get through. */
+/** Closes connections that have been silent for a long time, because a new connection may work. */
 function closeStalledConnections(
   me: Sentinel,
   { link, downAfterMs }: Monitored,
@@ -115,10 +115,10 @@ export function checkObjectivelyDown(me: Sentinel, master: Master): void {
 const REPLY_VALIDITY_PERIODS = 5;
 
 /**
- * Asks the other Sentinels whether they also consider the master down, and for their votes if we
- * want to fail it over. Source: sentinel.c, sentinelAskMasterStateToOtherSentinels.
+ * Asks the other Sentinels whether they also consider the master down, and requests their votes if
+ * we want to start a failover. Source: sentinel.c, sentinelAskMasterStateToOtherSentinels.
  *
- * @param isForced whether to also ask those that replied recently
+ * @param isForced whether to also ask the Sentinels that replied recently
  */
 export function askMasterStateToOtherSentinels(
   me: Sentinel,

@@ -134,8 +134,8 @@ function failoverWaitPromotion(me: Sentinel, master: Master): void {
 }
 
 /**
- * Aborts a failover. This is no longer possible once the replica has reported the master role.
- * Source: sentinel.c, sentinelAbortFailover.
+ * Aborts a failover. A failover can be aborted only until the promoted replica reports the master
+ * role. Source: sentinel.c, sentinelAbortFailover.
  */
 function abortFailover(me: Sentinel, master: Master): void {
   master.flags &= ~(Flag.failoverInProgress | Flag.forceFailover);

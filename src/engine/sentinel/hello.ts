@@ -93,7 +93,7 @@ function causeOf({ world }: Sentinel, { name }: Master, from: Address): number {
   return sender?.masters.find((master) => master.name === name)?.eventSeq ?? -1;
 }
 
-/** Adds a newly discovered Sentinel, or a known one that has changed its address. */
+/** Adds a newly discovered Sentinel, or a known Sentinel that has changed its address. */
 function meetPeer(me: Sentinel, master: Master, id: string, at: Address): Peer | null {
   const hasMoved = removeMatchingSentinelFromMaster(me, master, id);
   if (hasMoved) {

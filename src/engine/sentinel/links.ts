@@ -1,6 +1,6 @@
 /**
  * Manages the connections to an instance: reconnects at most once a second, sets their client
- * names, and closes silent ones.
+ * names, and closes unresponsive connections.
  *
  * Source: redis 7.0.15, sentinel.c, createInstanceLink, sentinelTryConnectionSharing,
  * sentinelReconnectInstance, sentinelSendAuthIfNeeded, sentinelInstanceMapCommand. Rules SN1, SN3,

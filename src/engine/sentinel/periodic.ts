@@ -34,7 +34,7 @@ const INFO = asCommand(['INFO']);
 /**
  * Source: sentinel.c, sentinelSendPeriodicCommands.
  *
- * @param now `nowMs`
+ * @param now the result of `nowMs`
  */
 export function sendPeriodicCommands(me: Sentinel, instance: Monitored, now: number): void {
   const { link, downAfterMs, lastPubMs } = instance;

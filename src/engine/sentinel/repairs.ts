@@ -1,6 +1,6 @@
 /**
- * Acts on a node's INFO: a promotion has succeeded, a replica has reached the new master, or a
- * node's role or master differs from our configuration and must be corrected.
+ * Acts on a node's INFO reply. It detects a successful promotion, tracks replicas that switch to
+ * the new master, and corrects a node whose role or master differs from our configuration.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelRefreshInstanceInfo, its second half. Rules SF5, SF6,
  * SR3, SR4.
@@ -50,8 +50,8 @@ function onOtherMaster(me: Sentinel, replica: Replica): void {
 }
 
 /**
- * Handles a successful promotion. The replica's address is now the master's, with the epoch of our
- * election.
+ * Handles a successful promotion. The Sentinel now reports the promoted replica as the master, and
+ * uses the election's epoch as the configuration epoch.
  */
 function onPromoted(me: Sentinel, replica: Replica): void {
   const { master } = replica;
@@ -77,7 +77,8 @@ function repairMaster(me: Sentinel, replica: Replica): void {
 }
 
 /**
- * Checks whether a reconfigured replica now follows the promoted one, and whether it has synced.
+ * Checks whether a reconfigured replica now replicates from the new master, and whether it has
+ * synced.
  */
 function noteProgress(me: Sentinel, replica: Replica): void {
   const { promoted } = replica.master;

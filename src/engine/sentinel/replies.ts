@@ -63,7 +63,10 @@ function onAnswer(me: Sentinel, instance: Monitored, what: number, reply: Reply)
   }
 }
 
-/** Replies to PING that show an instance to be available. It need not be PONG. */
+/**
+ * The replies to PING that show that an instance is available. LOADING and MASTERDOWN count as well
+ * as PONG.
+ */
 const AVAILABLE = /^(PONG|LOADING|MASTERDOWN)/;
 
 /** Source: sentinel.c, sentinelPingReplyCallback. */
@@ -104,8 +107,8 @@ function onMessage(world: World, conn: Connection, message: Reply): void {
 }
 
 /**
- * Builds the handler for a closed connection. Its pending commands get no reply, and those whose
- * reply is ignored stop counting as pending.
+ * Builds the handler for a closed connection. Its pending commands get no reply, and the commands
+ * whose replies would be ignored are removed from the pending count.
  */
 function whenDown(end: (link: Link) => void): ConnectionUser['onDown'] {
   return (world, conn, _reason, tags) => {

@@ -2,9 +2,9 @@
  * The notification and client reconfiguration scripts of a Sentinel. They run in the order in which
  * they were scheduled, 16 at a time.
  *
- * Differs from Redis: a script is only an event in the run. It always exists, finishes by the next
- * tick, and succeeds. Source: redis 7.0.15, sentinel.c, sentinelScheduleScriptExecution,
- * sentinelRunPendingScripts. Rule SE7.
+ * Differs from Redis: scripts are not executed, only recorded as trace events. A script always
+ * exists, finishes by the next tick, and succeeds. Source: redis 7.0.15, sentinel.c,
+ * sentinelScheduleScriptExecution, sentinelRunPendingScripts. Rule SE7.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';

@@ -1,6 +1,6 @@
 /**
- * Selects the replica to promote. Among those that reply and are recent enough, it prefers the
- * lowest priority number, then the highest offset, then the lowest run ID.
+ * Selects the replica to promote. Among the replicas that are reachable and have recent enough
+ * data, it prefers the lowest priority number, then the highest offset, then the lowest run ID.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelSelectSlave, compareSlavesForPromotion. Rules SS1, SS2.
  */

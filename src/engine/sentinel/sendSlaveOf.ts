@@ -1,9 +1,9 @@
 /**
  * Sends SLAVEOF to a node, in a transaction that also rewrites its configuration and disconnects
- * its clients, so that they ask for the master again.
+ * its clients, so that they look up the master again.
  *
- * The replies are ignored, and the result shows in the next INFO. Source: redis 7.0.15, sentinel.c,
- * sentinelSendSlaveOf. Rule SF4.
+ * The replies are ignored, and the Sentinel sees the result in the next INFO. Source: redis 7.0.15,
+ * sentinel.c, sentinelSendSlaveOf. Rule SF4.
  */
 import { asCommand } from '../server/Command.ts';
 import { announceAddress, type Address } from './addresses.ts';

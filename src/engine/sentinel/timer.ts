@@ -44,15 +44,16 @@ export function sentinelTimer(world: World, server: ServerState): void {
     for (const other of master.sentinels) handleRedisInstance(me, other);
     if (master.failoverState === 'update_config') done = master;
   }
-  // Only one master is switched in a tick. Another finished failover waits for the next.
+  // Only one master is switched in each tick. Any other finished failover waits for the next tick.
   if (done !== null) failoverSwitchToPromotedReplica(me, done);
   runPendingScripts(world, server);
   server.tickMs = Math.floor(1000 / (HZ + nextBelow(world.random, me.state.random, HZ)));
 }
 
 /**
- * Enters TILT mode if the timer ran late or early, which would make everything look timed out. The
- * Sentinel then only monitors for a while. Source: sentinel.c, sentinelCheckTiltCondition.
+ * Enters TILT mode if the timer ran late or early, which would make all instances appear to have
+ * timed out. In TILT mode the Sentinel keeps monitoring but takes no action. Source: sentinel.c,
+ * sentinelCheckTiltCondition.
  */
 function checkTiltCondition(me: Sentinel): void {
   const { state } = me;

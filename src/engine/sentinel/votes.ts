@@ -1,6 +1,6 @@
 /**
- * Leader election: one vote in each epoch for the first candidate that asks, and counting the
- * votes.
+ * Leader election. In each epoch, a Sentinel votes for the first candidate that requests its vote.
+ * This module also counts the votes.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelVoteLeader, sentinelGetLeader. Rules SV1-SV4.
  */
@@ -39,7 +39,7 @@ export function voteLeader(
     flushConfig(me);
     const facts = { candidate: processOf(me, candidate), epoch: master.leaderEpoch, cause };
     sentinelEvent(me, '+vote-for-leader', master, `${candidate} ${master.leaderEpoch}`, facts);
-    // A Sentinel that voted for another one waits for its failover.
+    // After voting for another Sentinel, delay our own failover attempt.
     if (candidate !== state.id)
       master.failoverStartMs = nowMs(me) + nextBelow(world.random, state.random, DESYNC_MS);
   }

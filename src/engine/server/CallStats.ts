@@ -1,6 +1,6 @@
 /** Call statistics of one command. */
 export interface CallStats {
-  /** Name in the command table: `get`, `config|set`. */
+  /** The name in the command table, such as `get` or `config|set`. */
   readonly name: string;
   calls: number;
   /** Total duration of all calls, in virtual µs. */
@@ -10,6 +10,9 @@ export interface CallStats {
   /** The last call's duration, and how many consecutive calls had that duration. */
   lastUs: number;
   lastCalls: number;
-  /** Histogram of the earlier calls: a bucket's upper bound in ns → number of calls. */
+  /**
+   * A histogram of the earlier calls, which maps each bucket's upper bound in ns to its number of
+   * calls.
+   */
   durations: Map<number, number>;
 }

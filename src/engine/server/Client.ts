@@ -64,13 +64,13 @@ export interface Client {
   resp: 2 | 3;
   /** Whether the previous command was ASKING. */
   asking: boolean;
-  /** READONLY mode. */
+  /** Whether the client has sent READONLY, which allows reads on a cluster replica. */
   readOnly: boolean;
   authenticated: boolean;
   /** The client's ACL user. Our master is unrestricted. */
   user: string;
   multi: Transaction | null;
-  /** `db:key` of watched keys. */
+  /** The watched keys, as `db:key`. */
   watched: string[];
   /** Whether a watched key changed, so that the next EXEC returns null. */
   watchBroken: boolean;
@@ -83,7 +83,7 @@ export interface Client {
   outputBytes: number;
   /** Whether the client is in the server's list of clients with pending output. */
   pendingWrite: boolean;
-  /** CLIENT REPLY. */
+  /** The reply mode set by CLIENT REPLY. */
   replies: Silence;
   /** The client's subscriptions, or null if it has none. */
   subscriptions: Subscriptions | null;
@@ -94,12 +94,12 @@ export interface Client {
   held: Reply[] | null;
   /** Whether the client is in MONITOR mode. */
   isMonitor: boolean;
-  /** CLIENT NO-EVICT. */
+  /** Whether CLIENT NO-EVICT is on. */
   noEvict: boolean;
   closeAfterReply: boolean;
   closeAsap: boolean;
   /**
-   * Since when the output buffer has exceeded the soft limit, in Unix seconds; 0 if it does not.
+   * When the output buffer exceeded the soft limit, in Unix seconds; 0 if it is within the limit.
    */
   softLimitUnix: number;
   createdUs: number;

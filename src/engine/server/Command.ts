@@ -12,7 +12,7 @@ export interface Command {
   readonly slot?: number;
   /** A stable number for the command's only key, from senders that number their keys. */
   readonly keyNumber?: number | undefined;
-  /** The position of the data set that propagated the command; see `provenance.ts`. */
+  /** The write log position of the data set that propagated the command; see `provenance.ts`. */
   readonly stamp?: number;
   /** Returns this command with a stamp. If absent, `withStamp` builds a generic copy. */
   readonly stamped?: (stamp: number) => Command;

@@ -22,18 +22,22 @@ export interface Call {
 }
 
 export interface CommandSpec {
-  /** Lower case; a subcommand is `parent|sub`. */
+  /** The name in lower case. A subcommand is written as `parent|sub`. */
   readonly name: string;
   /** Index in the command table of 7.0.15, starting at 1. */
   readonly index?: number;
   /**
-   * The exact number of arguments including the command's name(s), or at least -arity if negative.
+   * The number of arguments, including the command and subcommand names. A negative value -n means
+   * at least n.
    */
   readonly arity: number;
   readonly flags: readonly CommandFlag[];
-  /** Positions of keys: first, last (negative: from the end), step; [0, 0, 0] = none. */
+  /**
+   * The argument positions of the keys: first, last and step. A negative last position counts from
+   * the end, and [0, 0, 0] means no keys.
+   */
   readonly keys: readonly [number, number, number];
-  /** Positions of keys that the triple cannot express. */
+  /** Finds the key positions of a command whose keys `keys` cannot describe. */
   readonly movableKeys?: (argv: readonly string[]) => number[];
   /** Positions of shard channels, which hash like keys, in the same format as `keys`. */
   readonly shardChannels?: readonly [number, number, number];
@@ -51,7 +55,8 @@ export function hasFlag(spec: CommandSpec, flag: CommandFlag): boolean {
 }
 
 /**
- * Whether a command is EVAL, EVALSHA, FCALL or a read-only form. No other commands have this flag.
+ * Whether a command is EVAL, EVALSHA, FCALL or a read-only form of them. Only these commands have
+ * the `no_mandatory_keys` flag.
  */
 export function runsScript(spec: CommandSpec): boolean {
   return hasFlag(spec, 'no_mandatory_keys');

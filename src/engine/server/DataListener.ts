@@ -2,24 +2,27 @@ import type { World } from '../kernel/World.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Listens to changes of data sets. It never changes what a server does. */
+/** A listener for changes to data sets. It never affects the server's behaviour. */
 export interface DataListener {
-  /** A client's command changed the data set. Its reply has not been queued, and its effects have not been propagated. */
+  /**
+   * Called when a client's command has changed the data set, before its reply is queued and its
+   * effects are propagated.
+   */
   readonly onChange: (call: Call, spec: CommandSpec) => void;
   /**
-   * MIGRATE sends a key.
+   * Called when MIGRATE sends a key.
    *
    * @returns the stamp for its RESTORE
    */
   readonly onKeySent: (world: World, server: ServerState, db: number, key: string) => number;
-  /** MIGRATE deleted a key that the target has accepted. */
+  /** Called when MIGRATE has deleted a key that the target accepted. */
   readonly onKeyRemoved: (world: World, server: ServerState, db: number, key: string) => void;
   /**
-   * Another master takes over one of this server's slots, by migration or while the slot has no
-   * keys here.
+   * Called when another master takes over one of this server's slots, either by migration or while
+   * this server has no keys in it.
    */
   readonly onSlotReleased: (world: World, server: ServerState, slot: number) => void;
-  /** The server deletes the keys of a slot that another master has taken. */
+  /** Called when the server deletes the keys of a slot that another master has taken. */
   readonly onSlotDropped: (world: World, server: ServerState, slot: number) => void;
 }
 

@@ -16,16 +16,16 @@ import type { DataListener } from './DataListener.ts';
 import type { ServerState } from './ServerState.ts';
 
 /**
- * What a socket is used for, stored in the network's `role` column. `caller`: this process opened
- * it to speak RESP as a client.
+ * The purpose of a socket, stored in the network's `role` field. `caller` means that this process
+ * opened the socket as a RESP client.
  */
 export const SocketRole = { caller: 0, client: 1, busOut: 2, busIn: 3, masterLink: 4 } as const;
 
 export interface InfoSection {
   readonly name: string;
-  /** Printed by INFO without arguments. */
+  /** Whether INFO prints this section when it is called without arguments. */
   readonly isDefault: boolean;
-  /** Lines `name:value`, without CRLF. */
+  /** Returns the section's `name:value` lines, without CRLF. */
   readonly lines: (world: World, server: ServerState) => readonly string[];
 }
 
@@ -46,9 +46,9 @@ export interface OrderedGate {
   readonly at: number;
   readonly gate: Gate;
   /**
-   * Returns true if the gate lets every plain command of an ordinary client pass (see
-   * `activity.ts`) and will do so until the server is marked active. If omitted, the gate runs for
-   * every command.
+   * Returns true if the gate would accept every plain command of an ordinary client (see
+   * `activity.ts`) until the server is next marked active. If omitted, the gate runs for every
+   * command.
    */
   readonly isIdle?: (server: ServerState) => boolean;
 }
@@ -114,8 +114,8 @@ export interface OrderedStep {
    */
   readonly isIdle?: (server: ServerState) => boolean;
   /**
-   * Plain commands create work for this step, so it runs before sleep after them even when gates
-   * are skipped.
+   * Whether plain commands create work for this step. If so, it runs before sleep even when those
+   * commands skipped the gates.
    */
   readonly mindsCommands?: true;
 }
@@ -163,7 +163,7 @@ export interface ServerExtension {
   /** `onSocket` is called when a socket with one of these roles has events (`SocketBit`s). */
   readonly roles?: readonly number[];
   readonly onSocket?: (world: World, server: ServerState, socket: number, bits: number) => void;
-  /** Handles a message that was delivered without a socket (`PARCEL`). */
+  /** Handles a message that was delivered without a socket (see `SOCKETLESS_MESSAGE`). */
   readonly onParcel?: (world: World, server: ServerState, parcel: number) => void;
   /** Called when a connection is accepted on `port`. Returns true if this extension takes it. */
   readonly onAccept?: (world: World, server: ServerState, socket: number, port: number) => boolean;
@@ -184,7 +184,7 @@ export interface ServerExtension {
   readonly dataListener?: DataListener;
   /** Called when a gate has rejected a command with this error, or the command does not exist. */
   readonly onRefusal?: (call: Call, error: string) => void;
-  /** After every top-level command of any client. */
+  /** Called after every top-level command of any client. */
   readonly onCommandDone?: (call: Call, spec: CommandSpec) => void;
   /**
    * Called after a top-level command and its reply, for follow-up work such as serving clients
@@ -213,7 +213,7 @@ export interface ServerExtension {
    * memory.
    */
   readonly onExit?: (world: World, server: ServerState, isSilent: boolean) => void;
-  /** The server became a master or a replica. */
+  /** Called when the server has become a master or a replica. */
   readonly onRoleChanged?: ServerStep;
   /** Called for a keyspace event whose class is enabled in notify-keyspace-events. */
   readonly onKeyspaceEvent?: (world: World, server: ServerState, event: KeyspaceEvent) => void;

@@ -2,9 +2,9 @@
  * The cost of work on one machine, in virtual µs. Fractions accumulate, and a loop iteration ends
  * on a whole µs.
  *
- * These are properties of the machine, never protocol constants. `recorded` is the 2-core VM on
- * which the reference runs were made, and the source of each figure is given next to it. `typical`
- * is a lightly loaded server. With `free`, work takes no time.
+ * These are properties of the machine, never protocol constants. The profile `recorded` is the
+ * 2-core VM on which the real runs were recorded, and the source of each value is given next to it.
+ * `typical` is a lightly loaded server. With `free`, work takes no time.
  */
 import type { MachineName } from '../../protocol/RunSetup.ts';
 
@@ -12,8 +12,8 @@ export interface MachineProfile {
   /** Time between the starts of two consecutive processes. */
   readonly startGapUs: number;
   /**
-   * Each process starts up to this much later. The larger it is, the more their crons are out of
-   * phase.
+   * The maximum random delay added to each process's start. A larger value puts the processes'
+   * crons further out of phase.
    */
   readonly startSpreadUs: number;
   /** Time from the arrival of a segment until the process runs: epoll wake-up and scheduling. */
@@ -27,41 +27,41 @@ export interface MachineProfile {
   readonly resumeJitterUs: number;
   /** How much later than its whole milliseconds an epoll timeout fires (timer slack). */
   readonly timerSlackUs: number;
-  /** One read(2) that returns data. */
+  /** The cost of one read(2) that returns data. */
   readonly readUs: number;
-  /** One write(2). */
+  /** The cost of one write(2). */
   readonly writeUs: number;
   /** A command's fixed cost: parsing, lookup, call. */
   readonly commandUs: number;
   /** Cost per kilobyte of arguments or reply. */
   readonly perKilobyteUs: number;
   readonly acceptUs: number;
-  /** One connect(2). */
+  /** The cost of one connect(2). */
   readonly connectUs: number;
-  /** Handling one received bus packet, without its read(2). */
+  /** The cost of handling one received bus packet, excluding its read(2). */
   readonly busPacketUs: number;
-  /** Building one bus packet, without its write(2). */
+  /** The cost of building one bus packet, excluding its write(2). */
   readonly busBuildUs: number;
-  /** serverCron without peers. */
+  /** The cost of one serverCron run, excluding the work for cluster peers. */
   readonly cronUs: number;
-  /** clusterCron, per known node. */
+  /** The cost of clusterCron for each known node. */
   readonly cronPeerUs: number;
-  /** Saving nodes.conf: write, rename and, if requested, fsync. */
+  /** The cost of saving nodes.conf: the write and rename, and the fsync if one is requested. */
   readonly configWriteUs: number;
   readonly fsyncUs: number;
   /**
-   * fdatasync of a file that has grown, which writes its new size to the journal: fixed cost and
-   * cost per kilobyte.
+   * The fixed and per-kilobyte costs of an fdatasync on a file that has grown, which also writes
+   * the new size to the journal.
    */
   readonly appendSyncUs: number;
   readonly syncPerKilobyteUs: number;
-  /** fork(2): fixed cost and cost per MB of used memory. */
+  /** The cost of fork(2): a fixed part, and a part for each MB of used memory. */
   readonly forkUs: number;
   readonly forkPerMbUs: number;
-  /** Serializing keys in a child process, in µs per key and per kilobyte. */
+  /** The cost of serializing keys in a child process, in µs per key and per kilobyte. */
   readonly savePerKeyUs: number;
   readonly savePerKilobyteUs: number;
-  /** Loading an RDB, in µs per key and per kilobyte. */
+  /** The cost of loading an RDB, in µs per key and per kilobyte. */
   readonly loadPerKeyUs: number;
   readonly loadPerKilobyteUs: number;
 }
@@ -118,9 +118,10 @@ const RECORDED: MachineProfile = {
 };
 
 /**
- * `recorded` under the load that the machine had during the recording. On a similar machine under
- * similar load, a real server took 1 to 59 ms (median 6 to 8) from SIGCONT to its first reply (48
- * runs). The recorded masters were demoted 2 to 36 ms after SIGCONT (median 7).
+ * The `recorded` profile under the CPU load that the host had while the real runs were recorded. On
+ * a similar machine under similar load, a real server took 1 to 59 ms (median 6 to 8) from SIGCONT
+ * to its first reply (48 runs). In the recorded runs, masters were demoted 2 to 36 ms after SIGCONT
+ * (median 7).
  */
 const CONTENDED: MachineProfile = {
   ...RECORDED,
@@ -177,8 +178,8 @@ const PROFILES = { recorded: RECORDED, contended: CONTENDED, typical: TYPICAL, f
 const BY_NUMBER = Object.values(PROFILES);
 
 /**
- * The number by which a server refers to its machine. Costs are looked up in every iteration, and
- * numbers are cheap to compare.
+ * The index by which a server refers to its machine profile. Costs are looked up in every loop
+ * iteration, and numbers are cheap to compare.
  */
 export function machineNumber(name: MachineName): number {
   return BY_NUMBER.indexOf(PROFILES[name]);

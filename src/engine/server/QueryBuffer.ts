@@ -10,7 +10,7 @@ import { ownCopy } from '../../base/ownCopy.ts';
 import { createQueryRoom, type QueryBufferUsage } from './clientBuffers.ts';
 
 export interface QueryBuffer {
-  /** The bytes that were received but not yet parsed are `text` from index `at`. */
+  /** The bytes that have been received but not yet parsed start at index `at` of `text`. */
   text: string;
   at: number;
   /** Arguments still missing from the array being read, or 0 between commands. */
@@ -18,11 +18,11 @@ export interface QueryBuffer {
   argv: string[];
   /** Length of the argument being read, or -1 if its length has not arrived yet. */
   wordBytes: number;
-  /** Bytes of the array so far. */
+  /** Number of bytes of the current command that have been parsed so far. */
   commandBytes: number;
   /**
-   * A long argument being collected: `pieces` in order, followed by `crumbs`, which are too small
-   * to be pieces of their own.
+   * A long argument that is being collected. Its content is `pieces` followed by `crumbs`, the
+   * small fragments that have not been joined into a piece yet.
    */
   pieces: string[];
   crumbs: string[];

@@ -32,34 +32,36 @@ export interface SimpleReply {
 export interface IntegerReply {
   readonly integer: string;
 }
-/** Text without the leading `-`, e.g. `ERR syntax error`. */
+/** An error reply. Its text excludes the leading `-`, as in `ERR syntax error`. */
 export interface ErrorReply {
   readonly error: string;
 }
 export interface NullArrayReply {
   readonly nullArray: true;
 }
-/** Key, value, key, value, … ; a flat array in RESP2. */
+/** A map, stored as alternating keys and values. It is a flat array in RESP2. */
 export interface MapReply {
   readonly map: readonly Reply[];
 }
 export interface SetReply {
   readonly set: readonly Reply[];
 }
-/** `text` is the number as Redis prints it; a bulk string in RESP2. */
+/** A double, stored as the text that Redis prints. It is a bulk string in RESP2. */
 export interface DoubleReply {
   readonly double: string;
 }
-/** 1 or 0 in RESP2. */
+/** A boolean. It is the integer 1 or 0 in RESP2. */
 export interface BoolReply {
   readonly bool: boolean;
 }
-/** `format` is three characters, e.g. `txt`; a bulk string in RESP2. */
+/**
+ * A verbatim string with a three-character `format` such as `txt`. It is a bulk string in RESP2.
+ */
 export interface VerbatimReply {
   readonly format: string;
   readonly text: string;
 }
-/** Digits; a bulk string in RESP2. */
+/** A big number, stored as decimal digits. It is a bulk string in RESP2. */
 export interface BigNumberReply {
   readonly bigNumber: string;
 }
@@ -78,7 +80,10 @@ export interface SeveralReplies {
   readonly several: readonly Reply[];
 }
 
-/** Only the `*n` header. The elements follow one by one, or never (EXEC of CLIENT REPLY OFF). */
+/**
+ * The `*n` header of an array without its elements. They follow one by one, or not at all if a
+ * transaction runs CLIENT REPLY OFF.
+ */
 export interface ArrayHead {
   readonly arrayHead: number;
 }

@@ -22,7 +22,7 @@ export interface ServerStats {
   rejectedConnections: number;
   netInputBytes: number;
   netOutputBytes: number;
-  /** The part of these bytes that is replication traffic. */
+  /** The part of the network input and output bytes that is replication traffic. */
   replInputBytes: number;
   replOutputBytes: number;
   /** Reads and writes on client sockets. */
@@ -54,8 +54,8 @@ export interface ServerStats {
   /** CPU time used, µs. */
   cpuUs: number;
   /**
-   * CPU time between the last two once-per-second ticks, for the UI, and the total CPU time at the
-   * last of them.
+   * The CPU time used in the last full second, for the UI, and the total CPU time at the end of
+   * that second.
    */
   cpuLastSecondUs: number;
   cpuThenUs: number;
@@ -68,13 +68,13 @@ export interface ServerStats {
 export interface ServerState extends ServerSlices {
   readonly process: number;
   readonly kind: NodeKind;
-  /** The number of its machine profile, see `machineProfile`. */
+  /** The index of the server's machine profile; see `machineProfile`. */
   readonly machine: number;
   readonly random: number;
-  /** 40 hex digits, new at every start. */
+  /** The run ID: 40 hex digits that are regenerated at every start. */
   readonly runId: string;
   startedUs: number;
-  /** Directive → value as CONFIG GET prints it. */
+  /** The value of each directive, as CONFIG GET prints it. */
   readonly config: Map<string, string>;
   /**
    * Configuration file lines that are not single-value directives: `user NAME`, `rename-command
@@ -100,47 +100,47 @@ export interface ServerState extends ServerSlices {
   /** Deadline of serverCron on the monotonic clock. */
   cronAtUs: number;
   cronLoops: number;
-  /** No tick before this one has periodic work. */
+  /** The next cron tick that has periodic work. Earlier ticks have none. */
   idleUntilLoop: number;
   /** When the latest serverCron and the previous one started their steps. */
   cronRanUs: number;
   cronBeforeUs: number;
   /** Time between two ticks of serverCron, in ms: 1000 / hz as of the latest tick. */
   tickMs: number;
-  /** The phases that have no work until the server is marked active, see `loop.ts`. */
+  /** Bits for the phases that have no work until the server is marked active; see `loop.ts`. */
   idle: number;
   /** The `loopStartUs` of the iteration in which the server was last marked active. */
   activeUs: number;
   /** True while nothing is in progress that could affect a plain command, see `activity.ts`. */
   canSkipGates: boolean;
-  /** Cached wall clock: whole seconds and ms, refreshed by cron and by each command. */
+  /** The cached wall clock in whole seconds. The cron and each command refresh it. */
   unixtime: number;
-  /** Frozen during a command. */
+  /** The cached wall clock in ms. It stays frozen while a command runs. */
   commandMs: number;
   /** Changes to the dataset since the last save. */
   dirty: number;
   readonly provenance: ServerProvenance;
   /**
-   * Set by replication. Expiry, cluster and scripts need this more often than the master link
-   * itself.
+   * Whether the server is a replica. Replication sets this flag, which expiry, cluster and
+   * scripting read more often than the master link itself.
    */
   isReplica: boolean;
   isLoading: boolean;
-  /** Executed commands are appended to the AOF, see `persistence/aof`. */
+  /** Whether executed commands are appended to the AOF; see `persistence/aof`. */
   keepsAof: boolean;
   /**
-   * New clients must authenticate first, because the default user has a password or is disabled.
+   * Whether new clients must authenticate, because the default user has a password or is disabled.
    */
   needsLogin: boolean;
   /** The end of CLIENT PAUSE in wall-clock ms, or 0 if clients are not paused. */
   pauseEndMs: number;
   pauseKind: 'none' | 'write' | 'all';
   stats: ServerStats;
-  /** Newest log lines. */
+  /** The most recent log lines. */
   log: LogLine[];
 }
 
-/** [virtual µs, level, text]. */
+/** A log line: its time in virtual µs, its level and its text. */
 export type LogLine = [number, string, string];
 
 declare module '../kernel/World.ts' {
@@ -150,14 +150,17 @@ declare module '../kernel/World.ts' {
   }
 }
 
-/** The time that the current iteration has reached. Anything it sends leaves at this time. */
+/**
+ * The server's current time: the start of this loop iteration plus the CPU time used so far.
+ * Anything that the server sends now leaves at this time.
+ */
 export function serverNowUs(server: ServerState): number {
   return server.loopStartUs + Math.ceil(server.cpuUs);
 }
 
 const LOG_LINES = 400;
 
-/** From least to most important. `loglevel` sets the lowest level that is logged. */
+/** The log levels, from least to most severe. `loglevel` sets the lowest level that is logged. */
 const LEVELS = ['debug', 'verbose', 'notice', 'warning'] as const;
 export type LogLevel = (typeof LEVELS)[number];
 
@@ -165,11 +168,11 @@ export type LogLevel = (typeof LEVELS)[number];
 export function log(world: World, server: ServerState, level: LogLevel, text: string): void {
   const { host } = world.processes[server.process] as Process;
   const atUs = Math.max(world.nowUs, serverNowUs(server));
-  // Log timestamps use the host's clock, including its error.
+  // Log timestamps use the host's clock, including any clock skew.
   logAt(server, atUs + clockErrorUs(world, host), level, text);
 }
 
-/** Like `log`, for code that runs in the server's loop and has no access to the world. */
+/** Like `log`, for code that runs in the server's loop and has no access to the `World`. */
 export function logAt(server: ServerState, atUs: number, level: LogLevel, text: string): void {
   const first = server.config.get('loglevel') ?? 'notice';
   if (LEVELS.indexOf(level) < LEVELS.indexOf(first as LogLevel)) return;

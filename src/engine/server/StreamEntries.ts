@@ -3,10 +3,11 @@
  *
  * A command that can be derived from a few numbers (`Command.store`) is stored as those numbers and
  * rebuilt on demand. A backlog holds ten thousand commands. As objects they would survive their
- * first garbage collection, and moving them in the heap took as long as executing them.
+ * first garbage collection, and the collector would spend as long moving them as it takes to
+ * execute them.
  *
- * Entries are stored in blocks of 256. A copy shares the full blocks and clones the one being
- * filled.
+ * Entries are stored in blocks of 256. A copy shares the full blocks and clones the block that is
+ * being filled.
  */
 import { recallCommand, STORED, type Command } from './Command.ts';
 

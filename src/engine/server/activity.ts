@@ -1,9 +1,10 @@
 /**
- * Finds work that a server can skip. A server *can skip gates* while nothing is in progress that
- * could affect a plain command: no client is paused or blocked, memory is not short and no data is
- * loading. The gates and steps that handle these conditions report this themselves (`isIdle`). They
- * are not called again until something other than a plain command happens, which `markActive`
- * signals. Every full tick of serverCron checks again.
+ * Finds work that a server can skip. A *plain* command only reads or modifies key values. A server
+ * can skip the pre-execution checks (gates) for plain commands while nothing is in progress that
+ * could affect them: no client is paused or blocked, memory is not short and no data is loading.
+ * Each gate and step reports this through its `isIdle` function. It is then skipped until something
+ * other than a plain command happens, which `markActive` signals. Every full tick of serverCron
+ * checks again.
  */
 import type { Client } from './Client.ts';
 import { kit, kitOf } from './kit.ts';
@@ -30,7 +31,10 @@ export function activityOf({
   return { canSkipGates, idle, activeUs };
 }
 
-/** Checks the whole server. Only a redis-server handles enough commands for this to pay off. */
+/**
+ * Checks whether the server can skip its gates. Sentinels never do, because they handle too few
+ * commands for this to pay off.
+ */
 export function noteSkippableGates(server: ServerState): void {
   const canSkip = kitOf(server) === kit && server.renamed === null;
   server.canSkipGates = canSkip && allHold(server, kit.skipTests);

@@ -132,7 +132,7 @@ export function noteServedChange(world: World, server: ServerState, client: Clie
   );
 }
 
-/** Redis does not count these clients as blocked. */
+/** The kinds of wait that Redis does not count as blocked clients. */
 const NOT_WAITING_KINDS: ReadonlySet<string> = new Set(['postponed', 'script']);
 
 /**

@@ -24,7 +24,7 @@ export function idleSeconds(server: ServerState, client: Client): number {
   return Math.floor(serverNowUs(server) / 1e6) - Math.floor(client.lastInteractionUs / 1e6);
 }
 
-/** Cron step. */
+/** Cron step that resizes the buffers of a fraction of the clients. */
 export function resizeBuffers(world: World, server: ServerState): void {
   const { unsettled } = server.buffers;
   const looks = Math.max(

@@ -41,7 +41,9 @@ declare module './ServerState.ts' {
   }
 }
 
-/** REPLY_BUFFER_DEFAULT_PEAK_RESET_TIME. */
+/**
+ * How often a reply buffer's peak usage is reset (REPLY_BUFFER_DEFAULT_PEAK_RESET_TIME in Redis).
+ */
 export const PEAK_RESET_MS = 5000;
 
 export function createBuffers(): BuffersSlice {
@@ -97,9 +99,9 @@ const CLIENT_BYTES = 2352;
 
 /** Memory held by another subsystem. These functions are called often and must be cheap. */
 export interface BufferCounts {
-  /** Bytes. */
+  /** The total number of bytes that the subsystem holds. */
   readonly all: (server: ServerState) => number;
-  /** The part of these bytes that does not count toward eviction. */
+  /** The part of `all` that does not count toward eviction. */
   readonly uncounted: (server: ServerState) => number;
   /**
    * The part that is still to be sent to a client: the number of blocks and the bytes they retain.

@@ -17,11 +17,11 @@ export interface QueryBufferUsage {
   /** Bytes returned by the allocator, including a header of `header` bytes. */
   allocated: number;
   header: number;
-  /** The amount that this client last contributed to the total over all clients. */
+  /** The number of bytes that this client currently contributes to the server-wide total. */
   counted: number;
   /** Peak usage since the cron last checked. */
   peak: number;
-  /** The long argument being read will be the only content of the buffer. */
+  /** Whether the long argument that is being read will be the only content of the buffer. */
   isWordAlone: boolean;
 }
 
@@ -34,19 +34,26 @@ export interface ReplyBufferUsage {
 
 /** Bytes allocated for an empty query buffer. */
 export const EMPTY_QUERY_BYTES = 8;
-/** PROTO_IOBUF_LEN, PROTO_MBULK_BIG_ARG, PROTO_RESIZE_THRESHOLD. */
+/**
+ * Redis's PROTO_IOBUF_LEN (the size of one read), PROTO_MBULK_BIG_ARG (the size of a big argument)
+ * and PROTO_RESIZE_THRESHOLD (the size above which a query buffer is shrunk).
+ */
 const READ_BYTES = 16_384;
 const BIG_ARGUMENT_BYTES = 32_768;
 const LARGE_BYTES = 32_768;
 /**
- * The query buffer keeps up to `SPARE_BYTES` unused, and more for `IDLE_S` seconds after a read.
+ * The query buffer may keep up to `SPARE_BYTES` of unused space, and more than that for `IDLE_S`
+ * seconds after a read.
  */
 const SPARE_BYTES = 4096;
 const IDLE_S = 2;
-/** PROTO_REPLY_CHUNK_BYTES, PROTO_REPLY_MIN_BYTES. */
+/**
+ * The maximum and minimum size of a reply buffer (PROTO_REPLY_CHUNK_BYTES and PROTO_REPLY_MIN_BYTES
+ * in Redis).
+ */
 const REPLY_BYTES = 16_384;
 const REPLY_BYTES_MIN = 1024;
-/** SDS_MAX_PREALLOC. */
+/** The most spare capacity that a growing string preallocates (SDS_MAX_PREALLOC in Redis). */
 const GREEDY_BYTES_MAX = 1_048_576;
 
 /**
@@ -129,8 +136,8 @@ export function noteArgumentLength(
 }
 
 /**
- * Called after an argument was read. If it filled the buffer alone, it takes over the buffer and a
- * new one of the same size is allocated.
+ * Called after an argument was read. If it was the buffer's only content, the argument takes over
+ * the buffer, and a new buffer of the same size is allocated.
  */
 export function noteArgument(query: QueryBufferUsage, wordBytes: number, unparsed: number): void {
   if (!query.isWordAlone) return;
@@ -154,7 +161,7 @@ export function noteReply(replies: ReplyBufferUsage, outputBytes: number): void 
   if (used > replies.peak) replies.peak = used;
 }
 
-/** The cron's check of the query buffer. */
+/** Shrinks the query buffer from the cron if it has too much unused space. */
 export function resizeQuery(query: QueryBufferUsage, idleS: number, wordBytes: number): void {
   const inUse = Math.max(query.length, wordBytes);
   if (query.room - query.length > SPARE_BYTES) {
@@ -175,14 +182,15 @@ function shrink(query: QueryBufferUsage, bytes: number): void {
 }
 
 export interface ReplyResizing {
-  /** DEBUG REPLYBUFFER RESIZING. */
+  /** Whether the cron resizes reply buffers (DEBUG REPLYBUFFER RESIZING). */
   readonly isOn: boolean;
   /** The peak is reset after this long, or never if -1. */
   readonly peakResetMs: number;
 }
 
 /**
- * The cron's check of the reply buffer: halves it if half is enough, and doubles it if it was full.
+ * Resizes the reply buffer from the cron: halves it if half is enough, and doubles it if it was
+ * full.
  */
 export function resizeReplies(
   replies: ReplyBufferUsage,

@@ -84,7 +84,8 @@ function flagsOf(client: Client, tracker: Tracker | undefined): string {
 }
 
 /**
- * One line, without the line ending. Source: networking.c, catClientInfoString.
+ * Formats one line of CLIENT LIST, without the line ending. Source: networking.c,
+ * catClientInfoString.
  *
  * @param argv the command that the client is executing, if any
  */

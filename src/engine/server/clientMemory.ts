@@ -40,7 +40,7 @@ const SLOTS_MIN = 4;
 const USED_FRACTION = 0.63;
 
 /**
- * The values by their CLIENT LIST field names and in its order. All except `oll` are in bytes.
+ * A client's memory values, keyed and ordered as in CLIENT LIST. All except `oll` are in bytes.
  *
  * @param argv the command that the client is executing, if any
  */

@@ -39,9 +39,9 @@ export class Consumer {
 }
 
 /**
- * Sizes as `used_memory` of 7.0.15 shows them. A group or consumer includes its empty trees and its
- * slot in the parent tree. A pending entry includes its slots in two trees, measured with hundreds
- * of entries per millisecond.
+ * Memory sizes, measured with `used_memory` on 7.0.15. A group or consumer includes its empty radix
+ * trees and its entry in the parent tree. A pending entry includes its entries in two trees,
+ * measured with hundreds of stream entries per millisecond.
  */
 const GROUP_BYTES = 176;
 const CONSUMER_BYTES = 128;
@@ -85,7 +85,10 @@ export class ConsumerGroup {
     this.consumerBytes -= CONSUMER_BYTES + sdsBytes(name.length);
   }
 
-  /** Makes an entry pending for this consumer, which must exist, and removes it from any other. */
+  /**
+   * Makes an entry pending for this consumer, which must exist, and removes it from any other
+   * consumer.
+   */
   deliver(id: StreamId, delivery: Delivery): void {
     const former = this.pending.get(id)?.consumer;
     if (former !== undefined && former !== delivery.consumer)

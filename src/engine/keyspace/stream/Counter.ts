@@ -5,7 +5,7 @@
  */
 export type Counter = number | string;
 
-/** Wraps around, as C does. */
+/** Converts a value to a counter, wrapping around at 64 bits as C does. */
 export function counterOf(value: number | bigint): Counter {
   if (typeof value === 'number') return value;
   const wrapped = BigInt.asIntN(64, value);

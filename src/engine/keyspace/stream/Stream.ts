@@ -15,7 +15,7 @@ import { rdbId, rdbWideLength } from './rdbNumbers.ts';
 import { ID_BYTES, ID_MAX, ID_MIN, type StreamId } from './streamId.ts';
 import { StreamNode, type Pairs } from './StreamNode.ts';
 
-/** stream-node-max-bytes and stream-node-max-entries; 0 = no limit. */
+/** The values of stream-node-max-bytes and stream-node-max-entries; 0 means no limit. */
 export interface NodeLimits {
   readonly bytes: number;
   readonly entries: number;
@@ -28,11 +28,11 @@ export interface StreamEntry {
 
 /** STREAM_LISTPACK_MAX_SIZE: the maximum size of a node, and therefore of an entry. */
 export const NODE_BYTES_MAX = 2 ** 30;
-/** STREAM_LISTPACK_MAX_PRE_ALLOCATE. */
+/** The size that Redis preallocates for a new stream node (STREAM_LISTPACK_MAX_PRE_ALLOCATE). */
 const PREALLOCATED_BYTES = 4096;
 /**
- * Allocated size of the object, struct stream and an empty tree; and the tree's overhead for each
- * node.
+ * The allocated size of an empty stream (robj, struct stream and an empty radix tree), and the
+ * tree's overhead for each node.
  */
 const HEADER_BYTES = 16 + 80 + 32 + 8;
 const TREE_BYTES = 40;
@@ -101,7 +101,10 @@ export class Stream implements Collection {
     if (this.size === 1) this.firstId = id;
   }
 
-  /** The first `count` entries from `start` to `end`, both inclusive; or the last ones, backwards. */
+  /**
+   * Up to `count` entries from `start` to `end`, both inclusive. If `isReversed` is set, the last
+   * entries are returned in descending order.
+   */
   range(start: StreamId, end: StreamId, count = Infinity, isReversed = false): StreamEntry[] {
     const found: StreamEntry[] = [];
     const take: VisitEntry = ({ ids, pairs }, at) =>
@@ -121,7 +124,7 @@ export class Stream implements Collection {
   }
 
   /**
-   * Marks an entry as deleted. A node is removed with its last entry.
+   * Marks an entry as deleted. A node is removed once all its entries are deleted.
    *
    * @returns whether the entry existed
    */
@@ -244,8 +247,8 @@ export class Stream implements Collection {
 }
 
 /**
- * Whether a new entry fits in the last node. Deleted entries count, and only the new entry's
- * strings do.
+ * Whether a new entry fits in the last node. As in Redis, the node's size includes deleted entries,
+ * and the new entry's size is only the length of its strings.
  */
 function fits(tail: StreamNode, textBytes: number, { bytes, entries }: NodeLimits): boolean {
   if (tail.bytes + textBytes >= Math.min(bytes || Infinity, NODE_BYTES_MAX)) return false;

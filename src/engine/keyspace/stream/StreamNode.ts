@@ -12,7 +12,7 @@ import { allocated } from '../memory.ts';
 import { rdbBlobBytes, rdbStringBytes } from '../rdbString.ts';
 import { halfAfter, halfDistance, msOf, seqOf, streamId, type StreamId } from './streamId.ts';
 
-/** Field, value, field, value, … */
+/** An entry's fields and values, alternating. */
 export type Pairs = readonly string[];
 
 const DELETED = 1;
@@ -58,7 +58,7 @@ export class StreamNode {
     return isAsCounted && node.ids.length > 0 ? node : null;
   }
 
-  /** Bytes of the listpack. */
+  /** Size of the encoded listpack, in bytes. */
   get bytes(): number {
     return this.bodyBytes + bytesOf(this.counts());
   }

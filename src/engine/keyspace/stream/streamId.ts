@@ -17,7 +17,7 @@ export const ID_MIN: StreamId = '\0'.repeat(ID_BYTES);
 export const ID_MAX: StreamId = '\xff'.repeat(ID_BYTES);
 
 const WORD = 2 ** 32;
-/** A half is below 2^53 if its upper 32 bits are below this. */
+/** A 64-bit half of an ID is below 2^53 if its upper 32 bits are below this value. */
 const SAFE_UPPER_WORD = 2 ** 21;
 
 const view = new DataView(new ArrayBuffer(ID_BYTES));

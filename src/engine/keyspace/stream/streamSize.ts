@@ -4,7 +4,7 @@ import { radixNodes } from './radixNodes.ts';
 import type { Stream } from './Stream.ts';
 import { ID_BYTES } from './streamId.ts';
 
-/** sizeof robj and stream, streamCG, streamConsumer, streamNACK. */
+/** The sizes of Redis's structs: robj plus stream, streamCG, streamConsumer and streamNACK. */
 const STREAM_BYTES = 16 + 80;
 const GROUP_BYTES = 40;
 const CONSUMER_BYTES = 24;

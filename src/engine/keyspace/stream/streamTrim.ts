@@ -9,9 +9,9 @@ import { ID_MAX, ID_MIN, type StreamId } from './streamId.ts';
 import type { StreamNode } from './StreamNode.ts';
 
 export interface Trim {
-  /** MAXLEN, or MINID. */
+  /** The threshold: a length for MAXLEN, or an ID for MINID. */
   readonly bound: number | StreamId;
-  /** `~`: whole nodes only. */
+  /** True for approximate trimming (`~`), which removes only whole nodes. */
   readonly isApproximate: boolean;
   /** Maximum number of entries to remove, or 0 for no limit. */
   readonly limit: number;

@@ -22,13 +22,13 @@ export class Side {
     return this.members.has(node);
   }
 
-  /** Whether a node is not running or cannot be reached from this side. */
+  /** Whether a node is not running, or cannot be reached from this group of nodes. */
   isGone(node: number): boolean {
     const { world } = this;
     return !isAlive(world, node) || !this.nodes.some((one) => canTalk(world, one, node));
   }
 
-  /** Names a node by its port, which is how users know it. */
+  /** Names a node by its port, because that is how users identify it. */
   name(node: number): string {
     return String(this.world.processes[node]?.port ?? 'an unknown node');
   }
@@ -54,7 +54,7 @@ function largestGroup(world: World, running: readonly number[]): readonly number
   }
 }
 
-/** The first non-null reason for any item, or null if there is none. */
+/** The first non-null result of calling `why` on each item, or null if there is none. */
 export function firstReason<T>(all: Iterable<T>, why: (one: T) => string | null): string | null {
   for (const one of all) {
     const reason = why(one);

@@ -1,4 +1,7 @@
-/** A Cluster has converged when all its members would give a client the same, correct answer. */
+/**
+ * Why a Cluster has not converged, or null if it has. A Cluster has converged when all its members
+ * would give a client the same, correct answer.
+ */
 import { isAlive, members, type Member } from '../../checkers/members.ts';
 import { cellOf, NO_COLUMN, NodeFlag, processOf } from '../../cluster/BusTable.ts';
 import { announcedOffset } from '../../cluster/slotsReply.ts';
@@ -22,8 +25,8 @@ export function whySlotsDisputed(side: Side): string | null {
 }
 
 /**
- * The members on this side. A node that knows no others and owns no slots is excluded, because it
- * needs an operator.
+ * The cluster members in the reachable group. A node that knows no others and owns no slots is
+ * excluded, because only an operator can make it join.
  */
 function membersOf(side: Side): readonly Member[] {
   return members(side.world).filter(
@@ -67,7 +70,10 @@ function whyMistaken(side: Side, one: Member, other: Member): string | null {
   return isListed ? null : say('has a CLUSTER SLOTS reply that omits');
 }
 
-/** Until a node is flagged FAIL, clients are still redirected to it. */
+/**
+ * Checks that every unreachable node has been flagged FAIL. Until then, clients are still
+ * redirected to it.
+ */
 function whyUnnoticed(side: Side, { cluster, process }: Member): string | null {
   const { world } = side;
   return firstReason(cluster.known, (column) => {

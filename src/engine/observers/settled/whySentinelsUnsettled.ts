@@ -1,4 +1,7 @@
-/** Sentinels have converged when all of them report the actual master and could replace it now. */
+/**
+ * Why the Sentinels have not converged, or null if they have. They have converged when all of them
+ * report the actual master and could fail it over now.
+ */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import { isMasterNode, masterNodeOf } from '../../topology/identity.ts';

@@ -2,7 +2,7 @@
  * Whether a deployment has converged and is serving. Tests wait for this before and after injecting
  * a fault.
  *
- * Dead, paused or partitioned nodes may stay that way, but the others must have detected and
+ * Dead, paused or partitioned nodes need not recover, but the other nodes must have detected and
  * replaced them.
  */
 import type { World } from '../../kernel/World.ts';

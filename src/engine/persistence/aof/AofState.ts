@@ -35,9 +35,12 @@ export interface AofState {
   syncEndsUs: number;
   /** The time until which an fsync of the open file is in progress. */
   fileSyncEndsUs: number;
-  /** Since when a write has been postponed for an fsync, in Unix seconds; 0 if none is. */
+  /**
+   * When a pending write was first postponed because of an fsync, in Unix seconds; 0 if no write is
+   * postponed.
+   */
   postponedUnix: number;
-  /** aof_delayed_fsync. */
+  /** Number of writes that stopped waiting for a slow fsync (`aof_delayed_fsync` in INFO). */
   delayedFsyncs: number;
   lastWriteOk: boolean;
   lastErrorLogUnix: number;

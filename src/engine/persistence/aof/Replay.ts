@@ -7,7 +7,7 @@ import type { AofText } from './readAofText.ts';
 export interface AofContent {
   /** The RDB dataset at the start of the file, if any. */
   readonly base: RdbImage | null;
-  /** The commands after it, if the file is stored as bytes. */
+  /** The commands that follow the RDB preamble, if the file is stored as bytes. */
   readonly text: AofText;
 }
 

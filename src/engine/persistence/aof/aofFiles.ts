@@ -33,7 +33,10 @@ export interface RawFile {
   readonly stamps?: readonly StampAt[];
 }
 
-/** The first `end` bytes of a file hold the data set at this position, see `server/provenance.ts`. */
+/**
+ * Marks that the first `end` bytes of a file hold the data set at write log position `stamp`; see
+ * `server/provenance.ts`.
+ */
 export interface StampAt {
   readonly end: number;
   readonly stamp: number;
@@ -47,7 +50,10 @@ export function aofPath(server: ServerState, name: string): string {
   return pathOf(server.process, `${configText(server, 'appenddirname')}/${name}`);
 }
 
-/** A file with the name of an old server's single AOF is treated as one. */
+/**
+ * Whether a file has the name of the single AOF that servers before 7.0 used. Such a file is
+ * treated as an old-style AOF.
+ */
 export function isOldStyle(server: ServerState, name: string): boolean {
   return name === configText(server, 'appendfilename');
 }

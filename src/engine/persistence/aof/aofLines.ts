@@ -1,4 +1,4 @@
-/** The append-only file in INFO persistence. Source: redis 7.0.15, server.c, genRedisInfoString. */
+/** The AOF fields of INFO persistence. Source: redis 7.0.15, server.c, genRedisInfoString. */
 import { configBool } from '../../server/config.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { createAof } from './AofState.ts';

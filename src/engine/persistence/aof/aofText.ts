@@ -21,8 +21,8 @@ export function fileText(world: World, host: number, path: string): string | nul
 }
 
 /**
- * Whether a file is an RDB or part of the AOF directory, rather than one that the simulation stores
- * in its own format.
+ * Whether a file is an RDB or part of the AOF directory, rather than a file that the simulation
+ * stores in its own format.
  */
 export function isOfRedis(path: string, { cached, tail }: Inode): boolean {
   const { shared } = cached;

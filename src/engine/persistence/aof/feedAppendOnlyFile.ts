@@ -1,6 +1,6 @@
 /**
- * Appends commands to the AOF buffer. They are the commands that replicas get, with the AOF's own
- * SELECTs.
+ * Appends commands to the AOF buffer. They are the same commands that replicas get, except that the
+ * AOF inserts its own SELECTs.
  *
  * Source: redis 7.0.15, aof.c, feedAppendOnlyFile, genAofTimestampAnnotationIfNeeded.
  */
@@ -25,7 +25,8 @@ export function feedAppendOnlyFile(
   command: Command,
 ): void {
   const aof = aofOf(server);
-  // Enabling the AOF starts a rewrite, which will contain everything written before it begins.
+  // Enabling the AOF starts a rewrite, which will contain all writes made before the rewrite
+  // begins.
   if (aof.buffer.length === 0) aof.bufferedUs = serverNowUs(server);
   const isBegun = aof.state === 'waitRewrite' && server.persistence.child?.target === 'aof';
   const isKept = aof.state === 'on' || isBegun;

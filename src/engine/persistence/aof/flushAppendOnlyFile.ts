@@ -19,7 +19,7 @@ import { aofOf, hostOfServer, type AofState } from './AofState.ts';
 import { aofPath, NO_SPACE } from './aofFiles.ts';
 import { isRewriteDue } from './growth.ts';
 
-/** Maximum number of seconds for which a write is postponed by an fsync. */
+/** Maximum number of seconds for which a write is postponed while an fsync is running. */
 const POSTPONED_MAX = 2;
 /** Minimum number of seconds between log lines about the same error (AOF_WRITE_LOG_ERROR_RATE). */
 const ERROR_LOG_SECONDS = 30;
@@ -79,7 +79,7 @@ function isSyncInProgress(server: ServerState, aof: AofState): boolean {
   return aof.syncEndsUs > serverNowUs(server);
 }
 
-/** Decides whether to postpone the write. The buffer is then kept, but replies are still sent. */
+/** Decides whether to postpone the write. If so, the buffer is kept, but replies are still sent. */
 function mayWait(world: World, server: ServerState, aof: AofState): boolean {
   if (aof.postponedUnix === 0) aof.postponedUnix = server.unixtime;
   if (server.unixtime - aof.postponedUnix < POSTPONED_MAX) return true;
@@ -112,8 +112,8 @@ function waitForSync(server: ServerState, aof: AofState): void {
 }
 
 /**
- * Handles a failed write. With `always` the server exits, because its replies cannot be taken back;
- * otherwise it rejects further writes.
+ * Handles a failed AOF write. With `appendfsync always` the server exits, because it cannot take
+ * back its replies. Otherwise it rejects further writes.
  */
 function onWriteError(world: World, server: ServerState, aof: AofState, policy: string): void {
   if (server.unixtime - aof.lastErrorLogUnix > ERROR_LOG_SECONDS) {
@@ -166,8 +166,8 @@ function syncInBackground(world: World, server: ServerState, aof: AofState): voi
 }
 
 /**
- * Syncs and closes the open file in a background thread. Neither the once-a-second fsync nor writes
- * to the next file wait for it. Source: redis 7.0.15, aof.c, aof_background_fsync_and_close,
+ * Syncs and closes the open file in a background thread. This delays neither the once-a-second
+ * fsync nor writes to the next file. Source: redis 7.0.15, aof.c, aof_background_fsync_and_close,
  * aofFsyncInProgress.
  */
 export function closeInBackground(world: World, server: ServerState, aof: AofState): void {

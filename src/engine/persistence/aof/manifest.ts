@@ -69,7 +69,7 @@ export function getAofManifestAsString({ base, history, incrs }: Manifest): stri
   return [...bases, ...history.map(line('h')), ...incrs.map(line('i'))].join('');
 }
 
-/** An error in a manifest, with its line. */
+/** An error in a manifest, with the number and text of the offending line. */
 export interface ManifestFault {
   readonly fault: string;
   readonly line: number;

@@ -1,6 +1,6 @@
 /**
- * Upgrades the single AOF of a server before 7.0. It is next to the RDB file, and the first start
- * moves it into the AOF directory as the base.
+ * Upgrades the single AOF of a server before 7.0. That file is next to the RDB file, and the first
+ * start moves it into the AOF directory as the base.
  *
  * Source: redis 7.0.15, aof.c, loadAppendOnlyFiles, aofUpgradePrepare.
  */

@@ -13,7 +13,7 @@ export interface AofText {
 
 export const NO_TEXT: AofText = { commands: [], end: 'whole' };
 
-/** AOF_ANNOTATION_LINE_MAX_LEN minus one, which is the most that fgets reads. */
+/** The most bytes that fgets reads for one line: AOF_ANNOTATION_LINE_MAX_LEN minus one. */
 const LINE_BYTES_MAX = 1023;
 const CRLF_BYTES = 2;
 

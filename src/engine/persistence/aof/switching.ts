@@ -54,12 +54,18 @@ function schedule(world: World, server: ServerState, aof: AofState, when: string
   log(world, server, 'warning', text);
 }
 
-/** Whether an EXEC is running, which shows in a client's messages being held back. */
+/**
+ * Whether an EXEC is running. This is inferred from a client whose push messages are being held
+ * back.
+ */
 function isInTransaction({ clients }: ServerState): boolean {
   return [...clients.values()].some(({ held }) => held !== null);
 }
 
-/** Restarts the rewrite, because one that is already running does not capture concurrent writes. */
+/**
+ * Restarts the rewrite, because a rewrite that is already running does not capture concurrent
+ * writes.
+ */
 function rewriteAnew(world: World, server: ServerState, aof: AofState): boolean {
   if (server.persistence.child !== null) {
     const text =

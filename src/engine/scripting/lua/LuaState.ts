@@ -1,5 +1,6 @@
 /**
- * A Lua interpreter as part of a world's state: its persistent values and the call in progress.
+ * A Lua interpreter as part of the simulation state: its persistent values and the call in
+ * progress.
  *
  * It is copied and enumerated without recursion, because a script may have chained a million
  * tables.
@@ -44,7 +45,7 @@ export class LuaState {
   machine: Machine | null = null;
   /** Live memory at the last measurement. */
   heldBytes = 0;
-  /** This state's saved meter counts, while another Lua state uses the meter. */
+  /** This state's meter counts, saved here while another Lua state uses the global meter. */
   private bytes = 0;
   private ids = FIRST_OWN_ID;
   private isNanPositive = false;
@@ -73,13 +74,14 @@ export class LuaState {
 
   measure(): number {
     let bytes = 0;
-    /** A repeated long string is usually the same string, so it is counted once. */
+    /** Equal long strings usually share their memory, so a repeated string is counted once. */
     const lastOfLength = new Map<number, string>();
     const parts = this.walk((value) => {
       bytes += Bytes.item;
       if (typeof value !== 'string' || lastOfLength.get(value.length) === value) return;
       lastOfLength.set(value.length, value);
-      // Reading a character flattens a concatenated string, whose pieces each use memory.
+      // Reading a character makes the JavaScript engine flatten a concatenated string, which frees
+      // its pieces.
       value.charCodeAt(0);
       bytes += value.length;
     });

@@ -20,7 +20,7 @@ import {
  * Maximum call depth. Lua doubles its call stack and fails when that exceeds LUAI_MAXCALLS, 20,000.
  */
 export const DEPTH_MAX = 16_384;
-/** LUAI_MAXCCALLS. */
+/** Maximum depth of nested C calls (LUAI_MAXCCALLS in Lua). */
 export const NESTING_MAX = 200;
 
 /** The metatable of all strings, which the string library fills. */
@@ -43,8 +43,8 @@ export function typeError(value: Value, action: string, what: string): LuaError 
 }
 
 /**
- * Calls a function from the current frame. `deliver` passes it the results, immediately or when the
- * callee returns.
+ * Calls a function from the current frame. `deliver` passes the results to that frame, either
+ * immediately or when the callee returns.
  */
 export function call(
   machine: Machine,
@@ -67,7 +67,7 @@ export function call(
 }
 
 /**
- * A call as C code makes it, across which a coroutine cannot yield.
+ * Calls a function as C code would, so that a coroutine cannot yield across the call.
  *
  * @param into see `Frame.into`
  */
@@ -107,16 +107,16 @@ function pushFrame(machine: Machine, proto: Proto, registers: Value[], nesting: 
 }
 
 /**
- * Continues a library function that calls back into Lua in its own frame.
+ * Pushes a frame for a library function that calls back into Lua.
  *
- * @returns the value for that function to return
+ * @returns null, which the library function must return
  */
 export function enterSteps(machine: Machine, steps: Proto, registers: Value[]): null {
   pushFrame(machine, steps, registers, machine.nativeNesting);
   return null;
 }
 
-/** Builds the code for a frame of `enterSteps`. */
+/** Builds the code for a frame that `enterSteps` pushes. */
 export function stepsOf(code: readonly Instruction[], catchAt = -1): Proto {
   const nothing = { lines: [], callNames: new Map(), registers: NONE, parameters: 0 };
   return { code, source: null, ...nothing, isVararg: false, catchAt };

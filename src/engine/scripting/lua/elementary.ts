@@ -47,7 +47,7 @@ function powerOfTwo(exponent: number): number {
   return bits.getFloat64(0);
 }
 
-/** x × 2^exponent. */
+/** Computes x × 2^exponent. */
 export function ldexp(x: number, exponent: number): number {
   const [fraction, own] = frexp(x);
   const total = Math.max(-2000, Math.min(2000, own + exponent));
@@ -65,7 +65,7 @@ export function frexp(x: number): [fraction: number, exponent: number] {
   return [bits.getFloat64(0), ((top >>> 20) & 0x7ff) - 1022 - lift];
 }
 
-/** e^x as a pair near 1, and a power of two. */
+/** Computes e^x as a pair of doubles near 1 and a power of two by which to scale it. */
 function scaledExp(x: Pair): [Pair, number] {
   const twos = Math.round(x.high / Math.LN2);
   const rest = add(x, multiply(LN_2, pair(-twos)));
@@ -88,7 +88,7 @@ export function exp(x: number): number {
   return Number.isNaN(x) ? x : expOf(pair(x));
 }
 
-/** x + x·z/3 + x·z²/5 + …, for |z| below 0.04. */
+/** Sums the series x + x·z/3 + x·z²/5 + …, for |z| below 0.04. */
 function oddSeries(x: Pair, z: Pair): Pair {
   let sum = pair(0);
   for (let n = TERMS; n >= 0; n--) sum = add(INVERSES[2 * n + 1] as Pair, multiply(sum, z));
@@ -160,7 +160,7 @@ export function tanh(x: number): number {
 /** The angle of the point (x, y). Requires y >= 0, magnitudes not much above 1, and not both 0. */
 function angleOf(y: Pair, x: Pair): Pair {
   if (x.high < 0) return add(PI, negated(angleOf(y, negated(x))));
-  // Moving right by the distance from the origin halves the angle.
+  // Adding the point's distance from the origin to its x coordinate halves the angle.
   let right = x;
   for (let halvings = 0; halvings < 3; halvings++)
     right = add(right, root(add(multiply(right, right), multiply(y, y))));
@@ -180,7 +180,7 @@ export function atan2(y: number, x: number): number {
   return sign * angleOf(scaled(Math.abs(y)), scaled(x)).high;
 }
 
-/** The other leg of a right triangle with hypotenuse 1. */
+/** Computes sqrt(1 - x²), the other leg of a right triangle with hypotenuse 1. */
 function otherSide(x: number): Pair {
   return root(multiply(sumOf(1, x), sumOf(1, -x)));
 }

@@ -11,7 +11,8 @@ import { limitError } from '../../../base/simulationLimit.ts';
 export const FIRST_OWN_ID = 1024;
 
 /**
- * Maximum memory of a machine. Differs from Redis: there only the operating system sets a limit.
+ * Maximum memory of a Lua state. Differs from Redis: a real server is limited only by the operating
+ * system.
  */
 export const MEMORY_BYTES_MAX = 128 * 1024 * 1024;
 
@@ -20,7 +21,10 @@ export const MEMORY_BYTES_MAX = 128 * 1024 * 1024;
  * interrupted.
  */
 const OVERTIME_STEPS_MAX = 100_000_000;
-/** The limit for steps that take only virtual time, which equals 400 seconds. */
+/**
+ * The limit for steps that are charged as virtual time without being executed. It equals 400
+ * seconds.
+ */
 const UNCOMPUTED_STEPS_MAX = 100_000_000_000;
 
 /** Number of bytes that can be copied in one step. */
@@ -38,8 +42,8 @@ export const meter = {
   /** ID of the latest object. */
   ids: 0,
   /**
-   * JavaScript has one NaN, whereas C has two signs. Differs from Redis: every NaN has the sign of
-   * the most recently created one.
+   * Whether NaN is currently positive. In C a NaN has a sign, but JavaScript has only one NaN.
+   * Differs from Redis: every NaN has the sign of the most recently created NaN.
    */
   isNanPositive: false,
 };
@@ -76,8 +80,8 @@ function tooSlow(): FatalError {
 }
 
 /**
- * Accounts for memory, and must be called before it is allocated. The limit has slack because
- * garbage counts until the time slice ends.
+ * Accounts for memory, and must be called before the memory is allocated. The limit has some slack,
+ * because garbage is counted until the time slice ends.
  */
 export function allocate(bytes: number): void {
   meter.bytes += bytes;
@@ -99,8 +103,8 @@ export function counted(text: string): string {
 }
 
 /**
- * Substrings of longer strings are copied, because they would keep the whole string alive without
- * the meter counting it.
+ * A substring of a string longer than this is copied. Otherwise it would keep the whole string
+ * alive without the meter counting it.
  */
 const SHARED_BYTES_MAX = 1024;
 

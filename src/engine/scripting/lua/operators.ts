@@ -22,7 +22,7 @@ import {
   type Value,
 } from './values.ts';
 
-/** MAXTAGLOOP. */
+/** Maximum length of an `__index` or `__newindex` chain (MAXTAGLOOP in Lua). */
 const HANDLERS_MAX = 100;
 
 export function index(m: Machine, into: number, first: Value, key: Value, what: string): void {
@@ -133,7 +133,8 @@ export function measure(value: Value, what: string): number {
 }
 
 /**
- * Registers: the metamethod, its operands, and the truth value of its result that yields `true`.
+ * The steps of a comparison metamethod call. The registers hold the metamethod, its operands, and
+ * the result that makes the comparison true.
  */
 const COMPARISON = stepsOf([
   (r, _frame, m) => callNested(m, r[0], [r[1], r[2]], 0),
@@ -157,7 +158,7 @@ function callShared(
   return true;
 }
 
-/** Strings of equal length are compared bytewise. One step covers 2 to this power bytes. */
+/** Comparing strings costs one step for every 2^COMPARED_BITS bytes. */
 const COMPARED_BITS = 8;
 
 /** @param wanted false for `~=` */

@@ -2,7 +2,7 @@
 import { cString } from '../../../base/cString.ts';
 import { LuaError, type Frame, type Machine } from './values.ts';
 
-/** LUA_IDSIZE. */
+/** The buffer size for a chunk's name in error messages (LUA_IDSIZE in Lua). */
 const NAME_BYTES = 60;
 
 /** Formats a chunk's name for a buffer of `bytes` bytes. Source: lobject.c, luaO_chunkid. */

@@ -14,7 +14,10 @@ import {
   type Value,
 } from './values.ts';
 
-/** The first step of a thread, which calls register 0 with the frame's results. */
+/**
+ * The first instruction of a thread. It calls the function in register 0, with the frame's
+ * `results` as arguments.
+ */
 export const callFirst: Instruction = (r, frame, m) => call(m, r[0], frame.results, 0, '');
 
 const MAIN = stepsOf(

@@ -13,7 +13,7 @@ import { LuaTable, NONE, runError, type Value } from './values.ts';
 
 /** Tables with up to this many nodes are searched linearly. */
 const FEW_NODES = 8;
-/** MAXBITS: the array part has at most 2 to this power elements. */
+/** The array part has at most 2^ARRAY_BITS_MAX elements (MAXBITS in Lua). */
 const ARRAY_BITS_MAX = 26;
 
 export function newTable(arraySize = 0, nodes = 0): LuaTable {
@@ -153,7 +153,7 @@ function ceilLog2(count: number): number {
 function rehash(table: LuaTable, newKey: Value): void {
   const { array, keys, values } = table;
   if (array.length + keys.length === 0 && newKey !== 1) return resize(table, 0, 1);
-  /** Counts of integer keys, by the power of two that they need. */
+  /** The number of integer keys in each power-of-two range. */
   const byPower: number[] = [];
   let total = 0;
   const count = (key: Value): void => {

@@ -1,9 +1,9 @@
 /**
  * The data of a Lua interpreter: values, active calls and the machine itself.
  *
- * No call of a script is on JavaScript's stack. Frames are data, like tables, so a script can stop
- * after any instruction, be copied with its world, and continue in either copy. Only code (`Proto`,
- * `Native`) consists of functions; it is immutable and shared by copies.
+ * A script's calls never use the JavaScript stack. Frames are data, like tables, so a script can
+ * stop after any instruction, be copied with the simulation, and continue in either copy. Only code
+ * (`Proto`, `Native`) consists of functions; it is immutable and shared by copies.
  */
 import { allocate, Bytes, meter } from './meter.ts';
 
@@ -103,7 +103,10 @@ export class Frame {
   results: Value[] = NONE;
   /** Number of frames below this one in its thread. */
   depth = 0;
-  /** How many of those calls would be C calls: from libraries, metamethods and iterators. */
+  /**
+   * How many of the calls below this frame would be C calls in real Lua: calls from libraries,
+   * metamethods and iterators.
+   */
   nesting = 0;
   /** Number of frames that this one has replaced through tail calls. */
   tailCalls = 0;
@@ -144,8 +147,8 @@ export class Machine {
    */
   nativeNesting = -1;
   /**
-   * `true` and the results, or `false`, the error, its chunk and its line. Null while the call is
-   * running.
+   * The outcome of the call, or null while it is running. On success it holds `true` and the
+   * results. On failure it holds `false`, the error, its chunk and its line.
    */
   outcome: Value[] | null = null;
 

@@ -16,7 +16,10 @@ import { luaContext, STEP_US } from './luaContext.ts';
 import { raisedText } from './luaToReply.ts';
 import { BAD_NAME, NAME } from './registerFunction.ts';
 
-/** LOAD_TIMEOUT_MS. Differs from Redis: it also applies to libraries from a master or a file. */
+/**
+ * The time limit for loading a library (LOAD_TIMEOUT_MS), in steps. Differs from Redis: it also
+ * applies to libraries from a master or a file.
+ */
 const TIMEOUT_STEPS = 500_000 / STEP_US;
 /** Number of steps between memory checks. */
 const TURN_STEPS = 100_000;

@@ -98,7 +98,10 @@ function find({ server, argv }: Call, name: string): Script | LibraryFunction | 
   return refuseKeyCount(argv) ?? scripts.get(word) ?? scripts.get(word.toLowerCase()) ?? NO_SCRIPT;
 }
 
-/** MONITOR shows a script before its commands, like any other command. */
+/**
+ * A placeholder command spec that makes MONITOR show the script itself, before the script's
+ * commands.
+ */
 const SHOWN = commandRow('echo', () => null);
 
 export function runCommand(call: Call, name: string): Reply | NoReply {

@@ -57,7 +57,10 @@ function handleError([raised]: Value[], m: Machine): Value[] {
   return [table];
 }
 
-/** Names that Lua registers but Redis denies are nil here. They still occupy a node. */
+/**
+ * The names that Lua's base library registers. The names that Redis denies are set to nil, but
+ * still occupy a table node.
+ */
 const BASE_NAMES =
   'assert collectgarbage dofile error gcinfo getfenv getmetatable loadfile load loadstring next pcall print rawequal ' +
   'rawget rawset select setfenv setmetatable tonumber tostring type unpack xpcall _VERSION ipairs pairs newproxy';

@@ -36,8 +36,8 @@ afterFailure(() => {
 });
 
 /**
- * The duration of a Lua step on the reference machine, in µs. `for i = 1, 1e8 do x = x + i end`
- * takes 2e8 steps.
+ * The duration of a Lua step in µs, on the host on which the real runs were recorded. `for i = 1,
+ * 1e8 do x = x + i end` takes 2e8 steps.
  */
 export const STEP_US = 0.004;
 

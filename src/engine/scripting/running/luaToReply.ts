@@ -17,10 +17,14 @@ import { IS_COUNTED } from './replyToLua.ts';
 /** Maximum depth of nested tables that Lua's stack can hold while a reply is built. */
 const DEPTH_MAX = STACK_MAX - 5;
 /**
- * From this depth on, arrays are written sequentially, so that no code has to recurse into them.
+ * Arrays nested this deeply or more are flattened into a sequence of headers and elements, so that
+ * no code has to recurse into them.
  */
 const NESTED_MAX = 64;
-/** Differs from Redis: maps and sets already reach the stack limit at this depth. */
+/**
+ * Maximum nesting depth of maps and sets. Differs from Redis: deeper maps and sets get the stack
+ * limit error earlier than on a real server.
+ */
 const MAPS_MAX = 200;
 
 /** Memory used by each part of a reply until it is written. */

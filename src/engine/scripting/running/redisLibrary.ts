@@ -1,4 +1,6 @@
-/** The library `redis`, and Redis's own `math.random`. Source: redis 7.0.15, script_lua.c; rand.c. */
+/**
+ * The `redis` library, and Redis's own `math.random`. Source: redis 7.0.15, script_lua.c; rand.c.
+ */
 import { must } from '../../../base/assert.ts';
 import { cString } from '../../../base/cString.ts';
 import { digestHex, sha1 } from '../../../base/sha1.ts';
@@ -57,7 +59,7 @@ function aclCheckCmd(args: Value[]): Value[] {
 }
 
 const LEVELS = ['debug', 'verbose', 'notice', 'warning'] as const;
-/** Differs from Redis: a longer log line is truncated. */
+/** Maximum length of a `redis.log` line. Differs from Redis: a longer line is truncated. */
 const LINE_BYTES_MAX = 4096;
 const LOG_STEPS = 2000;
 
@@ -143,7 +145,7 @@ export const REDIS_OF_EVAL: Members = {
   replicate_commands: () => [true],
 };
 
-/** REDIS_LRAND48_MAX. */
+/** The largest value of Redis's random number generator (REDIS_LRAND48_MAX). */
 const RANDOM_MAX = 2 ** 31 - 1;
 const RANDOM_STEPS = 8;
 

@@ -1,6 +1,6 @@
 /**
- * Checks whether a script may start or run a command. Whether writes are possible is decided by the
- * gates that every client's command passes.
+ * Checks whether a script may start or run a command. Writes are subject to the same checks (gates)
+ * as any client's commands.
  *
  * Source: redis 7.0.15, script.c, scriptPrepareForRun and the functions scriptVerify….
  */
@@ -25,7 +25,7 @@ function askGate(at: number, call: Call, spec: CommandSpec): ErrorReply | null {
   return answer !== null && 'error' in answer ? answer : null;
 }
 
-/** A representative write command for querying a gate. */
+/** A representative write command, used to test whether a gate would allow writes. */
 const A_WRITE = commandRow('set', () => null);
 
 const NO_CLUSTER = error("ERR Can not run script on cluster, 'no-cluster' flag is set.");
@@ -102,7 +102,10 @@ function scriptVerifyWrite(call: Call, spec: CommandSpec, run: ScriptRun): Error
   return refusal ?? (run.isShortOfMemory && hasFlag(spec, 'denyoom') ? OUT_OF_MEMORY : null);
 }
 
-/** Descriptions of the attempt, keyed by the error that an ordinary client would get. */
+/**
+ * The text that a script's error uses to describe what the script attempted, keyed by the error
+ * that an ordinary client would get.
+ */
 const ATTEMPTS: Readonly<Record<string, string>> = {
   'CLUSTERDOWN The cluster is down': 'execute a command while the cluster is down',
   'CLUSTERDOWN The cluster is down and only accepts read commands':

@@ -1,10 +1,10 @@
 /**
- * Runs a script in time slices (turns). Nearly every script finishes in its first, like any other
- * command.
+ * Runs a script in time slices (turns). Nearly every script finishes in its first slice, like any
+ * other command.
  *
  * A longer script blocks its process: no socket is read, no cron runs, and no heartbeat is sent.
  * Its client counts as blocked and its effects are held back. Later slices run in separate events,
- * so that the rest of the world continues and can be copied at any time. After
+ * so that the rest of the simulation continues and can be copied at any time. After
  * busy-reply-threshold, sockets are served between slices, but the cron still does not run.
  *
  * Source: redis 7.0.15, script.c, scriptInterrupt; script_lua.c, luaMaskCountHook.
@@ -40,8 +40,8 @@ import { luaToReply, raisedReply } from './luaToReply.ts';
 /** Number of steps after which Redis first checks the clock. */
 export const FIRST_TURN_STEPS = 100_000;
 /**
- * The host checks its own clock every few hundred events, so one event must not do more work than
- * this.
+ * Number of Lua steps in a time slice. The host checks the real clock only every few hundred
+ * events, so one event must not do more work than this.
  */
 const TURN_STEPS = 10_000;
 const EVENT_US_MAX = 100;
@@ -51,7 +51,8 @@ const EVENT_US_MAX = 100;
  */
 const UNINTERRUPTED_TURNS_MAX = 20_000;
 /**
- * The limit for each of `writtenBytes` and `addedBytes`. Differs from Redis: it has no such limit.
+ * The limit for each of `writtenBytes` and `addedBytes`, in MB. Differs from Redis: a real server
+ * has no such limit.
  */
 const WRITTEN_MB_MAX = 256;
 /** Number of recent runs that are kept for display. */
@@ -83,8 +84,8 @@ export function beginTurns({ world, server, client }: Call, run: ScriptRun): Rep
 }
 
 /**
- * Later slices take time even on a zero-cost machine profile. Otherwise an endless loop would never
- * become slow.
+ * Runs a later time slice. It takes time even on a zero-cost machine profile, because otherwise an
+ * endless loop would never exceed the busy threshold.
  */
 function takeLaterTurn(
   world: World,

@@ -92,7 +92,9 @@ function configGetCommand({ state }: Sentinel, pattern: string): Reply {
   return { map: found.flatMap(([name, { read }]) => [name, read(state)]) };
 }
 
-/** `infoPeriod` → `info-period`. */
+/**
+ * Converts a parameter name from camelCase to kebab-case, such as `infoPeriod` to `info-period`.
+ */
 function nameOf(period: string): string {
   return period.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }

@@ -72,7 +72,7 @@ const address = command((me, [name]) => {
   return [announceAddress(me.state, at), String(at.port)];
 });
 
-/** SENTINEL FAILOVER needs no quorum or votes, and the old master is not notified. */
+/** SENTINEL FAILOVER. It needs no quorum or votes, and the old master is not notified. */
 function failover(me: Sentinel, master: Master): Reply {
   if (has(master, Flag.failoverInProgress)) return error('INPROG Failover already in progress');
   if (selectReplica(me, master) === null)

@@ -1,5 +1,6 @@
 /**
- * SENTINEL SET: applies a master's options in order. Those before an invalid one stay set.
+ * SENTINEL SET: applies a master's options in order. If an option is invalid, the options before it
+ * stay set.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelSetCommand. Rule SC7.
  */

@@ -6,7 +6,7 @@ import type { LuaError } from '../values.ts';
 import type { Lexer } from './Lexer.ts';
 import type { AssignmentTarget, Variable } from './syntax.ts';
 
-/** LUAI_MAXVARS, LUAI_MAXUPVALUES. */
+/** Lua's limits on local variables and upvalues (LUAI_MAXVARS and LUAI_MAXUPVALUES). */
 const LOCALS_MAX = 200;
 const UPVALUES_MAX = 60;
 

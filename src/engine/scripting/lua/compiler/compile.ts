@@ -18,7 +18,7 @@ import { parseChunk } from './parseChunk.ts';
 import { isOpen, type Assignment, type Block, type Branch, type Expression } from './syntax.ts';
 import type { ForLoop, FunctionBody, AssignmentTarget, Statement, Variable } from './syntax.ts';
 
-/** Memory of a chunk's compiled code for each byte of source, in bytes. */
+/** The estimated size of compiled code, in bytes for each byte of source. */
 const CODE_BYTES = 16;
 
 /**
@@ -121,8 +121,8 @@ function compileAssignment(out: Emitter, { places, values, line }: Assignment): 
 }
 
 /**
- * Whether only an expression's last instruction writes its result, so that it can target a variable
- * that it also reads.
+ * Whether an expression writes its result only in its last instruction. If so, it can be compiled
+ * directly into a variable that it also reads.
  */
 function writesLast(value: Expression): boolean {
   if (value.kind !== 'binary') return value.kind !== 'table' && value.kind !== 'parentheses';

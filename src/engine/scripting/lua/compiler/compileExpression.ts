@@ -93,7 +93,9 @@ function prefixOf(suffix: Suffix): Expression {
   return suffix.kind === 'index' ? suffix.object : suffix.callee;
 }
 
-/** A chain such as `a.b.c(d):e()` nests to the left without limit, so it is compiled in a loop. */
+/**
+ * Compiles a chain such as `a.b.c(d):e()` in a loop, because it nests to the left without limit.
+ */
 function compileSuffixes(out: Emitter, to: number, last: Suffix): void {
   const chain = [{ suffix: last, into: to }];
   let first = prefixOf(last);
@@ -114,7 +116,9 @@ function compileSuffixes(out: Emitter, to: number, last: Suffix): void {
   }
 }
 
-/** A chain such as `a + b + c + …` nests to the left without limit, so it is compiled in a loop. */
+/**
+ * Compiles a chain such as `a + b + c + …` in a loop, because it nests to the left without limit.
+ */
 function compileChain(out: Emitter, to: number, last: Binary): void {
   const chain = [last];
   for (let link = last.left; link.kind === 'binary'; link = link.left) chain.push(link);

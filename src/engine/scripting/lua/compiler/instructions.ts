@@ -207,8 +207,8 @@ export function invoke(to: number, callee: number, args: List, what: string): In
 }
 
 /**
- * A tail call. A Lua function replaces the caller's frame; any other is called normally, and a
- * return follows.
+ * A tail call. A Lua function replaces the caller's frame. A library function is called normally,
+ * followed by a return.
  */
 export function invokeLast(callee: number, args: List, what: string): Instruction {
   const usual = invoke(ALL_RESULTS, callee, args, what);

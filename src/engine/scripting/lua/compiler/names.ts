@@ -7,7 +7,8 @@ import type { Binary, Expression } from './syntax.ts';
 /** Whether Lua's compiler can see that an expression always has this truth value. */
 function isSurely(truth: boolean, whole: Expression): boolean {
   let e = whole;
-  // A chain of `and` and `or` may have any length; all other nesting is limited by the parser.
+  // Use a loop, because a chain of `and` and `or` may have any length. The parser limits all other
+  // nesting.
   for (; e.kind === 'binary'; e = e.left) {
     if (!isSurely(truth, e.right)) return false;
     if (e.operator === (truth ? 'or' : 'and')) return true;

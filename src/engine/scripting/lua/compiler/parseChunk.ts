@@ -51,7 +51,7 @@ function statements(parser: Parser): Block {
   return block;
 }
 
-/** The variables that `parse` declares are visible only within it. */
+/** Runs `parse` in a new block scope. The variables that it declares are not visible afterwards. */
 function scoped<T>({ scope }: Parser, parse: () => T): T {
   const visible = scope.locals.length;
   const parsed = parse();

@@ -11,17 +11,17 @@ import { meter, partOf, spend, spendUncomputed } from '../meter.ts';
 import { libraryError } from '../positions.ts';
 import type { Machine, Value } from '../values.ts';
 
-/** LUA_MAXCAPTURES. */
+/** Maximum number of captures in a pattern (LUA_MAXCAPTURES in Lua). */
 const CAPTURES_MAX = 32;
 /** Special length values for unfinished captures and position captures. */
 const UNFINISHED = -1;
 const POSITION = -2;
 /**
- * Differs from Redis: a real server has no limit on open choices, and crashes when its C stack is
- * full.
+ * Maximum number of backtracking points. Differs from Redis: a real server has no such limit, and
+ * crashes when its C stack is full.
  */
 const CHOICES_MAX = 200_000;
-/** Failed runs are cached only from this length on, because shorter ones are cheap to retry. */
+/** Minimum length of a failed repetition that is cached. Shorter repetitions are cheap to retry. */
 const LONG_RUN = 256;
 
 interface Capture {
@@ -35,7 +35,8 @@ interface Repetition {
   readonly item: number;
   readonly end: number;
   /**
-   * The first position at which the rest may start, the last known one, and the one being tried.
+   * Text positions for the rest of the pattern: the first possible start, the last known start, and
+   * the start being tried.
    */
   readonly from: number;
   last: number;
@@ -303,8 +304,8 @@ export class Matcher {
   }
 
   /**
-   * Caches a failed run, unless the pattern has a back reference, with which the same position may
-   * match after other captures.
+   * Caches the positions from which a repetition failed. Patterns with a back reference are not
+   * cached, because the same position may match with different captures.
    */
   private noteFailed({ item, from, last, stepsLeft }: Repetition): void {
     if (last - from < LONG_RUN || (this.hasBackReference ??= /%\d/.test(this.pattern))) return;

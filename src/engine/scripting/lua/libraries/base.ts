@@ -18,7 +18,7 @@ import { anyAt, argumentError, intAt, optionAt, STACK_MAX, tableAt, textAt } fro
  */
 const FIRST_ADDRESS = 0x5600_0000_0000;
 
-/** `tostring` without `__tostring`. */
+/** Converts a value to a string like `tostring`, but ignores the `__tostring` metamethod. */
 export function plainText(value: Value): string {
   if (value === undefined) return 'nil';
   if (value === null) return 'userdata: (nil)';

@@ -1,4 +1,7 @@
-/** The library `bit`: operations on 32 bits. Source: redis 7.0.15, deps/lua/src/lua_bit.c. */
+/**
+ * The `bit` library: bitwise operations on 32-bit integers. Source: redis 7.0.15,
+ * deps/lua/src/lua_bit.c.
+ */
 import type { Machine, Native, Value } from '../values.ts';
 import { library, numberAt } from './arguments.ts';
 

@@ -1,6 +1,6 @@
 /**
  * The `cjson` library and its settings. The library's own settings are stored in the registry and
- * last as long as the Lua state. Each `cjson.new()` has its own.
+ * last as long as the Lua state. Each instance from `cjson.new()` has separate settings.
  *
  * Source: redis 7.0.15, deps/lua/src/lua_cjson.c.
  */
@@ -34,8 +34,8 @@ const INT_MAX = 2 ** 31 - 1;
 const OFF_ON = ['off', 'on'];
 
 /**
- * A setting: either an integer within bounds, or a keyword, of which the first two also match
- * `false` and `true`.
+ * A cjson setting: either an integer within bounds or a keyword. The first two keywords can also be
+ * given as `false` and `true`.
  */
 type Setting =
   | { readonly name: keyof Settings; readonly least: number; readonly most: number }
@@ -63,7 +63,8 @@ function readSetting(setting: Setting, args: Value[], at: number, m: Machine): n
 }
 
 /**
- * Builds a function that changes the settings for which it gets a value, and returns all of them.
+ * Builds a configuration function, which changes each setting that it gets an argument for and
+ * returns all the settings.
  */
 function configuring(...settings: readonly Setting[]): JsonFunction {
   return (args, m, changed) => {

@@ -1,4 +1,7 @@
-/** The library `cmsgpack`: MessagePack. Source: redis 7.0.15, deps/lua/src/lua_cmsgpack.c. */
+/**
+ * The `cmsgpack` library: MessagePack encoding and decoding. Source: redis 7.0.15,
+ * deps/lua/src/lua_cmsgpack.c.
+ */
 import { counted, spend } from '../meter.ts';
 import { libraryError } from '../positions.ts';
 import { entriesOf, listOf, newTable, rawGet, rawSet } from '../table.ts';

@@ -1,4 +1,7 @@
-/** `string.format`, with the conversions of C's `printf` that it passes on. Source: Lua 5.1.5, lstrlib.c, str_format. */
+/**
+ * `string.format`, including the C `printf` conversions that it delegates to. Source: Lua 5.1.5,
+ * lstrlib.c, str_format.
+ */
 import { cString } from '../../../../base/cString.ts';
 import { printFixed } from '../../../keyspace/doubleText.ts';
 import { counted, spend } from '../meter.ts';

@@ -28,7 +28,10 @@ export function loadstring(args: Value[], m: Machine): Value[] {
   return loaded(text, textAt(m, args, 2, text));
 }
 
-/** Registers: the latest piece, the reader, the chunk's name, the text so far. */
+/**
+ * The steps of `load`. Its registers hold the latest piece, the reader function, the chunk's name
+ * and the text so far.
+ */
 const READING = stepsOf([
   (r, _frame, m) => callNested(m, r[1], [], 0),
   (r, frame, m) => {

@@ -22,7 +22,7 @@ function unary(compute: (x: number) => number, steps = SERIES_STEPS): Native {
   };
 }
 
-/** For these functions glibc returns its own NaN, which is positive. */
+/** Wraps a function for which glibc returns a positive NaN. */
 function withPositiveNan(native: Native): Native {
   return (args, m, self) => {
     const results = native(args, m, self);

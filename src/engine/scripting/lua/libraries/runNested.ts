@@ -1,10 +1,13 @@
 /**
- * Recursion over nested data without the JavaScript stack, whose size differs between browsers. A generator yields
- * another generator where it would call it, and is resumed with that one's result.
+ * Recursion over nested data without the JavaScript stack, whose size differs between browsers.
+ * Instead of making a recursive call, a generator yields another generator and is resumed with its
+ * result.
  */
 export type Nested<T> = Generator<Nested<T>, T, T>;
 
-/** Runs the generators. An error thrown by one of them ends all. */
+/**
+ * Runs a generator and the generators that it yields. An error in any of them ends the whole run.
+ */
 export function runNested<T>(outermost: Nested<T>): T {
   const callers: Nested<T>[] = [];
   let running = outermost;

@@ -13,7 +13,7 @@ import { checkedSet, lengthOf, rawGet } from '../table.ts';
 import { isTrue, NONE, type Frame, type LuaTable, type Machine, type Value } from '../values.ts';
 import { functionAt, tableAt } from './arguments.ts';
 
-/** The registers, which are followed by the bounds of the pending ranges. */
+/** The registers of `table.sort`. The bounds of the ranges that remain to be sorted follow them. */
 const Register = { result: 0, table: 1, order: 2, low: 3, high: 4, i: 5, j: 6, pivot: 7 } as const;
 const WAITING = 8;
 

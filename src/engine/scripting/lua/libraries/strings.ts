@@ -1,4 +1,4 @@
-/** The library `string`. Source: Lua 5.1.5, lstrlib.c. */
+/** The `string` library. Source: Lua 5.1.5, lstrlib.c. */
 import { STRING_META } from '../calls.ts';
 import { allocate, counted, partOf, spend } from '../meter.ts';
 import { libraryError } from '../positions.ts';
@@ -62,8 +62,8 @@ function recased(text: string, letters: RegExp, change: (run: string) => string)
 }
 
 /**
- * Differs from Redis: returns only the header of Lua's bytecode. Full bytecode could not be loaded
- * either.
+ * `string.dump`. Differs from Redis: it returns only the header of Lua's bytecode. Redis would
+ * refuse to load the full bytecode anyway.
  */
 function dump(args: Value[], m: Machine): Value[] {
   if (typeof functionAt(m, args, 1).code === 'function')

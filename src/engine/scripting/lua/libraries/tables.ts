@@ -1,4 +1,4 @@
-/** The library `table`. Source: Lua 5.1.5, ltablib.c. */
+/** The `table` library. Source: Lua 5.1.5, ltablib.c. */
 import { callNested, enterSteps, leave, stepsOf } from '../calls.ts';
 import { counted, spend } from '../meter.ts';
 import { toText } from '../numbers.ts';
@@ -59,7 +59,10 @@ function maxn(args: Value[], m: Machine): Value[] {
   return [most];
 }
 
-/** Registers: the latest result, the table, the function, the latest key, and for `foreachi` the last key. */
+/**
+ * The steps of `foreach` and `foreachi`. The registers hold the latest result, the table, the
+ * function, the latest key and, for `foreachi`, the last key.
+ */
 const VISITING = stepsOf([
   (r, frame, m) => {
     const [result, table, visit, key, last] = r as [Value, LuaTable, Value, number, number?];
