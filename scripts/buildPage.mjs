@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
 import { ROOT, runTool } from './run.mjs';
 
-/** Everything the page is built from. */
+/** The files and folders that the page is built from. */
 const SOURCES = [
   'course',
   'docs/teaching.md',

@@ -113,7 +113,7 @@ function tablesInSight(code, id, tablesIn) {
 }
 
 /**
- * Every `Name.column` in a top-level statement that refers to a table.
+ * Finds every `Name.column` expression in a top-level statement where `Name` is a table.
  *
  * @param {Node} statement
  * @param {Map<string, Table>} tables
@@ -131,7 +131,7 @@ function readingsIn(statement, tables) {
 }
 
 /**
- * The patterns by which a node declares names.
+ * The binding patterns with which a syntax node declares names.
  *
  * @param {Node} node
  * @returns {readonly unknown[]}

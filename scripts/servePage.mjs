@@ -19,7 +19,7 @@ const ALL_ADDRESSES = '0.0.0.0';
  * @returns {ServeOptions | string} the options, or the argument that is invalid
  */
 export function readServeOptions(args) {
-  // `parseArgs` has no optional values, so `--host` alone gets its default first.
+  // `parseArgs` does not support optional values, so give a bare `--host` its default value first.
   const completed = args.map((arg, at) =>
     arg === '--host' && args[at + 1]?.startsWith('-') !== false ? `--host=${ALL_ADDRESSES}` : arg,
   );

@@ -1,6 +1,9 @@
-/** Which test files `npm test` leaves to `npm run test:full`. */
+/** Lists the slow test files, which only `npm run test:full` runs. */
 
-/** Unit tests that play many long simulations or start a real server. A path that ends in `/` is a folder. */
+/**
+ * Unit tests that run many long simulations or start a real server. A path that ends in `/` is a
+ * folder.
+ */
 const SLOW_UNIT_TESTS = [
   'test/analysis/diagnosis/',
   'test/analysis/experiments/',

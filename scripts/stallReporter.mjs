@@ -4,7 +4,10 @@
  */
 import { writeFileSync } from 'node:fs';
 
-/** Several times the longest timeout of a single test. */
+/**
+ * A run counts as stalled after this long, which is several times the longest timeout of a single
+ * test.
+ */
 const STALL_MS = 600_000;
 
 /** @typedef {{ moduleId: string }} TestFile */

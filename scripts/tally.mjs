@@ -4,8 +4,9 @@ import { ROOT, runTool } from './run.mjs';
 import { repeatCommand } from './testPlan.mjs';
 
 /**
- * `file` and, unless the whole file is meant, `name`: words of its groups and its own, as `-t` takes them.
- * `error`: what went wrong, where no test failed.
+ * A failure has the test's `file` and, unless the whole file failed, its `name`: the titles of its
+ * groups and of the test, in the form that `-t` accepts. `error` describes a failure that belongs
+ * to no test.
  *
  * @typedef {{ file: string, name?: string, error?: string }} Failure
  * @typedef {{ passed: number, failed: number, failures: readonly Failure[] }} Tally
@@ -21,14 +22,20 @@ import { repeatCommand } from './testPlan.mjs';
  * @property {boolean} [stepsBack] run at a lower priority
  */
 
-/** A stage that could not run at all counts as one failure: silence must not look like success. */
+/**
+ * The result of a stage that could not run at all. It counts as one failure, so that it is not
+ * mistaken for a success.
+ */
 export const BROKEN = Object.freeze({ passed: 0, failed: 1, failures: [] });
-/** As `nice` counts: half a share, for on a busy machine less would be none. */
+/**
+ * The niceness of low-priority stages, which gives them half a CPU share. With less, they would
+ * starve on a busy machine.
+ */
 const STEP_BACK = 3;
 const STACK_LINES = 4;
 
 /**
- * Runs one project of vitest.config.ts, or some of its files, and counts.
+ * Runs one project of vitest.config.ts, or some of its files, and counts the results.
  *
  * @param {string} project
  * @param {Choice} [choice]
@@ -78,14 +85,15 @@ export function failedUnits(files) {
   return files.flatMap(({ name, status, assertionResults }) => {
     const file = relative(ROOT, name);
     const tests = assertionResults.filter((test) => test.status === 'failed');
-    // A file that does not load, or whose preparation fails, has no test that failed.
+    // A file that fails to load, or whose setup fails, has no failed test, so report the file
+    // itself.
     if (tests.length === 0 && status === 'failed') return [{ file }];
     return tests.map(({ fullName }) => ({ file, name: fullName }));
   });
 }
 
 /**
- * Runs the browser tests, or some of their files, against the built page and counts.
+ * Runs the browser tests, or some of their files, against the built page, and counts the results.
  *
  * @param {string} chromiumPath
  * @param {Choice} [choice]
@@ -118,7 +126,7 @@ export async function tallyPlaywright(chromiumPath, choice = {}) {
 
 /**
  * @param {Suite} suite
- * @param {readonly string[]} groups titles around its tests
+ * @param {readonly string[]} groups the titles of the enclosing groups
  * @returns {Failure[]}
  */
 export function failedJourneys({ specs, suites = [] }, groups) {
@@ -132,7 +140,11 @@ export function failedJourneys({ specs, suites = [] }, groups) {
   ];
 }
 
-/** As a regular expression that matches nothing else. @param {string} text */
+/**
+ * Escapes a text for literal matching in a regular expression.
+ *
+ * @param {string} text
+ */
 function literally(text) {
   return text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`);
 }
@@ -156,7 +168,8 @@ async function runStage(tool, args, { isAside = false, stepsBack = false }, env 
 
 /**
  * @param {string} stage
- * @param {number} code exit code of the run; a failure that no test shows is still one
+ * @param {number} code the run's exit code; a non-zero code counts as a failure even if no test
+ *   failed
  * @param {number} passed
  * @param {readonly Failure[]} failures
  * @returns {Tally}
@@ -168,7 +181,8 @@ function settle(stage, code, passed, failures) {
 }
 
 /**
- * The last lines of a run: what failed, each with the command that repeats it, and how many passed.
+ * Prints the summary of a run: each failure with the command that reruns it, and the number of
+ * passed tests.
  *
  * @param {readonly Tally[]} tallies
  */

@@ -1,6 +1,6 @@
 /**
- * A Vite plugin that publishes docs/teaching.md as a printable page, and turns its lesson addresses
- * into links.
+ * A Vite plugin that publishes docs/teaching.md as a printable page, and turns its lesson URLs into
+ * links.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

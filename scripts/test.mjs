@@ -1,9 +1,9 @@
 /**
- * `npm test` runs the quick suite and ends with the line `N passed, N failed`. `--full` runs every test, and `--slow`
- * only those that the quick suite leaves out.
+ * `npm test` runs the quick suite and ends with the line `N passed, N failed`. `--full` runs every
+ * test, and `--slow` only the tests that the quick suite leaves out.
  *
- * Other arguments choose tests from all suites: stages (`unit`, `e2e`, `conformance`), files, folders or parts of their
- * names, and with `-t` one test.
+ * Other arguments select tests from all suites: stages (`unit`, `e2e`, `conformance`), files,
+ * folders or parts of their names. `-t` selects one test by name.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
@@ -40,7 +40,8 @@ async function tallySuite(suite) {
     suite === 'full' || isSlow(file) === (suite === 'slow');
   const filesOf = (/** @type {string} */ stage) =>
     testFiles().filter((file) => stageOf(file) === stage);
-  // Conformance tests mostly wait for real servers, so the others run beside them at a lower priority.
+  // Conformance tests mostly wait for real servers, so the other tests run concurrently at a lower
+  // priority.
   const beside = suite === 'quick' ? undefined : startConformance();
   const stepsBack = beside !== undefined;
   const slowUnits = filesOf('unit').filter(isSlow);

@@ -13,7 +13,7 @@ import { ROOT } from './run.mjs';
 
 /** @type {readonly Stage[]} */
 export const STAGES = ['unit', 'conformance', 'e2e'];
-/** The most files that the error for an ambiguous name lists. */
+/** Maximum number of files that are listed in the error for an ambiguous name. */
 const CANDIDATES_SHOWN = 8;
 const OPTIONS = /** @type {const} */ ({
   test: { type: 'string', short: 't' },
@@ -45,7 +45,7 @@ export function planOf(args, files) {
       for (const file of filesNamed(word, files)) {
         const stage = stageOf(file);
         const before = stages.get(stage);
-        // A stage that runs as a whole has the file already.
+        // If the whole stage is selected, it already includes this file.
         if (before?.length !== 0) stages.set(stage, [...new Set([...(before ?? []), file])]);
       }
   }
@@ -76,7 +76,7 @@ function filesNamed(word, files) {
 }
 
 /**
- * The command that repeats one test, or one file.
+ * The command that reruns one test or one file.
  *
  * @param {string} file
  * @param {string} [name]
@@ -87,7 +87,11 @@ export function repeatCommand(file, name) {
     : `npm test -- ${file} ${name.startsWith('-') ? '--test=' : '-t '}${quoted(name)}`;
 }
 
-/** Quotes a word for a POSIX shell. @param {string} word */
+/**
+ * Quotes an argument for a POSIX shell.
+ *
+ * @param {string} word
+ */
 function quoted(word) {
   return `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -21,7 +21,7 @@ export class BridgeServer {
   readonly starts: Starts;
   private readonly doors: Listeners;
   private readonly connections = new Map<number, Connection>();
-  /** The node of each connection. */
+  /** The node that each connection belongs to. */
   private readonly nodes = new WeakMap<Connection, number>();
   private world: LiveWorld;
   private lastConn = 0;

@@ -1,9 +1,9 @@
-/** Maps real time to the virtual time that the world should have reached. */
+/** Maps real time to the virtual time that the simulation should have reached. */
 import { monotonicMs, wallMs } from './realTime.ts';
 
 /**
- * The world does not catch up on a larger lag, which means that the process was suspended or the
- * machine is too slow.
+ * The largest lag that the simulation catches up on. A larger lag means that the process was
+ * suspended or the machine is too slow.
  */
 const DEBT_US_MAX = 30_000_000;
 

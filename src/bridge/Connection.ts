@@ -1,7 +1,7 @@
 /**
- * One real TCP connection from a client to a node. Received bytes become inputs to the world, and
- * the world's replies are written to the socket. Backpressure applies in both directions, so
- * nothing accumulates here: replies that the client has not read stay in the world, where they
+ * One real TCP connection from a client to a node. Received bytes become inputs to the simulation,
+ * and the node's replies are written to the socket. Backpressure applies in both directions, so
+ * nothing accumulates here: replies that the client has not read stay in the simulation, where they
  * count towards the node's output buffer.
  */
 import type { Socket } from 'node:net';
@@ -19,7 +19,9 @@ export class Connection {
   private readonly give: (input: OutsideInput) => void;
   private queue: string[] = [];
   private queuedBytes = 0;
-  /** Bytes received from the world that have not yet been reported to it as written. */
+  /**
+   * Bytes that the simulation has produced and that have not been reported back to it as written.
+   */
   private unreportedBytes = 0;
   /** True once the connection is closed in the world. No further inputs are sent after that. */
   private isOver = false;

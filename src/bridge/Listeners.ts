@@ -135,7 +135,7 @@ export class Listeners {
   }
 }
 
-/** The OS did not allow a port to be opened. */
+/** Thrown when the OS refuses to open a port. */
 export class PortRefused extends Error {
   readonly port: number;
   /** True if another program is using the port. */

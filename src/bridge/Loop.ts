@@ -41,8 +41,9 @@ const BUSY_WAIT_MS = 1;
 const BUSY_MS = 20;
 const IDLE_WAIT_MS = 10;
 /**
- * Event-loop rounds that an in-process client needs to read a reply, react, and have its next
- * request read. `EXCHANGE_ROUNDS_MAX` bounds the wait for a client that never goes quiet.
+ * The number of event loop rounds that an in-process client needs to read a reply, react, and have
+ * its next request read. `EXCHANGE_ROUNDS_MAX` bounds the wait for a client that never stops
+ * sending.
  */
 const QUIET_ROUNDS = 3;
 const EXCHANGE_ROUNDS_MAX = 12;
@@ -51,7 +52,10 @@ const EXCHANGE_ROUNDS_MAX = 12;
 export class LoopStopped extends Error {}
 
 export class Loop {
-  /** The bridge's sockets are unreferenced, so only the loop's timer can keep the process alive. */
+  /**
+   * Whether the loop's timer keeps the process alive. The bridge's sockets are unreferenced, so
+   * nothing else does.
+   */
   keepsProcessAlive = true;
   private world: LiveWorld;
   private clock: Clock;
@@ -106,7 +110,7 @@ export class Loop {
     if (this.isStopped) throw new LoopStopped('this world is closed');
   }
 
-  /** Resolves when the traffic between the world and its clients has gone quiet. */
+  /** Resolves when there is no more traffic between the simulation and its clients. */
   async exchange(): Promise<void> {
     for (let round = 0, quiet = 0; quiet < QUIET_ROUNDS && round < EXCHANGE_ROUNDS_MAX; round++) {
       const { traffic } = this;

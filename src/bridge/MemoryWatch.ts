@@ -20,7 +20,7 @@ export interface Heap {
 
 const LOOK_MS = 100;
 /**
- * Above this fraction of the heap, it is worth spending a second on a collection to measure the
+ * Above this fraction of the heap, a full garbage collection (about a second) is run to measure the
  * live data.
  */
 const CLOSE = 0.8;

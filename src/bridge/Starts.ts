@@ -59,8 +59,8 @@ export class Starts {
     const isMoving = input.type === 'node.restart' && input.address === 'new';
     const ports = this.act((world) => world.ports());
     const wanted = isMoving ? input.port : ports[node];
-    // Either the port is already open, or it belongs to another node and the world's error names
-    // that node.
+    // No port needs to be opened if the node already listens on it. If it belongs to another node,
+    // the simulation rejects the input with an error that names that node.
     const isKnown = isMoving && wanted !== undefined && ports.includes(wanted);
     if (isKnown || (wanted !== undefined && this.doors.isOpen(node, wanted)))
       return this.act((world) => world.give(input));
@@ -81,7 +81,8 @@ export class Starts {
   private async open(node: number, wanted: number | undefined) {
     if (wanted !== undefined) return [wanted, await this.doors.listen(node, wanted)] as const;
     const ports = this.act((world) => world.ports());
-    // There is no port after 65535. If that one is taken, the OS or the world reports the conflict.
+    // The search cannot go beyond port 65535. If that port is taken, the OS or the simulation
+    // reports the conflict.
     const first = Math.min(Math.max(...ports) + 1, PORT_MAX);
     for (let port = first; ; port++) {
       const isLast = port === first + TRIES || port >= PORT_MAX;

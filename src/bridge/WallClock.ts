@@ -1,6 +1,6 @@
 /**
  * Computes the offset that makes the nodes' wall clocks show real time. They must never be behind,
- * or a client's current time would be in the future for a node, and they are at most 1 ms ahead.
+ * or a timestamp from a client would be in the future for a node. They are at most 1 ms ahead.
  *
  * Date.now() truncates to whole milliseconds, so the largest difference among many samples is the
  * most accurate.

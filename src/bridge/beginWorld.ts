@@ -19,7 +19,7 @@ export interface WorldSession {
 }
 
 /**
- * Throws if the options are invalid.
+ * Builds the simulation and runs its warm-up. Throws if the options are invalid.
  *
  * @param ip the address that nodes announce
  */

@@ -24,7 +24,7 @@ export interface Options {
   readonly masters: number;
   readonly replicas: number;
   readonly empty: number;
-  /** Null unless the mode is `sentinel`. */
+  /** The Sentinel settings, or null unless the mode is `sentinel`. */
   readonly sentinels: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
   /** `settled`: the cluster has run for an hour; `cold`: all nodes boot at once. */
@@ -39,9 +39,9 @@ export interface Options {
   readonly seed: number;
   readonly config: Readonly<Record<string, string>>;
   readonly cpu: 'real' | 'free';
-  /** Null if there is no control port. */
+  /** The control port, or null if there is none. */
   readonly controlPort: number | null;
-  /** Null if the page is not served. */
+  /** The port on which the page is served, or null if it is not served. */
   readonly uiPort: number | null;
   readonly token: string | null;
 }
@@ -133,7 +133,10 @@ function readFlags(args: readonly string[]): Values {
   return values;
 }
 
-/** `parseArgs` has no optional values, so a flag that was given without one gets its default first. */
+/**
+ * Gives a flag that has no value its default value, because `parseArgs` does not support optional
+ * values.
+ */
 function withDefault(arg: string, at: number, args: readonly string[]): string {
   const hasValue = args[at + 1]?.startsWith('--') === false;
   return hasValue || !Object.hasOwn(OPTIONAL, arg) ? arg : `${arg}=${OPTIONAL[arg]}`;

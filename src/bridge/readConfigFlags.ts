@@ -23,10 +23,11 @@ export function readConfigFlags(values: readonly string[]): Directives {
 }
 
 function directivesIn(typed: string): readonly Directive[] {
-  // Node replaces each byte that is not valid UTF-8 with this character.
+  // Node replaces each byte that is not valid UTF-8 with U+FFFD.
   if (typed.includes('\uFFFD'))
     throw new InputError('badConfig', `${shortened(typed)}: the value is not valid UTF-8`);
-  // The shell has removed the quotes of a pair, so its value is taken literally.
+  // The shell has already removed any quotes from a `name=value` pair, so the value is taken
+  // literally.
   const [, name, value = ''] = PAIR.exec(toBytes(typed)) ?? [];
   if (name !== undefined) return [{ name, value: /^save=(?:""|'')$/i.test(typed) ? '' : value }];
   const settings = splitSettings(typed);

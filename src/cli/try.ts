@@ -62,8 +62,8 @@ function taken<T>(result: Result<T, RequestError>): T {
 }
 
 /**
- * Reads a question from a file or a link. A link is never fetched, because the whole question is in
- * its URL fragment.
+ * Reads an experiment definition from a file or a link. A link is never fetched, because the whole
+ * definition is in its URL fragment.
  */
 async function readQuestion(source: string): Promise<Question> {
   const [, link] = /(?:^|#)(ask\.[\w-]{40,}.*)$/.exec(source) ?? [];

@@ -1,5 +1,6 @@
 /**
- * The engine's interface for the host: a record of functions over an opaque world.
+ * The engine's interface for the host: a set of functions that operate on an opaque simulation
+ * state.
  *
  * `engineApi.ts` implements it from `engine/index.ts`; the time travel tests use a minimal stub.
  */
@@ -24,7 +25,7 @@ import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import type { DirectiveValidator } from '../protocol/Directives.ts';
 
-/** The fields of a world that the host may read. */
+/** The fields of the simulation state that the host may read. */
 export interface EngineWorld {
   readonly nowUs: number;
   /** Sequence number of the next trace event. */
@@ -34,7 +35,8 @@ export interface EngineWorld {
 }
 
 /**
- * Receives a world's events. It is not part of the world's state, and copies of the world share it.
+ * Receives a simulation's events. It is not part of the simulation state, and copies of the
+ * simulation share it.
  */
 export interface HistorySink {
   events: TraceEvent[];
@@ -52,7 +54,10 @@ export interface NumberedReply {
 
 export interface Weight {
   readonly bytes: number;
-  /** Files that copies of the world may share, with the size of each, which counts only once. */
+  /**
+   * The files that copies of the simulation may share, with their sizes. Each file counts only
+   * once.
+   */
   readonly files: ReadonlyMap<unknown, number>;
 }
 
@@ -71,7 +76,10 @@ export interface FrameClock {
 }
 
 export interface Engine {
-  /** `ENGINE_VERSION`: identifies the engine behaviour that a history was computed with. */
+  /**
+   * The engine version (`ENGINE_VERSION`), which identifies the behaviour that a history was
+   * computed with.
+   */
   readonly version: number;
   createWorld(setup: RunSetup, sink: HistorySink): EngineWorld;
   /**
@@ -80,8 +88,9 @@ export interface Engine {
    */
   runEvents(world: EngineWorld, untilUs: number, maxEvents: number): number;
   /**
-   * The process that failed when `runEvents` or `giveInput` threw `thrown` and left the world
-   * inconsistent. Null if no simulated process is responsible; the host must then end the run.
+   * Identifies the process that failed when `runEvents` or `giveInput` threw an exception and left
+   * the state inconsistent. Returns null if no simulated process is responsible; the host must then
+   * end the run.
    */
   failureIn(world: EngineWorld, thrown: unknown): Failure | null;
   /** Applies an input. A rejected input changes nothing. */
@@ -96,13 +105,16 @@ export interface Engine {
   readonly look: Observers;
 }
 
-/** Read-only queries on a world. */
+/** Read-only queries on the simulation state. */
 export interface Observers {
-  /** Whether the event handled last delivered a message from node to node, or ran some server's cron. */
+  /**
+   * Whether the most recent event delivered a message between nodes or ran a server's cron,
+   * depending on `by`.
+   */
   wasStep(world: EngineWorld, by: 'message' | 'tick'): boolean;
   /** Arrival time of the next node-to-node message, or Infinity if none is in flight. */
   nextArrivalUs(world: EngineWorld): number;
-  /** Fills a frame; `take` hands out a buffer of at least that many bytes. */
+  /** Fills a frame for the page. `take` must return a buffer of at least the requested size. */
   fillFrame(
     world: EngineWorld,
     wants: ViewSubscription,
@@ -112,8 +124,8 @@ export interface Observers {
   /** Metrics of the workload's clients for the last full second. */
   clientSecond(world: EngineWorld): ClientSecond;
   /**
-   * `trace` holds all retained events of this branch; a plain list is taken to end at the current
-   * time. For `streamsOf`, see `ViewSubscription`.
+   * Builds the run's summary. `trace` holds all retained events of this branch; a plain list is
+   * assumed to end at the current time. For `streamsOf`, see `ViewSubscription`.
    */
   summarize(
     world: EngineWorld,
@@ -145,7 +157,7 @@ export interface Observers {
   initialOf(name: string): string | null;
   commandHelp(): readonly CommandHelp[];
   readDirective(name: string, value: string): DirectiveVerdict;
-  /** See `DirectiveValidator`. */
+  /** Why a directive cannot have this value, or null if it can; see `DirectiveValidator`. */
   refuseConfig(...directive: Parameters<DirectiveValidator>): string | null;
   /** An English notice if this value is stored but has no effect; otherwise null. */
   remarkOnConfig(name: string, value: string): string | null;

@@ -1,6 +1,7 @@
 /**
- * Decides when the next checkpoint is due: when a replay from the last one would take `REPLAY_MS`
- * on this machine, but never so often that copying takes more than a small share of the time.
+ * Decides when the next checkpoint is due: when a replay from the last checkpoint would take
+ * `REPLAY_MS` on this machine, but never so often that copying takes more than a small share of the
+ * time.
  *
  * The decision is based on measurements and therefore differs between machines. It never affects
  * the result of a run, because a replay gives the same state with or without a checkpoint.
@@ -13,14 +14,17 @@ const EVENTS_MIN = 2_000;
 const NEW = 0.1;
 
 /**
- * Copying a heavy run (`isHeavy`) pauses it for a few tenths of a second, so a checkpoint is made
- * only if it saves this much replay time. `passing` applies during playback, `arriving` near the
- * end of a seek.
+ * Copying a very large simulation (`isHeavy`) pauses it for a few tenths of a second, so a
+ * checkpoint is made only if it saves this much replay time. `passing` applies during playback, and
+ * `arriving` near the end of a seek.
  */
 const HEAVY_REPLAY_MS = { passing: 30_000, arriving: 500 } as const;
 
 export class CheckpointPolicy {
-  /** The initial value is that of a slow machine, so that the first checkpoints are made early. */
+  /**
+   * The measured simulation speed. The initial value assumes a slow machine, so that the first
+   * checkpoints are made early.
+   */
   private eventsPerMs = 150;
   private copyMs = 0;
   private lastCopyMs = -Infinity;

@@ -1,12 +1,12 @@
 /**
- * The checkpoints (copies of the world) of one branch: just enough to reach any position with a
- * short replay.
+ * The checkpoints (copies of the simulation state) of one branch: just enough to reach any position
+ * with a short replay.
  *
  * There is always a checkpoint for the start. When the count or the memory limit is exceeded, the
- * checkpoint with the closest neighbours is dropped, the older one first, so the gaps grow evenly
- * over the whole run. A heavy run (`isHeavy`) recreates its start instead of storing a copy. It
- * keeps at least two other checkpoints: one at its furthest position, and one near the position
- * being viewed.
+ * checkpoint with the closest neighbours is dropped (the older one in a tie), so the gaps grow
+ * evenly over the whole run. A very large run (`isHeavy`) recreates its start instead of storing a
+ * copy. It keeps at least two other checkpoints: one at its furthest position, and one near the
+ * position being viewed.
  */
 import { must } from '../base/assert.ts';
 import type { EngineWorld, Weight } from '../engine/Engine.ts';
@@ -15,8 +15,8 @@ import { isBefore, type RunPosition } from './RunPosition.ts';
 export interface Checkpoint {
   readonly moment: RunPosition;
   /**
-   * A snapshot that is never advanced; it is copied again before use. Null for the start of a heavy
-   * run.
+   * A snapshot that is never advanced; it is copied again before use. Null for the start of a very
+   * large run (`isHeavy`).
    */
   readonly world: EngineWorld | null;
   /** Estimated memory usage. */
@@ -109,7 +109,7 @@ export class Checkpoints {
 
   /**
    * Called when the branch becomes inactive. Keeps only a few checkpoints, or only the start for a
-   * heavy run.
+   * very large run.
    */
   rest(): void {
     while (this.list.length > (this.isHeavy ? 1 : INACTIVE_COUNT_MAX)) this.dropOne(null);

@@ -14,8 +14,8 @@ export class ClientLog {
   private seconds: ClientSecond[] = [];
 
   /**
-   * @param read returns the last complete second of a world that is in `second`; called only if
-   *   `second` is new
+   * @param read returns the results of the last complete second; it is called only if `second` has
+   *   not been recorded yet
    */
   note(second: number, read: () => ClientSecond): void {
     if (second < this.nextSecond) return;

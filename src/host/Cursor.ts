@@ -1,4 +1,7 @@
-/** A world that advances along one branch and applies the branch's inputs as it reaches them. */
+/**
+ * A simulation that advances along one branch of the history, and applies the branch's inputs as it
+ * reaches them.
+ */
 import { must } from '../base/assert.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
@@ -57,8 +60,8 @@ export class Cursor {
       left -= isDue ? this.approach(next, left) : this.handle(untilUs, left);
       if (left === 0) break;
       if (!isDue) return this.arrive(true);
-      // Replay is deterministic: an input is either always accepted or, if it came from a link,
-      // possibly always rejected.
+      // The result is ignored, because replay is deterministic. A recorded input is accepted again,
+      // and an invalid input from a link is rejected every time.
       engine.giveInput(world, next.input);
       this.inputs++;
     }

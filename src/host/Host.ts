@@ -1,11 +1,11 @@
 /**
  * The entry point of the host: receives messages from the page, replies to each request, and
- * schedules turns.
+ * schedules time slices (turns).
  *
  * No exception crosses the worker boundary. An exception in a simulated process crashes only that
- * process (`Run.ts`), and one in an observer loses only that observer's output. Any other failed
- * assertion ends the run with a `crashed` event that contains the data to reproduce it. The host
- * itself survives and can open another run.
+ * process (`Run.ts`), and an exception in an observer loses only that observer's output. Any other
+ * failed assertion ends the run with a `crashed` event that contains the data to reproduce it. The
+ * host itself survives and can open another run.
  */
 import { AssertionFailure } from '../base/assert.ts';
 import { fail } from '../base/Result.ts';
@@ -31,8 +31,8 @@ import { Session } from './Session.ts';
 import { Run } from './Run.ts';
 
 /**
- * Delay before the next turn after an observer has failed. That turn publishes whatever the failed
- * one skipped.
+ * Delay before the host's next iteration after an observer has failed. That iteration publishes the
+ * updates that the failure interrupted.
  */
 const AFTER_FAILURE_MS = 15;
 
@@ -49,7 +49,10 @@ export class Host implements HostContext {
   /** The run that is currently being opened, kept for the crash report. */
   private opening: { readonly setup: RunSetup; readonly inputs: readonly TimedInput[] } | null =
     null;
-  /** Number of the latest scheduled turn. Turns with a lower number are ignored. */
+  /**
+   * Sequence number of the most recently scheduled time slice. Timer callbacks with a lower number
+   * are ignored.
+   */
   private turnNumber = 0;
   private dueMs = Infinity;
 

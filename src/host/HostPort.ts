@@ -8,7 +8,10 @@ import type { ToPage } from '../protocol/messages.ts';
 import type { Codec } from '../formats/runs/Codec.ts';
 
 export interface HostPort {
-  /** Monotonic wall clock in ms; only pacing and slice lengths depend on it, never the run. */
+  /**
+   * A monotonic clock in ms. It affects only pacing and the length of time slices, never the result
+   * of a run.
+   */
   nowMs(): number;
   /**
    * Calls `turn` once after about `delayMs`. With 0, calls it as soon as pending messages have been

@@ -39,7 +39,7 @@ const NOT_FETCHED: RequestError = {
 type Go = (refusal: RequestError | null) => void;
 
 export class LuaGate {
-  /** Null once Lua is loaded. */
+  /** The function that downloads Lua, or null once Lua is loaded. */
   private fetchLua: NonNullable<HostPort['fetchLua']> | null;
   /** Requests queued while Lua is loading, or null if no download is in progress. */
   private waiting: { readonly needsLua: boolean; readonly go: Go }[] | null = null;

@@ -3,14 +3,17 @@
  * and measures its actual speed.
  *
  * A run that cannot keep up does not accumulate a backlog. Its clock runs slower, and `behind`
- * reports that. A heavy run (`isHeavy`) has bursty load: it does most of each second's work in a
- * tenth of that second, and far more when a site fails. It may therefore fall a few seconds behind,
- * and then runs faster until it has caught up.
+ * reports that. A very large run (`isHeavy`) has bursty load: it does most of each second's work in
+ * a tenth of that second, and far more when a site fails. It may therefore fall a few seconds
+ * behind, and then runs faster until it has caught up.
  */
 const WINDOW_MS = 1_000;
 /** Minimum measurement period for deciding whether the run is behind. */
 const WINDOW_MIN_MS = 400;
-/** Maximum backlog in wall-clock ms. Anything beyond it is discarded. */
+/**
+ * How far a run may fall behind its target, in wall-clock ms. It does not catch up on any delay
+ * beyond this.
+ */
 const BACKLOG_MS_MAX = 150;
 const HEAVY_BACKLOG_MS_MAX = 5_000;
 /** Speed multiplier at which a run catches up on a larger backlog. */
@@ -46,7 +49,7 @@ class TargetClock {
 }
 
 export class Pace {
-  /** Virtual seconds per wall second over the last second. */
+  /** The achieved speed over the last second, in simulated seconds per wall-clock second. */
   achieved = 0;
   isBehind = false;
   private speed = 1;

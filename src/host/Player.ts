@@ -2,8 +2,8 @@
  * Advances a run during playback: at a fixed speed, at maximum speed, until a condition is met, or
  * segment by segment with a given on-screen duration for each.
  *
- * The player has no timer of its own. `Session` calls it once per turn and asks when the next turn
- * is due.
+ * The player has no timer of its own. `Session` calls it once per time slice and asks when the next
+ * slice is due.
  */
 import type { PlaybackSegment, RunUntil } from '../protocol/messages.ts';
 import { EVENTS_PER_CLOCK_CHECK } from './Job.ts';
@@ -11,7 +11,7 @@ import { RUN_US_MAX } from '../protocol/limits.ts';
 import { Pace } from './Pace.ts';
 import type { Run } from './Run.ts';
 
-/** Interval between turns while the run is keeping up. */
+/** Interval between time slices while the run is keeping up. */
 const TURN_MS = 8;
 /** Maximum simulated time between two checks of the clock, for runs with very few events. */
 const LEAP_US = 1_000_000;
@@ -94,10 +94,7 @@ export class Player {
     this.pace.restart(this.until === null ? this.speed : 0, nowMs, this.run.nowUs);
   }
 
-  /**
-   * Plays one turn, until the target time, the end of the time slice, or the stop condition is
-   * reached.
-   */
+  /** Plays until the target time is reached, the time slice ends, or the stop condition is met. */
   turn(nowMs: () => number, sliceEndMs: number): void {
     const legEndUs = this.legs[0]?.untilUs ?? Infinity;
     const targetUs = Math.min(this.pace.targetUs(nowMs()), legEndUs, RUN_US_MAX);
@@ -119,7 +116,7 @@ export class Player {
     this.beginLeg(nowMs);
   }
 
-  /** Returns the delay until the next turn, or 0 if work is pending. */
+  /** Returns the delay until the next time slice, or 0 if work is pending. */
   waitMs(nowMs: number): number {
     return this.pace.targetUs(nowMs) - this.run.nowUs > TURN_MS * 1_000 * this.speed ? 0 : TURN_MS;
   }

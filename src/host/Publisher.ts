@@ -1,6 +1,6 @@
 /**
- * Pushes updates to the page: frames, summaries, trace events, transport state, branches and
- * console replies.
+ * Pushes updates to the page: frames, summaries, trace events, playback state, branches and console
+ * replies.
  *
  * Each is sent only when it has changed, and is rate-limited: at most one frame per animation frame
  * and ten summaries per second, or fewer when they are expensive to build (`UpdateThrottle`).
@@ -85,7 +85,7 @@ export class Publisher {
   }
 
   /**
-   * Forces the transport state to be resent. A play or pause request always gets an update, even if
+   * Forces the playback state to be resent. A play or pause request always gets an update, even if
    * it changed nothing.
    */
   noteAsked(): void {
@@ -216,8 +216,8 @@ export class Publisher {
   }
 
   /**
-   * The time up to which this branch is identical to the previously published one, or -1 if it is
-   * not a fork of it.
+   * The time up to which this branch is identical to the previously published branch, or -1 if it
+   * did not fork from that branch.
    */
   private get sharedUntilUs(): number {
     const own = this.run.branches.find(({ id }) => id === this.run.branch.id);
@@ -245,7 +245,7 @@ export class Publisher {
 }
 
 /**
- * Whether the node cards are unchanged. Shards are derived from the cards, so they need no separate
+ * Whether the node summaries are unchanged. Shards are derived from them, so they need no separate
  * comparison.
  */
 function areSame(cards: readonly NodeSummary[], former: readonly NodeSummary[]): boolean {

@@ -27,7 +27,10 @@ import { TraceLog } from './TraceLog.ts';
  */
 const EVENTS_PER_US_MAX = 1_000_000;
 
-/** A section of history that was recorded elsewhere. Its worlds write to `sink`. */
+/**
+ * A section of history that was recorded by another run. Its checkpoints write their events to
+ * `sink`.
+ */
 export interface HistorySection {
   readonly branch: Branch;
   readonly sink: HistorySink;
@@ -38,7 +41,7 @@ export class Run {
   readonly cursor: Cursor;
   readonly branches: Branch[] = [];
   readonly sink: HistorySink;
-  /** See `isHeavy`. */
+  /** Whether the simulation is so large that checkpoints are expensive; see `isHeavy`. */
   readonly isHeavy: boolean;
   /**
    * The input currently being applied. A crash report needs it, and it is not yet part of the
@@ -89,7 +92,10 @@ export class Run {
     };
   }
 
-  /** Returns a world that can be advanced without changing the checkpoint. */
+  /**
+   * Returns a copy of a checkpoint's simulation state, which can be advanced without changing the
+   * checkpoint.
+   */
   private restore({ world }: Checkpoint): EngineWorld {
     const { engine } = this;
     return world === null ? engine.createWorld(this.setup, this.sink) : engine.copyWorld(world);
@@ -148,7 +154,8 @@ export class Run {
     const here = this.cursor.moment;
     const { moment } = this.branch.checkpoints.lastWhere(isUsable);
     if (isUsable(here) && !isBefore(here, moment)) return;
-    // The abandoned world makes a free checkpoint, which makes returning to the present fast.
+    // The state that is being left can serve as a checkpoint without being copied, which makes
+    // returning to the present fast.
     const isFurthest =
       !this.cursor.isLookingBack && this.branch.checkpoints.eventsSinceLast(here) > 0;
     if (this.isHeavy && isFurthest) this.keep(this.cursor.world);
@@ -172,7 +179,7 @@ export class Run {
     const { cursor, engine } = this;
     this.finishMicrosecond();
     const kept = cursor.isLookingBack ? cursor.moment.inputs : cursor.branch.inputs.length;
-    // A run with more inputs could be saved but not reopened.
+    // Enforce the input limit, because a run with more inputs could be saved but not reopened.
     const tooMany = beyond('tooManyActions', 'inputs', kept + 1);
     if (tooMany !== null) return fail(tooMany);
     const branch = cursor.isLookingBack ? this.fork() : cursor.branch;
@@ -255,8 +262,9 @@ export class Run {
   }
 
   /**
-   * Handles an exception thrown by the input that was just applied. @returns whether a branch was
-   * created
+   * Handles an exception thrown by the input that was just applied.
+   *
+   * @returns whether a branch was created
    */
   private crashInstead(thrown: unknown): boolean {
     const { branch, nowUs } = this;

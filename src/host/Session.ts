@@ -2,8 +2,8 @@
  * Drives a run in real time, in time slices that are short enough to respond to a click within one
  * frame.
  *
- * Each turn runs one slice (of the current job if there is one, otherwise of playback) and then
- * publishes updates to the page.
+ * Each slice advances the current job if there is one, or else playback, and then publishes updates
+ * to the page.
  */
 import type {
   Answer,
@@ -34,8 +34,8 @@ const SLICE_MS = 8;
 const QUIET_JOB_MS = 150;
 
 /**
- * A heavy run is checkpointed this long before the target of a seek, because users tend to seek
- * again nearby.
+ * A very large run is checkpointed this long before the target of a seek, because users tend to
+ * seek again nearby.
  */
 const LEAD_US = 3_000_000;
 
@@ -49,7 +49,7 @@ export class Session {
   private readonly policy = new CheckpointPolicy();
   private job: Job | null = null;
   private jobSinceMs = 0;
-  /** The simulated time from which the current seek may checkpoint a heavy run. */
+  /** The simulated time from which the current seek may create a checkpoint of a very large run. */
   private copyAtUs = Infinity;
   /** Called when the job ends, whether it completed or was replaced. */
   private settle: (() => void) | null = null;
@@ -79,8 +79,9 @@ export class Session {
   }
 
   /**
-   * Runs one turn. @returns the ms until the next turn is due, or Infinity if there is nothing to
-   * do
+   * Runs one time slice.
+   *
+   * @returns the ms until the next slice is due, or Infinity if there is nothing to do
    */
   turn(): number {
     const { port, player } = this;
@@ -154,7 +155,7 @@ export class Session {
     this.start(() => (isBack ? stepBack : stepForward)(this.run, look, by), done);
   }
 
-  /** Goes to the head of another branch. */
+  /** Switches to another branch and seeks to its furthest position. */
   switchTo(id: number, done: (isThere: boolean) => void): void {
     this.player.pause(this.port.nowMs());
     if (!this.run.switchTo(id)) return done(false);
@@ -226,8 +227,8 @@ export class Session {
   }
 
   /**
-   * Whether a copy of the world fits the memory limit. A message storm can temporarily make a large
-   * world several times bigger. A world that is too big is measured again at most once per
+   * Whether a copy of the simulation fits the memory limit. A message storm can temporarily make a
+   * large simulation several times bigger. If it is too big, it is measured again at most once per
    * simulated second.
    */
   private fits(): boolean {

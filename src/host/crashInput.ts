@@ -14,7 +14,7 @@ export function crashInput(failure: Failure, thrown: unknown, events: number): T
 }
 
 /**
- * Whether the process was already crashed at this position and the failure still recurred. This
+ * Whether the failure recurred although the process has already been crashed at this position. This
  * never applies to a failing input, because such an input is removed after its first failure.
  */
 export function isCrashedAgain(

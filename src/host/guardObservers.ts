@@ -4,7 +4,7 @@
  */
 import type { Observers } from '../engine/Engine.ts';
 
-/** An error thrown by an observer while reading the world. */
+/** An error that an observer threw while reading the simulation state. */
 export class ObserverError extends Error {
   override readonly name = 'LookFailure';
 }

@@ -15,8 +15,8 @@ export interface Slicing {
 }
 
 /**
- * Runs a what-if simulation between the turns of the open run. If it throws, only its own request
- * fails.
+ * Runs a what-if simulation between the time slices of the open run. If it throws, only its own
+ * request fails.
  */
 export function runInSlices<T>(
   steps: Steps<Answer<T>>,

@@ -6,7 +6,8 @@ import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagSnapshot.ts';
 /**
  * Moves the run to the state in which everything up to and including `atUs` has happened.
  *
- * @param sample called at each step of the lag chart that the seek passes within the chart's span
+ * @param sample called at each sampling time of the replication lag chart that the seek passes,
+ *   within the chart's time span
  */
 export function seekTo(run: Run, atUs: number, sample?: () => void): Job {
   run.rewind((moment) => moment.nowUs <= atUs);

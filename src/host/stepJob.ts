@@ -12,7 +12,7 @@ import { seekToEvent } from './seekJob.ts';
 
 export type StepBy = 'event' | 'message' | 'tick';
 
-/** The length of a step when nothing happens in the world. */
+/** How far a step advances simulated time if no matching event occurs. */
 const QUIET_US = 1_000_000;
 /** A message step stops this long before the message arrives. */
 const BEFORE_ARRIVAL_US = 1;

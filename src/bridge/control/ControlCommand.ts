@@ -12,8 +12,8 @@ export interface ControlCommand {
   readonly words: readonly [number, number];
   readonly run: (context: ControlContext, words: readonly string[]) => Awaitable<RespReply>;
   /**
-   * Replaces `run` for the JSON command and the library. If absent, the string or number that `run`
-   * returns is used.
+   * Returns the result as structured data, for the JSON command and the library. If absent, the
+   * string or number that `run` returns is used.
    */
   readonly data?: (context: ControlContext, words: readonly string[]) => unknown;
 }

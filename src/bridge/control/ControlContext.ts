@@ -31,7 +31,7 @@ export interface ControlContext {
   readonly disconnect: (nodes: readonly number[] | null) => number;
 }
 
-/** A control command was rejected. The message is sent to the caller. */
+/** Thrown when a control command is rejected. The message is sent to the caller. */
 export class Refusal extends Error {}
 
 /** Index of the node with this port. */

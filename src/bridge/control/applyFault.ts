@@ -13,7 +13,7 @@ import { stateError } from './stateError.ts';
 
 type Outcome = Result<null, RequestError>;
 
-/** Throws a `Refusal`, or rejects with one. */
+/** Applies a fault. If it is invalid, throws or rejects with a `Refusal`. */
 export function applyFault(context: ControlContext, step: FaultStep): Awaitable<RespReply> {
   const inputs = context.act((world) => applicable(world, step));
   const [first] = inputs;
@@ -25,11 +25,14 @@ export function applyFault(context: ControlContext, step: FaultStep): Awaitable<
   // Each node must reopen its port. If one fails, the others still start.
   if (first.type === 'node.restart' || first.type === 'host.powerOn')
     return Promise.all(inputs.map(async (input) => context.give(input))).then(replyTo);
-  // All nodes fail at the same virtual time.
+  // Apply the inputs together, so that all nodes fail at the same virtual time.
   return replyTo(context.act((world) => inputs.map((input) => world.give(input))));
 }
 
-/** A node in the wrong state is an error if it was named, and is skipped if it is only part of a site or of `all`. */
+/**
+ * Selects the inputs that can be applied. A node in the wrong state is an error if it was named
+ * explicitly, and is skipped if it is only part of a site or of `all`.
+ */
 function applicable(world: LiveWorld, { inputs, isCollective }: FaultStep): readonly WorldInput[] {
   const nodes = world.nodes();
   return inputs.filter((input) => {

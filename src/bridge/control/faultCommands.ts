@@ -14,12 +14,14 @@ import { Refusal, type ControlContext } from './ControlContext.ts';
 import { faultError } from './faultError.ts';
 import type { ControlCommand } from './ControlCommand.ts';
 
-/** Enough to list every node of the largest cluster twice. */
+/**
+ * Maximum length of a fault command. It is enough to list every node of the largest cluster twice.
+ */
 const LINE_CHARS_MAX = 65_536;
 
 type Usage = readonly [form: string, about: string];
 
-/** The forms from the fault table, plus the forms that span several of its rows. */
+/** The usage lines from the fault table, plus those that cover several of its rows. */
 const USAGES: readonly Usage[] = [
   ...FAULT_TYPES.flatMap((type) =>
     FAULT_ROWS[type].forms.flatMap(({ control, about = '' }): Usage[] =>

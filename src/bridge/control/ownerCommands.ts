@@ -6,8 +6,8 @@ import type { ControlCommand } from './ControlCommand.ts';
 import { addressOf } from './statusData.ts';
 
 /**
- * In a cluster, the master with the newest claim to the key's slot. A dead master remains the owner
- * until it is failed over.
+ * The master that owns a key. In a cluster, this is the master that claims the key's slot with the
+ * highest epoch. A dead master remains the owner until it is failed over.
  */
 function ownerOf(world: LiveWorld, key: string): number {
   if (!hasSlots(world.setup)) return masterOf(world, undefined);
@@ -17,8 +17,8 @@ function ownerOf(world: LiveWorld, key: string): number {
 }
 
 /**
- * The master according to the Sentinels with the newest config epoch. Without Sentinels, the only
- * running master.
+ * The master that the Sentinels with the newest config epoch report. Without Sentinels, it is the
+ * only running master.
  */
 function masterOf(world: LiveWorld, name: string | undefined): number {
   if (hasSlots(world.setup)) throw new Refusal('in a cluster, use OWNER key to find a master');

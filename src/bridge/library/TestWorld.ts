@@ -1,6 +1,6 @@
 /**
- * The library's world classes. Each method sends a control-port command, and is documented in
- * `slotscope.d.ts`.
+ * The classes that the library returns. Each method sends a control-port command, and is documented
+ * in `slotscope.d.ts`.
  */
 import { bytesOf } from '../control/bytes.ts';
 import { checkOptions } from './checkOptions.ts';

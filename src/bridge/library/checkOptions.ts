@@ -1,4 +1,7 @@
-/** Checks the option objects of the library. JavaScript callers have no compiler to catch a mistake in them. */
+/**
+ * Validates the library's option objects, because JavaScript callers have no compiler to catch
+ * mistakes in them.
+ */
 import { unknownWordError } from '../../base/nearestWord.ts';
 import type { WorldOptions } from './slotscope.d.ts';
 
@@ -20,7 +23,10 @@ export function checkOptions(options: unknown, known: readonly string[]): void {
   }
 }
 
-/** The directives that have a value. An unset environment variable gives `undefined`, which must not become text. */
+/**
+ * The directives that have a value. An unset environment variable gives `undefined`, which must not
+ * become the string "undefined".
+ */
 export function directivesIn(config: WorldOptions['config'] = {}): Record<string, string | number> {
   if (!isRecord(config))
     throw new TypeError("slotscope: config must be an object, such as { hz: '20' }");

@@ -18,8 +18,8 @@ export const startServer: typeof Api.startServer = (options) =>
   start(SingleWorld, 'standalone', options);
 
 /**
- * Extra time allowed for settling at startup. Nodes get 30 s before their ports open, so only
- * unusual timeouts need this.
+ * Extra time allowed for convergence at startup. Nodes run for 30 s before their ports open, so
+ * only unusual timeouts need this.
  */
 const LATE_MS = 120_000;
 

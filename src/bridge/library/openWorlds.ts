@@ -1,8 +1,9 @@
 /**
- * Tells the user when a forgotten `close()` is what keeps a script running.
+ * Warns the user when a script keeps running because `close()` was never called.
  *
- * The sockets and timers of a world are unreferenced, so Node emits `beforeExit` once the script has no other work. The
- * process is then kept alive on purpose, because a script may start a world only to serve it to other programs.
+ * The sockets and timers of a simulation are unreferenced, so Node emits `beforeExit` once the
+ * script has no other work. The process is then kept alive on purpose, because a script may start a
+ * simulation only to serve it to other programs.
  */
 import { clearTimeout, setInterval } from '../realTime.ts';
 

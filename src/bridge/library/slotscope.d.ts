@@ -26,7 +26,7 @@ export interface WorldOptions {
   readonly password?: string | undefined;
   /** Number of data centres to spread the nodes across, for the `SITE` command. Default: 1. */
   readonly sites?: number | undefined;
-  /** Round-trip time between two sites. Default: 10. */
+  /** Round-trip time between two sites, in ms. Default: 10. */
   readonly siteLatencyMs?: number | undefined;
   /** Seed for all randomness in the simulation. Default: 1. */
   readonly seed?: number | undefined;
@@ -317,8 +317,8 @@ export interface World extends AsyncDisposable {
   /** Injects a disk fault on the node, or restores its disk. */
   disk(node: NodeRef, fault: DiskFault): Promise<void>;
   /**
-   * Shifts the node's wall clock by `ms`, backwards if negative. `right` resets it to the world's
-   * time.
+   * Shifts the node's wall clock by `ms`, backwards if negative. `right` resets it to the correct
+   * simulated time.
    */
   clock(node: NodeRef, ms: number | 'right'): Promise<void>;
   /**
@@ -336,8 +336,8 @@ export interface World extends AsyncDisposable {
   /** Returns the last lines of the node's log. Default: 50 lines. */
   log(node: NodeRef, lines?: number): Promise<string>;
   /**
-   * Returns a URL that replays this run in the page. `page` defaults to the address that `npx
-   * slotscope` serves.
+   * Returns a URL that replays this run in the page. `page` defaults to the URL at which `npx
+   * slotscope` serves the page.
    */
   link(page?: string): Promise<string>;
   /**

@@ -48,7 +48,7 @@ export async function until(
       endMs = Math.min(endMs, monotonicMs() + graceMs);
       if (answer !== null) await withinPatience(new Promise(() => {}));
     }
-    // Advance even by 0 ms, because that detects a closed world.
+    // Call `advance` even for 0 ms, because it fails if the simulation has been closed.
     await advance(Math.floor(stepMs));
     leaptMs += Math.floor(stepMs);
   }

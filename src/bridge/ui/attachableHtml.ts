@@ -1,7 +1,10 @@
-/** The path at which the page opens its WebSocket, relative to its own address. */
+/** The path at which the page opens its WebSocket, relative to the page's URL. */
 export const ATTACH_PATH = 'attach';
 
-/** The preload of the recorded opening (`store/link/opening`), which a live world does not use. */
+/**
+ * Matches the preload link for the default run's recording (`store/link/opening`), which a live
+ * simulation does not use.
+ */
 const OPENING = /\s*<link rel="preload"[^>]*\/opening-[^>]*>/;
 
 /**

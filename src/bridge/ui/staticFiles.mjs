@@ -9,7 +9,7 @@ import { constants, createBrotliCompress, createGzip } from 'node:zlib';
 
 /** @typedef {{ path: string, size: number, type: string }} StaticFile */
 
-/** Content types of what a build contains; anything else is served as bytes. */
+/** The content types of the files in a build. Any other file is served as binary data. */
 const TYPES = /** @type {Record<string, string>} */ ({
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',

@@ -6,8 +6,8 @@ import { measureRuns } from '../../analysis/experiments/measureRuns.ts';
 import type { Workers } from '../../analysis/experiments/Workers.ts';
 
 /**
- * Size of each thread's young generation. Worlds are short-lived, so with enough space the garbage
- * collector rarely copies one.
+ * Size of each thread's young generation. Simulations are short-lived, so with enough space the
+ * garbage collector rarely has to copy their state.
  */
 const YOUNG_MB = 96;
 

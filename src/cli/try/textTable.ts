@@ -8,8 +8,8 @@ const WIDE =
 const INVISIBLE = /^[\p{Mark}\p{Format}]+$/u;
 
 /**
- * Each cell stays on one line, and its control characters are neutralized so that they cannot
- * affect the terminal.
+ * Formats the rows as a table. Each cell stays on one line, and its control characters are
+ * neutralized so that they cannot affect the terminal.
  */
 export function textTable(given: readonly (readonly string[])[]): string {
   const rows = given.map((row) =>

@@ -30,7 +30,7 @@ export interface AclState {
   shared: Users;
   /** True if every user is unrestricted, so no permissions need to be checked. */
   isFree: boolean;
-  /** Newest first. */
+  /** The ACL log entries, newest first. */
   log: readonly LogEntry[];
   /** The password that `requirepass` last set for the default user. */
   requirePass: string;

@@ -1,4 +1,7 @@
-/** A user and its password in plain text, and the choice of the pair that clients of a server log in with. */
+/**
+ * A user name and password in plain text, and the logic that chooses which credentials clients log
+ * in with.
+ */
 import { sha256 } from '../../base/sha256.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import type { NodeKind } from '../../protocol/deployment.ts';
@@ -32,7 +35,10 @@ const NEEDED: Readonly<Record<NodeKind, readonly string[]>> = {
   ],
 };
 
-/** A `nopass` user accepts any password, but AUTH needs one. */
+/**
+ * The password that is sent for a `nopass` user. Such a user accepts any password, but AUTH
+ * requires an argument.
+ */
 const ANY_PASSWORD = 'nopass';
 
 /**
@@ -57,7 +63,10 @@ export function chooseCredentials(kind: NodeKind, directives: Directives): Crede
     : { user, password: password ?? ANY_PASSWORD };
 }
 
-/** After CONFIG REWRITE the default user's line has the hash of `requirepass`, so all passwords are tried on all users. */
+/**
+ * All plain-text passwords in the configuration. They are tried on all users, because after CONFIG
+ * REWRITE the default user's line has only the hash of `requirepass`.
+ */
 function plainPasswords(directives: Directives): readonly string[] {
   const rules = userLines(directives).flatMap(([, text]) => splitWords(text) ?? []);
   const added = rules.filter((rule) => rule.startsWith('>')).map((rule) => rule.slice(1));

@@ -14,8 +14,9 @@ import { mayDoAll, type AclUser } from './AclUser.ts';
 import { checkAllUserCommandPerm, type Denial } from './permissions.ts';
 
 /**
- * The master's connection is unrestricted. Commands loaded from an AOF bypass the gates, and only
- * their transactions are checked.
+ * Whether a client is exempt from permission checks, which is true of the link to our master.
+ * Commands loaded from an AOF bypass the gates, but the commands inside their transactions are
+ * checked.
  */
 function isFree({ kind, id }: Client): boolean {
   return kind === 'master' && id !== AOF_CLIENT_ID;

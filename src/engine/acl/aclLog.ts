@@ -9,7 +9,10 @@ import type { Call } from '../server/CommandSpec.ts';
 import { configNumber } from '../server/config.ts';
 import type { LogEntry } from './AclState.ts';
 
-/** ACL_LOG_GROUPING_MAX_TIME_DELTA. */
+/**
+ * Identical denials within this time are merged into one entry (ACL_LOG_GROUPING_MAX_TIME_DELTA in
+ * Redis).
+ */
 const GROUPING_WINDOW_MS = 60_000;
 /** Number of recent entries that are searched for a match. */
 const ENTRIES_SEARCHED = 10;

@@ -11,7 +11,7 @@ import { categoriesOf } from '../server/table/categories.ts';
 import { commandNames } from '../server/table/commandFacts.table.ts';
 
 export interface AclCommand {
-  /** A subcommand is `parent|sub`. */
+  /** The command's name. A subcommand is written as `parent|sub`. */
   readonly name: string;
   /** Index of the command's digit in `Selector.commands`. */
   readonly place: number;
@@ -26,7 +26,8 @@ export interface AclTable {
 }
 
 /**
- * ACL categories in the order of ACL CAT. The search for a short description uses the same order.
+ * ACL categories in the order of ACL CAT. `describe.ts` searches them in the same order when it
+ * builds a user's rules.
  */
 export const CATEGORIES: readonly string[] = [
   'keyspace',

@@ -1,9 +1,9 @@
 /**
  * The clients of a server: accepting, reading commands, writing replies and closing.
  *
- * One read takes at most 16 KB. Replies are written before the loop sleeps, newest client first
- * (rule TB6): the list of clients with pending output grows at its head, so a write is sent to a
- * replica before the reply goes to the client that issued it.
+ * One read takes at most 16 KB. Replies are written before the loop sleeps, starting with the most
+ * recently queued client (rule TB6). As a result, a write is sent to a replica before its reply
+ * goes to the client that issued it.
  */
 import { afterFailure } from '../kernel/failure.ts';
 import type { World } from '../kernel/World.ts';
@@ -29,15 +29,15 @@ import type { Reply } from './Reply.ts';
 import { replyBytes } from './replyBytes.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
-/** PROTO_IOBUF_LEN: bytes that one read(2) asks for. */
+/** The number of bytes that one read(2) requests (PROTO_IOBUF_LEN in Redis). */
 export const READ_BYTES = 16_384;
 
-/** One write by a client. */
+/** The payload of one socket write by a client. */
 export interface RequestPayload {
   readonly commands: readonly Command[];
 }
 
-/** One write by a server to a client. */
+/** The payload of one socket write by a server to a client. */
 export interface ReplyPayload {
   readonly replies: readonly Reply[];
 }
@@ -123,8 +123,8 @@ function readCommands(world: World, server: ServerState, client: Client): void {
 }
 
 /**
- * A separate function, so that other clients do not pay for the variables that its closure
- * captures.
+ * Reads from an external client. This is a separate function so that reads from other clients do
+ * not have to allocate its closure.
  */
 function readExternal(
   world: World,
@@ -151,7 +151,7 @@ function takeCommands(payload: unknown): void {
   for (let i = 0; i < commands.length; i++) queue.push(commands[i] as Command);
 }
 
-/** Executes what the client has sent, until it blocks, is postponed or closes. */
+/** Executes the client's queued commands, until the client blocks, is postponed or is closed. */
 export function drainQueue(world: World, server: ServerState, client: Client): void {
   const { queue } = client;
   let done = 0;
@@ -178,8 +178,8 @@ export function dropFirst(list: unknown[], count: number): void {
 }
 
 /**
- * An empty array that is swapped with a server's list. It has no meaning between events, so it is
- * not part of the state.
+ * A spare empty array that is swapped with a server's `pendingWrites`. It has no meaning between
+ * events, so it is not part of the state.
  */
 let spare: Client[] = [];
 afterFailure(() => {

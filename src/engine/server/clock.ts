@@ -1,4 +1,7 @@
-/** The clock as a server reads it: its host's wall clock at the time its iteration has reached. */
+/**
+ * A server's clock: its host's wall clock, including the CPU time used so far in the current loop
+ * iteration.
+ */
 import { wallMs, wallUs, type Host } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -12,7 +15,8 @@ export function updateClock(world: World, server: ServerState): void {
   const { host } = world.processes[server.process] as Process;
   const { wallOffsetUs } = world.hosts[host] as Host;
   const us = world.startWallUs + serverNowUs(server) + wallOffsetUs;
-  // It is usually the same ms as before, and a multiplication detects that faster than a division.
+  // The clock is usually still in the same millisecond, and a multiplication detects that faster
+  // than a division.
   const aheadUs = us - server.commandMs * 1000;
   if (aheadUs >= 0 && aheadUs < 1000) return;
   const ms = Math.floor(us / 1000);
@@ -20,13 +24,19 @@ export function updateClock(world: World, server: ServerState): void {
   server.commandMs = ms;
 }
 
-/** `mstime()`: the host's wall clock in whole ms at the time the iteration has reached. */
+/**
+ * The server's current Unix time in whole ms, like Redis's `mstime()`. It includes the CPU time
+ * used so far in this loop iteration.
+ */
 export function serverMs(world: World, server: ServerState): number {
   const process = world.processes[server.process] as Process;
   return wallMs(world, process.host, serverNowUs(server));
 }
 
-/** Unix time in whole µs at the time the iteration has reached, like Redis's `ustime()`. */
+/**
+ * The server's current Unix time in whole µs, like Redis's `ustime()`. It includes the CPU time
+ * used so far in this loop iteration.
+ */
 export function serverWallUs(world: World, server: ServerState): number {
   const process = world.processes[server.process] as Process;
   return wallUs(world, process.host, serverNowUs(server));

@@ -6,7 +6,10 @@
 import type { Result } from '../../base/Result.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** `flags`: one or more of `values`, of which the first means none. */
+/**
+ * The type of a directive's value. A `flags` value is one or more of `values`, where the first of
+ * `values` means no flags.
+ */
 export type ConfigKind = 'number' | 'memory' | 'bool' | 'enum' | 'flags' | 'text';
 
 export interface ConfigSpec {
@@ -18,7 +21,7 @@ export interface ConfigSpec {
    */
   readonly min?: number;
   readonly max?: number | bigint;
-  /** A memory size may also be a percentage up to this. */
+  /** If set, a memory size may also be given as a percentage up to this value. */
   readonly percentMax?: number;
   readonly values?: readonly string[];
   readonly alias?: string;
@@ -36,8 +39,8 @@ export interface ConfigSpec {
   /** Explains why the directive is stored but has no effect in the simulation. */
   readonly remark?: string;
   /**
-   * The text may contain zero bytes, or is split into words before a zero byte can end it. Other
-   * texts end at the first zero byte.
+   * If true, the value is not truncated at its first zero byte. This is for values that may contain
+   * zero bytes, or that are split into words first.
    */
   readonly isBinary?: boolean;
   /** If true, CONFIG GET shows it only when given its exact name. */
@@ -56,7 +59,7 @@ export interface ConfigSpec {
 /** The directives of one kind of server. */
 export interface ConfigTable {
   readonly specs: Map<string, ConfigSpec>;
-  /** Old name → current name. */
+  /** Maps each old directive name to its current name. */
   readonly aliases: Map<string, string>;
 }
 
@@ -135,7 +138,10 @@ function noteNumber(numbers: Record<string, number>, spec: ConfigSpec, value: st
   else if (spec.kind === 'number' || spec.kind === 'memory') numbers[spec.name] = numberOf(value);
 }
 
-/** A percentage counts as a negative number, as in Redis. */
+/**
+ * Converts a directive's value to a number. As in Redis, a percentage is stored as a negative
+ * number.
+ */
 function numberOf(value: string): number {
   return value.endsWith('%') ? -Number(value.slice(0, -1)) : Number(value);
 }

@@ -39,7 +39,10 @@ export function saveConfig(world: World, server: ServerState): boolean {
   return true;
 }
 
-/** One line for each directive that differs from its default. */
+/**
+ * The size of the rewritten file, which has one line for each directive that differs from its
+ * default.
+ */
 function fileBytes(server: ServerState): number {
   const { configs } = kitOf(server);
   let bytes = 0;

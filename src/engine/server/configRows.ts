@@ -5,10 +5,10 @@ const INT_MAX = 2_147_483_647;
 
 export type ConfigMore = Omit<ConfigSpec, 'name' | 'kind' | 'initial'>;
 
-/** Can only be set at startup. */
+/** Marks a directive that can be set only at startup. */
 export const FIXED: ConfigMore = { mutable: false };
 
-/** A C `int`. */
+/** Defines a directive whose value is a C `int`. */
 export function int(
   name: string,
   initial: number,
@@ -19,12 +19,12 @@ export function int(
   return { name, kind: 'number', initial: String(initial), min, max, ...more };
 }
 
-/** A 64-bit number. */
+/** Defines a directive whose value is a 64-bit integer. */
 export function long(name: string, initial: number, min = 0, more: ConfigMore = {}): ConfigSpec {
   return { name, kind: 'number', initial: String(initial), min, ...more };
 }
 
-/** Bytes. */
+/** Defines a directive whose value is a memory size in bytes. */
 export function memory(name: string, initial: number, min = 0, more: ConfigMore = {}): ConfigSpec {
   return { name, kind: 'memory', initial: String(initial), min, ...more };
 }

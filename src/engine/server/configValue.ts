@@ -53,7 +53,9 @@ export function splitAtSpaces(value: string): string[] {
   return value === '' ? [] : value.split(' ');
 }
 
-/** Names in the order in which the directive lists them. */
+/**
+ * Parses a list of flag names, and returns them in the order in which the directive defines them.
+ */
 function parseNames({ values = [] }: ConfigSpec, words: readonly string[]): Result<string> {
   const wanted = words.map((word) => word.toLowerCase());
   if (wanted.length === 0 || !wanted.every((word) => values.includes(word)))

@@ -18,7 +18,7 @@ import type { ServerState } from './ServerState.ts';
 /** Durations are clamped to this range, in ns. */
 const NS_MIN = 1;
 const NS_MAX = 1_000_000_000;
-/** Significant bits of a bucket. */
+/** Number of significant bits in a histogram bucket's bound. */
 const BUCKET_BITS = 8;
 
 function callStatsOf(server: ServerState, spec: CommandSpec): CallStats {
@@ -27,7 +27,7 @@ function callStatsOf(server: ServerState, spec: CommandSpec): CallStats {
   return calls[index] ?? (calls[index] = freshStats(calls, index, spec.name));
 }
 
-/** Commands that tests define share this index. */
+/** The statistics index for commands that are not in the command table, which only tests define. */
 const NOT_IN_TABLE = 0;
 
 /** Fills the array up to `index`, so that it has no holes. */
@@ -63,7 +63,7 @@ export function countCall(
   noteDuration(stats, durationUs);
 }
 
-/** Counts a command that ran until it blocked. */
+/** Counts the part of a blocking command that ran before it blocked. */
 export function countWaiting(server: ServerState, spec: CommandSpec, durationUs: number): void {
   const stats = callStatsOf(server, spec);
   stats.calls++;
@@ -73,7 +73,7 @@ export function countWaiting(server: ServerState, spec: CommandSpec, durationUs:
 /**
  * Counts a blocked command that has been served.
  *
- * @param durationUs the duration of both parts, excluding the wait
+ * @param durationUs the execution time before and after blocking, excluding the wait
  */
 export function countServed(
   server: ServerState,

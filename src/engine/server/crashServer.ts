@@ -1,6 +1,6 @@
 /**
- * Crashes a redis-server because of a fault in its own code. It logs a bug report, and the kernel
- * resets its connections.
+ * Crashes a redis-server after an internal error. It logs a bug report, and the kernel resets its
+ * connections.
  *
  * Differs from Redis: the report omits the registers, INFO, the memory test and the request to
  * report the crash to Redis. Source: redis 7.0.15, debug.c, sigsegvHandler, _serverAssert,
@@ -26,7 +26,7 @@ export function crashServer(
   if (server) for (const line of report(facts.error, words)) log(world, server, 'warning', line);
   world.cause = emit(world, process.index, 'node.crashed', facts);
   killServer(world, process, false);
-  // This also invalidates a pending event that was about to start the process.
+  // Advancing the incarnation also cancels any pending event that was about to start the process.
   process.incarnation++;
 }
 

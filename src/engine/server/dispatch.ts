@@ -40,8 +40,8 @@ const NOT_QUEUED: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The size of the cache of command name spellings, a power of two. On a collision, the latest
- * spelling wins.
+ * The size of the command lookup cache, which must be a power of two. On a collision, the latest
+ * entry replaces the older one.
  */
 const LOOKUPS = 256;
 
@@ -99,7 +99,7 @@ export function arityFits(spec: CommandSpec, words: number): boolean {
   return spec.arity > 0 ? words === spec.arity : words >= -spec.arity;
 }
 
-/** Handles one command of a client: replies, queues or executes. */
+/** Handles one command from a client: rejects it, queues it in a transaction, or executes it. */
 export function runCommand(
   world: World,
   server: ServerState,
@@ -211,7 +211,10 @@ function rejectCommand(call: Call, refusal: ErrorReply, spec?: CommandSpec): voi
   for (const hear of kitOf(server).onRefusal) hear(call, reply.error);
 }
 
-/** This many hooks get their own call site, for the reason given in `gateRow.ts`. */
+/**
+ * Number of hooks that get their own call site, so that the compiler can inline them (see
+ * `gateRow.ts`).
+ */
 const NAMED = 2;
 
 /** Runs a top-level command and propagates its effects as one unit. */
@@ -248,11 +251,11 @@ export function callCommand(
   const before = server.dirty;
   noteChanger(server, call.client);
   const reply = spec.run(call);
-  // INFO does not count itself.
+  // Count the command only after it has run, so that INFO does not include itself.
   countCommand(world, server);
   const hasFailed = typeof reply === 'object' && isError(reply);
   if (hasFailed) countError(server, call.client, reply);
-  // A save resets the counter, which does not count as a change.
+  // A save resets the `dirty` counter, so only an increase counts as a change.
   recordChange(call, spec, server.dirty > before);
   const durationUs = Math.round(server.cpuUs - startCpuUs);
   const { blocked } = call.client;

@@ -8,12 +8,12 @@ import type { BigNumberReply, BoolReply, DoubleReply, Reply, VerbatimReply } fro
 export interface Wire {
   pieces: string[];
   text: string;
-  /** Bytes of all pieces and the text. */
+  /** The total size of `pieces` and `text`, in bytes. */
   bytes: number;
 }
 
 const CRLF = '\r\n';
-/** The text becomes a piece when it reaches this length. */
+/** `text` is moved to `pieces` when it reaches this length. */
 const PIECE_BYTES = 65_536;
 /**
  * The maximum size of a piece. A long value is sent in slices of this size that share its memory.

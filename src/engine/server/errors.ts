@@ -25,12 +25,18 @@ export const Errors = {
   ),
 } as const;
 
-/** `name` as the command table writes it: `get`, or `cluster|addslots`. */
+/**
+ * The error for a wrong number of arguments. `name` is as in the command table, such as `get` or
+ * `cluster|addslots`.
+ */
 export function wrongArity(name: string): ErrorReply {
   return { error: `ERR wrong number of arguments for '${name}' command` };
 }
 
-/** Source: redis 7.0.15, server.c, commandCheckExistence: at most 128 bytes of name and of arguments. */
+/**
+ * The error for an unknown command. It quotes at most 128 bytes of the name and 128 bytes of the
+ * arguments. Source: redis 7.0.15, server.c, commandCheckExistence.
+ */
 export function unknownCommand(argv: readonly string[]): ErrorReply {
   let args = '';
   for (let i = 1; i < argv.length && args.length < 128; i++) {

@@ -18,22 +18,28 @@ interface Usage {
   bytes: number;
   /** The bucket: the bit length of `bytes`, clamped. */
   bucket: number;
-  /** The position within that bucket. */
+  /** The order in which the client entered its bucket. */
   joined: number;
 }
 
 export interface ClientUsage {
-  /** By client id. */
+  /** The memory usage of each client, by client ID. */
   usages: Map<number, Usage>;
-  /** Total memory of all of them. */
+  /** The total memory of all tracked clients. */
   bytes: number;
   lastJoined: number;
 }
 
-/** CLIENT_MEM_USAGE_BUCKET_MIN_LOG and MAX_LOG. */
+/**
+ * The base-2 logarithms of the smallest and largest bucket (CLIENT_MEM_USAGE_BUCKET_MIN_LOG and
+ * MAX_LOG in Redis).
+ */
 const BITS_MIN = 15;
 const BITS_MAX = 33;
-/** A lower limit would evict every client, leaving no way to raise it again. */
+/**
+ * The minimum of maxmemory-clients. A lower limit would evict every client, leaving no way to raise
+ * it again.
+ */
 const LIMIT_BYTES_MIN = 131_072;
 
 /**
@@ -60,8 +66,8 @@ export function updateClientEvictionConfig(server: ServerState): void {
 }
 
 /**
- * Runs as a gate and as a step. Measures the clients that may have changed, then evicts until usage
- * is below the limit.
+ * Measures the clients whose memory usage may have changed, then evicts clients until the total is
+ * below the limit. It runs before commands and before the loop sleeps.
  */
 export function evictClients(world: World, server: ServerState): void {
   const { clients } = server.eviction;
@@ -77,7 +83,7 @@ export function evictClients(world: World, server: ServerState): void {
   while (clients.bytes >= limit) if (!evictLargest(world, server, clients)) return;
 }
 
-/** Cron step. */
+/** Cron step that measures the memory usage of all clients. */
 export function measureAllClients(server: ServerState): void {
   const { clients } = server.eviction;
   if (clients === null) return;
@@ -103,7 +109,7 @@ function measureClient(server: ServerState, clients: ClientUsage, client: Client
   clients.usages.set(client.id, { bytes, bucket, joined });
 }
 
-/** Hook for a closed client. */
+/** Removes a closed client from the memory accounting. */
 export function forgetUsage(server: ServerState, client: Client): void {
   const clients = server.eviction?.clients ?? null;
   const known = clients?.usages.get(client.id);

@@ -28,7 +28,7 @@ import { machineProfile } from './MachineProfile.ts';
 import { quoteBytes } from './quoteBytes.ts';
 import { log, serverNowUs, type ServerState } from './ServerState.ts';
 
-/** The log shows this much of a query that is too long. */
+/** Number of bytes of an oversized query that are shown in the log. */
 const SHOWN_BYTES = 64;
 
 /** Appends bytes that were read. Closes the client if too many bytes remain unparsed. */
@@ -55,7 +55,10 @@ const limits: { -readonly [K in keyof ParseLimits]: ParseLimits[K] } = {
   authenticated: true,
 };
 
-/** Executes what the client has sent, until it blocks, is postponed or closes. */
+/**
+ * Parses and executes the client's buffered commands, until the client blocks, is postponed or is
+ * closed.
+ */
 export function drainBytes(
   world: World,
   server: ServerState,

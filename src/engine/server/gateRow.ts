@@ -12,7 +12,7 @@ import type { ErrorReply } from './Reply.ts';
 
 const pass: Gate = () => null;
 
-/** Exactly as many gates as `passGates` calls. */
+/** A tuple with exactly as many gates as `passGates` calls. */
 export type GateRow = readonly [
   ...[Gate, Gate, Gate, Gate, Gate],
   ...[Gate, Gate, Gate, Gate, Gate],
@@ -21,7 +21,7 @@ export type GateRow = readonly [
 ];
 const GATE_COUNT = 20;
 
-/** These gates in order, padded with gates that let everything pass. */
+/** Builds a `GateRow` from these gates, padded with gates that accept every command. */
 export function gateRow(gates: readonly Gate[]): GateRow {
   assert(gates.length <= GATE_COUNT, 'every gate has a place in passGates');
   const free = Array.from({ length: GATE_COUNT - gates.length }, () => pass);
@@ -54,7 +54,7 @@ export function passGates(row: GateRow, call: Call, spec: CommandSpec): ErrorRep
   );
 }
 
-/** The few gates that run even when gates are skipped (see `activity.ts`). */
+/** The few gates that must run even on the fast path for plain commands (see `activity.ts`). */
 export type FewGates = readonly [Gate, Gate, Gate, Gate];
 const FEW = 4;
 

@@ -9,7 +9,7 @@ import type { ServerState } from './ServerState.ts';
 
 /** The maximum number of clients to check in one tick (MAX_CLIENTS_PER_CLOCK_TICK). */
 const CLIENTS_PER_TICK_MAX = 200;
-/** CONFIG_MAX_HZ. */
+/** The maximum cron frequency (CONFIG_MAX_HZ in Redis). */
 const HZ_MAX = 500;
 
 export function hzOf(server: ServerState): number {

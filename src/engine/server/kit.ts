@@ -1,5 +1,5 @@
 /**
- * The parts of each kind of server: command table, directives and phase lists, filled once from its
+ * The kit of each kind of server: its command table, directives and hooks, collected once from its
  * extensions. A Sentinel is a redis-server with a different kit.
  *
  * Functions are stored in this module, never in the state.
@@ -32,7 +32,7 @@ import {
 
 /** A command and, if it is a container command, its subcommands. */
 export interface Lookup {
-  /** As the client spells it. */
+  /** The command name in the spelling that the client used. */
   readonly word: string;
   readonly spec: CommandSpec;
   readonly subcommands: ReadonlyMap<string, CommandSpec> | null;
@@ -41,21 +41,21 @@ export interface Lookup {
 /** The steps of one phase, in order, grouped by when they are idle. */
 export interface Phase<Step extends OrderedStep> {
   placed: Step[];
-  /** The functions that the loop calls: every step, or functions that call several. */
+  /** The functions that the loop calls to run every step. One function may run several steps. */
   all: ServerStep[];
   /** Steps that are never idle. These are the only ones called on an idle server. */
   neverIdle: ServerStep[];
-  /** The same steps, in the form that `tickIdle` uses. */
+  /** The steps of `neverIdle`, in the form that `tickIdle` uses. */
   lastSteps: LastSteps;
   /** The steps that are never idle, plus the periodic ones. */
   awake: ServerStep[];
-  /** All must return true for the server to be idle in this phase. */
+  /** The tests that must all return true for the server to be idle in this phase. */
   idleTests: ((server: ServerState) => boolean)[];
 }
 
 export interface ServerKit {
   extensions: ServerExtension[];
-  /** Lower-case name (or `parent|sub`) → row. */
+  /** The command table, keyed by lower-case name (`parent|sub` for a subcommand). */
   commands: Map<string, CommandSpec>;
   /**
    * A cache of `commands`, keyed by a hash of the name as clients spell it. Filled by
@@ -66,9 +66,9 @@ export interface ServerKit {
   debug: Map<string, DebugCommand>;
   configs: ConfigTable;
   gates: OrderedGate[];
-  /** The same gates, in the form that `passGates` uses. */
+  /** The contents of `gates`, in the form that `passGates` uses. */
   gateRow: GateRow;
-  /** Gates that run even when gates are skipped. */
+  /** The gates that must run even on the fast path for plain commands. */
   constantGates: FewGates;
   /**
    * The idle tests of the gates and before-sleep steps. All must return true for gates to be
@@ -92,7 +92,7 @@ export interface ServerKit {
   onCall: NonNullable<ServerExtension['onCall']>[];
   onPlainCommand: NonNullable<ServerExtension['onPlainCommand']>[];
   afterReply: ServerStep[];
-  /** The handler of each role's sockets. */
+  /** The event handler for each socket role. */
   onSocket: ServerExtension['onSocket'][];
   onParcel: ServerExtension['onParcel'];
   dataListener: DataListener;
@@ -102,7 +102,7 @@ export interface ServerKit {
 export const kit: ServerKit = emptyKit();
 const kits: Readonly<Record<NodeKind, ServerKit>> = { server: kit, sentinel: emptyKit() };
 
-/** The parts of this server. */
+/** The kit (command table, directives and hooks) for this kind of server. */
 export function kitOf({ kind }: Pick<ServerState, 'kind'>): ServerKit {
   return kind === 'server' ? kit : kits[kind];
 }

@@ -26,7 +26,7 @@ export type LatencyEvent =
 export type LatencySample = readonly [unix: number, ms: number];
 
 export interface LatencySeries {
-  /** Oldest first; never empty. */
+  /** The samples, oldest first. The list is never empty. */
   readonly samples: LatencySample[];
   /** The maximum since the last LATENCY RESET, including samples that have been dropped. */
   maxMs: number;
@@ -44,7 +44,7 @@ declare module './ServerState.ts' {
   }
 }
 
-/** LATENCY_TS_LEN. */
+/** Number of samples kept for each event (LATENCY_TS_LEN in Redis). */
 const SAMPLES_MAX = 160;
 
 /** The minimum duration of a sampled event in µs, or Infinity if the monitor is off. */

@@ -6,9 +6,9 @@
  * (`Extension.isIdle`). Without client traffic, most iterations only do bus work. `markActive` ends
  * the idle state, and so does every full tick.
  *
- * Work advances `cpuUs`, and data is sent at the time reached so far. Nothing else in the process
- * runs while it is busy. Source: redis 7.0.15, ae.c, aeProcessEvents; server.c, beforeSleep and
- * serverCron.
+ * Work advances `cpuUs`, and data is sent at the iteration's start time plus `cpuUs`. Nothing else
+ * in the process runs while it is busy. Source: redis 7.0.15, ae.c, aeProcessEvents; server.c,
+ * beforeSleep and serverCron.
  */
 import { nextUint32 } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -28,8 +28,8 @@ import { serverNowUs, type ServerState, type ServerStats } from './ServerState.t
 import { takeFewSteps } from './stepRow.ts';
 
 /**
- * The maximum number of sockets handled in one iteration. The event loop's set size is larger, and
- * neither is reached here.
+ * The maximum number of sockets handled in one iteration. Redis's limit is its event loop's set
+ * size, which is larger, but the simulation reaches neither limit.
  */
 const EVENTS_PER_LOOP = 10_000;
 
@@ -91,8 +91,9 @@ function isIdleTick(world: World, server: ServerState): boolean {
 }
 
 /**
- * The fast path for such an iteration, which skips the checks for other work. Each step has its own
- * call site, for the reason given in `gateRow.ts`.
+ * The fast path for an iteration in which only the timer of an idle server is due. It skips the
+ * checks for other work. Each step has its own call site, so that the compiler can inline it (see
+ * `gateRow.ts`).
  */
 function tickIdle(world: World, server: ServerState, process: Process): void {
   server.loopStartUs = world.nowUs;
@@ -107,7 +108,7 @@ function tickIdle(world: World, server: ServerState, process: Process): void {
   sleep(world, server, process);
 }
 
-/** Phases in which a server is idle. */
+/** The bits of `ServerState.idle` for the two phases in which a server can be idle. */
 const IdlePhase = { beforeSleep: 1, cron: 2 } as const;
 const IDLE = IdlePhase.beforeSleep | IdlePhase.cron;
 /**
@@ -116,13 +117,13 @@ const IDLE = IdlePhase.beforeSleep | IdlePhase.cron;
  */
 export const IDLE_BEFORE_SLEEP = IdlePhase.beforeSleep;
 /**
- * Another bit, set by the cluster (`quietNode.ts`). Full ticks and socket events other than data
- * clear it.
+ * A bit of `ServerState.idle` that marks a quiet cluster node (`quietNode.ts`). Full ticks and
+ * socket events other than data clear it.
  */
 export const QUIET = 4;
 /**
- * Another bit: the rates in INFO are up to date (`metrics.ts`). Marking the server active clears
- * it.
+ * A bit of `ServerState.idle` that means that the rates in INFO are up to date (`metrics.ts`).
+ * Marking the server active clears it.
  */
 export const COUNTED = 8;
 
@@ -138,7 +139,10 @@ function updateIdleState(server: ServerState): void {
     (isIdleBeforeSleep ? IdlePhase.beforeSleep : 0) | (canTickIdle ? IdlePhase.cron : 0);
 }
 
-/** Only a full tick applies a change of `hz`. */
+/**
+ * Whether the cron steps are idle. They are not if `hz` has changed, because only a full tick
+ * applies that change.
+ */
 function isIdleInCron(server: ServerState): boolean {
   return allHold(server, kit.cron.idleTests) && server.tickMs === wantedTickMs(server);
 }
@@ -275,8 +279,8 @@ function endTick(world: World, server: ServerState, process: Process): void {
 }
 
 /**
- * All cron steps, unless the server is idle. An idle server checks once per period whether `hz` has
- * changed.
+ * The cron steps to run in this tick: all of them, unless the server is idle. An idle server checks
+ * once per period whether `hz` has changed.
  */
 function stepsOfTick(server: ServerState): readonly ServerStep[] {
   const { cron } = kitOf(server);
@@ -307,22 +311,22 @@ function nextPeriodicLoop({ cronLoops, tickMs }: ServerState): number {
   return next;
 }
 
-/** The loop goes to sleep. */
+/** Ends the loop iteration and puts the process to sleep. */
 function sleep(world: World, server: ServerState, process: Process): void {
   const end = serverNowUs(server);
   server.stats.cpuUs += server.cpuUs;
   server.sleptUs = end;
-  // This also applies when work is free, so sockets that become ready in the same µs are handled
-  // together.
+  // Stay busy for at least 1 µs even if work takes no time, so that sockets that become ready in
+  // the same µs are handled together.
   process.busyUntilUs = end > world.nowUs ? end : world.nowUs + 1;
   if (process.ready.length > 0 || server.cronAtUs <= server.sleptUs)
     wakeProcess(world, process, process.busyUntilUs);
 }
 
 /**
- * Handler of `serverTimer`. epoll waits for whole milliseconds, rounded up from the time the loop
- * went to sleep, so the timer fires up to 1 ms after its deadline unless something else wakes the
- * loop.
+ * Handles the `serverTimer` event. epoll waits for whole milliseconds, rounded up from the time the
+ * loop went to sleep, so the timer fires up to 1 ms after its deadline unless something else wakes
+ * the loop.
  */
 export function onServerTimer(world: World, index: number, incarnation: number): void {
   const process = world.processes[index] as Process;
@@ -335,7 +339,10 @@ export function onServerTimer(world: World, index: number, incarnation: number):
   wakeProcess(world, process, server.sleptUs + roundedUs);
 }
 
-/** `run_with_period(ms)`: a phase-locked count of cron ticks, not a time comparison (rule TB2). */
+/**
+ * Whether a job with this period is due in this tick, like Redis's `run_with_period(ms)`. It counts
+ * cron ticks instead of comparing times (rule TB2).
+ */
 export function isPeriod({ cronLoops, tickMs }: ServerState, periodMs: number): boolean {
   // Most callers run on every tick, and the modulo would cost more than everything else here.
   return periodMs <= tickMs || cronLoops % ticksPerPeriod(periodMs, tickMs) === 0;

@@ -66,7 +66,7 @@ function closeReplyingReplica(server: ServerState, client: Client): void {
   closeSoon(server, client);
 }
 
-/** Puts the client at the head of the clients to write to. */
+/** Adds the client to the clients with pending output, where it will be written first. */
 export function queueWrite(server: ServerState, client: Client): void {
   if (client.pendingWrite) return;
   client.pendingWrite = true;

@@ -35,10 +35,11 @@ export const OUTPUT_LIMITS_INITIAL =
   'normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60';
 
 /**
- * This much output fits in a simulated client's static buffer and never counts toward the limit.
+ * The size of a simulated client's static reply buffer. Output that fits in it never counts toward
+ * the limit.
  */
 const REPLY_BUFFER_BYTES = 16_384;
-/** This much fits in the static buffer of every client. */
+/** The minimum size of any client's static reply buffer. */
 export const REPLY_BUFFER_BYTES_MIN = 1_024;
 
 const CLASSES: readonly LimitClass[] = ['normal', 'slave', 'pubsub'];

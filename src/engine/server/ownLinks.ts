@@ -4,7 +4,7 @@ import type { OwnLinks } from './Extension.ts';
 import { kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** The sum over all subsystems. */
+/** The connection count and buffer size, summed over all subsystems. */
 export function ownLinks(world: World, server: ServerState): OwnLinks {
   let connections = 0;
   let bytes = 0;

@@ -16,7 +16,7 @@ export interface ProtocolError {
 }
 
 export interface ParseLimits {
-  /** proto-max-bulk-len. */
+  /** The value of `proto-max-bulk-len`. */
   readonly bulkBytesMax: number;
   readonly authenticated: boolean;
 }
@@ -123,8 +123,8 @@ function printed(char: string): string {
 }
 
 /**
- * The index of the CR that ends a count and is followed by at least one byte, or -1 if there is
- * none. A CR after a NUL is not found.
+ * The index of the CR that ends a length line and is followed by at least one byte, or -1 if there
+ * is none. As in Redis, the search stops at a NUL.
  */
 function findReturn({ text, at }: QueryBuffer): number {
   const found = text.indexOf('\r', at);
@@ -132,7 +132,7 @@ function findReturn({ text, at }: QueryBuffer): number {
   return found;
 }
 
-/** Redis searches a C string, which ends at a NUL. */
+/** Whether the range contains a NUL, which would end Redis's search of the C string. */
 function hasNul(text: string, from: number, to: number): boolean {
   for (let i = from; i < to; i++) if (text.charCodeAt(i) === 0) return true;
   return false;

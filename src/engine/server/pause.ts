@@ -21,7 +21,7 @@ export type PauseKind = 'write' | 'all';
 
 interface Pause {
   readonly kind: PauseKind;
-  /** Wall-clock ms. The pause includes this millisecond. */
+  /** The end of the pause in wall-clock ms, inclusive. */
   readonly endMs: number;
 }
 
@@ -97,8 +97,8 @@ function checkPauseEnd(world: World, server: ServerState): void {
 }
 
 /**
- * Replica and monitor connections are never paused. The master link is, so its stream waits without
- * being executed.
+ * Postpones commands during a pause. Replica and MONITOR connections are never paused. The link to
+ * our master is paused, so its stream is buffered without being executed.
  */
 function pauseGate(call: Call, spec: CommandSpec): Held | null {
   const { server, client, command } = call;

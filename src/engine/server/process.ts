@@ -119,8 +119,9 @@ function createServer(world: World, process: Process, options: StartOptions): Se
 }
 
 /**
- * A Sentinel's file holds its entire state, and any rewritten file holds all users. Entries that
- * were removed from such a file must not come back.
+ * Merges the initial directives with those of a rewritten file. A Sentinel's rewritten file holds
+ * its entire state, and any rewritten file holds all users, so entries that were removed from it
+ * must not come back.
  */
 function fileOf(kind: NodeKind, first: Directives, saved: Directives): Directives {
   if (Object.keys(saved).length === 0) return first;
@@ -135,7 +136,7 @@ function applyConfig(server: ServerState, config: Directives): void {
     const spec = findConfig(configs, name);
     const value = spec === undefined ? undefined : parseConfig(spec, text);
     if (spec !== undefined && value?.ok === true) storeConfig(server, spec, value.value);
-    // Lines of a Sentinel's file, which no CONFIG GET shows, are kept as they are.
+    // Lines of a Sentinel's file are stored unchanged. CONFIG GET does not show them.
     else if (isSentinel(server) && name.startsWith('sentinel ')) server.config.set(name, text);
     else if (isFileLine(name)) server.fileLines = { ...server.fileLines, [name]: text };
   }

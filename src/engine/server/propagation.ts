@@ -32,7 +32,10 @@ const unit = {
   /** The effects in order, with the database of each. */
   dbs: [] as number[],
   effects: [] as Command[],
-  /** The most recent command must be propagated as it was received, and is not in `effects` yet. */
+  /**
+   * True if the most recent command must be propagated as it was received and is not in `effects`
+   * yet.
+   */
   isAsSent: false,
   /** The commands to propagate instead of the running command. */
   rewritten: null as readonly (readonly string[])[] | null,
@@ -50,7 +53,10 @@ export function currentCommand(): readonly string[] {
   return unit.depth > 0 ? unit.argv : [];
 }
 
-/** CMD_TOUCHES_ARBITRARY_KEYS: the deletions of these commands are propagated individually. */
+/**
+ * Commands that touch arbitrary keys (CMD_TOUCHES_ARBITRARY_KEYS). The deletions that they trigger
+ * are propagated individually.
+ */
 const TOUCHES_ARBITRARY_KEYS: ReadonlySet<string> = new Set(['scan', 'randomkey']);
 
 /**
@@ -92,7 +98,8 @@ export function keepEffectFor<T>(only: Effect['only'] | null, call: Call, execut
 }
 
 /**
- * Swaps the unit's effects, so that a unit that outlasts its event can keep them in the state.
+ * Swaps the unit's effects, so that a unit that spans several events can store them in the
+ * simulation state.
  *
  * @returns the effects that the unit had so far
  */
@@ -159,7 +166,8 @@ export function propagateAs(...commands: readonly (readonly string[])[]): void {
 }
 
 /**
- * Like `propagateAs` for any number of commands, because a call can only take so many arguments.
+ * Like `propagateAs`, but takes an array, because JavaScript limits the number of arguments in a
+ * call.
  */
 export function propagateAllAs(commands: readonly (readonly string[])[]): void {
   unit.rewritten = commands;

@@ -8,7 +8,10 @@
 import { splitWords } from '../../base/splitWords.ts';
 import { commandFacts } from './table/commandFacts.table.ts';
 
-/** Lower-case name → the command that it now calls. An empty string means no command. */
+/**
+ * Maps a lower-case name to the command that it now calls. An empty string means that the name is
+ * disabled.
+ */
 export type Renamed = ReadonlyMap<string, string>;
 
 const PREFIX = 'rename-command ';
@@ -18,8 +21,8 @@ export function isRenameLine(name: string): boolean {
 }
 
 /**
- * Returns null if no command is renamed. Lines that would prevent a server from starting are
- * skipped.
+ * Parses the `rename-command` lines, or returns null if no command is renamed. Lines that would
+ * prevent a server from starting are skipped.
  */
 export function readRenamed(lines: Readonly<Record<string, string>>): Renamed | null {
   const renamed = new Map<string, string>();
@@ -35,8 +38,8 @@ export function readRenamed(lines: Readonly<Record<string, string>>): Renamed | 
 }
 
 /**
- * The reason why a server would not start with this line after the lines that produced `renamed`,
- * or null if it would start.
+ * Why a server would refuse to start with this `rename-command` line, given the earlier renames in
+ * `renamed`. Returns null if the line is valid.
  */
 export function renameError(
   name: string,

@@ -4,7 +4,7 @@ import { OK, type AttributeReply, type Reply } from './Reply.ts';
 
 const OK_BYTES = 3 + OK.simple.length;
 
-/** Bytes of `reply` in RESP2 or RESP3. */
+/** The encoded size of `reply` in RESP2 or RESP3, in bytes. */
 export function replyBytes(reply: Reply, resp: 2 | 3): number {
   if (typeof reply === 'string') return bulkBytes(reply.length);
   if (typeof reply === 'number') return 3 + digits(reply);

@@ -1,6 +1,6 @@
 /**
- * The part of scripting that the rest of a server needs: which client is a script's, and whether a
- * script is running.
+ * The part of scripting that the rest of a server needs: whether a client belongs to a script, and
+ * whether a script is running.
  */
 import type { Client } from './Client.ts';
 import type { ServerState } from './ServerState.ts';

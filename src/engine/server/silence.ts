@@ -8,7 +8,7 @@
 const SILENCE_FLAGS = ['off', 'skip', 'armed'] as const;
 type SilenceFlag = (typeof SILENCE_FLAGS)[number];
 
-/** `on`, or the flags that are set, in the order above. */
+/** A client's reply mode: `on`, or the set flags in the order of `SILENCE_FLAGS`. */
 export type Silence =
   | 'on'
   | SilenceFlag
@@ -26,14 +26,17 @@ export function isSilent(silence: Silence): boolean {
   return silence.includes('off') || silence.includes('skip');
 }
 
-/** The state when the next command begins. */
+/** The reply mode that applies to the next command. */
 export function nextSilence(silence: Silence): Silence {
   return silenceOf(
     (word) => silence.includes(word === 'skip' ? 'armed' : word) && word !== 'armed',
   );
 }
 
-/** The state after a CLIENT REPLY. SKIP has no effect on a client whose replies are off. */
+/**
+ * The reply mode after a CLIENT REPLY command. SKIP has no effect on a client whose replies are
+ * off.
+ */
 export function changedSilence(silence: Silence, to: 'on' | 'off' | 'skip'): Silence {
   if (to === 'on') return silence.includes('armed') ? 'armed' : 'on';
   if (to === 'off') return silenceOf((word) => word === 'off' || silence.includes(word));

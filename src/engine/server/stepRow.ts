@@ -9,7 +9,7 @@ import type { ServerState } from './ServerState.ts';
 
 const noopStep: ServerStep = () => undefined;
 
-/** Exactly as many steps as `runStepRow` calls. */
+/** A tuple with exactly as many steps as `runStepRow` calls. */
 export type StepRow = readonly [
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
@@ -19,7 +19,7 @@ export type StepRow = readonly [
 ];
 const STEP_COUNT = 22;
 
-/** These steps in order, padded with steps that do nothing. */
+/** Builds a `StepRow` from these steps, padded with steps that do nothing. */
 export function stepRow(steps: readonly ServerStep[]): StepRow {
   assert(steps.length <= STEP_COUNT, 'every step has a place in takeSteps');
   const free = Array.from({ length: STEP_COUNT - steps.length }, () => noopStep);

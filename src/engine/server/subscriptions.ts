@@ -14,7 +14,7 @@ import type { ServerState } from './ServerState.ts';
  */
 export type SubscriptionKind = keyof Subscriptions;
 
-/** Name → ids of the subscribed clients. */
+/** For each kind of subscription, maps a channel or pattern to the IDs of its subscribers. */
 export type PubsubSlice = Record<SubscriptionKind, Map<string, Set<number>>>;
 
 declare module './ServerState.ts' {

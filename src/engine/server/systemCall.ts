@@ -13,7 +13,8 @@ import { serverNowUs, type ServerState } from './ServerState.ts';
 declare module './ServerState.ts' {
   interface ServerSlices {
     /**
-     * The number of waits so far, so that the timeout of an earlier wait cannot end a later one.
+     * The number of blocking system calls so far. It keeps the timeout of an earlier call from
+     * ending a later call.
      */
     waits: number;
   }
@@ -65,7 +66,10 @@ export function onAwaited(world: World, process: Process): void {
   continueAfterWait(world, process, false);
 }
 
-/** Handler of `callOver`. The timeout is not checked while the process is paused. */
+/**
+ * Handles the `callOver` event: a blocking system call has timed out. The timeout is not checked
+ * while the process is paused.
+ */
 export function onCallOver(world: World, index: number, incarnation: number, wait: number): void {
   const process = world.processes[index] as Process;
   const isThisWait = world.servers[index]?.waits === wait && process.awaits !== NOT_WAITING;

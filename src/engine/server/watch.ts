@@ -17,7 +17,7 @@ interface Watcher {
 
 declare module './ServerState.ts' {
   interface ServerSlices {
-    /** `db:key` → watchers, in order of WATCH. */
+    /** Maps `db:key` to the key's watchers, in the order of their WATCH commands. */
     watched: Map<string, Watcher[]>;
   }
 }
@@ -125,7 +125,10 @@ function replaceWatched(
   return watcher;
 }
 
-/** Sets CLIENT_DIRTY_CAS, even before MULTI. Source: redis 7.0.15, multi.c. */
+/**
+ * Makes the client's next EXEC fail (CLIENT_DIRTY_CAS), even if it has not sent MULTI yet. Source:
+ * redis 7.0.15, multi.c.
+ */
 function markWatchBroken(server: ServerState, id: number): void {
   const client = server.clients.get(id);
   if (client === undefined) return;

@@ -1,7 +1,7 @@
 /**
- * Adds a process to a running world: either an empty node that is not connected to any other, or a
- * Sentinel that knows the masters in its configuration. It gets the next node number and keeps it.
- * At any time before it was added, the node does not exist.
+ * Adds a process to a running simulation: either an empty node that is not connected to any other,
+ * or a Sentinel that knows the masters in its configuration. It gets the next node number and keeps
+ * it. After a rewind to an earlier time, the node does not exist.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { isSentinel } from '../../protocol/deployment.ts';

@@ -1,7 +1,7 @@
 /**
- * The nodes.conf files with which nodes first start: those of a cluster that was formed before the
- * run, in which all nodes know each other, and those of nodes that have an ID but know no other
- * node.
+ * Generates the nodes.conf files for the nodes' first start. A node is either a member of a cluster
+ * that was formed before the run, in which all nodes know each other, or has an ID but knows no
+ * other node.
  */
 import { nextHex, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -52,7 +52,10 @@ function generateIds(world: World, processes: readonly ProcessSetup[]): readonly
   });
 }
 
-/** A live node is given its own address, as with cluster-announce-ip. */
+/**
+ * The nodes.conf entry of a node that knows no others. In a live simulation the node is given its
+ * own address, as with cluster-announce-ip.
+ */
 function savedAlone(world: World, column: number): SavedNode {
   const isTold = world.shared.setup.live !== undefined;
   return { ...EMPTY_NODE, column, address: isTold ? ownAddress(world, column) : NO_ADDRESS };

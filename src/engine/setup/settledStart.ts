@@ -16,11 +16,11 @@ import { directivesOf } from './directives.ts';
 
 const HOUR_US = 3_600_000_000;
 /**
- * The replication stream of an idle master after an hour: a 14-byte PING every 10 s. CLUSTER SLOTS
- * omits replicas at offset 0.
+ * The replication offset of an idle master after an hour, which comes from a 14-byte PING every 10
+ * s. It must not be 0, because CLUSTER SLOTS omits replicas at offset 0.
  */
 const HOUR_OF_PINGS = 5_040;
-/** All periodic work returns to the same phase after this many ticks. */
+/** After this many cron ticks, all periodic jobs are back in the same phase. */
 const LOOPS_ROUND = 100;
 
 /** The members of a settled setup's cluster, by process number. */
@@ -40,7 +40,10 @@ export function usesSocketlessLinks(setup: RunSetup): boolean {
   return membersOf(setup).size > SMALL_NODES_MAX;
 }
 
-/** Starts the members. The events that would have started them will find them already running. */
+/**
+ * Starts the cluster members in a converged state. Their scheduled start events then have no
+ * effect.
+ */
 export function startSettled(world: World): void {
   const members = membersOf(world.shared.setup);
   if (members.size === 0) return;
@@ -70,7 +73,7 @@ function startLongAgo(world: World, process: Process, stream: number): ServerSta
   server.cronLoops = draw(LOOPS_ROUND);
   server.replication.cronLoops = draw(LOOPS_ROUND);
   if (server.cluster !== null) server.cluster.ticks = server.cronLoops;
-  // This is later than the timer armed at startup, so that timer finds nothing due.
+  // The new deadline is later than the timer that was set at startup, so that timer has no effect.
   server.cronAtUs += 1 + draw(server.tickMs * 1000);
   world.wheel.push(server.cronAtUs, EventKind.serverTimer, process.index, process.incarnation);
   return server;

@@ -1,6 +1,6 @@
 /**
- * The node identity of a process and its role in its own view. For a dead process, the last known
- * values.
+ * The node identity of a process and its role in its own view. For a dead process, these are the
+ * last known values.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
@@ -18,7 +18,7 @@ export function nodeCountOf(world: World): number {
   return world.servers.length;
 }
 
-/** The node numbers of all those processes. */
+/** The node numbers of all processes in the run, including Sentinels. */
 export function everyNode(world: World): number[] {
   return Array.from(world.servers.keys());
 }

@@ -54,7 +54,10 @@ export function slotClaims(world: World): readonly SlotClaim[] {
   return claims;
 }
 
-/** Gives each claimed slot to the claim with the greatest epoch among the preferred ones, or else among the others. */
+/**
+ * Assigns each claimed slot to the claim with the greatest epoch. Preferred claims take precedence
+ * over all others.
+ */
 export function fillStrongestClaims(
   world: World,
   claims: readonly SlotClaim[],
@@ -62,7 +65,7 @@ export function fillStrongestClaims(
   owners: Int16Array,
 ): void {
   const ranked = claims.map((one) => ({ ...one, rank: Number(isPreferred(one)) }));
-  // The weakest claim comes first, so that the strongest is written last.
+  // Sort the weakest claim first, so that the strongest claim is written last.
   ranked.sort((a, b) => a.rank - b.rank || a.epoch - b.epoch || b.node - a.node);
   for (const { node, cell } of ranked) claim(world, node, cell, owners);
 }
@@ -81,11 +84,12 @@ function claim(world: World, node: number, cell: number, owners: Int16Array): vo
 }
 
 /**
- * Cached because interned sets never change, and those of hundreds of masters add up to a megabyte.
+ * Cache of the slot ranges of each bitmap. Interned sets never change, and scanning the bitmaps of
+ * hundreds of masters would read a megabyte.
  */
 const knownRanges = new WeakMap<Uint8Array, readonly number[]>();
 
-/** The first slot of each range, and the one after its last. */
+/** The slot ranges of a bitmap, as pairs of the first slot and the slot after the last. */
 function rangesOf(bitmap: Uint8Array): readonly number[] {
   const known = knownRanges.get(bitmap);
   if (known !== undefined) return known;
@@ -101,7 +105,10 @@ function rangesOf(bitmap: Uint8Array): readonly number[] {
   return ranges;
 }
 
-/** The node's slot set is not currently interned, and a read-only query must not intern it. */
+/**
+ * Assigns a node's slots by scanning its slot table. This is used if its slot set is not currently
+ * interned, because a read-only query must not intern it.
+ */
 function claimByTable(world: World, node: number, owners: Int16Array): void {
   const cluster = clusterAt(world, node);
   if (cluster === null) return;

@@ -81,14 +81,14 @@ function exec(call: Call): Reply | NoReply {
   const { commands } = transaction;
   const hasHead = !isSilent(client.replies);
   const reply = runRest(call, { commands, done: 0, replies: [], hasHead, isWhole: hasHead });
-  // Its commands were recorded one by one; EXEC itself is not an effect.
+  // The transaction's commands were recorded individually, so EXEC itself is not propagated.
   preventPropagation();
   return reply;
 }
 
 /**
- * Returns the array of replies. If CLIENT REPLY suppressed some of them, the remaining ones are
- * sent here.
+ * Runs the remaining commands of a transaction and returns the array of replies. If CLIENT REPLY
+ * suppressed some replies, the others are sent directly.
  */
 function runRest(call: Call, progress: ExecProgress): Reply | NoReply {
   const { world, server, client } = call;
@@ -108,7 +108,8 @@ function runRest(call: Call, progress: ExecProgress): Reply | NoReply {
 }
 
 /**
- * A script in the transaction continues in later events, and the remaining commands run after it.
+ * Suspends a transaction while one of its scripts continues in later events. The remaining commands
+ * run after the script.
  */
 function waitForScript({ scripting }: ServerState, progress: ExecProgress): NoReply {
   must(scripting.running, 'a script is under way').transaction = progress;

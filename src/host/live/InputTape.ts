@@ -5,11 +5,14 @@
 import { INPUTS_MAX } from '../../protocol/limits.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 
-/** This many bytes fit into a file even if each is escaped as six characters. */
+/**
+ * Maximum amount of recorded client data. It fits into a file even if each byte is escaped as six
+ * characters.
+ */
 export const TAPE_BYTES_MAX = 8 * 1024 * 1024;
 
 export class InputTape {
-  /** Null once the limit has been exceeded. */
+  /** The recorded inputs, or null once the limit has been exceeded. */
   inputs: TimedInput[] | null = [];
   private bytes = 0;
 

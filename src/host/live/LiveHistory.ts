@@ -36,7 +36,8 @@ const COPY_SHARE = 10;
  */
 const COPY_EVENTS_ALONE = 150_000;
 /**
- * Maximum number of checkpoints. Each one retains the data that the world has overwritten since.
+ * Maximum number of checkpoints. Each checkpoint retains the old versions of data that has since
+ * been overwritten.
  */
 const COPIES_MAX = 6;
 /** Maximum numbers of console replies and user actions that are sent to a newly attached page. */
@@ -57,9 +58,7 @@ export class LiveHistory {
   readonly replies: NumberedReply[] = [];
   readonly isWatched: boolean;
   private readonly engine: LiveEngine;
-  /**
-   * The sink for replayed worlds. Code that advances such a world must drain the sink immediately.
-   */
+  /** The trace sink for replays. Code that advances a replay must drain the sink immediately. */
   private readonly pastSink: HistorySink = { events: [], isOn: false, replies: [] };
   private checkpoints: Checkpoints;
   private inputs: TimedInput[] = [];
@@ -159,7 +158,7 @@ export class LiveHistory {
 
   /**
    * Returns the most recent history that is short enough for what-if simulations: a checkpoint and
-   * the inputs since.
+   * the inputs after it.
    */
   replayable(nowUs: number): {
     readonly world: EngineWorld;

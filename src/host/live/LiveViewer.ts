@@ -1,7 +1,7 @@
 /**
- * Serves one page that is attached to a live world. The page sees the world itself while following
- * it, and a replayed copy while rewound. It uses the same protocol as with the worker; requests
- * that a live world cannot support are rejected with a reason.
+ * Serves one page that is attached to a live simulation. The page sees the simulation itself while
+ * it follows the present, and a replayed copy after a rewind. It uses the same protocol as with the
+ * worker; requests that a live simulation cannot support are rejected with a reason.
  */
 import { assert } from '../../base/assert.ts';
 import { fail, type Result } from '../../base/Result.ts';
@@ -29,15 +29,18 @@ import type { LiveHistory } from './LiveHistory.ts';
 import type { LiveWorld } from './LiveWorld.ts';
 import { answerRequest, type InputResult, type Viewer } from './viewerRequests.ts';
 
-/** Time spent on a replay per turn. It is short so that the live world is not delayed. */
+/**
+ * Time spent on a replay in each loop iteration. It is short so that the live simulation is not
+ * delayed.
+ */
 const SLICE_MS = 4;
 /** What-if simulations can run for seconds, so they yield to external clients even sooner. */
 const WHAT_IF_SLICE_MS = 1;
 /** A job that finishes within this time shows only its result, not its progress. */
 const QUIET_JOB_MS = 250;
 /**
- * A seek to within this distance of the present means "follow the live world", because the page's
- * clock lags slightly.
+ * A seek to within this distance of the present resumes following the live simulation, because the
+ * page's clock lags slightly.
  */
 const HEAD_US = 500_000;
 
@@ -110,7 +113,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     }
   }
 
-  /** Called after each turn of the live world's loop. */
+  /** Called after each iteration of the live simulation's loop. */
   turn(): void {
     this.guard(
       () => this.show(),

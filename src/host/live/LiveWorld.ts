@@ -32,8 +32,8 @@ import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
 const EVENTS_PER_US_MAX = 1_000_000;
 
 /**
- * `count` may exceed the length of `named`, because commands are not kept for simulated clients or
- * for old writes.
+ * A list of writes and their total count. `count` may exceed the length of `named`, because
+ * commands are not kept for simulated clients or for old writes.
  */
 export interface WriteList {
   readonly named: readonly (AckedWrite & UnsafeWrite)[];
@@ -62,7 +62,7 @@ export class LiveWorld {
     this.history = new LiveHistory(engine, this.current, isWatched);
   }
 
-  /** The current world. It is replaced by a new object after a process crash. */
+  /** The current simulation state. It is replaced by a new object after a process crash. */
   get world(): EngineWorld {
     return this.current;
   }
@@ -72,8 +72,9 @@ export class LiveWorld {
   }
 
   /**
-   * Processes at most `eventsMax` events, up to and including `untilUs`. @returns whether `untilUs`
-   * was reached
+   * Processes at most `eventsMax` events, up to and including `untilUs`.
+   *
+   * @returns whether `untilUs` was reached
    */
   advance(untilUs: number, eventsMax: number): boolean {
     if (untilUs < this.world.nowUs) return true;
@@ -154,8 +155,9 @@ export class LiveWorld {
   }
 
   /**
-   * Returns the commands that external clients sent since the last call. @param isRecording whether
-   * to keep recording
+   * Returns the commands that external clients sent since the last call.
+   *
+   * @param isRecording whether to keep recording
    */
   takeCommands(isRecording = true): readonly SentCommand[] {
     const { commands = [] } = this.sink;
@@ -209,7 +211,7 @@ export class LiveWorld {
     return this.engine.nodeFaults(this.world);
   }
 
-  /** Median one-way latency between two nodes now. */
+  /** The current median one-way latency between two nodes. */
   latencyUs(): number {
     return this.engine.latencyUs(this.world);
   }

@@ -20,8 +20,8 @@ const PER_SECOND_MAX = 20_000;
 const SLACK = 10_000;
 
 /**
- * Commands that concern the connection or another server instead of data, or that contain secrets.
- * Administrative commands are also omitted, as in MONITOR.
+ * Commands that are not recorded, because they contain secrets or concern the connection or another
+ * server rather than data. Administrative commands are also omitted, as in MONITOR.
  */
 const NOT_REPLAYED: ReadonlySet<string> = new Set(
   'auth hello client quit reset subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe command ping sentinel'.split(

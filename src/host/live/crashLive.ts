@@ -1,8 +1,8 @@
 /**
- * Recovers a live world after the engine has thrown: rebuilds the world as it was just before, and
- * crashes the process that failed.
+ * Recovers a live simulation after the engine has thrown an exception. It rebuilds the state from
+ * just before the exception, and crashes the process that failed.
  *
- * The world is rebuilt from the last checkpoint and the inputs since. Output that was already
+ * The state is rebuilt from the last checkpoint and the later inputs. Output that was already
  * delivered to clients and pages is not repeated. Output of the failed call is discarded and
  * produced again, up to the point of failure.
  */
@@ -54,7 +54,10 @@ interface Crashed {
   readonly handled: number;
 }
 
-/** Rethrows the error if it cannot be attributed to a simulated process. */
+/**
+ * Rebuilds the simulation and crashes the failed process. Rethrows the error if it cannot be
+ * attributed to a simulated process.
+ */
 export function crashLive(
   engine: LiveEngine,
   failed: EngineWorld,

@@ -20,7 +20,10 @@ export interface LiveOptions {
   /** Process counts for the `sentinel` mode. */
   readonly sentinels?: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
-  /** Defaults to `cold`. */
+  /**
+   * Whether a cluster starts already converged (`settled`) or boots all nodes at once (`cold`, the
+   * default).
+   */
   readonly start?: 'settled' | 'cold';
   /** The number of data centres (default 1), and the round-trip time between two of them. */
   readonly sites?: number;

@@ -1,6 +1,6 @@
 /**
- * Handles a page's requests for a live world. These are the worker's requests, where they are
- * applicable.
+ * Handles the requests of a page that is attached to a live simulation. They are the same requests
+ * that the worker handles, where applicable.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';

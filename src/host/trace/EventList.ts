@@ -12,7 +12,11 @@ export interface EventList {
   kindAt(place: number): TraceKind | undefined;
   /** Returns an independent list with the first `count` events. */
   first(count: number): EventList;
-  /** Drops the oldest events if the list is too long. @returns the number of dropped events */
+  /**
+   * Drops the oldest events if the list is too long.
+   *
+   * @returns the number of dropped events
+   */
   trim(): number;
 }
 

@@ -9,18 +9,18 @@ import { WHOLE_EVENTS_MAX, type EventList } from './EventList.ts';
 
 const BLOCK = 4_096;
 /**
- * Allows 2.1 million events in 69 MB. A site outage and recovery in a 1000-node cluster produces
- * about 1.5 million.
+ * Maximum number of blocks, which hold 2.1 million events in 69 MB. A site outage and recovery in a
+ * 1000-node cluster produces about 1.5 million events.
  */
 const BLOCKS_MAX = 512;
 
-/** 32-bit words per event: the node, the cause and the numeric facts. */
+/** Number of 32-bit words per event, which hold the node, the cause and the numeric fields. */
 const WORDS = 6;
 const FACTS_AT = 2;
 
 /**
- * The layout of a packed event: its kind, the names of its facts, and the values of its string
- * facts.
+ * The layout of a packed event: its kind, the names of its fields, and the values of its string
+ * fields.
  */
 interface Form {
   readonly kind: TraceKind;
@@ -29,7 +29,7 @@ interface Form {
   readonly count: number;
 }
 
-/** The form number of an event that is stored as an object. */
+/** The layout number that marks an event that is stored as an object. */
 const WHOLE = 255;
 
 interface Block {
@@ -43,7 +43,10 @@ interface Block {
 export class PackedEvents implements EventList {
   length = 0;
   private blocks: Block[] = [];
-  /** Append-only, so lists that share blocks can also share this array. */
+  /**
+   * The known event layouts. The array is append-only, so lists that share blocks can also share
+   * it.
+   */
   private forms: Form[] = [];
   private wholeCount = 0;
 
@@ -112,7 +115,7 @@ export class PackedEvents implements EventList {
     return before - this.length;
   }
 
-  /** Returns the event's form number, or `WHOLE` if its values do not fit the packed format. */
+  /** Returns the event's layout number, or `WHOLE` if its values do not fit the packed format. */
   private formOf(event: TraceEvent): number {
     const { forms } = this;
     const { kind, cause, facts } = event;

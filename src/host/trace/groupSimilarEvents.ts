@@ -1,7 +1,7 @@
 /**
  * Groups the trace of a large run for the page. Identical events from many nodes are merged into
- * the first one, which lists the other nodes. No node is omitted, and changes in one node's view of
- * another keep their order.
+ * the first event, which lists the other nodes. No node is omitted, and changes in one node's view
+ * of another keep their order.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -47,8 +47,8 @@ function isTurningPoint({ kind }: TraceEvent): boolean {
 }
 
 /**
- * Events about a node's state, votes for it and its slots share one thread. Cluster state events
- * have their own.
+ * Finds the sequence that an event is grouped in. Events about a node's state, votes for it and its
+ * slots share one sequence. Cluster state events have their own.
  */
 function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
   const about = factOf(event, GROUPED_BY[event.kind]?.[0] ?? '');

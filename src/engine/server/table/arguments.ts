@@ -20,12 +20,15 @@ export function readInteger(
   return error(`ERR value is out of range, value must between ${min} and ${max}`);
 }
 
-/** A C `int`. */
+/** Parses an argument as a C `int`. */
 export function readInt(word: string, text?: string): number | ErrorReply {
   return readInteger(word, -2_147_483_648, 2_147_483_647, text);
 }
 
-/** An argument as C compares it with options: up to its first zero byte, in lower case. */
+/**
+ * Normalizes an argument for comparison with option names: in lower case and, as in C, only up to
+ * its first zero byte.
+ */
 export function optionOf(word: string): string {
   return printableArgument(word).toLowerCase();
 }

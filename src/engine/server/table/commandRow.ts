@@ -54,7 +54,7 @@ export function containerRow(name: string): CommandSpec {
   return commandRow(name, () => error(`ERR unknown command '${name}'`));
 }
 
-/** `<command> HELP`. */
+/** Builds the command table row for `<command> HELP`. */
 export function helpRow(name: string): CommandSpec {
   return commandRow(`${name}|help`, () => helpReply(name));
 }

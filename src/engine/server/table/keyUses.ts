@@ -14,7 +14,10 @@ const READ = ['RO', 'access'];
 const CHANGE = ['RW', 'access', 'update'];
 const OVERWRITE = ['OW', 'update'];
 
-/** The flags of keys that are not found through key specs, by the key's index among the keys. */
+/**
+ * For commands whose key specs do not determine the access flags, computes the flags of each key
+ * from its index among the keys.
+ */
 const FLAGS: Readonly<Record<string, (words: readonly string[], place: number) => string[]>> = {
   set: (words) => (words.slice(3).some((word) => isOption(word, 'get')) ? CHANGE : OVERWRITE),
   bitfield: (words) =>
@@ -31,8 +34,8 @@ export function hasKeys({ keys, movableKeys, shardChannels }: CommandSpec): bool
 }
 
 /**
- * Uses the command's key specs. If they do not match the arguments or do not specify the access,
- * falls back to the keys that routing finds.
+ * Finds a command's keys and their access flags from its key specs. If the specs do not match the
+ * arguments or do not specify the access, it falls back to the keys that are used for routing.
  */
 export function keyUses(spec: CommandSpec, words: readonly string[]): readonly SpecKey[] {
   const facts = commandFacts(spec.name);

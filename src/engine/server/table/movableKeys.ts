@@ -24,9 +24,9 @@ export function movableKeys(name: string, facts: CommandFacts, argv: Argv): numb
 }
 
 export interface SpecKey {
-  /** The position in the arguments. */
+  /** The key's argument index. */
   readonly at: number;
-  /** As COMMAND GETKEYSANDFLAGS prints them. */
+  /** The key's access flags, as COMMAND GETKEYSANDFLAGS prints them. */
   readonly flags: readonly string[];
 }
 
@@ -108,14 +108,14 @@ function leadingNumber(word: string | undefined): number {
   return toInt(value > INT64_MAX ? INT64_MAX : value < INT64_MIN ? INT64_MIN : value);
 }
 
-/** The low 32 bits, signed. */
+/** Truncates a value to a signed 32-bit integer. */
 function toInt(value: bigint): number {
   return Number(BigInt.asIntN(32, value));
 }
 
 /**
- * A count at `countAt`, and that many keys from `firstAt`. `storeAt` is the index of a destination
- * key, or 0 if there is none.
+ * Builds a key finder for commands with a key count at argument `countAt`, followed by that many
+ * keys from `firstAt`. `storeAt` is the index of a destination key, or 0 if there is none.
  */
 function countedRule(storeAt: number, countAt: number, firstAt: number): (argv: Argv) => number[] {
   return (argv) => {
@@ -126,7 +126,7 @@ function countedRule(storeAt: number, countAt: number, firstAt: number): (argv: 
   };
 }
 
-/** SORT: the key, and the destination of the last STORE. */
+/** Finds the keys of SORT: the source key, and the destination of the last STORE. */
 function sortRule(argv: Argv): number[] {
   const skipped: Readonly<Record<string, number>> = { limit: 2, get: 1, by: 1 };
   let store = 0;
@@ -138,7 +138,7 @@ function sortRule(argv: Argv): number[] {
   return store > 0 ? [1, store] : [1];
 }
 
-/** GEORADIUS: the key, and the last destination key. */
+/** Finds the keys of GEORADIUS: the source key, and the last destination key. */
 function geoRadiusRule(argv: Argv): number[] {
   let store = 0;
   for (let i = 5; i < argv.length - 1; i++) {
@@ -147,7 +147,10 @@ function geoRadiusRule(argv: Argv): number[] {
   return store > 0 ? [1, store] : [1];
 }
 
-/** MIGRATE: the key, or the keys after KEYS. Giving both is an error, which the command reports. */
+/**
+ * Finds the keys of MIGRATE: either the key argument or the keys after KEYS. Giving both is an
+ * error, which the command reports.
+ */
 function migrateRule(argv: Argv): number[] {
   const skipped: Readonly<Record<string, number>> = { auth: 1, auth2: 2 };
   for (let i = 6; i < argv.length; i++) {
@@ -160,8 +163,8 @@ function migrateRule(argv: Argv): number[] {
 }
 
 /**
- * XREAD: the first half of the arguments after STREAMS, if only options precede it and both halves
- * are equally long.
+ * Finds the keys of XREAD: the first half of the arguments after STREAMS. Only options may precede
+ * STREAMS, and both halves must be equally long.
  */
 function xreadRule(argv: Argv): number[] {
   let at = 1;

@@ -13,9 +13,12 @@ export const NO_CLIENT = -1;
 /** A client that has tracking on. */
 export interface Tracker {
   readonly client: number;
-  /** The id of the client that receives its messages, or 0 if it receives them itself. */
+  /**
+   * The ID of the client that receives the invalidation messages, or 0 if the tracking client
+   * receives them itself.
+   */
   redirect: number;
-  /** The redirect client no longer existed when a message was due. */
+  /** True if the redirect target no longer existed when a message had to be sent. */
   isRedirectBroken: boolean;
   /**
    * `optin` tracks only the keys that the client asks for, `optout` all keys except those, and
@@ -24,16 +27,16 @@ export interface Tracker {
   mode: 'default' | 'optin' | 'optout' | 'bcast';
   /** NOLOOP: the client is not notified of its own changes. */
   isNoLoop: boolean;
-  /** CLIENT CACHING was given for the next command or transaction. */
+  /** Whether CLIENT CACHING was given for the next command or transaction. */
   hasCaching: boolean;
-  /** Sorted by their bytes. */
+  /** The prefixes for BCAST mode, sorted bytewise. */
   prefixes: readonly string[];
 }
 
 /** The subscribers of a prefix and their pending notifications. */
 export interface Broadcast {
   readonly clients: Set<number>;
-  /** Changed key → the client that changed it last, or NO_CLIENT. */
+  /** Maps each changed key to the client that changed it last, or to NO_CLIENT. */
   readonly keys: Map<string, number>;
 }
 
@@ -41,17 +44,17 @@ export interface Broadcast {
 export type Invalidated = readonly string[] | null;
 
 export interface TrackingSlice {
-  /** By client id. */
+  /** The tracking state of each client, by client ID. */
   readonly trackers: Map<number, Tracker>;
   /**
-   * Key, in any database → ids of the clients that read it since it last changed. Some may have
-   * disconnected.
+   * Maps a key (in any database) to the IDs of the clients that have read it since it last changed.
+   * Some of them may have disconnected.
    */
   readonly table: ChunkedMap<readonly number[]>;
   /** The total number of ids in `table`. */
   items: number;
   readonly prefixes: Map<string, Broadcast>;
-  /** Consecutive calls of `trackingLimitUsedSlots` that left the table too large. */
+  /** Number of consecutive calls of `trackingLimitUsedSlots` that left the table too large. */
   timeouts: number;
   /** The client whose command is being handled, or NO_CLIENT. */
   current: number;

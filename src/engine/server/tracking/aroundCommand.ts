@@ -1,5 +1,5 @@
 /**
- * What tracking does before and after each command of a client.
+ * The client tracking steps that run before and after each command.
  *
  * Source: redis 7.0.15, server.c, processCommand, afterCommand; networking.c, resetClient.
  */
@@ -30,8 +30,7 @@ export function noteChanger({ tracking }: ServerState, client: Client): void {
 }
 
 /**
- * While a blocked client is served, it is the current client instead of the one whose command
- * filled the key.
+ * Serves a blocked client as the current client, in place of the client whose command unblocked it.
  */
 export function serveAsCurrent(server: ServerState, client: Client, serve: () => void): void {
   const { tracking } = server;
@@ -45,7 +44,10 @@ export function serveAsCurrent(server: ServerState, client: Client, serve: () =>
   tracking.changer = NO_CLIENT;
 }
 
-/** CLIENT CACHING stays in effect across other CLIENT subcommands, a transaction and a pause. */
+/**
+ * Runs after each command. CLIENT CACHING stays in effect across other CLIENT subcommands, a
+ * transaction and a pause.
+ */
 export function afterTrackedCommand(
   server: ServerState,
   tracking: TrackingSlice,

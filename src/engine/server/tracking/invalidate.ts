@@ -14,7 +14,10 @@ import type { ServerState } from '../ServerState.ts';
 import { sendTrackingMessage, trackingHandlePendingKeyInvalidations } from './trackingMessage.ts';
 import { NO_CLIENT, type Invalidated, type Tracker, type TrackingSlice } from './TrackingState.ts';
 
-/** @param isByServer the key has expired, so no client changed it, even if a command is running */
+/**
+ * @param isByServer true if the key has expired, so that the change is not attributed to the
+ *   running command's client
+ */
 export function trackingInvalidateKey(server: ServerState, key: string, isByServer = false): void {
   const { tracking } = server;
   if (tracking === null) return;
@@ -36,7 +39,10 @@ function tellReaders(server: ServerState, tracking: TrackingSlice, key: string):
   }
 }
 
-/** A message is never inserted into the reply to the client's own command. */
+/**
+ * Sends an invalidation to a tracking client. If that client is running a command, the message is
+ * deferred so that it does not interrupt the reply.
+ */
 function notifyTracker(
   server: ServerState,
   tracking: TrackingSlice,
@@ -45,7 +51,7 @@ function notifyTracker(
 ) {
   if (tracker.client !== tracking.current) return sendTrackingMessage(server, tracker, keys);
   tracking.pending.push({ tracker, keys });
-  // Keys that are evicted before the command runs.
+  // Keys that are evicted before the command starts can be invalidated immediately.
   const isBefore = tracking.changer === NO_CLIENT && currentCommand().length === 0;
   if (isBefore) trackingHandlePendingKeyInvalidations(server, tracking);
 }
@@ -82,8 +88,8 @@ export function trackingBroadcastInvalidationMessages(_world: World, server: Ser
 }
 
 /**
- * The maximum number of keys that one call evicts. It grows by this much for each preceding call
- * that was not enough.
+ * The maximum number of keys that one call evicts from the tracking table. The limit grows by this
+ * amount for each preceding call that left the table too large.
  */
 const EFFORT = 100;
 

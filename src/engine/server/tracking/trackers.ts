@@ -13,13 +13,14 @@ import { NO_CLIENT, type Tracker, type TrackingSlice } from './TrackingState.ts'
 
 export type TrackingOptions = Pick<Tracker, 'redirect' | 'mode' | 'isNoLoop' | 'prefixes'>;
 
-/** Returns undefined if the client's tracking is off. */
+/** A client's tracking state, or undefined if its tracking is off. */
 export function trackerOf({ tracking }: ServerState, { id }: Client): Tracker | undefined {
   return tracking?.trackers.get(id);
 }
 
 /**
- * The options replace the client's previous options, but prefixes are added to its existing ones.
+ * Turns tracking on. The options replace the client's previous options, but prefixes are added to
+ * its existing prefixes.
  */
 export function enableTracking(
   server: ServerState,
@@ -59,8 +60,8 @@ function createTracking(): TrackingSlice {
 }
 
 /**
- * The client's id stays in the table until those keys change, because searching for it would take
- * too long.
+ * Turns tracking off. The client's ID stays in the table until its keys change, because searching
+ * for it would take too long.
  */
 export function disableTracking(server: ServerState, client: Client): void {
   const { tracking } = server;

@@ -3,11 +3,7 @@
  *
  * Differs from Redis: the null that means "all keys" is encoded in the protocol of the receiving
  * connection. Redis encodes it in the protocol of the tracking client, so a RESP2 receiver cannot
- * read it if the tracking client uses RESP3.
- *
- * Differs from Redis: the null that stands for all keys is in the protocol of the connection that
- * gets it; Redis writes it in that of the tracking client, which a receiver in RESP2 cannot read if
- * that is RESP3. Source: redis 7.0.15, tracking.c, sendTrackingMessage,
+ * read it if the tracking client uses RESP3. Source: redis 7.0.15, tracking.c, sendTrackingMessage,
  * trackingHandlePendingKeyInvalidations.
  */
 import { charge } from '../charge.ts';
@@ -16,7 +12,10 @@ import type { ServerState } from '../ServerState.ts';
 import type { Invalidated, Tracker, TrackingSlice } from './TrackingState.ts';
 
 const CHANNEL = '__redis__:invalidate';
-/** As a fraction of a command's cost, like a published message. */
+/**
+ * The cost of an invalidation message relative to a command. It is the same as for a published
+ * message.
+ */
 const MESSAGE_COST = 0.25;
 
 export function sendTrackingMessage(
