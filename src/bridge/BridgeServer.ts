@@ -1,6 +1,6 @@
 /**
- * Connects the live world to its TCP listeners: client bytes go in as inputs, and replies come out
- * as events.
+ * Connects the live simulation to its TCP listeners: client bytes go in as inputs, and replies come
+ * out as events.
  */
 import type { Socket } from 'node:net';
 import type { LiveWorld } from '../host/live/LiveWorld.ts';
@@ -56,8 +56,8 @@ export class BridgeServer {
   }
 
   /**
-   * Closes all connections and routes the ports to the nodes of another world. Rejects as `open`
-   * does.
+   * Closes all connections and routes the ports to the nodes of another simulation. Rejects as
+   * `open` does.
    */
   replaceWorld(world: LiveWorld, clock: Clock): Promise<void> {
     for (const connection of this.connections.values()) connection.destroy();

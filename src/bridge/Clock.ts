@@ -11,7 +11,9 @@ export class Clock {
   private anchorMs: number;
   private anchorUs: number;
   private readonly startWallUs: number;
-  /** Total time that was fast-forwarded. The world's time is ahead of real time by this amount. */
+  /**
+   * Total time that was fast-forwarded. The simulation's time is ahead of real time by this amount.
+   */
   private leaptUs = 0;
 
   /**
@@ -34,7 +36,8 @@ export class Clock {
   }
 
   /**
-   * Resets the clock to the world's time, `worldUs`, if the world lags too far behind to catch up.
+   * Resets the clock to the simulation's time, `worldUs`, if the simulation lags too far behind to
+   * catch up.
    */
   forgive(worldUs: number): void {
     if (this.nowUs() - worldUs <= DEBT_US_MAX) return;

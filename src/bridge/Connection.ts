@@ -23,7 +23,9 @@ export class Connection {
    * Bytes that the simulation has produced and that have not been reported back to it as written.
    */
   private unreportedBytes = 0;
-  /** True once the connection is closed in the world. No further inputs are sent after that. */
+  /**
+   * True once the connection is closed in the simulation. No further inputs are sent after that.
+   */
   private isOver = false;
   private endsWith: 'end' | 'reset' | null = null;
 
@@ -43,7 +45,7 @@ export class Connection {
     });
   }
 
-  /** Queues an event from the world. Call `flush` afterwards to write its data. */
+  /** Queues an event from the simulation. Call `flush` afterwards to write its data. */
   receive(event: OutsideEvent): void {
     switch (event.kind) {
       case 'data':
@@ -68,7 +70,7 @@ export class Connection {
     }
   }
 
-  /** Writes as much as the socket accepts, and reports the written bytes to the world. */
+  /** Writes as much as the socket accepts, and reports the written bytes to the simulation. */
   flush(): void {
     const { socket } = this;
     if (socket.destroyed) return;
@@ -81,7 +83,7 @@ export class Connection {
     if (!this.isOver) this.reportTaken();
   }
 
-  /** Destroys the socket without notifying the world, which is being discarded. */
+  /** Destroys the socket without notifying the simulation, which is being discarded. */
   destroy(): void {
     this.isOver = true;
     this.socket.destroy();

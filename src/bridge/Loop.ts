@@ -1,6 +1,7 @@
 /**
- * Runs the world in real time. Each iteration advances the world to the current time, applies the
- * inputs that have arrived, and runs slightly ahead until the replies have been produced.
+ * Runs the simulation in real time. Each iteration advances the simulation to the current time,
+ * applies the inputs that have arrived, and runs slightly ahead until the replies have been
+ * produced.
  *
  * One iteration handles everything that arrived in one round of Node's event loop, as redis-server
  * handles one epoll result. The lead over the wall clock is bounded, so clients experience the
@@ -14,7 +15,7 @@ import { clearTimeout, monotonicMs, nextRound, setImmediate, setTimeout } from '
 import { awaitTick, WallClock } from './WallClock.ts';
 
 export interface LoopListener {
-  /** Receives the world's events for clients, in the order in which they happened. */
+  /** Receives the simulation's events for clients, in the order in which they happened. */
   onEvents(events: readonly OutsideEvent[]): void;
   /** Called at the end of every iteration. */
   onTurn(): void;
@@ -25,13 +26,13 @@ const EVENTS_PER_LOOK = 512;
 /** An iteration yields to socket I/O after this time. */
 const SLICE_MS = 8;
 /**
- * The world normally leads the wall clock by at most `LEAD_US`, and by `LEAD_US_MAX` while replies
- * are pending.
+ * The simulation normally leads the wall clock by at most `LEAD_US`, and by `LEAD_US_MAX` while
+ * replies are pending.
  */
 const LEAD_US = 1_000;
 const LEAD_US_MAX = 5_000;
 /**
- * Virtual time by which an iteration may run ahead of the world's current time, even beyond
+ * Virtual time by which an iteration may run ahead of the simulation's current time, even beyond
  * `LEAD_US`.
  */
 const AHEAD_US_MIN = 300;
@@ -48,7 +49,7 @@ const IDLE_WAIT_MS = 10;
 const QUIET_ROUNDS = 3;
 const EXCHANGE_ROUNDS_MAX = 12;
 
-/** Thrown when the world is closed while a caller is waiting for it. */
+/** Thrown when the simulation is closed while a caller is waiting for it. */
 export class LoopStopped extends Error {}
 
 export class Loop {
@@ -68,7 +69,7 @@ export class Loop {
   private timer: NodeJS.Timeout | null = null;
   private heardMs = -Infinity;
   private wall = new WallClock();
-  /** Counts the inputs and events exchanged between the world and its clients. */
+  /** Counts the inputs and events exchanged between the simulation and its clients. */
   private traffic = 0;
   private exchangedMs = 0;
 
@@ -89,15 +90,15 @@ export class Loop {
     if (this.timer !== null) clearTimeout(this.timer);
   }
 
-  /** Continues with another world, and drops the pending inputs for the previous one. */
+  /** Continues with another simulation, and drops the pending inputs for the previous one. */
   replace(world: LiveWorld, clock: Clock): void {
     [this.world, this.clock, this.pending, this.wall] = [world, clock, [], new WallClock()];
     this.start();
   }
 
   /**
-   * Fast-forwards the world by `us`. Resolves once clients have received what the world sent during
-   * that time.
+   * Fast-forwards the simulation by `us`. Resolves once clients have received what the simulation
+   * sent during that time.
    */
   async leap(us: number): Promise<void> {
     const { world, clock, traffic } = this;
@@ -121,14 +122,14 @@ export class Loop {
     this.exchangedMs = monotonicMs();
   }
 
-  /** Queues a client's input, which the world receives in this round of the event loop. */
+  /** Queues a client's input, which the simulation receives in this round of the event loop. */
   give(input: OutsideInput): void {
     this.pending.push(input);
     this.traffic++;
     this.wake();
   }
 
-  /** Advances the world to the current time, then runs `work` on it. */
+  /** Advances the simulation to the current time, then runs `work` on it. */
   act<T>(work: (world: LiveWorld) => T): T {
     if (!this.isStopped) this.catchUp();
     const result = work(this.world);
@@ -161,7 +162,7 @@ export class Loop {
     this.arm(startMs);
   }
 
-  /** @returns false if the iteration's time slice ran out before the world caught up */
+  /** @returns false if the iteration's time slice ran out before the simulation caught up */
   private catchUp(): boolean {
     const { world, clock } = this;
     clock.forgive(world.nowUs);

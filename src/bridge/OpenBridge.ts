@@ -1,6 +1,6 @@
 /**
- * A running bridge: a live world, its nodes' ports, the control port and the page server. Both the
- * command and the library use it.
+ * A running bridge: a live simulation, its nodes' ports, the control port and the page server. Both
+ * the command and the library use it.
  */
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
@@ -98,8 +98,8 @@ export class OpenBridge {
   }
 
   /**
-   * Resolves when the world has received what in-process clients have sent, and they have received
-   * its replies.
+   * Resolves when the simulation has received what in-process clients have sent, and they have
+   * received its replies.
    */
   exchange(): Promise<void> {
     return this.server.loop.exchange();

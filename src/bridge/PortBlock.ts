@@ -1,6 +1,6 @@
 /**
- * Reserves a range of consecutive ports for a world that was started without a fixed port. No other
- * such world uses the range while this one is open.
+ * Reserves a range of consecutive ports for a simulation that was started without a fixed port. No
+ * other such simulation uses the range while this one is open.
  *
  * A dead node's port is closed, so listening on the nodes' ports cannot reserve them. Instead each
  * block has a separate guard port, and the process that listens on the guard owns the block. All
@@ -36,8 +36,8 @@ export async function inFreeBlock<T>(
 ): Promise<readonly [T, PortBlock]> {
   const blocks = Math.ceil((ports + SPARE_PORTS) / BLOCK_PORTS);
   const places = BLOCKS - blocks + 1;
-  // Start at a random block, because clients of a closed world may still be trying to reconnect to
-  // its ports.
+  // Start at a random block, because clients of a closed simulation may still be trying to
+  // reconnect to its ports.
   const start = randomInt(places);
   for (let tried = 0; tried < places; tried++) {
     const block = await takeBlocks((start + tried) % places, blocks);
@@ -53,7 +53,7 @@ export async function inFreeBlock<T>(
   throw new Error(`cannot find ${ports} consecutive free ports between ${FIRST_PORT} and ${last}`);
 }
 
-/** Reserves `count` blocks, or returns null if another world has reserved one of them. */
+/** Reserves `count` blocks, or returns null if another simulation has reserved one of them. */
 async function takeBlocks(at: number, count: number): Promise<PortBlock | null> {
   const guards: Server[] = [];
   const close = (): void => guards.forEach((guard) => guard.close());

@@ -30,7 +30,7 @@ export class Starts {
     this.doors = doors;
   }
 
-  /** Applies a user's input to the world. */
+  /** Applies a user's input to the simulation. */
   give(input: WorldInput): Awaitable<Given> {
     const isStart = input.type === 'node.restart' || input.type === 'host.powerOn';
     if (!isStart) return this.act((world) => this.giveAtOnce(world, input));

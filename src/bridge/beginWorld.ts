@@ -1,6 +1,6 @@
 /**
- * Builds a live world from the options, and runs it through its warm-up so that its nodes accept
- * clients.
+ * Builds a live simulation from the options, and runs it through its warm-up so that its nodes
+ * accept clients.
  */
 import { guardObservers } from '../host/guardObservers.ts';
 import { liveEngineApi } from '../host/live/liveEngineApi.ts';

@@ -1,7 +1,7 @@
 /**
- * Fast-forwards the world in steps, as fast as possible. Between steps, clients receive what was
- * sent to them and can respond, so they see all events in order. The clients' own timers are not
- * fast-forwarded.
+ * Fast-forwards the simulation in steps, as fast as possible. Between steps, clients receive what
+ * was sent to them and can respond, so they see all events in order. The clients' own timers are
+ * not fast-forwarded.
  */
 import type { LiveWorld } from '../host/live/LiveWorld.ts';
 import type { Loop } from './Loop.ts';

@@ -1,6 +1,6 @@
 /**
- * Real clocks and timers that keep working when a test installs fake timers. A world that runs in
- * the test's process must keep running in that case.
+ * Real clocks and timers that keep working when a test installs fake timers. A simulation that runs
+ * in the test's process must keep running in that case.
  */
 import { performance } from 'node:perf_hooks';
 import * as timers from 'node:timers';

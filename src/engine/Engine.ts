@@ -161,6 +161,6 @@ export interface Observers {
   refuseConfig(...directive: Parameters<DirectiveValidator>): string | null;
   /** An English notice if this value is stored but has no effect; otherwise null. */
   remarkOnConfig(name: string, value: string): string | null;
-  /** Estimates the memory, in bytes, that one more copy of this world needs. */
+  /** Estimates the memory, in bytes, that one more copy of this simulation needs. */
   weigh(world: EngineWorld): Weight;
 }

@@ -109,8 +109,8 @@ const DRIVERS: Readonly<Record<ProcessKind, ProcessDriver>> = {
 };
 
 /**
- * Fills the function tables. One call serves all worlds of this thread, unless a test has since
- * assembled its own server.
+ * Fills the function tables. One call serves all simulations of this thread, unless a test has
+ * since assembled its own server.
  */
 export function assembleEngine(): void {
   const { extensions } = kit;

@@ -98,8 +98,8 @@ export class Cursor {
   }
 
   /**
-   * Records an input that was just applied to the world. It is inserted before any inputs scheduled
-   * by a script or link.
+   * Records an input that was just applied to the simulation. It is inserted before any inputs
+   * scheduled by a script or link.
    */
   noteInput(input: TimedInput): void {
     this.branch.inputs.splice(this.inputs, 0, input);

@@ -1,5 +1,6 @@
 /**
- * The parts of a run that are published to a page: the world, its history and the console output.
+ * The parts of a run that are published to a page: the simulation, its history and the console
+ * output.
  */
 import type { Branch } from './Branch.ts';
 import type { ClientLog } from './ClientLog.ts';

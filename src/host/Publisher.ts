@@ -78,7 +78,7 @@ export class Publisher {
     this.pool = pool;
   }
 
-  /** Requests a new frame and summary, because the world or the subscription has changed. */
+  /** Requests a new frame and summary, because the simulation or the subscription has changed. */
   noteChange(): void {
     this.frames.isWanted = true;
     this.summaries.isWanted = true;

@@ -275,9 +275,9 @@ export class Run {
   }
 
   /**
-   * Recovers from an exception in a simulated process, which may have left the world inconsistent.
-   * Replays to just before the failure and inserts an input that crashes the process. If the
-   * failure recurs, it is rethrown for the host to report.
+   * Recovers from an exception in a simulated process, which may have left the simulation
+   * inconsistent. Replays to just before the failure and inserts an input that crashes the process.
+   * If the failure recurs, it is rethrown for the host to report.
    *
    * @param stored the number of the branch's inputs to replace, if the failure was caused by an
    *   input

@@ -1,12 +1,12 @@
 /**
- * Above this many nodes, copying a world takes longer than a frame. At 1000 nodes a copy needs
+ * Above this many nodes, copying a simulation takes longer than a frame. At 1000 nodes a copy needs
  * about 160 MB.
  */
 const LIGHT_NODES_MAX = 300;
 
 /**
- * Whether copying the world is so expensive that the run keeps only a few checkpoints, and no copy
- * of its start.
+ * Whether copying the simulation is so expensive that the run keeps only a few checkpoints, and no
+ * copy of its start.
  */
 export function isHeavy(nodeCount: number): boolean {
   return nodeCount > LIGHT_NODES_MAX;

@@ -1,4 +1,4 @@
-/** The operations that control-port commands use to act on the world. */
+/** The operations that control-port commands use to act on the simulation. */
 import type { Result } from '../../base/Result.ts';
 import type { Awaitable } from '../../base/whenResolved.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
@@ -7,7 +7,7 @@ import type { RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 
 export interface ControlContext {
-  /** Advances the world to the current time, then runs `work` on it. */
+  /** Advances the simulation to the current time, then runs `work` on it. */
   readonly act: <T>(work: (world: LiveWorld) => T) => T;
   /**
    * Applies a user's input. Starting a node may be asynchronous, because its port must be opened
@@ -21,7 +21,7 @@ export interface ControlContext {
    * @returns the time skipped in µs, or null if `isDone` is still false after `usMax`
    */
   readonly leap: (usMax: number, isDone: (world: LiveWorld) => boolean) => Promise<number | null>;
-  /** Replaces the world with a new one built from the same options. */
+  /** Replaces the simulation with a new one built from the same options. */
   readonly reset: () => Promise<void>;
   /**
    * Resets the client connections to these nodes, or to all nodes if `nodes` is null.

@@ -1,4 +1,4 @@
-/** Applies a parsed fault to the live world. */
+/** Applies a parsed fault to the live simulation. */
 import type { Result } from '../../base/Result.ts';
 import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';
 import type { RespReply } from '../../engine/RespReader.ts';

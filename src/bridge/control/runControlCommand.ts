@@ -21,8 +21,8 @@ export interface ControlSession {
 type Small = (session: ControlSession, words: readonly string[]) => RespReply;
 
 /**
- * Commands that do not affect the world, including those that redis-cli and client libraries send
- * automatically.
+ * Commands that do not affect the simulation, including those that redis-cli and client libraries
+ * send automatically.
  */
 const SMALL: Readonly<Record<string, Small>> = {
   PING: (_session, [text]) => text ?? { simple: 'PONG' },

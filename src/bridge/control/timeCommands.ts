@@ -1,4 +1,4 @@
-/** Control commands that fast-forward or reset the world. */
+/** Control commands that fast-forward or reset the simulation. */
 import { PortRefused } from '../Listeners.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';
 import { OK, type ControlCommand } from './ControlCommand.ts';

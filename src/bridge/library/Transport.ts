@@ -1,5 +1,5 @@
 /**
- * The library's transport to its world, which runs either in the same process or in a child
+ * The library's transport to its simulation, which runs either in the same process or in a child
  * process.
  */
 export interface Transport {

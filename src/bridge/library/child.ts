@@ -1,6 +1,6 @@
 /**
- * Entry point of a world that runs in a child process. It handles requests from the parent, and
- * exits when the parent does.
+ * Entry point of a simulation that runs in a child process. It handles requests from the parent,
+ * and exits when the parent does.
  */
 import type { Transport } from './Transport.ts';
 import { inProcessTransport } from './inProcessTransport.ts';

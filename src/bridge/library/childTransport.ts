@@ -1,4 +1,4 @@
-/** The transport to a world in a child process (`child.ts`). */
+/** The transport to a simulation in a child process (`child.ts`). */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import type { Outcome, ChildRequest } from './child.ts';

@@ -1,4 +1,4 @@
-/** The transport to a world in the caller's own process. */
+/** The transport to a simulation in the caller's own process. */
 import { controlCommandData } from '../control/runControlCommand.ts';
 import { textOf } from '../control/bytes.ts';
 import { Refusal } from '../control/ControlContext.ts';

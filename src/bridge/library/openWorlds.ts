@@ -13,8 +13,8 @@ const openWorlds = new Set<{ readonly port: number }>();
 let keepAlive: NodeJS.Timeout | undefined;
 
 /**
- * @param port of the world's first node
- * @returns the function to call when the world is closed
+ * @param port of the simulation's first node
+ * @returns the function to call when the simulation is closed
  */
 export function trackOpenWorld(port: number): () => void {
   const world = { port };

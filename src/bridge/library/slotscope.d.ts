@@ -41,10 +41,12 @@ export interface WorldOptions {
   readonly cpu?: 'real' | 'free' | undefined;
   /** Opens the control port for other programs. Pass a port number, or `true` for any free port. */
   readonly controlPort?: number | boolean | undefined;
-  /** Serves the page, attached to this world. Pass a port number, or `true` for any free port. */
+  /**
+   * Serves the page, attached to this simulation. Pass a port number, or `true` for any free port.
+   */
   readonly ui?: number | boolean | undefined;
   /**
-   * Runs the world in a child process, so that it keeps running while this process blocks, for
+   * Runs the simulation in a child process, so that it keeps running while this process blocks, for
    * example in `execSync`.
    */
   readonly ownProcess?: boolean | undefined;
@@ -216,7 +218,7 @@ export interface Status {
   /** Simulated time since the processes started. */
   timeMs: number;
   seed: number;
-  /** The first condition that `settled()` would wait for, or null if the world has settled. */
+  /** The first condition that `settled()` would wait for, or null if the simulation has settled. */
   waitingFor: string | null;
   /** All nodes, including Sentinels. */
   nodes: NodeInfo[];
@@ -353,7 +355,7 @@ export interface World extends AsyncDisposable {
   /** @deprecated Use `control()`. */
   order(...args: readonly (string | number | Uint8Array)[]): Promise<unknown>;
 
-  /** Closes all connections and frees the ports. An open world keeps the process running. */
+  /** Closes all connections and frees the ports. An open simulation keeps the process running. */
   close(): Promise<void>;
 }
 

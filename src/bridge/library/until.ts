@@ -1,8 +1,8 @@
 /**
  * Fast-forwards until the caller's condition holds.
  *
- * A condition may be waiting for the world (a blocked command) or for its client's own timers (a
- * reconnect). Time therefore keeps advancing, slowly, while the condition is pending. When the
+ * A condition may be waiting for the simulation (a blocked command) or for its client's own timers
+ * (a reconnect). Time therefore keeps advancing, slowly, while the condition is pending. When the
  * simulated time runs out, a grace period of real time follows.
  */
 import { clearTimeout, monotonicMs, setTimeout } from '../realTime.ts';

@@ -1,5 +1,5 @@
 /**
- * Serves the page over HTTP, and lets it attach to the world through a WebSocket.
+ * Serves the page over HTTP, and lets it attach to the simulation through a WebSocket.
  *
  * Without a token, only this machine has access. With a token, every client must present it. The
  * Host and Origin headers are checked, so another website cannot attach from the user's browser.
@@ -23,7 +23,7 @@ export interface PageAccess {
   readonly token: string | null;
 }
 
-/** Returns the current world, which changes on RESET. */
+/** Returns the current simulation, which changes on RESET. */
 type Shown = () => Pick<WorldSession, 'world' | 'recorder'>;
 
 /**
@@ -90,7 +90,7 @@ export class PageServer {
     for (const page of this.pages) page.follow();
   }
 
-  /** Disconnects all pages, because their world is being discarded. */
+  /** Disconnects all pages, because their simulation is being discarded. */
   detachAll(): void {
     for (const page of this.pages) page.close();
     this.pages.clear();

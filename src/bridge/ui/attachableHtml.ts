@@ -8,7 +8,8 @@ export const ATTACH_PATH = 'attach';
 const OPENING = /\s*<link rel="preload"[^>]*\/opening-[^>]*>/;
 
 /**
- * Makes the built page attach to a live world, and lets its content security policy allow that.
+ * Makes the built page attach to a live simulation, and lets its content security policy allow
+ * that.
  *
  * @param host the name and port by which the browser reaches this server
  */

@@ -26,7 +26,7 @@ export interface LogEntry {
 }
 
 export interface AclState {
-  /** Users by name. Never mutated, because copies of the world share the map. */
+  /** Users by name. Never mutated, because copies of the simulation share the map. */
   shared: Users;
   /** True if every user is unrestricted, so no permissions need to be checked. */
   isFree: boolean;

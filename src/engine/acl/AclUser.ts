@@ -1,8 +1,8 @@
 /**
  * An ACL user: its passwords and its permissions.
  *
- * Users are immutable, so that copies of a world can share them. Source: redis 7.0.15, acl.c, user,
- * aclSelector.
+ * Users are immutable, so that copies of a simulation can share them. Source: redis 7.0.15, acl.c,
+ * user, aclSelector.
  */
 
 export interface KeyPattern {

@@ -154,7 +154,7 @@ function segmentFrom(
   }
   const segment = buildSegment(backlog, from, end);
   if (server.replication.replicas.length === 1) return segment;
-  // Create a new array, because the old one may be shared with a copy of the world.
+  // Create a new array, because the old one may be shared with a copy of the simulation.
   server.replication.recent.shared = [segment, ...shared.slice(0, RECENT_MAX - 1)];
   return segment;
 }

@@ -9,7 +9,7 @@ declare module '../kernel/World.ts' {
   interface World {
     /**
      * The log lines of earlier incarnations, by process. They are immutable and shared between
-     * copies of the world.
+     * copies of the simulation.
      */
     logFiles: ({ shared: readonly LogLine[] } | undefined)[];
   }

@@ -234,7 +234,7 @@ export function effectCount(): number {
   return unit.effects.length;
 }
 
-/** Discards a unit that was interrupted by an assertion, so that a new world starts clean. */
+/** Discards a unit that was interrupted by an assertion, so that a new simulation starts clean. */
 function resetPropagation(): void {
   unit.depth = 0;
   unit.dbs = [];

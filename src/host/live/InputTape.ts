@@ -1,5 +1,5 @@
 /**
- * Records all inputs of a live world since its start, for as long as they fit into a link or a
+ * Records all inputs of a live simulation since its start, for as long as they fit into a link or a
  * file.
  */
 import { INPUTS_MAX } from '../../protocol/limits.ts';

@@ -36,6 +36,6 @@ export interface LiveEngine extends Engine {
   whyUnsettled(world: EngineWorld): string | null;
   /** The acknowledged writes that are at risk or lost, oldest first. */
   unsafeWrites(world: EngineWorld): readonly UnsafeWrite[];
-  /** Redirects the output of a copied world to another sink. */
+  /** Redirects the output of a copied simulation to another sink. */
   attachSink(world: EngineWorld, sink: HistorySink): void;
 }

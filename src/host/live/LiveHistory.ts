@@ -1,9 +1,9 @@
 /**
- * The recent history of a live world, which lets pages rewind: the newest inputs and a few
+ * The recent history of a live simulation, which lets pages rewind: the newest inputs and a few
  * checkpoints.
  *
- * A live world runs indefinitely, so its history is a sliding window, limited to `WINDOW_US` of
- * simulated time and `INPUT_BYTES_MAX` of client data. Times before the first checkpoint are
+ * A live simulation runs indefinitely, so its history is a sliding window, limited to `WINDOW_US`
+ * of simulated time and `INPUT_BYTES_MAX` of client data. Times before the first checkpoint are
  * unreachable. If no page is attached, only the history since the last checkpoint is kept, for
  * recovery from a process crash.
  */
@@ -77,7 +77,7 @@ export class LiveHistory {
     this.checkpoints = new Checkpoints([this.copyOf(start)], COPIES_MAX);
   }
 
-  /** Records that the world has processed events, and collects their output from the sink. */
+  /** Records that the simulation has processed events, and collects their output from the sink. */
   noteEvents(handled: number, sink: LiveSink): void {
     this.events += handled;
     if (sink.events.length > 0) {
@@ -90,7 +90,7 @@ export class LiveHistory {
     sink.replies = [];
   }
 
-  /** Records an input that was just applied to the world. */
+  /** Records an input that was just applied to the simulation. */
   noteInput(timed: TimedInput): void {
     const bytes = bytesOf(timed);
     this.inputs.push(timed);

@@ -45,7 +45,7 @@ const QUIET_JOB_MS = 250;
 const HEAD_US = 500_000;
 
 export interface ViewerPort extends RunnerPort {
-  /** Applies an input to the live world as soon as that is possible. */
+  /** Applies an input to the live simulation as soon as that is possible. */
   readonly give: (input: WorldInput) => Awaitable<Result<null, RequestError>>;
 }
 
@@ -56,7 +56,7 @@ export class LiveViewer implements PublishedRun, Viewer {
   private readonly port: ViewerPort;
   private readonly history: LiveHistory;
   private readonly desk: DiagnosisRunner;
-  /** The replayed run while the page is rewound, or null while it follows the live world. */
+  /** The replayed run while the page is rewound, or null while it follows the live simulation. */
   private past: Run | null = null;
   private job: Job | null = null;
   private jobSinceMs = 0;
@@ -103,7 +103,9 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.desk.close();
   }
 
-  /** Catches observer errors. They leave the world intact and only cost this page an update. */
+  /**
+   * Catches observer errors. They leave the simulation intact and only cost this page an update.
+   */
   private guard(work: () => void, onFailure: (text: string) => void): void {
     try {
       work();
@@ -174,8 +176,8 @@ export class LiveViewer implements PublishedRun, Viewer {
 
   /**
    * Returns a function that applies inputs at the same simulated time. Only the first input
-   * advances the world to the wall clock, but an input that starts a process may have to wait for
-   * its port.
+   * advances the simulation to the wall clock, but an input that starts a process may have to wait
+   * for its port.
    */
   giveAtOnce(): (input: WorldInput) => Awaitable<InputResult> {
     let isUpToDate = false;
@@ -190,7 +192,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     };
   }
 
-  /** Seeks to a time within the history window, or resumes following the live world. */
+  /** Seeks to a time within the history window, or resumes following the live simulation. */
   seek(atUs: number, done: () => void): void {
     this.endJob();
     if (atUs >= this.live.nowUs - HEAD_US) {
@@ -207,7 +209,9 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.publisher.noteChange();
   }
 
-  /** Takes one step. While the page follows the live world, only backward steps are possible. */
+  /**
+   * Takes one step. While the page follows the live simulation, only backward steps are possible.
+   */
   step(by: StepBy, isBack: boolean, done: () => void): void {
     this.endJob();
     const { live, past } = this;
@@ -227,7 +231,7 @@ export class LiveViewer implements PublishedRun, Viewer {
 
   /**
    * Steps forward within the recorded history. At the end of it, the page resumes following the
-   * live world.
+   * live simulation.
    */
   private stepOn(run: Run, by: StepBy): Job {
     const job = stepForward(run, this.live.engine.look, by);

@@ -1,5 +1,5 @@
 /**
- * A world that serves external clients in real time. It only moves forward.
+ * A simulation that serves external clients in real time. It only moves forward.
  *
  * This class has no access to the wall clock or to sockets. The caller advances it, passes in the
  * received data, and collects the output.

@@ -45,7 +45,7 @@ export class WorkloadRecorder {
 
   /**
    * Whether the quota for the current second has room left. Recording every command would slow down
-   * a busy world.
+   * a busy simulation.
    */
   isRecording(nowUs: number): boolean {
     const second = Math.floor(nowUs / 1_000_000);

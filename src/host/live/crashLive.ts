@@ -15,8 +15,8 @@ import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 import type { LiveHistory } from './LiveHistory.ts';
 
 /**
- * The position of a world before an engine call, and the amount of output that was waiting in its
- * sink.
+ * The position of a simulation before an engine call, and the amount of output that was waiting in
+ * its sink.
  */
 export interface Mark {
   readonly nowUs: number;

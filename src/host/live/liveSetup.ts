@@ -1,6 +1,6 @@
 /**
- * Builds the setup of a live world. Nodes are configured like a manually started redis-server, and
- * the only traffic comes from external clients.
+ * Builds the setup of a live simulation. Nodes are configured like a manually started redis-server,
+ * and the only traffic comes from external clients.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';

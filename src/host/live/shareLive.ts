@@ -1,5 +1,5 @@
 /**
- * Exports a live world as a link or a file. Data from external clients is stored as ordinary
+ * Exports a live simulation as a link or a file. Data from external clients is stored as ordinary
  * inputs, so the page reproduces the run exactly.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';

@@ -20,20 +20,20 @@ import type { LiveWorld } from './LiveWorld.ts';
 
 export type InputResult = Answer<{ readonly branched: boolean; readonly branch: number }>;
 
-/** The interface that request handlers use to act on a page's view of a live world. */
+/** The interface that request handlers use to act on a page's view of a live simulation. */
 export interface Viewer {
   readonly live: LiveWorld;
   readonly publisher: Publisher;
-  /** The world currently shown on the page. */
+  /** The simulation currently shown on the page. */
   readonly world: EngineWorld;
   give(input: WorldInput): Awaitable<InputResult>;
   /** Returns a function that applies all inputs at the same simulated time as the first one. */
   giveAtOnce(): (input: WorldInput) => Awaitable<InputResult>;
   seek(atUs: number, done: () => void): void;
-  /** Returns to the present and follows the live world. */
+  /** Returns to the present and follows the live simulation. */
   follow(): void;
   step(by: StepBy, isBack: boolean, done: () => void): void;
-  /** Starts what-if simulations on copies of the live world in its current state. */
+  /** Starts what-if simulations on copies of the live simulation in its current state. */
   beginTrials(name: DiagnosisRequest, reply: (answer: Answer<null>) => void): void;
 }
 
