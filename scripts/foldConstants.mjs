@@ -1,5 +1,5 @@
 /**
- * A Vite plugin that replaces named constants with their values: `words[row + Word.bits]` →
+ * A Vite plugin that replaces named constants with their values: `words[row + SocketField.bits]` →
  * `words[row + 1]`.
  *
  * V8 decides whether to inline a function by its bytecode size. The engine's inner loops use

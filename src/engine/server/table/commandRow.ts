@@ -1,6 +1,6 @@
 /**
- * Builds a command table row from the captured facts and a handler. To add a command family, add a
- * file of handlers and list its rows in an extension.
+ * Builds a command table row from the command metadata captured from Redis and a handler. To add a
+ * command family, add a file of handlers and list its rows in an extension.
  */
 import { must } from '../../../base/assert.ts';
 import type { CommandFlag } from '../Command.ts';
