@@ -23,8 +23,8 @@ interface PendingCommand {
   /** The command name in lower case. */
   readonly name: string;
   /**
-   * The line starts `redis-cli --cluster` or a similar job, which runs alongside the console's
-   * commands.
+   * Whether the command starts a job such as `redis-cli --cluster`, which runs alongside the
+   * console's other commands.
    */
   readonly isProgram: boolean;
   /** Whether the target node was running when the command was sent. */

@@ -1,7 +1,7 @@
 /**
- * Runs every what-if simulation. A sandbox is a private world that takes timed inputs, runs ahead,
- * and records its trace, its console replies and the rejected inputs. It never affects the open
- * run.
+ * Runs every what-if simulation. A sandbox is a private simulation that applies timed inputs, runs
+ * ahead, and records its trace, its console replies and the rejected inputs. It never affects the
+ * open run.
  */
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
 import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
@@ -35,7 +35,10 @@ export interface SandboxTrace {
 export interface SandboxStart {
   /** The trace so far. If absent, the sandbox has only its own events. */
   readonly trace?: SandboxTrace;
-  /** Events that the world has handled since it was created. A scheduled crash is timed by this count. */
+  /**
+   * Number of events that the simulation has processed since it was created. A scheduled crash is
+   * timed by this count.
+   */
   readonly handled?: number;
 }
 
@@ -178,8 +181,8 @@ export function listTrace(events: TraceEvent[]): SandboxTrace {
       const first = events[0]?.seq ?? 0;
       return events.slice(Math.max(0, fromSeq - first), Math.max(0, toSeq - first));
     },
-    // A `TracePast` caches its readers' progress, so it is reused. It can be created only once the
-    // first event exists.
+    // A `TracePast` caches its readers' progress, so it is reused. It cannot be cached until the
+    // trace has its first event.
     past: () => (events.length === 0 ? pastOf(events) : (past ??= pastOf(events))),
   };
 }

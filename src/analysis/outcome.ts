@@ -24,7 +24,7 @@ export interface Outage {
 export interface Outcome {
   /** The longest outage of any shard, or null if there was none. */
   readonly outage: Outage | null;
-  /** Some shard has not been served for a second or more. */
+  /** Whether any shard has not been served for a second or more. */
   readonly isDown: boolean;
   /** The failovers that replaced a master whose process was still alive, without an operator's command. */
   readonly unnecessaryFailovers: readonly FailoverPhases[];
@@ -64,8 +64,9 @@ export function lengthUs(outage: Outage | null): number {
 }
 
 /**
- * How long the clients of a failover's shard were not served during it. That is less than its `recoveryUs` if the old
- * master went on serving them, as it can on the minority side of a partition.
+ * Returns how long the clients of a failover's shard were not served during the failover. This is
+ * less than `recoveryUs` if the old master kept serving them, as it can on the minority side of a
+ * partition.
  *
  * @returns null until the new master has accepted a write or the clients are served again
  */
@@ -108,8 +109,9 @@ export function outagesOf({ interruptions, failovers, nowUs }: Facts): readonly 
 }
 
 /**
- * A fault that stops a master at once is the start of the outage, even if no client sends a command until later. A master
- * that served a command after the fault was not stopped by it.
+ * Returns the start of an outage. If a fault stops a master immediately, the outage starts at the
+ * fault, even if no client sends a command until later. This does not apply if the master served a
+ * command after the fault.
  */
 function startUs(
   { shard, lastOkUs, fromUs }: Interruption,

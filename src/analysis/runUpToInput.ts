@@ -4,8 +4,7 @@ import type { TimedInput } from '../protocol/WorldInput.ts';
 /**
  * Processes at most `eventsMax` of the events that precede an input. A crash replaces one specific
  * event within its microsecond; any other input comes after all events of its microsecond.
- *
- * @param handled the number of events that the world has processed since it was created
+ * @param handled the number of events that the simulation has processed since it was created
  * @returns the number of events processed by this call
  */
 export function runUpToInput(

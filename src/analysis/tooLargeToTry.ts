@@ -1,7 +1,7 @@
 /**
- * What-if simulations replay a run many times, each in a copy of its world, and a copy grows with
- * the square of the node count. Above this size they would take minutes and gigabytes, so they are
- * not started.
+ * The largest deployment for which what-if simulations are run. They replay a run many times, each
+ * time in a copy of the simulation state, whose size grows with the square of the node count. Above
+ * this limit they would take minutes and use gigabytes.
  */
 import type { RequestError } from '../protocol/messages.ts';
 

@@ -8,8 +8,8 @@ import { ErrorBoundary, type Failure } from '../ui/ErrorBoundary.tsx';
 import styles from './Boundary.module.css';
 
 /**
- * The boundary for a panel or bar. The error message replaces its content, and opening another run
- * retries it.
+ * The error boundary for a panel or bar. An error message replaces the content, and rendering is
+ * retried when another run is opened.
  */
 export function Boundary({ children }: { readonly children: ReactNode }) {
   const generation = useRun((run) => run.generation);
@@ -47,7 +47,7 @@ function OverlayFailure({ message, retry, dialog }: OverlayFailureProps) {
   const t = useT();
   const [isDismissed, setDismissed] = useState(false);
   useEffect(() => {
-    // Keyboard shortcuts are disabled while a dialog counts as open.
+    // Mark the dialog as closed, because keyboard shortcuts are disabled while a dialog is open.
     if (layoutStore.getState().dialog === dialog) openDialog(null);
     return layoutStore.subscribe((layout) => {
       if (layout.dialog === dialog) retry();

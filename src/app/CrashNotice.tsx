@@ -10,8 +10,8 @@ import { crashWords } from '../views/crashWords.ts';
 import styles from './LinkNotice.module.css';
 
 /**
- * A notice that a simulator bug crashed one process. It says what happened, that the run continues,
- * and how to reproduce it.
+ * A notice that a simulator bug crashed one process. It explains what happened, that the run
+ * continues, and how to reproduce the crash.
  */
 export function CrashNotice() {
   const t = useT();

@@ -1,11 +1,11 @@
 /**
- * Keeps a link to the open run in the address bar, updated after each action and whenever the run
- * is paused. During playback the last link stays. Each new run gets a new history entry, so Back
- * returns to the previous run.
+ * Keeps a link to the open run in the address bar. The link is updated after each action and
+ * whenever the run is paused, but not during playback. Each new run gets a new history entry, so
+ * Back returns to the previous run.
  *
- * A rejected link stays in the bar until the user does something that needs a new link, and then
- * remains in the history. The bar is empty if there is no link: for a run that is too long, or for
- * a user-supplied lesson, which is stored in the history entry instead.
+ * An invalid link stays in the address bar until the user does something that needs a new link, and
+ * then remains in the history. The URL has no fragment if the run is too long for a link, or for a
+ * user-supplied lesson, which is stored in the history entry instead.
  */
 import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { openRun } from '../store/actions.ts';
@@ -21,7 +21,10 @@ const QUIET_MS = 400;
 /** The link that the address bar currently holds. */
 let written = '';
 let writtenGeneration = 0;
-/** The value of `actionFingerprint` when the link in the bar was rejected, or null if it was not rejected. */
+/**
+ * The value of `actionFingerprint` when the link in the address bar was rejected, or null if the
+ * link was accepted.
+ */
 let refusedAfter: string | null = null;
 /** The generation of the run for which the "too long for a link" notice was already shown. */
 let longGeneration = 0;
@@ -112,8 +115,8 @@ function entryNow(): string {
 }
 
 /**
- * The bar already has a link to this run, possibly in an older format. Keep that link until the run
- * changes.
+ * The address bar already has a link to this run, possibly in an older format. Keep that link until
+ * the run changes.
  */
 async function keepOpened(): Promise<void> {
   writtenGeneration = runStore.getState().generation;
@@ -144,8 +147,8 @@ async function write(): Promise<void> {
 }
 
 /**
- * Writes a lesson's address, which does not depend on the actions taken in it. A new step replaces
- * the history entry, and a new lesson adds one.
+ * Writes a lesson's URL to the address bar. The URL does not depend on the user's actions in the
+ * lesson. A new step replaces the current history entry, and a new lesson adds an entry.
  */
 function writeLesson(): void {
   const { state, isBrought } = lessonStore.getState();

@@ -63,8 +63,8 @@ function offerOwn({ load, ...card }: OwnRun): BuiltInRun {
 }
 
 /**
- * Whether a run does not need saving, because it is a built-in scenario or an untouched built-in
- * world.
+ * Whether a run does not need to be saved, because it is a built-in scenario or a lesson's
+ * unmodified setup.
  */
 export function isBuiltInRun({ scenario, seed }: RunSetup, inputCount: number): boolean {
   if (scenario.startsWith('lesson-')) return inputCount === 0;

@@ -76,7 +76,7 @@ function faultCommands(t: T): readonly Command[] {
       const plan = planFault(action);
       const label = t(`fault.name_${action}`);
       // Heal applies to all links. Other commands name their target, because "Pause" alone could
-      // mean the run.
+      // mean pausing the simulation.
       const target = action === 'heal' ? undefined : selectionName(t);
       return {
         name: target === undefined ? label : `${label}: ${target}`,
@@ -98,8 +98,8 @@ function faultCommands(t: T): readonly Command[] {
 }
 
 /**
- * Commands that add a node to the running world, including a Sentinel if the deployment has
- * Sentinels.
+ * Commands that add a node to the running simulation. Adding a Sentinel is offered only if the
+ * deployment has Sentinels.
  */
 function joinCommands(t: T): readonly Command[] {
   const { isLive, summary } = runStore.getState();

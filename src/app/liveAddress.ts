@@ -1,6 +1,6 @@
 /**
- * Returns the WebSocket address of the bridge that served this page, or null if the page runs its
- * own world.
+ * Returns the WebSocket URL of the bridge that served this page, or null if the page runs its own
+ * simulation.
  */
 export function liveAddress(): string | null {
   const meta = document.querySelector<HTMLMetaElement>('meta[name="slotscope-live"]');

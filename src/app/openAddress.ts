@@ -18,7 +18,7 @@ export function isOpeningAddress(): boolean {
   return waiting > 0;
 }
 
-/** @returns false if the address was rejected or superseded by a later request */
+/** @returns false if the link was rejected or superseded by a later request */
 export function openAddress(address: string): Promise<boolean> {
   return openLast(() => {
     if (isQuestionAddress(address)) return openQuestion(address);
@@ -27,7 +27,7 @@ export function openAddress(address: string): Promise<boolean> {
   });
 }
 
-/** Like `openAddress`, for any other operation that replaces the page's content. */
+/** Like `openAddress`, but for any other operation that replaces the page's content. */
 export function openLast(open: () => Promise<boolean>): Promise<boolean> {
   const wish = ++requestCount;
   waiting++;

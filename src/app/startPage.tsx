@@ -18,8 +18,8 @@ import { Boundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
 /**
- * @param makePort creates a new host on each call, because the page starts another after a crash
- * @param isLive whether the host already has a running world for the page to attach to
+ * @param makePort creates a new host on each call, because the page starts a new host after a crash
+ * @param isLive whether the host already has a running simulation for the page to attach to
  */
 export async function startPage(makePort: () => WorkerPort, isLive = false): Promise<void> {
   runStore.setState({ isLive });

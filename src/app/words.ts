@@ -1,7 +1,7 @@
 /**
  * Collects all UI strings. Each part of the page has an `english.ts` and a `chinese.ts` in its
- * folder, and the folder name is the prefix of their keys. They are loaded right after the first
- * paint, which needs only those in `firstWords.ts`.
+ * folder, and the folder name is the prefix of their keys. The strings are loaded right after the
+ * first paint, which needs only those in `firstWords.ts`.
  */
 import type { PageWords } from '../i18n/translate.ts';
 import type { Translated } from '../i18n/Translated.ts';
@@ -12,7 +12,10 @@ type Strings = Readonly<Record<string, string>>;
 /** String modules, keyed by file path. */
 type Found<Part> = Readonly<Record<string, Part>>;
 
-/** Makes `t('cause.why_noMasterauth')` a checked key, as each `english.ts` does with its own. */
+/**
+ * Adds keys such as `cause.why_noMasterauth` to the type-checked string keys, as each `english.ts`
+ * does for its own keys.
+ */
 declare module '../i18n/translate.ts' {
   interface PageWords {
     readonly cause: typeof cause;

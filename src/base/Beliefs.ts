@@ -10,7 +10,10 @@
  */
 export type Beliefs = Uint8Array | Uint16Array;
 
-/** The default cell, which the lists omit: healthy and connected. */
+/**
+ * The default cell value, meaning healthy and connected. The sparse lists omit cells with this
+ * value.
+ */
 export const TRUSTED = 9;
 export const UNKNOWN = 0;
 

@@ -230,16 +230,16 @@ export class ChunkedMap<V> {
   }
 
   /**
-   * Whether there are few enough chunks that an overfull one justifies a split before the mean size
-   * is reached.
+   * Whether the map has so few chunks that an overfull chunk should trigger a split even before the
+   * mean chunk size is reached.
    */
   private sparse(): boolean {
     return this.chunks.length * 8 < this.size;
   }
 
   /**
-   * Linear hashing: adds a chunk and moves into it the entries of the next chunk in line that now
-   * hash to it.
+   * Performs one step of linear hashing: adds a chunk, and moves into it those entries of the next
+   * chunk to split that now hash to the new chunk.
    */
   private split(): void {
     const added = this.chunks.length;

@@ -1,5 +1,5 @@
 /**
- * The pending events of a world: a hierarchical timing wheel that is FIFO within a microsecond.
+ * The simulation's event queue: a hierarchical timing wheel that is FIFO within a microsecond.
  *
  * Level 0 covers the current 4096 µs with one list per µs. Level 1 covers the current 16.8 s with
  * one list per 4.096 ms. Later events wait in one overflow list. Lists keep their scheduling order

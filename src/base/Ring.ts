@@ -22,7 +22,10 @@ export class Ring<T> {
     this.length++;
   }
 
-  /** Returns a last block that has free space and is not shared with any copy. */
+  /**
+   * Returns the block to append to, after ensuring that it has free space and is not shared with a
+   * copy.
+   */
   private ownLast(): T[] {
     const last = this.last === null ? [] : this.last.slice();
     if (this.last !== null) this.blocks.pop();

@@ -15,7 +15,7 @@ export function assert(condition: boolean, claim: string): asserts condition {
   if (!condition) throw new AssertionFailure(claim);
 }
 
-/** Closes an exhaustive `switch`: the compiler proves it is never reached. */
+/** Marks the end of an exhaustive `switch`. The compiler checks that this call is never reached. */
 export function unreachable(value: never): never {
   throw new AssertionFailure(`unreachable value ${String(value)}`);
 }

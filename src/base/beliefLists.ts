@@ -2,8 +2,8 @@
 import { CELL_BITS, HEAD, NO_LIST, startOf, TRUSTED, UNKNOWN, type Beliefs } from './Beliefs.ts';
 
 /**
- * Returns one word for each node that the observer does not see as healthy and connected, or null
- * if the observer has no view.
+ * Returns one list entry for each node that the observer does not see as healthy and connected, or
+ * null if the observer has no view.
  */
 export function differencesOf(
   beliefs: Beliefs,

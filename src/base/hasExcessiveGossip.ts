@@ -1,6 +1,9 @@
 /** Clusters up to this size cope with any reasonable node timeout. */
 const NODES_MIN = 100;
-/** For comparison, Redis's default of 15000 ms is 15 ms per node in a cluster of 1000. */
+/**
+ * The minimum node timeout per node in the cluster. For comparison, Redis's default of 15000 ms is
+ * 15 ms per node in a cluster of 1000.
+ */
 const TIMEOUT_MS_PER_NODE_MIN = 10;
 
 /**

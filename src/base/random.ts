@@ -1,9 +1,11 @@
 /**
- * Seeded random integers in named streams (sfc32, Chris Doty-Humphrey's small fast counter generator).
+ * Seeded random integers in named streams (sfc32, Chris Doty-Humphrey's small fast counter
+ * generator).
  *
- * A stream is a slot of four 32-bit words in one array, so that all streams copy and hash as one slice.
- * A new consumer takes a new name and never shifts another's draws. The values a seed draws are frozen
- * by a test: changing them needs a new engine version.
+ * Each stream is four 32-bit words in a shared array, so that all streams are copied and hashed as
+ * one slice. A new consumer uses a new stream name, so it never changes the values of other
+ * streams. A test pins the values that each seed produces, because changing them requires a new
+ * engine version.
  */
 import { fnv1a } from './fnv.ts';
 
@@ -19,7 +21,10 @@ export function createRandomStreams(seed: number): RandomStreams {
   return { seed: seed >>> 0, words: new Uint32Array(WORDS * 16), names: new Map() };
 }
 
-/** Index of the stream called `name`, made on first use. Keep the index; look names up once. */
+/**
+ * Returns the index of the named stream, creating the stream on first use. Callers should look up
+ * each name once and keep the index.
+ */
 export function randomStream(streams: RandomStreams, name: string): number {
   const known = streams.names.get(name);
   if (known !== undefined) return known;

@@ -85,7 +85,7 @@ function compress(state: Int32Array): void {
   for (let i = 0; i < 5; i++) state[i] = (state[i] as number) + (rounds[i] as number);
 }
 
-/** The round's function and constant. */
+/** Returns the result of this round's logical function plus the round constant. */
 function mixed(round: number, b: number, c: number, d: number): number {
   if (round < 20) return ((b & c) | (~b & d)) + 0x5a827999;
   if (round < 40) return (b ^ c ^ d) + 0x6ed9eba1;

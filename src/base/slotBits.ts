@@ -1,7 +1,7 @@
 /**
- * A set of 4096 slot numbers with fast lookup of the minimum, stored in `SLOT_BITS` cells starting
- * at `at`. It is a three-level bitmap: 128 words of slots, four words that mark the non-zero words,
- * and one word that marks the non-zero groups.
+ * A set of up to 4096 timing-wheel slots with fast lookup of the minimum, stored in `SLOT_BITS`
+ * cells starting at `at`. It is a three-level bitmap: 128 words of slots, four words that mark the
+ * non-zero words, and one word that marks the non-zero groups.
  */
 
 export const SLOTS = 4_096;

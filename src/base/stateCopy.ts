@@ -1,6 +1,6 @@
 /**
- * Copies and hashes a world's state, which is plain data: objects, arrays, Map, Set, typed arrays,
- * and this folder's containers, which have their own cheap `copy` method.
+ * Copies and hashes the simulation state, which is plain data: objects, arrays, Map, Set, typed
+ * arrays, and this folder's containers, which have their own cheap `copy` method.
  *
  * Copying preserves aliasing: two references to one object still refer to one object. A field
  * listed in `SHARED_FIELDS` is not state, so it is copied by reference and left out of the hash.
@@ -22,16 +22,17 @@ export function copyState<T extends object>(state: T, moved: readonly object[] =
 
 /**
  * Gives an object the same hidden class that its copies will have. JavaScript engines optimize code
- * for the object shapes they see and slow down with each additional shape, so hot-path objects are
- * created through this function and restored worlds run as fast as new ones. (Filling an empty
- * object field by field would put a large one in dictionary mode.)
+ * for the object shapes they see and slow down with each additional shape. Hot-path objects are
+ * therefore created through this function, so that a restored simulation runs as fast as a new one.
+ * (Filling an empty object field by field would put a large object in dictionary mode.)
  */
 export function withCopyLayout<T extends object>(fresh: T): T {
   return { ...fresh };
 }
 
-// Warm-up: once the function is hot, the first few object shapes that it sees get separate hidden
-// classes, so use those up here.
+// Warm up `withCopyLayout` with dummy objects. Once the function is optimized, the first few object
+// shapes that it sees get separate hidden classes, and these must not be the shapes of real
+// objects.
 const KINDS = [{ a: 0 }, { b: 0 }, { c: 0 }, { d: 0 }, { e: 0 }, { f: 0 }];
 for (let round = 0; round < 200; round++) for (const kind of KINDS) withCopyLayout(kind);
 
@@ -109,8 +110,9 @@ function isSelfCopying(value: object): value is SelfCopying {
 }
 
 /**
- * Hashes the state to 16 hex digits. Only contents count, not object identity, because a copied
- * world has its own copy of objects that the original shares with the sending code.
+ * Hashes the state to 16 hex digits. The hash depends on contents and not on object identity,
+ * because a copied simulation has its own copies of objects that the original shares with the code
+ * that supplied them.
  */
 export function hashState(state: object): string {
   const hasher = new StateHasher();

@@ -6,7 +6,7 @@ import { groupDigits } from './time/formatTime.ts';
 
 const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'] as const;
 
-/** `0 B`, `950 B`, `1.5 KiB`, `12.3 MiB`: three significant digits. */
+/** Formats a byte count to three significant digits: `0 B`, `950 B`, `1.5 KiB`, `12.3 MiB`. */
 export function formatBytes(bytes: number): string {
   let value = Math.abs(bytes);
   let unit = 0;

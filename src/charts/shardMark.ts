@@ -1,8 +1,8 @@
 /**
  * A shard's hue and pattern, which are the same in the topology, slot map, timeline and tables.
  *
- * Eight hues and seven patterns are coprime, so a combination repeats only after 56 shards, and
- * adjacent shards share neither. Shards can therefore be told apart without colour vision.
+ * There are eight hues and seven patterns, so a combination repeats only after 56 shards, and
+ * adjacent shards differ in both. Shards can therefore be told apart without colour vision.
  */
 export const PATTERNS = ['solid', 'hatch', 'dots', 'rows', 'backhatch', 'grid', 'columns'] as const;
 export type Pattern = (typeof PATTERNS)[number];
@@ -10,7 +10,7 @@ export type Pattern = (typeof PATTERNS)[number];
 const HUES = 8;
 
 export interface ShardMark {
-  /** 0..7: the CSS variable `--shard-<hue>`. */
+  /** The hue index from 0 to 7, which selects the CSS variable `--shard-<hue>`. */
   readonly hue: number;
   readonly pattern: Pattern;
 }

@@ -1,13 +1,16 @@
 /**
- * Detects binary files by their first bytes. One notice per kind tells the user what to do with
- * such files.
+ * Detects binary files by their first bytes. For each kind of binary file, a notice explains what
+ * to do with it.
  */
 import { notify } from '../store/notices.ts';
 
-/** `redis` is an RDB file or part of an append-only directory. */
+/** The kind of a binary file. `redis` is an RDB file or a file from an append-only directory. */
 export type BinaryKind = 'redis' | 'packed' | 'zip' | 'document' | 'binary';
 
-/** Enough to include the tar signature, which follows the first file's name. */
+/**
+ * Number of bytes to sample. It is enough to include the tar signature, which follows the first
+ * file's name.
+ */
 const SAMPLE_BYTES = 512;
 
 /** File signatures, as binary strings. */

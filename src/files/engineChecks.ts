@@ -1,4 +1,7 @@
-/** Implements the text readers' engine queries by asking the worker. */
+/**
+ * Answers the text parsers' questions about directives and commands by querying the engine in the
+ * worker.
+ */
 import type { ServerKnowledge } from '../formats/texts/ServerKnowledge.ts';
 import { CONFIG_LINES_MAX } from '../protocol/limits.ts';
 import { askHost } from '../store/link/link.ts';

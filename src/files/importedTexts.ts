@@ -67,8 +67,8 @@ export async function readImportedText(
 }
 
 /**
- * A description of the user's cluster opens immediately, with any settings supplied earlier. Other
- * texts go to the setup form.
+ * Imports texts. A description of the user's cluster is opened immediately, with any settings that
+ * were supplied earlier. Other texts go to the setup form.
  */
 export async function importTexts(texts: readonly ImportedText[]): Promise<void> {
   const badLine = texts.find((one) => one.badLine !== undefined)?.badLine;
@@ -84,8 +84,8 @@ export async function importTexts(texts: readonly ImportedText[]): Promise<void>
 }
 
 /**
- * Returns the earlier texts to merge with. Traffic for a run that is already open says nothing
- * about the deployment.
+ * Returns the earlier texts to merge the new texts with. Traffic that is added to an already open
+ * run does not describe the deployment.
  */
 function gatheredBefore(texts: readonly ImportedText[]): Gathered {
   const { gathered, isShown, generation } = importedTextsStore.getState();

@@ -69,7 +69,8 @@ export async function uploadFiles(node: NodeIndex, chosen: readonly File[]): Pro
 }
 
 /**
- * A node cannot unpack a zip file. The node itself detects other files that are not Redis files.
+ * The kinds of file that cannot be uploaded to a node, which cannot unpack a zip file. Other
+ * invalid files are rejected by the node itself.
  */
 const NOT_FOR_NODES: ReadonlySet<string> = new Set(['zip', 'document', 'unreadable']);
 

@@ -23,7 +23,7 @@ async function isQuestionFile(file: File): Promise<boolean> {
   return file.size <= RUN_FILE_CHARS_MAX && isQuestionText(await readJsonFile(file));
 }
 
-/** Larger than any lesson. A run file may be larger. */
+/** Size limit for lesson files. No lesson is this large, but a run file may be. */
 const LESSON_BYTES_MAX = 1_000_000;
 
 /** @returns false if the file is not a lesson */

@@ -29,7 +29,7 @@ export async function openLink(address: string): Promise<boolean> {
   return answer.ok;
 }
 
-/** If the file is rejected, the open run continues. */
+/** Opens a saved run from a file. If the file is rejected, the current run continues. */
 export async function openRunFile(file: File): Promise<void> {
   if (file.size > FILE_BYTES_MAX)
     return notifyTooLarge('runFileTooLarge', file.name, file.size, RUN_FILE_CHARS_MAX);

@@ -4,8 +4,8 @@ import { GIVEN_BYTES_MAX } from '../protocol/limits.ts';
 import type { UploadedFile } from '../protocol/WorldInput.ts';
 
 /**
- * Returns the files in a tar archive, or the file itself. An oversized file is truncated to a
- * length that is still over the limit.
+ * Returns the files in a tar archive, or the file itself if it is not an archive. An oversized file
+ * is read only until it exceeds the size limit.
  */
 export async function readUpload(file: File): Promise<readonly UploadedFile[]> {
   const text = (await unpack(file)) ?? (await readText(file.stream()));

@@ -20,7 +20,10 @@ export class Aliases {
     return this.#pairs.find(([original]) => original === name)?.[1] ?? name;
   }
 
-  /** The name for error messages: the one that `fields` uses, or else the standard one. */
+  /**
+   * Returns the field name to use in error messages: the name that `fields` uses, or else the
+   * standard name.
+   */
   writtenIn(fields: Fields, original: string): string {
     return Object.hasOwn(fields, original) ? original : this.standard(original);
   }

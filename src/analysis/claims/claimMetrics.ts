@@ -1,6 +1,6 @@
 /**
- * The metrics that lessons display and that claims test. Each is computed from the run; none is
- * hard-coded.
+ * The metrics that lessons display and test in their conditions (claims). Each metric is computed
+ * from the run; none is hard-coded.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClusterFailover, FailoverPhases } from '../../protocol/Summary.ts';
@@ -10,7 +10,7 @@ import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts
 import { outageDuringUs, recoveryUs } from '../outcome.ts';
 
 export interface ClaimMetric {
-  /** `us` is a duration. */
+  /** The metric's unit. `us` means a duration in microseconds. */
   readonly unit: 'us' | 'count' | 'bytes';
   /** Returns null while the value is unknown. */
   readonly read: (facts: RunFacts) => number | null;
@@ -133,9 +133,12 @@ export const CLAIM_METRICS = {
   waited: { unit: 'us', read: (facts) => inUs(factOf(facts, 'client.recovered', 'outageMs')) },
   /** Number of slots in migration. */
   open: { unit: 'count', read: ({ summary }) => summary.openSlots.length },
-  /** Time since the lesson's opening. */
+  /** Time since the lesson was opened. */
   elapsed: { unit: 'us', read: ({ summary, sinceUs }) => summary.nowUs - sinceUs },
-  /** Writes at risk, and those that their master has not passed to a replica for more than a second. */
+  /**
+   * Number of writes that are at risk, or that their master has not replicated for more than a
+   * second.
+   */
   unreplicated: { unit: 'count', read: ({ summary }) => summary.unreplicated },
   atRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
   lost: { unit: 'count', read: ({ summary }) => summary.ledger.lost },

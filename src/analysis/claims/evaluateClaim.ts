@@ -1,4 +1,7 @@
-/** Evaluates claims. The result is a pure function of the run's state. */
+/**
+ * Evaluates claims, which are the conditions that lessons wait for. The result is a pure function
+ * of the run's state.
+ */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
@@ -32,8 +35,8 @@ export function matchesEvent(event: TraceEvent, claim: EventClaim, facts: RunFac
 }
 
 /**
- * Counts the matches in one event. In a large run, one event can represent the events of many
- * nodes.
+ * Counts how many times an event matches the claim. In a large run, one trace event can represent
+ * the events of many nodes.
  */
 function countMatches(event: TraceEvent, claim: EventClaim, facts: RunFacts): number {
   if (event.kind !== claim.event) return 0;

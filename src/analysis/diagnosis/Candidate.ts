@@ -4,8 +4,9 @@ import type { WhatIfRun } from './WhatIfRun.ts';
 
 /**
  * The kinds of cause, from most to least informative: a timeout shorter than the response time, the
- * way an action was performed, a setting, an unusual action, a lost machine, and a missing part.
- * Any machine can fail, so a loss is named only if nothing else explains the symptom.
+ * way an action was performed, a setting, an unusual action, a machine failure, and a missing node
+ * or safeguard. Any machine can fail, so a machine failure is reported only if nothing else
+ * explains the symptom.
  */
 export const CAUSE_PRIORITY = ['relation', 'manner', 'setting', 'deed', 'loss', 'lack'] as const;
 export type CausePriority = (typeof CAUSE_PRIORITY)[number];

@@ -1,6 +1,6 @@
 /**
- * A run as the diagnosis sees it: a history that can be changed and replayed from an intermediate
- * snapshot.
+ * A run in the form that the diagnosis uses: a setup and inputs that can be changed and replayed
+ * from an intermediate snapshot.
  */
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -13,8 +13,8 @@ export interface WhatIfRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
   /**
-   * A live world has no record of its start, so its inputs begin at this checkpoint, whose settings
-   * are in `setup`.
+   * A live simulation has no record of its start, so its inputs begin at this checkpoint, whose
+   * settings are in `setup`.
    */
   readonly since?: { readonly world: EngineWorld; readonly setup: RunSetup };
 }

@@ -1,7 +1,7 @@
 /**
  * Lists the possible causes of a symptom: each action, the way it was performed, settings that
- * differ from Redis's defaults, and missing parts. Each candidate changes the history to remove
- * that cause.
+ * differ from Redis's defaults, and missing nodes or safeguards. Each candidate changes the run's
+ * history to remove that cause.
  */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.ts';
@@ -123,8 +123,8 @@ function isLoss(group: readonly Episode[]): boolean {
 }
 
 /**
- * Whether these nodes are more than a deployment is designed to lose: most masters of a cluster,
- * most Sentinels, or a master with all its replicas.
+ * Whether losing these nodes exceeds the deployment's fault tolerance, because they include most
+ * masters of a cluster, most Sentinels, or a master with all its replicas.
  */
 export function exceedsFaultTolerance(
   processes: WhatIfRun['setup']['processes'],

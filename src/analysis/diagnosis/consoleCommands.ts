@@ -26,13 +26,14 @@ export function configSet(name: string, value: string): string {
 }
 
 /**
- * The first console used to change settings. Each node gets its own, so that a dead node does not
- * block the others.
+ * The number of the first console used to change settings. Each node gets its own console, so that
+ * a dead node does not block the others.
  */
 const SETTING_CONSOLE = 10_000;
 
 /**
- * Returns the commands that reconfigure the running nodes from one setup's directives to another's.
+ * Returns the commands that change the running nodes' configuration from the directives of `from`
+ * to those of `to`.
  */
 export function settingInputs(from: RunSetup, to: RunSetup): readonly WorldInput[] {
   return to.processes.flatMap((process, node) => {

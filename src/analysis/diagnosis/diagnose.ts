@@ -17,8 +17,8 @@ import { tryClientFixes } from './tryClientFixes.ts';
 import { rankTrials, tryRemedy, type Incident } from './tryRemedy.ts';
 
 /**
- * An outage that ends within this time is treated as a normal failover, and no cause is searched
- * for.
+ * An outage that ends within this time is treated as a normal failover and is not diagnosed
+ * further.
  */
 const AHEAD_US = 15_000_000;
 
@@ -67,8 +67,8 @@ export function* diagnose(
 }
 
 /**
- * Returns the worst symptom that is present both now and later. A recurring symptom may have only
- * just begun.
+ * Returns the worst symptom that is present both now and later. A recurring symptom also counts if
+ * it appears only later, because it may have just begun.
  */
 function lastingSymptom(now: Impact, later: Impact): Symptom | null {
   const lasting = symptomsIn(now).find((one) => amountOf(later, one) > 0);
@@ -79,8 +79,8 @@ function lastingSymptom(now: Impact, later: Impact): Symptom | null {
 }
 
 /**
- * Diagnoses a symptom that needs no action: reports when it ends, and the cost of undoing the
- * faults.
+ * Diagnoses a symptom that ends without intervention. Reports when it ends and what undoing the
+ * faults would cost.
  */
 function* diagnoseTransient(
   engine: Engine,

@@ -51,8 +51,8 @@ export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | nul
 }
 
 /**
- * Handles the case where only ordinary failures remain: either too many happened at once, or the
- * deployment lacked something.
+ * Finds the cause when only ordinary failures remain: either too many happened at once, or the
+ * deployment lacked a node or a safeguard.
  */
 function* findMissingPart(
   engine: Engine,
@@ -90,7 +90,7 @@ function* measureWithout(
       : (yield* playRun(engine, changed, endUs)).end;
     return yield* measureImpact(changed.setup, end);
   } catch {
-    // A run that the engine cannot compute is no evidence either way.
+    // A run that the engine cannot simulate neither confirms nor rules out the cause.
     return null;
   }
 }
@@ -99,13 +99,16 @@ function isSame(was: Impact, now: Impact, harm: Symptom): boolean {
   return amountOf(now, harm) > amountOf(was, harm) * RESIDUAL_FRACTION;
 }
 
-/** Lost writes may exceed the original ones by this many, plus this fraction of all writes, through chance alone. */
+/**
+ * Allowance for random variation: a what-if run may lose this many more writes than the original
+ * run, plus this fraction of all writes.
+ */
 const CHANCE_LOSSES = 5;
 const CHANCE_FRACTION = 0.1;
 
 /**
- * Whether the symptom is gone, no other has replaced it, and clients still wrote at least half as
- * much as before.
+ * Whether the symptom is gone, no other symptom has appeared instead, and clients still wrote at
+ * least half as much as before.
  */
 function isPrevented(was: Impact, now: Impact, harm: Symptom): boolean {
   const unsafe = ({ writes }: Impact): number => writes.lost + writes.atRisk;

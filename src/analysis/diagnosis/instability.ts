@@ -20,7 +20,10 @@ export interface Instability {
 }
 
 const WINDOW_US = 30_000_000;
-/** Minimum number of repetitions. Two could be chance or two separate faults. */
+/**
+ * Minimum number of repetitions that counts as instability. Two could be a coincidence or the
+ * result of two separate faults.
+ */
 const REPETITIONS_MIN = 3;
 /** Instability counts as over after this long without a recurrence. */
 const STABLE_US = 15_000_000;

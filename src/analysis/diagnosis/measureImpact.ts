@@ -48,7 +48,10 @@ export function hasReplica(standing: Standing, master: NodeIndex): boolean {
   return replicasOf(standing, master) > 0;
 }
 
-/** Cluster replicas migrate automatically, but only to a master that has had a replica before. */
+/**
+ * Returns the masters that have no replica although another master has a spare one. Cluster
+ * replicas migrate automatically, but only to a master that has had a replica before.
+ */
 function orphanedMasters(setup: RunSetup, standing: Standing): readonly NodeIndex[] {
   const { masters } = standing;
   if (!hasSlots(setup) || masters.every((node) => replicasOf(standing, node) < 2)) return [];
@@ -93,7 +96,8 @@ export function amountOf(measure: Impact, { kind, node, amount }: Symptom): numb
 }
 
 /**
- * Lists the symptoms, worst first, with those that can still be fixed before those that are over.
+ * Lists the symptoms, worst first. Symptoms that can still be fixed come before those that have
+ * ended.
  */
 export function symptomsIn(measure: Impact): readonly Symptom[] {
   const { unserved, writes, replaced, uncopied, answer } = measure;

@@ -1,6 +1,6 @@
 /**
- * Lists missing parts that might have prevented the symptom: additional nodes and protective
- * settings.
+ * Lists additions to the deployment that might have prevented the symptom: more nodes and
+ * protective settings.
  */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { CauseFactor } from '../../protocol/Diagnosis.ts';
@@ -86,7 +86,10 @@ function withProcess(setup: RunSetup, like: ProcessSetup, at: number): RunSetup 
   return { ...setup, hosts, processes: [...setup.processes, process] };
 }
 
-/** Higher than all existing epochs, because each cluster member needs a distinct one. */
+/**
+ * The first config epoch for added replicas. It is higher than all existing epochs, because each
+ * cluster member needs a distinct epoch.
+ */
 const FIRST_EPOCH = 10_000;
 
 function withReplicas(setup: RunSetup, heads: readonly Head[]): RunSetup {

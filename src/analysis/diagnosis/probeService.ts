@@ -20,7 +20,10 @@ interface Probe {
   word: string | null;
 }
 
-/** The probe timeout, which is longer than a client waits for a redirection and a reply. */
+/**
+ * The probe timeout. It is longer than the time that a client needs to follow a redirection and get
+ * a reply.
+ */
 const TIMEOUT_US = 2_500_000;
 const CHECK_US = 20_000;
 /**
@@ -28,7 +31,10 @@ const CHECK_US = 20_000;
  */
 export const FIRST_CONSOLE = 1_000;
 
-/** A copy of a world in which only probes reach the servers. */
+/**
+ * Returns a copy of the simulation with the workload turned off, so that only probes reach the
+ * servers.
+ */
 export function withoutWorkload(engine: Engine, world: EngineWorld): Sandbox {
   const sandbox = Sandbox.ofWorld(engine, world);
   sandbox.apply({ type: 'workload.set', workload: NO_WORKLOAD });

@@ -121,7 +121,7 @@ function set(name: string, value: string, { servers }: Scene): readonly Proposal
   ];
 }
 
-/** Proposes remedies that reverse one factor of the cause. */
+/** Proposes remedies that undo one contributing factor of the root cause. */
 function remediesFor(element: CauseFactor, scene: Scene): readonly Proposal[] {
   switch (element.kind) {
     case 'impatience':
@@ -145,7 +145,7 @@ function remediesFor(element: CauseFactor, scene: Scene): readonly Proposal[] {
   }
 }
 
-/** Sets on every server the directives that only some servers have. */
+/** Proposes copying to all servers the directives that only some servers have. */
 function alignDirectives(names: readonly string[], { setup, servers }: Scene): Proposal {
   const values = directivesOf(setup);
   const lines = names.map((name) => configSet(name, values.get(name) ?? ''));
@@ -154,8 +154,8 @@ function alignDirectives(names: readonly string[], { setup, servers }: Scene): P
 }
 
 /**
- * Commonly used timeouts, tried from twice the response time upwards. The shortest one that works
- * gives the fastest failover.
+ * Commonly used timeouts. Those of at least twice the response time are tried in ascending order,
+ * because the shortest timeout that works gives the fastest failover.
  */
 const TIMEOUTS_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
 
@@ -267,7 +267,7 @@ function clusterCommands(scene: Scene): readonly Proposal[] {
 
 /**
  * Re-forms a cluster in which no node has slots: the original masters get their slots back, and the
- * other nodes meet them.
+ * other nodes join them with CLUSTER MEET.
  */
 function reformCluster({ setup, servers }: Scene, meet: Proposal): Proposal {
   const heads = servers.filter((node) => !startsAsReplica(setup, node));

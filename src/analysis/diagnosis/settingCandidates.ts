@@ -26,8 +26,8 @@ const ANSWERED_BY: Readonly<Record<string, RegExp>> = {
   OOM: /^maxmemory/,
 };
 /**
- * The reasonable range of each timeout, and the value to try when it is outside that range. Redis's
- * default would be no better a guess.
+ * The reasonable range of each timeout, and the value to try when a timeout is outside its range.
+ * Redis's default would not be a better guess.
  */
 const SANE: Readonly<Record<string, readonly [least: number, most: number, instead: string]>> = {
   'cluster-node-timeout': [1_000, 30_000, '5000'],
@@ -174,7 +174,10 @@ function impatience(setup: RunSetup, answerMs: number): readonly Candidate[] {
   ];
 }
 
-/** Changes only explicit lines. Without one the timeout is 30 s, which is never too short. */
+/**
+ * Sets down-after-milliseconds only where it is configured explicitly. The default of 30 s is never
+ * too short.
+ */
 function withDownAfter(process: ProcessSetup, ms: number): ProcessSetup {
   const lines = Object.entries(process.config ?? {}).map(([name, value]) => [
     name,

@@ -16,8 +16,8 @@ import { probeService } from './probeService.ts';
 
 const SECOND_US = 1_000_000;
 /**
- * A run that has just started gets up to this long to serve clients and sync its replicas, checked
- * at each step.
+ * A run that has just started gets up to this long to serve clients and sync its replicas.
+ * Readiness is checked every `SETTLING_STEP_US`.
  */
 const SETTLING_US = 30 * SECOND_US;
 const SETTLING_STEP_US = 5 * SECOND_US;

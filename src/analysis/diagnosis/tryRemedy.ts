@@ -15,13 +15,16 @@ const SECOND_US = 1_000_000;
 /** The fraction of lost writes that a remedy must recover to count as helping. */
 const RECOVERED_FRACTION_MIN = 0.1;
 /**
- * An event that was already under way may still occur during this time. After it, the run must be
- * stable.
+ * Grace period after a remedy, in which events that were already under way may still occur. After
+ * this period, the run must be stable.
  */
 const SETTLING_US = 10 * SECOND_US;
 
 export interface Incident extends Present {
-  /** Null if there is no symptom, in which case any remedy that leaves all slots served helps. */
+  /**
+   * The symptom to fix. If it is null, a remedy counts as helpful whenever it leaves all slots
+   * served.
+   */
   readonly harm: Symptom | null;
 }
 
@@ -83,8 +86,8 @@ function isEnded(
 }
 
 /**
- * The effort of each remedy, as the seconds that an operator would rather wait. Operators can
- * seldom repair a network or disk themselves.
+ * The effort of each remedy, expressed as the seconds of downtime that an operator would accept to
+ * avoid it. Operators can seldom repair a network or disk themselves.
  */
 const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
   wait: -3,
@@ -113,7 +116,10 @@ function effortOf(remedy: Remedy): number {
   return STOPGAP.test(words) ? STOPGAP_S : EFFORT_S[remedy.kind];
 }
 
-/** Ranks remedies that restore service and keep data first, then by effort and recovery time. */
+/**
+ * Sorts the remedies. Those that restore service and keep data come first, and the rest of the
+ * order is by effort and recovery time.
+ */
 export function rankTrials(trials: readonly RemedyResult[]): readonly RemedyResult[] {
   const costOf = ({ helps, servedAfterUs, costs, atRisk, remedy }: RemedyResult): number =>
     (helps ? 0 : 1e12) + (costs + atRisk) * 1e6 + servedAfterUs / SECOND_US + effortOf(remedy);

@@ -14,7 +14,7 @@ export interface UserAction {
 /** Commands that only read, or write a single value. */
 const HARMLESS =
   /^(?:set|mset|get|incr|exists|ping|info|role|dbsize|keys|scan|cluster (?:info|nodes|slots|shards)|config get|sentinel (?:get|masters?|replicas|slaves|sentinels|ckquorum))\b/i;
-/** Administrative commands, the only external client traffic that is considered. */
+/** Matches administrative commands. All other traffic from external clients is ignored. */
 const OPERATING =
   /^(?:config set|acl (?:set|del)user|client pause|replicaof|slaveof|failover|shutdown|flush(?:all|db)|cluster (?:meet|forget|failover|replicate|reset|setslot|flushslots|(?:add|del)slots)|sentinel (?:set|failover|remove|reset))/i;
 const MAY_OPERATE = /^\*\d+\r\n\$\d+\r\n(?:c[lo]|acl|repl|slave|f[al]|sh|sen)/i;

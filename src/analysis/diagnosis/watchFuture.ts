@@ -28,11 +28,11 @@ export interface Present {
 
 export interface Observation {
   readonly future: WhatIfOutcome;
-  /** The simulated world at the end. */
+  /** The simulation state at the end of the observation. */
   readonly world: EngineWorld;
   readonly events: readonly TraceEvent[];
   readonly writes: LedgerSummary;
-  /** Why the first rejected input was rejected, or empty if all inputs took effect. */
+  /** The error of the first rejected input, or an empty string if all inputs took effect. */
   readonly refusal: string;
 }
 

@@ -19,13 +19,17 @@ const SECOND_US = 1_000_000;
 /** A run has converged after this many consecutive stable checks. */
 const STABLE_CHECKS = 3;
 /**
- * Added to two timeouts and the time that a fault takes to act, this is long enough for a failover,
- * a second election and a full sync.
+ * Margin for the time limit of a run. The limit is two timeouts, plus the time that a fault needs
+ * to take effect, plus this margin, which is enough for a failover, a second election and a full
+ * sync.
  */
 const TIMEOUT_MARGIN_US = 30 * SECOND_US;
 /** Maximum time to wait for a slot migration job. */
 const MIGRATION_TIMEOUT_US = 3_600 * SECOND_US;
-/** With this mean, a shard gets no write in only one of 20,000 runs. */
+/**
+ * Mean number of writes per shard to wait for. At this mean, the chance that a shard gets no write
+ * is 1 in 20,000.
+ */
 const WRITES_PER_SHARD = 10;
 /** Below this command rate, a second without traffic can be normal. */
 const BUSY_PER_SECOND = 10;

@@ -1,6 +1,6 @@
 /**
- * The runs of a question, and the metrics of those that have finished. Execution can be stopped and
- * resumed.
+ * Executes the runs of a question and holds the metrics of the finished runs. Execution can be
+ * stopped and resumed.
  */
 import { ok, type Result } from '../../base/Result.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
@@ -42,7 +42,7 @@ export class ManyRuns {
   readonly choices: readonly ReadChoice[];
   /** Number of finished runs. */
   done = 0;
-  /** Indexed by choice and case. */
+  /** The rejected lines and workload problems of the runs, indexed by choice and case. */
   readonly omissions: readonly (readonly Omissions[])[];
   /** The metrics of each case, indexed by choice and seed index. */
   private readonly results: (readonly RunMetrics[] | undefined)[][];

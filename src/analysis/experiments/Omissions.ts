@@ -1,6 +1,6 @@
 /**
- * Records what failed to happen in the runs of one choice and case: lines that the servers
- * rejected, and a workload that never ran.
+ * Records the problems in the runs of one choice and case: fault lines that the servers rejected,
+ * and a workload that never ran.
  */
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
@@ -17,8 +17,8 @@ export interface Omission {
    */
   readonly kind: 'refused' | 'partlyRefused' | 'noCommand' | 'noWrite';
   /**
-   * The line as written, and the server's error in the run with the lowest seed. Both are empty for
-   * workload omissions.
+   * The line as written, and the server's error in the run with the lowest seed. Both are empty if
+   * the problem is in the workload.
    */
   readonly line: string;
   readonly text: string;
@@ -39,7 +39,8 @@ export class Omissions {
     for (const line of new Set(run.refusals.map(({ input }) => script[input]?.line))) {
       const refusals = run.refusals.filter(({ input }) => script[input]?.line === line);
       const whole = refusals.filter(({ isPartial }) => !isPartial);
-      // `add master D` has no effect if its redis-cli fails, even though it starts a server.
+      // `add master D` counts as rejected if its redis-cli command fails, even though the new
+      // server has started.
       const isRefused =
         whole.length === script.filter((one) => one.line === line).length ||
         whole.some(({ input }) => startsProgram(script[input]));

@@ -36,8 +36,8 @@ export interface Mitigation extends Losses {
 
 export const SEARCH_SEEDS = 9;
 /**
- * The number of sequences that are extended by one fault, and the number of each length that are
- * rerun.
+ * How many of the worst sequences are extended by another fault, and how many of each length are
+ * rerun with more seeds.
  */
 const EXTENDED = 4;
 const FINALISTS = 4;
@@ -93,7 +93,10 @@ export class WorstSearch {
     }
   }
 
-  /** A search that has no acknowledged write to lose says nothing about the deployment. */
+  /**
+   * Whether the search is meaningless because no write was ever acknowledged, so that none could be
+   * lost.
+   */
   get isInvalid(): boolean {
     const runs = [...this.known.values()];
     return this.findings?.length === 0 && runs.every(({ ackedBefore }) => ackedBefore === 0);
@@ -122,8 +125,8 @@ export class WorstSearch {
         ).slice(0, FINALISTS),
       );
       if (length === 1) shard = Math.max(0, sorted[0]?.[0]?.shard ?? 0);
-      // A harmless first fault may set up the worst case, so extend every fault in the weakest
-      // shard and every fault without a shard.
+      // A harmless first fault may prepare the worst case, so extend every fault in the weakest
+      // shard and every fault that is not tied to a shard.
       const heads =
         length === 1
           ? rows.filter(([one]) => one?.shard === shard || one?.shard === -1)
@@ -154,8 +157,8 @@ export class WorstSearch {
   }
 
   /**
-   * Removes unnecessary faults. The others keep their times, because a later fault has more writes
-   * to lose regardless of earlier faults.
+   * Removes unnecessary faults from a sequence. The remaining faults keep their times, because a
+   * fault that occurs later can lose more writes regardless of earlier faults.
    */
   private async shrink(play: Play, row: FaultSequence): Promise<FaultSequence> {
     if (row.length === 1) return row;
@@ -237,8 +240,8 @@ function fromZero(row: FaultSequence): FaultSequence {
 }
 
 /**
- * Keeps one of each set of sequences that apply the same faults to the same roles in their shards,
- * because `kill B` shows no more than `kill A`.
+ * Removes equivalent sequences, which apply the same faults to the same roles in their shards. For
+ * example, `kill B` is equivalent to `kill A`.
  */
 function oneOfEachKind(
   rows: readonly FaultSequence[],

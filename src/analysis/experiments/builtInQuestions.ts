@@ -31,7 +31,10 @@ interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
   readonly modes?: readonly Mode[];
   readonly hasSites?: true;
   readonly given?: string;
-  /** Metrics for the cost of each choice, shown next to each case's own metric. */
+  /**
+   * Metrics that show the cost of each choice. They are displayed next to the main metric of each
+   * case.
+   */
   readonly costs?: readonly MetricName[];
   readonly cases: readonly (CaseKind | readonly ['site', number])[];
 }
@@ -140,7 +143,8 @@ export function caseOfRun(setup: RunSetup, inputs: readonly TimedInput[]): Case 
 }
 
 /**
- * Returns the deployment with the shared settings applied, or without them if they do not parse.
+ * Returns the deployment with the question's shared settings applied. If the settings cannot be
+ * parsed, the deployment is returned unchanged.
  */
 export function deployedBy({ setup, given }: Pick<Question, 'setup' | 'given'>): RunSetup {
   const read = reading(() => readSettings(setup, given).setup);

@@ -11,7 +11,8 @@ import { modeOf } from '../../formats/settings/withTopology.ts';
 const OF_FAILOVER =
   /^(?:min-(?:replicas|slaves)-|hz$|(?:replica|slave)-priority|cluster-(?!enabled|node-timeout))/;
 /**
- * The recordings were made on one machine, so they are not comparable above this network latency.
+ * The real runs were recorded on a single host, so they are not comparable with a simulation whose
+ * network latency is higher than this.
  */
 const NEAR_US = 5_000;
 

@@ -1,4 +1,4 @@
-/** How long a fault that is never undone may take to stop writes, apart from failure detection. */
+/** Estimates how long a permanent fault may take to stop writes, not counting failure detection. */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';

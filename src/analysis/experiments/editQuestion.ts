@@ -1,5 +1,6 @@
 /**
- * Edits that the form makes to a question when changing a single field would leave it inconsistent.
+ * Edits to a Many runs question that must change several fields together to keep the question
+ * consistent.
  */
 import { nodesBySite } from '../../formats/setup/sites.ts';
 import type { Question } from '../../formats/questions/Question.ts';

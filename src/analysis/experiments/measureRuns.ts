@@ -1,6 +1,7 @@
 /**
  * Executes the runs of a plan and returns their metrics. Their common prefix is simulated once, and
- * each run stops as soon as it converges, because an idle minute would cost more than the failover.
+ * each run stops as soon as it converges, because simulating an idle minute takes longer than
+ * simulating the failover.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
@@ -17,7 +18,10 @@ import { finish, Sandbox } from '../Sandbox.ts';
 
 const SECOND_US = 1_000_000;
 
-/** Runs synchronously to completion, so call it only on an otherwise idle host. */
+/**
+ * Executes a plan synchronously. This blocks the thread, so call it only on a host that has no
+ * other work.
+ */
 export function measureRuns(
   engine: Engine,
   payload: unknown,

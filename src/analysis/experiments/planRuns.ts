@@ -14,7 +14,7 @@ import { readSettings, type Deployment } from '../../formats/settings/readSettin
 import { checkSiteLatency } from '../../formats/settings/withSites.ts';
 import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
 
-/** A parsed choice. */
+/** One of a question's alternative configurations, after parsing. */
 export interface ReadChoice extends Deployment {
   /** The faults of each case, resolved against this choice's nodes. */
   readonly cases: readonly (readonly FaultLine[])[];
@@ -33,7 +33,10 @@ const INFO_US = 10 * SECOND_US;
 /** Redis's defaults. */
 const NODE_TIMEOUT_MS = 15_000;
 const SYNC_DELAY_S = 5;
-/** With an average of three writes per key, one key in twenty stays unwritten. */
+/**
+ * Writes per key when filling the key space. With an average of three, one key in twenty is never
+ * written.
+ */
 const WRITES_PER_KEY = 3;
 const FILL = { clients: 8, pipeline: 16, perSecond: 30_000, bytesPerSecond: 30_000_000 };
 
@@ -66,7 +69,7 @@ export function planRuns(
   const setup = { ...deployment.setup, seed, scenario: 'custom' };
   const before = deployment.isFilled ? filling(setup) : [];
   const noticeUs = detectionMsOf(setup) * 1_000;
-  // Heartbeats of nodes that started together need one round to drift apart. The fault then occurs
+  // Nodes that started together need one heartbeat round to fall out of step. The fault then occurs
   // at a random time in the next round.
   const roundUs = Math.min(Math.max(noticeUs / 2, SECOND_US), INFO_US);
   const earliestUs = Math.max(

@@ -12,14 +12,14 @@ export interface RequirementResult extends Requirement {
   /** The number of runs that meet the requirement. */
   readonly within: number;
   /**
-   * The number of runs that are within the limit on `lost` but still fail the requirement because
-   * writes are at risk.
+   * The number of runs that are within the limit on lost writes, but fail the requirement because
+   * further writes are at risk.
    */
   readonly atRiskRuns: number;
   readonly holds: boolean;
 }
 
-/** Something that failed to happen in the runs of one choice and case. */
+/** A rejected fault line or a workload problem in the runs of one choice and case. */
 export interface Problem extends Omission {
   readonly choice: number;
   readonly case: number;
@@ -32,7 +32,7 @@ export interface Problem extends Omission {
 }
 
 export interface Verdict {
-  /** Indexed by choice. */
+  /** The result of each requirement, indexed by choice. */
   readonly judged: readonly (readonly RequirementResult[])[];
   /** The choices that meet every requirement. */
   readonly holding: readonly number[];
@@ -95,7 +95,10 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
   );
 }
 
-/** A read-only workload is a valid experiment, unless the question is whether writes survive. */
+/**
+ * Whether a requirement limits lost or at-risk writes in this case. If not, a read-only workload is
+ * a valid experiment.
+ */
 function isAboutWrites({ must }: Question, inCase: number): boolean {
   return must.some(
     (one) => (one.case ?? inCase) === inCase && (one.figure === 'lost' || one.figure === 'atRisk'),

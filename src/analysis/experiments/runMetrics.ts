@@ -31,9 +31,9 @@ export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'r
 }
 
 /**
- * Estimates the writes that were due at the workload's rate but were not acknowledged. It is random
- * which commands would have been writes, so the estimate is clamped between the number of failed
- * writes and the number of missing commands.
+ * Estimates how many writes should have been made at the workload's rate but were not acknowledged.
+ * Each command is a read or a write at random, so the estimate is clamped between the number of
+ * failed writes and the number of missing commands.
  */
 function unwrittenOf({ setup }: RunPlan, { first, last }: ObservedRun): number {
   const { ratePerSecond, readPercent, clients, pipeline } = setup.workload;

@@ -34,7 +34,7 @@ export type FaultSequence = readonly SearchFault[];
 const SHARDS_TRIED = 6;
 const UNDONE_AFTER_S = 30;
 
-/** Every single fault. */
+/** Returns all individual faults that the search tries on this deployment. */
 export function singleFaults(setup: RunSetup): readonly SearchFault[] {
   const nodes = setup.processes.filter(({ shard }) => shard < SHARDS_TRIED);
   const ofNodes = nodes.flatMap(({ name: who, shard, kind }) => {
@@ -83,8 +83,8 @@ export function longerSequences(
 }
 
 /**
- * Returns how long after its last fault a sequence is undone. Only then can the ledger determine
- * which writes are lost.
+ * Returns the seconds between a sequence's last fault and the repair of its faults. The ledger can
+ * determine which writes are lost only after the repair.
  */
 export function undoneAfterS(setup: RunSetup): number {
   return Math.max(UNDONE_AFTER_S, Math.ceil(detectionMsOf(setup) / 500));

@@ -31,7 +31,7 @@ export function timeoutQuestion(setup: RunSetup, timeoutsMs: readonly number[]):
 }
 
 export interface TimeoutCosts {
-  /** In seconds. */
+  /** The outage after a crash, in seconds. */
   readonly outage: Distribution;
   readonly replaced: Distribution;
 }

@@ -8,9 +8,9 @@ import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 type Login = Readonly<Partial<Record<'auth-pass' | 'auth-user', string>>>;
 
 /**
- * Whether the question leaves the Sentinels' credentials unspecified. It does not if a choice sets
- * `sentinel auth-pass`, or if the base deployment already has Sentinels and a password, in which
- * case a missing `auth-pass` is part of the test.
+ * Whether the question leaves the Sentinels' credentials unspecified. Returns false if a choice
+ * sets `sentinel auth-pass`, or if the base deployment already has Sentinels and a password. In
+ * that case a missing `auth-pass` is part of the test.
  */
 export function leavesSentinelLoginOpen(base: RunSetup, choices: readonly RunSetup[]): boolean {
   if (base.processes.some(isSentinel) && loginOf(base)['auth-pass'] !== undefined) return false;
@@ -33,7 +33,10 @@ export function withSentinelLogin(setup: RunSetup): RunSetup {
   return { ...setup, processes };
 }
 
-/** The first enabled user that has a plain password and all commands; otherwise `requirepass`. */
+/**
+ * Returns the credentials of the first enabled user that has a plaintext password and may run all
+ * commands, or else the `requirepass` password.
+ */
 function loginOf({ config }: RunSetup): Login {
   for (const [name, text] of Object.entries(config)) {
     const rules = name.startsWith('user ') ? (splitWords(text) ?? []) : [];

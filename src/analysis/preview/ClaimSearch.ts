@@ -1,4 +1,7 @@
-/** Runs a sandbox ahead until each claim in a sequence has become true, and records the times. */
+/**
+ * Runs a sandbox ahead until each condition (claim) in a sequence has become true, and records the
+ * times.
+ */
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -31,7 +34,9 @@ export class ClaimSearch {
     this.fromSeq = this.seenSeq = sandbox.world.traceSeq;
   }
 
-  /** With no claims, it simply runs until `endUs`. */
+  /**
+   * Waits for each claim in turn. If there are no claims, the sandbox simply runs until `endUs`.
+   */
   *run(claims: readonly Claim[], endUs: number): Steps<void> {
     if (claims.length === 0) yield* this.sandbox.runTo(endUs);
     for (const claim of claims) if (!(yield* this.find(claim, endUs))) break;
@@ -48,7 +53,8 @@ export class ClaimSearch {
       this.replies.push(...replies);
       const hasNews = sandbox.world.traceSeq > seq || replies.length > 0;
       if (!this.isDue(claim, hasNews) || !this.holds(claim)) continue;
-      // The page seeks in whole microseconds, so finish the current one.
+      // The page seeks in whole microseconds, so process the remaining events of the current
+      // microsecond.
       yield* sandbox.runTo(sandbox.nowUs);
       this.beginNext();
       return true;
@@ -69,8 +75,8 @@ export class ClaimSearch {
     const isSingle = 'event' in claim && claim.times === undefined;
     const fresh = sandbox.eventsFrom(this.seenSeq);
     this.seenSeq = sandbox.world.traceSeq;
-    // Filter first, because a summary costs more than a thousand events, and most claims need only
-    // the node names from it.
+    // Filter the events first, because building a summary costs more than processing a thousand
+    // events, and most claims use the summary only for node names.
     if ('event' in claim) {
       const found = fresh.filter((event) => couldMatch(event, claim)).length;
       this.candidates += found;

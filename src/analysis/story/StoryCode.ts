@@ -1,6 +1,6 @@
 /**
- * Identifies each sentence that the headline can show. `tools/sentences/judges.ts` checks the truth
- * of each one.
+ * Identifies each sentence that the headline can show. `tools/sentences/judges.ts` checks that each
+ * sentence is true when it is shown.
  */
 import type { MoveTopic } from './moveStory.ts';
 import type { SentinelCode } from './sentinelStory.ts';

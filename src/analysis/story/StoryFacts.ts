@@ -1,4 +1,4 @@
-/** The state of a run that the headline and its suggestions depend on. */
+/** The parts of a run's state that determine the headline and its suggested actions. */
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { StoryNode } from './storyNodes.ts';

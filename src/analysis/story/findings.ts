@@ -5,8 +5,8 @@ import type { Suggestion } from './suggestions.ts';
 import type { StoryCode } from './StoryCode.ts';
 
 /**
- * Symptoms that persist until an operator acts. Lost writes and a replaced master are in the past,
- * and a broken replica does not affect clients.
+ * Symptoms that persist until an operator acts. Lost writes and a replaced master are excluded
+ * because they are past events, and a broken replica because it does not affect clients.
  */
 const ACUTE: ReadonlySet<SymptomKind> = new Set(['unserved', 'restless', 'flapping', 'abandoned']);
 

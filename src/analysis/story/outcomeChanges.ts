@@ -9,7 +9,10 @@ export interface OutcomeChange {
 
 export type ReplayDifference = 'none' | 'differs' | 'mayDiffer';
 
-/** A format 1 link has only a state hash to compare, and any engine change alters that hash. */
+/**
+ * Determines whether a replay differs from the shared run. A format 1 link stores only a state
+ * hash, which changes with any change to the engine.
+ */
 export function replayDifferenceOf(note: SharedNote, engineVersion: number): ReplayDifference {
   if (note.isSameState) return 'none';
   if (note.told === null) return note.engineVersion === engineVersion ? 'none' : 'mayDiffer';
@@ -34,7 +37,9 @@ export function outcomeChanges(
   return changes.filter((change) => change.told !== change.found);
 }
 
-/** Lists the masters that the other outcome lacks, or has with a different slot count. */
+/**
+ * Lists the masters of `one` that are missing from `other` or have a different slot count there.
+ */
 function formatMasters(
   one: RunOutcome,
   other: RunOutcome,

@@ -31,8 +31,8 @@ export function isServing({ nodes, summary, isCluster }: Service, node: NodeInde
 }
 
 /**
- * Whether a new client could not write some keys. It is derived from the nodes, because the workload may be off, or may
- * not have touched those keys yet.
+ * Whether some keys cannot be written by a new client. The result is derived from the nodes' state,
+ * because the workload may be off or may not have used those keys yet.
  */
 export function hasUnservedKeys(service: Service): boolean {
   const { nodes, summary, isCluster } = service;
@@ -40,7 +40,7 @@ export function hasUnservedKeys(service: Service): boolean {
   const isWritable = writableNodes(service);
   const serving = nodes.filter((_, node) => isWritable(node));
   if (isCluster) return serving.reduce((sum, { slots }) => sum + slots, 0) < SLOT_COUNT;
-  // Sentinels direct new clients to the successor of a replaced master.
+  // Sentinels direct new clients to the new master after a failover.
   for (const { outcome, master } of summary.failovers)
     if (outcome === 'won') blocked.delete(master);
   return serving.length === 0 || blocked.size > 0;
@@ -77,8 +77,8 @@ export function areClientsFailing({ shardOk, errorsLately }: RunSummary['clients
 }
 
 /**
- * Returns why a master that is not yet suspected is unresponsive. The first fault may not be the
- * latest: a partitioned node can also be killed.
+ * Returns why a master that is not yet suspected is unresponsive. The original fault may no longer
+ * be the reason, because a partitioned node can also be killed.
  */
 export function silenceOf(
   { faultKind, master }: Pick<FailoverPhases, 'faultKind' | 'master'>,

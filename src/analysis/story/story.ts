@@ -39,8 +39,8 @@ export interface Story {
   /** The client outage during that failover, or null if it is ongoing. */
   readonly outageUs: number | null;
   /**
-   * The node that the headline is about if there is no failover, or the new master of a replaced
-   * master.
+   * The node that the headline is about if there is no failover. If an old master has rejoined as a
+   * replica, this is its new master.
    */
   readonly node: NodeIndex;
   /** The link fault that the headline is about if no node is down. */
@@ -50,9 +50,12 @@ export interface Story {
   /** The slot migration in progress. */
   readonly move: SlotMove | null;
   readonly merger: Merger | null;
-  /** During the failover every master rejects commands, even for keys that it has. */
+  /** Whether every master rejects commands during the failover, even for keys in its own slots. */
   readonly isNobodyServing: boolean;
-  /** The sentence reports a recovery or a harmless event, but some keys cannot be written. */
+  /**
+   * Whether some keys cannot be written although the headline reports a recovery or a harmless
+   * event.
+   */
   readonly isPartlyUnserved: boolean;
   readonly offers: readonly Suggestion[];
 }
@@ -73,7 +76,7 @@ export const NO_STORY: Story = {
 
 const LINK_CODES = { cut: 'linkCut', slow: 'linkSlow', lossy: 'linkLossy' } as const;
 
-/** Sentences that a reader would take to mean that every key is served. */
+/** Headlines that imply that every key is served. */
 const REASSURING: ReadonlySet<StoryCode | null | undefined> = new Set<StoryCode>([
   'returned',
   'replaced',
@@ -115,7 +118,10 @@ export function chooseStory(facts: StoryFacts): Story {
   };
 }
 
-/** By default one slot without an owner is enough (cluster-require-full-coverage). */
+/**
+ * Whether every master reports the cluster as down. By default, a single uncovered slot causes this
+ * (cluster-require-full-coverage).
+ */
 function isClusterDown(nodes: readonly StoryNode[]): boolean {
   const owners = nodes.filter((node) => isMasterUp(node) && node.slots > 0);
   return owners.length > 0 && owners.every(({ isClusterOk }) => !isClusterOk);
@@ -142,7 +148,7 @@ function aboutFailover(facts: StoryFacts, failover: FailoverPhases | null): Topi
   if (failover !== null) {
     const cause = writeRejectionOf(facts, failover.master);
     const code = codeOf(failover, facts, cause !== null);
-    // The successor may have been replaced too.
+    // The promoted replica may itself have been replaced since.
     const node = code === 'rejoined' ? (facts.nodes[failover.master]?.master ?? -1) : -1;
     const outageUs = outageDuringUs(facts.summary, failover);
     return { failover, outageUs, code, node, cause: code === 'replacedRefusing' ? cause : null };
@@ -185,8 +191,8 @@ function minorEventTopic(facts: StoryFacts, last: FailoverPhases | null): Topic 
   const fault = summary.faults.findLast(({ sinceUs }) => sinceUs > (last?.faultAtUs ?? -1));
   if (fault !== undefined) return { fault, code: LINK_CODES[fault.kind] };
   if (last !== null && isOut(nodes[last.master]?.state ?? ProcessState.up)) return null;
-  // Masters with slots are excluded, because each gets its own failover record even if it is never
-  // replaced.
+  // Masters with slots are excluded, because each gets its own failover record even if no replica
+  // is ever promoted.
   const node = nodes.findIndex(
     ({ state, isMaster, slots }) => isOut(state) && !(isMaster && isCluster && slots > 0),
   );
@@ -225,8 +231,8 @@ function moving({ summary }: StoryFacts): Topic | null {
 }
 
 /**
- * Reports an active cause. A replaced master is skipped, because its failover better explains why
- * it rejects writes.
+ * Reports a current cause of errors. A replaced master is skipped, because its failover better
+ * explains why it rejects writes.
  */
 function activeCauseTopic({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
   // Until the new configuration has reached every node, some still consider the slots uncovered.
@@ -295,8 +301,8 @@ function codeOf(
  */
 function codeOfReturned({ isMaster, isClusterOk, slots }: StoryNode): StoryCode {
   if (!isMaster) return 'rejoined';
-  // It restarted without its files. A replaced master that kept them would claim its slots until it
-  // learned of the failover.
+  // The node restarted without its files. A replaced master that still had its files would claim
+  // its slots until it learned of the failover.
   if (slots === 0) return 'emptied';
   return isClusterOk ? 'split' : 'minority';
 }

@@ -6,13 +6,13 @@ import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 export interface StoryNode {
-  /** `ProcessState`. */
+  /** A `ProcessState` value. */
   readonly state: number;
   readonly isMaster: boolean;
   readonly isSentinel?: boolean;
   readonly master: NodeIndex;
   readonly slots: number;
-  /** cluster_state:ok */
+  /** Whether the node reports cluster_state:ok. */
   readonly isClusterOk: boolean;
   /** False for a replica that has not synced with its master since it started. */
   readonly hasCopy?: boolean;

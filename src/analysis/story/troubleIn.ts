@@ -12,7 +12,7 @@ const BREAKING: ReadonlySet<string> = new Set(
   ),
 );
 
-/** Whether an input is a fault, which means that another input undoes it. */
+/** Whether an input is a fault, defined as an input that another input can undo. */
 export function isBreaking({ type }: Pick<WorldInput, 'type'>): boolean {
   return BREAKING.has(type);
 }
@@ -23,6 +23,6 @@ export function troubleIn(
   { faults, failovers }: Pick<RunSummary, 'faults' | 'failovers'>,
 ): Pick<StoryFacts, 'wasBroken' | 'wasCut'> {
   const wasCut = given.includes('link.cut') || faults.length > 0;
-  // A live world does not report its inputs, so active faults and failovers count as well.
+  // A live simulation does not report its inputs, so active faults and failovers count as well.
   return { wasCut, wasBroken: wasCut || given.length > 0 || failovers.length > 0 };
 }

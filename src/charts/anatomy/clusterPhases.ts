@@ -39,8 +39,8 @@ export function clusterPhases(
   // A blocked failover can still proceed once its obstacle is gone.
   const isWaiting = failover.outcome === 'noFailover' && failover.waitingFor !== null;
   const moments = { isOver: failover.outcome !== 'running' && !isWaiting, nowUs };
-  // With no node to detect the failure or to start an election, the phase has not begun, however
-  // much time has passed.
+  // If no node can detect the failure or start an election, the phase has not begun, however much
+  // time has passed.
   const wait = failover.waitingFor?.kind;
   const watchedAtUs = wait === 'alone' ? -1 : faultAtUs;
   const candidateFailAtUs = wait === 'noReplica' || wait === 'apart' ? -1 : failAtUs;
@@ -57,7 +57,7 @@ export function clusterPhases(
     ...(hasClients ? [firstWrite(failover, nowUs)] : []),
     phase('spread', [wonAtUs, spreadAtUs], [0, isReachable(failover) ? nodeTimeoutUs : Infinity], {
       nowUs,
-      // Winning ends the election but not the propagation.
+      // Propagation continues after the election has been won.
       isOver: moments.isOver && failover.outcome !== 'won',
     }),
   ];

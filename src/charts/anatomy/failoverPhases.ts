@@ -39,8 +39,8 @@ export function expectedTotalUs(failover: FailoverPhases): readonly [minUs: numb
 }
 
 /**
- * Returns the duration of the bar's full width: a round number that covers all phases and the
- * expected worst case.
+ * Returns the duration that the full width of the phase bar represents: a round number that covers
+ * all phases and the expected worst case.
  */
 export function phaseScaleUs(phases: readonly FailoverPhase[], promisedMaxUs: number): number {
   const last = phases.reduce((max, one) => Math.max(max, one.endUs), 0);

@@ -22,7 +22,7 @@ export interface HandoverPhase {
   readonly tookUs: number;
 }
 
-/** Times are -1 until they are reached. */
+/** A phase of a manual failover with its start and end times. A time is -1 until it is reached. */
 export type HandoverSpan = readonly [name: HandoverPhase['name'], fromUs: number, toUs: number];
 
 export function handoverSpans(handover: ManualFailover): readonly HandoverSpan[] {

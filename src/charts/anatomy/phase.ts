@@ -43,7 +43,10 @@ export interface FailoverPhase {
 
 /** A cluster's cron runs ten times a second, a Sentinel's timer at least as often. */
 export const TICK_US = 100_000;
-/** A phase is out of range only if it misses the range by more than one tick and one wake-up. */
+/**
+ * A phase counts as early or late only if it misses its expected range by more than this: one cron
+ * tick plus the time to wake the event loop.
+ */
 const TOLERANCE_US = TICK_US + 5_000;
 /**
  * Faults that leave the old master alive but unreachable, so that it learns of its successor only
@@ -55,7 +58,10 @@ export function isReachable({ faultKind }: Pick<FailoverPhases, 'faultKind'>): b
   return !UNREACHABLE.test(faultKind);
 }
 
-/** The current time, and whether the failover ended before the phase was reached. */
+/**
+ * The current time, and whether the failover is already over, in which case the remaining phases
+ * will never start.
+ */
 export interface PhaseContext {
   readonly nowUs: number;
   readonly isOver: boolean;

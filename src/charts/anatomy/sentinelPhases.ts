@@ -47,8 +47,8 @@ export function sentinelPhases(
 }
 
 /**
- * Returns the phases after the promotion. Nothing waits for them, so they appear only once they
- * start, to save space.
+ * Returns the phases after the promotion. Clients do not wait for these phases, so to save space
+ * each is shown only once it has started.
  */
 function aftermath(failover: SentinelFailover, nowUs: number): readonly FailoverPhase[] {
   const { wonAtUs, reconfiguredAtUs, switchedAtUs, failoverTimeoutMs } = failover;

@@ -40,7 +40,10 @@ export function readBelief(
   return { belief: cell & BELIEF_MASK, isLinked: (cell & BELIEF_LINKED) !== 0 };
 }
 
-/** Whether the node's process exists. A killed node's row is out of date. */
+/**
+ * Whether the node's process is running or paused. A killed node's view of the others is out of
+ * date.
+ */
 export function isObserving(nodes: Float64Array, node: number): boolean {
   const state = nodes[node * NodeField.size + NodeField.state];
   return state === ProcessState.up || state === ProcessState.paused;
@@ -76,7 +79,10 @@ export function countBeliefs(
   return sum;
 }
 
-/** Whether the counted views disagree. */
+/**
+ * Whether the observers disagree about the subject, which is the case if at least two of the states
+ * healthy, PFAIL and FAIL occur.
+ */
 export function isDisputed(counts: BeliefCounts): boolean {
   const opinions = [counts.fine, counts.pfail, counts.fail].filter((count) => count > 0);
   return opinions.length > 1;

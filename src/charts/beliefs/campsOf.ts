@@ -1,26 +1,28 @@
 /**
- * Groups the nodes of a large cluster into camps that flag the same nodes in the same way. While
- * gossip is spreading, nearly every node has a different view; then nodes are grouped by location
- * instead, with a count for each flag.
+ * Groups the nodes of a large cluster by their view of the other nodes. Each group, called a camp,
+ * has set the same flags on the same nodes. While gossip is spreading, nearly every node has a
+ * different view, so nodes are then grouped by location instead, with a count for each flag.
  */
 import { differencesOf } from '../../base/beliefLists.ts';
 import { beliefAt, CELL_BITS, type Beliefs } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_MASK } from '../../protocol/Frame.ts';
 
 /**
- * `strange` means unknown, in handshake or without an address. A disconnected link does not count
- * as a flag.
+ * The flags that a node can have for a peer. `strange` means unknown, in handshake or without an
+ * address. A disconnected link does not count as a flag.
  */
 export const VERDICTS = ['fail', 'pfail', 'strange'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
 export interface Camp {
   readonly nodes: readonly number[];
-  /** For each flag and subject, the number of nodes in the camp that have set it. */
+  /**
+   * For each flag and each subject node, the number of nodes in this group that have set the flag.
+   */
   readonly counts: Readonly<Record<Verdict, Uint16Array>>;
 }
 
-/** More camps than this cannot be read at a glance. */
+/** Maximum number of groups. More than this cannot be read at a glance. */
 const CAMPS_MAX = 5;
 
 /** Returns the index in `VERDICTS`, or -1 for a healthy node. */
@@ -79,7 +81,8 @@ export function campOf(beliefs: Beliefs, nodeCount: number, nodes: readonly numb
 }
 
 /**
- * Returns a checksum of a node's view. If two views collide, their camp's counts are still correct.
+ * Returns a checksum of a node's view. A collision puts two different views in one group, but the
+ * group's counts remain correct.
  */
 function viewChecksum(beliefs: Beliefs, nodeCount: number, node: number): number {
   const list = differencesOf(beliefs, nodeCount, node);

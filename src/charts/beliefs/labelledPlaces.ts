@@ -10,7 +10,7 @@ export function labelledPlaces(ranks: readonly number[], apart: number): Readonl
   const byRank = ranks
     .map((rank, at) => ({ rank, at }))
     .filter(({ rank }) => rank < Infinity || apart <= 1)
-    // Infinity minus Infinity is NaN.
+    // Compare for equality first, because Infinity minus Infinity is NaN.
     .sort((a, b) => (a.rank === b.rank ? a.at - b.at : a.rank - b.rank));
   for (const { at } of byRank) {
     const isFree = [...labelled].every((other) => Math.abs(other - at) >= apart);

@@ -1,7 +1,8 @@
 /**
- * Lays out disagreement as areas: one row per camp, with a height proportional to its node count,
- * and a thin column per subject. Each marked area is proportional to the node pairs that it
- * represents, but is widened if it would be too thin to see.
+ * Lays out the chart of disagreement between nodes. Each group of nodes with the same view gets a
+ * row whose height is proportional to its node count, and each subject node gets a thin column. A
+ * marked area is proportional to the number of node pairs that it represents, but is widened if it
+ * would be too thin to see.
  */
 import { VERDICTS, type Camp, type Verdict } from './campsOf.ts';
 import type { Statement } from './statementsOf.ts';
@@ -15,7 +16,7 @@ interface Box {
 
 export interface Area extends Box {
   readonly verdict: Verdict;
-  /** The area represents a single named subject. */
+  /** Whether the area represents a single named node, which is drawn as a line. */
   readonly isLine: boolean;
 }
 
@@ -34,8 +35,8 @@ const THIN_PX = 2;
 const ROW_PX_MIN = 5;
 
 /**
- * Orders the bands of co-located subjects from left to right. Within a band, subjects that are
- * suspected in bulk come last.
+ * Orders the columns from left to right. Each band holds the subject nodes of one location, and
+ * within a band the nodes that are suspected as a large group come last.
  */
 export function orderBands(
   bands: readonly (readonly number[])[],
@@ -84,8 +85,8 @@ export function layoutAreas(
 }
 
 /**
- * Returns the start and length of each part. Each gets at least the minimum, and the rest is
- * divided by size.
+ * Divides a length among parts, and returns the start and length of each part. Every part gets at
+ * least the minimum, and the remainder is divided in proportion to size.
  */
 function divide(sizes: readonly number[], room: number, least: number): [number, number][] {
   const all = sizes.reduce((sum, size) => sum + size, 0);

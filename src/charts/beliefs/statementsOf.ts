@@ -1,4 +1,7 @@
-/** Summarizes a camp's view in a few statements: large groups by site, and exceptions by name. */
+/**
+ * Summarizes the view of a group of nodes in a few statements. Large sets of flagged nodes are
+ * described by site, and exceptions by name.
+ */
 import type { LargeCluster } from '../crowd/groupCrowd.ts';
 import { VERDICTS, type Camp, type Verdict } from './campsOf.ts';
 
@@ -6,11 +9,12 @@ export interface Statement {
   readonly verdict: Verdict;
   readonly subjects: readonly number[];
   /**
-   * `named`: a few nodes in their site, or in a run without sites. `rest`: all nodes that are
-   * neither in this smaller camp nor named.
+   * How the subjects are described. `named`: by name, for a few nodes of a site or of a run without
+   * sites. `rest`: as all other nodes, meaning those that are neither in this small group of
+   * observers nor named.
    */
   readonly scope: 'named' | 'many' | 'rest';
-  /** The fraction of (camp node, subject) pairs that have this flag. */
+  /** The fraction of (observer, subject) pairs that have this flag. */
   readonly share: number;
 }
 

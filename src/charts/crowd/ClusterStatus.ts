@@ -17,9 +17,12 @@ export const NodeMark = {
   waits: 4,
   /** A master that is down or partitioned and needs manual action. */
   stuck: 5,
-  /** A running node that still acts as a master although it has been replaced. */
+  /**
+   * A running node that still acts as a master although another node has been promoted in its
+   * place.
+   */
   replaced: 6,
-  /** A node that is down but that no shard depends on. */
+  /** A node that is down, but whose absence does not affect any shard's availability. */
   out: 7,
   /** A Cluster master without slots. */
   idle: 8,
@@ -48,13 +51,14 @@ export interface ShardStatus {
 
 export interface SiteStatus {
   /**
-   * The number of nodes that are down, and the number that are partitioned, whether running or not.
+   * The number of the site's nodes that are down, and the number that are partitioned, whether or
+   * not they are running.
    */
   readonly out: number;
   readonly cutOff: number;
   /**
-   * The number of shards with a healthy master in this site, and how many of those started in
-   * another site.
+   * The number of shards with a healthy master in this site, and how many of those shards started
+   * in another site.
    */
   readonly masters: number;
   readonly gained: number;
@@ -65,19 +69,22 @@ export interface SiteStatus {
 }
 
 export interface ClusterStatus {
-  /** `NodeMark` of each node. */
+  /** The `NodeMark` value of each node. */
   readonly marks: Uint8Array;
   /** For each node, 1 if it is partitioned from the side with the most voters. */
   readonly cutOff: Uint8Array;
-  /** One entry for each master with slots (outside Cluster, with data), in node order. */
+  /**
+   * One entry for each master that has slots or, outside Cluster, holds data. The entries are in
+   * node order.
+   */
   readonly shards: readonly ShardStatus[];
-  /** In the order of `Crowd.sites`. */
+  /** The status of each site, in the order of `LargeCluster.sites`. */
   readonly sites: readonly SiteStatus[];
   /** Masters that are down or partitioned and have been replaced. */
   readonly replaced: readonly number[];
   /**
-   * The number of running voters (masters with slots, or Sentinels) that the best side can reach,
-   * and the number needed for a majority.
+   * The largest number of running voters (masters with slots, or Sentinels) that any side of a
+   * partition can reach, and the number needed for a majority.
    */
   readonly voters: number;
   readonly votersNeeded: number;

@@ -7,7 +7,7 @@ import type { Point } from '../stage/stagePick.ts';
 import type { Column, CrowdLayout } from './crowdLayout.ts';
 
 export interface Camera {
-  /** 1 shows the whole cluster. */
+  /** The zoom factor. At 1, the whole cluster is visible. */
   readonly zoom: number;
   /** The scroll offset within the zoomed layout, in px. */
   readonly x: number;
@@ -27,10 +27,13 @@ export interface CrowdView extends StageLayout {
 }
 
 const PITCH_NEAREST = 132;
-/** The node spacing needed for a line of text below each disc, and for rings around it. */
+/**
+ * The distance between nodes that is needed to draw a line of text below each disc, and to draw
+ * rings around it.
+ */
 const PITCH_WORDS = 100;
 const PITCH_RINGS = 18;
-/** More full symbols than this take longer than a frame to draw. */
+/** Maximum number of full node symbols. Drawing more would take longer than one frame. */
 const MARKS_MAX = 330;
 /** The radius at which a four-letter name fits in the disc. */
 const RADIUS_NAMES = 14;
@@ -82,8 +85,8 @@ export function viewOf(layout: CrowdLayout, { zoom, x, y }: Camera): CrowdView {
   }));
   const radius = places[0]?.radius ?? 0;
   const isIn = (at: number, size: number): boolean => at > -pitch / 2 && at < size + pitch / 2;
-  // Use an upper bound rather than the actual count in view, so that the symbols do not change
-  // while panning.
+  // Use an upper bound on the number of visible nodes instead of the actual count, so that the
+  // symbols do not change while the user pans.
   const mostInView = Math.min(places.length, (width * height) / pitch ** 2);
   return {
     width,

@@ -49,7 +49,7 @@ export function clusterStatusOf(
   return { marks, cutOff, shards, sites, replaced, voters: have, votersNeeded: need };
 }
 
-/** Returns the mark of a node that is not a shard's master. */
+/** Returns the `NodeMark` of a node that is not a shard's master. */
 function markOf({ crowd, nodes, failovers }: ShardFacts, node: number, nowUs: number): number {
   if (nodes.isOut(node)) return NodeMark.out;
   if (nodes.isSentinel(node)) return NodeMark.sentinel;

@@ -1,7 +1,7 @@
 /**
  * Lays out the topology of a large cluster. Sites are side by side, each with its initial masters
- * above its replicas. Without sites, each shard's nodes stay together: as trees, like a small
- * cluster, if there is space, otherwise in rows.
+ * above its replicas. If there are no sites, each shard's nodes stay together. They are drawn as
+ * trees, as in a small cluster, if there is enough space, and in rows otherwise.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { NodePosition } from '../stage/stageLayout.ts';
@@ -19,7 +19,7 @@ export interface CrowdLayout {
   readonly height: number;
   /** Distance between adjacent nodes, in px. */
   readonly pitch: number;
-  /** Indexed by node. The radius is that of a full node symbol. */
+  /** The position of each node, indexed by node. The radius is that of a full node symbol. */
   readonly places: readonly NodePosition[];
   /** The column of each site. Together they fill the width. */
   readonly columns: readonly Column[];

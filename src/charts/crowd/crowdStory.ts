@@ -15,7 +15,10 @@ export interface RecoveryAction {
 
 export interface MassFailure {
   readonly kind: 'down' | 'cut' | 'both';
-  /** The sites that failed entirely. If empty, the failure affects `nodes` nodes in any site. */
+  /**
+   * The sites in which every node failed. If the list is empty, the failure is described only by
+   * its node count, `nodes`.
+   */
   readonly sites: readonly SiteGroup[];
   readonly nodes: number;
   /** The number of affected masters, and how many of them have been replaced. */
@@ -25,17 +28,20 @@ export interface MassFailure {
    * Number of nodes outside these sites that are also down or partitioned, excluding stuck masters.
    */
   readonly others: number;
-  /** The waiting and stuck shards in the whole cluster. */
+  /**
+   * The number of shards in the whole cluster that are waiting for a failover, and the masters that
+   * need manual action.
+   */
   readonly waiting: number;
   readonly stuck: readonly number[];
-  /** Null if there is a majority. */
+  /** The number of reachable voters and the number needed, or null if a majority is reachable. */
   readonly minority: { readonly have: number; readonly need: number } | null;
-  /** Every running master rejects commands. */
+  /** Whether every running master rejects commands. */
   readonly isNobodyServing: boolean;
   readonly deed: RecoveryAction | null;
 }
 
-/** All nodes are back, but many roles have changed. */
+/** The state after a mass failure, when all nodes are running again but many roles have changed. */
 export interface MassFailureAftermath {
   readonly kind: 'back';
   /** Number of shards whose master is not the original one. */
@@ -44,7 +50,10 @@ export interface MassFailureAftermath {
   readonly unaware: number;
 }
 
-/** A single failed node gets the same headline as in a small cluster. */
+/**
+ * Minimum number of failed nodes for a mass failure. A single failed node gets the same headline as
+ * in a small cluster.
+ */
 const MANY = 2;
 
 const UNDOING: Readonly<Record<number, RecoveryAction['action']>> = {
@@ -104,8 +113,8 @@ function kindOf(
 }
 
 /**
- * Suggests restoring irreplaceable masters first. If they are partitioned, that would not help, so
- * it suggests healing.
+ * Suggests first restoring the masters that no replica can replace. If those masters are
+ * partitioned, it suggests healing the partition instead.
  */
 function recoveryActionFor(
   stuck: readonly number[],

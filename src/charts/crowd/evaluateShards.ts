@@ -16,7 +16,7 @@ export interface ShardFacts {
   readonly majority: Majority;
   readonly isWatched: boolean;
   readonly followers: ReadonlyMap<number, readonly number[]>;
-  /** The last failover of each master that the summary includes. */
+  /** The last failover of each master, for the failovers that are included in the summary. */
   readonly failovers: ReadonlyMap<number, FailoverPhases>;
 }
 
@@ -28,8 +28,8 @@ export function evaluateShards(facts: ShardFacts, owners: readonly number[]): Sh
 }
 
 /**
- * Picks each shard's master outside Cluster. In order of priority, it prefers one that is running,
- * has not been replaced, is reachable, and has replicas.
+ * Picks each shard's master when Cluster is not enabled. In order of priority, it prefers a master
+ * that is running, has not been replaced, is reachable, and has replicas.
  */
 function standaloneMasters({ crowd, nodes, majority, followers, failovers }: ShardFacts): number[] {
   const worth = (node: number): number =>

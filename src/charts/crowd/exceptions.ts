@@ -1,6 +1,6 @@
 /**
- * The abnormal nodes of a large cluster, which keyboard navigation, touch and screen readers give
- * priority to.
+ * The abnormal node states of a large cluster, worst first. Keyboard navigation, touch and screen
+ * readers give priority to nodes in these states.
  */
 import type { NodePosition } from '../stage/stageLayout.ts';
 import type { Point } from '../stage/stagePick.ts';

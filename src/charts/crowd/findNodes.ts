@@ -2,7 +2,7 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 
-/** A shorter ID prefix could match a name or number by chance. */
+/** Minimum length of a node ID prefix. A shorter prefix could match a name or number by chance. */
 const ID_CHARS_MIN = 6;
 
 /** Parses a slot number, or returns -1. */

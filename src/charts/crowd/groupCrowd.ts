@@ -24,8 +24,8 @@ export interface LargeCluster {
   /** The non-empty groups. */
   readonly sites: readonly SiteGroup[];
   /**
-   * For each node, its own site and the site in which its shard started. For a Sentinel these are
-   * the same.
+   * The site of each node, and the site in which the node's shard started. For a Sentinel, the two
+   * are the same.
    */
   readonly siteOf: Uint8Array;
   readonly homeOf: Uint8Array;
@@ -105,8 +105,8 @@ function subnetsOf(
 }
 
 /**
- * Without sites, each shard keeps its own colour up to this many nodes. Beyond that, colours would
- * hide the abnormal nodes.
+ * In a run without sites, each shard has its own colour up to this many nodes. In a larger run, so
+ * many colours would hide the abnormal nodes.
  */
 const COLOURED_MAX = 240;
 

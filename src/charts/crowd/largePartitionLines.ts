@@ -44,8 +44,7 @@ function isWholeSites({ sites, siteOf }: LargeCluster, group: readonly number[])
 }
 
 function lineBetween(view: CrowdView, { from, to }: Ends): PartitionLine | null {
-  // Give the discs zero size, including their rings, so that any line between two dots separates
-  // them.
+  // Treat the discs and their rings as points, so that any line between two nodes separates them.
   const places = view.places.map((place) => ({ ...place, radius: -1.8 }));
   const directions = [from, to].flatMap((group) => acrossEdges(view, group));
   const wall = layoutPartitionLine({ ...view, places }, from, to, directions);
@@ -53,8 +52,9 @@ function lineBetween(view: CrowdView, { from, to }: Ends): PartitionLine | null 
 }
 
 /**
- * Returns candidate directions for a separating line. If any line separates two groups, so does one
- * parallel to an edge of either convex hull. In a dense layout few other directions work.
+ * Returns candidate directions for a line that separates two groups. If such a line exists, there
+ * is also one parallel to an edge of either group's convex hull. In a dense layout, few other
+ * directions work.
  */
 function acrossEdges({ places }: CrowdView, group: readonly number[]): readonly Point[] {
   const points = group

@@ -1,4 +1,7 @@
-/** The lens, a detail row that shows the selected node's current shard with full node symbols. */
+/**
+ * Lays out the lens, a detail row that shows the selected node's current shard with full node
+ * symbols.
+ */
 import type { NodePosition, StageLayout } from '../stage/stageLayout.ts';
 import type { LargeCluster } from './groupCrowd.ts';
 import type { ShardStatus, ClusterStatus } from './ClusterStatus.ts';
@@ -15,8 +18,8 @@ const STRIDE_MIN_PX = 68;
 const STRIDE_MAX_PX = 170;
 
 /**
- * Returns the shard that a node is master or replica of, otherwise the one that it started in, or
- * null.
+ * Returns the shard in which a node is currently the master or a replica. Falls back to the shard
+ * in which the node started, or null.
  */
 export function shardOfNode(
   crowd: LargeCluster,

@@ -7,14 +7,17 @@ import type { CrowdNodes } from './CrowdNodes.ts';
 import { sidesOf } from './sidesOf.ts';
 
 export interface Majority {
-  /** Number of running voters that the best side can reach. */
+  /** The largest number of running voters that any side of a partition can reach. */
   readonly have: number;
   readonly need: number;
   readonly cutOff: Uint8Array;
   reaches(node: number): boolean;
 }
 
-/** @param voters all voters, running or not; if empty, the side with the most nodes is the best */
+/**
+ * @param voters all voters, running or not; if empty, the side with the most nodes counts as the
+ *   majority side
+ */
 export function majorityOf(
   nodes: CrowdNodes,
   voters: readonly number[],

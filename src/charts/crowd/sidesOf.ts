@@ -1,6 +1,6 @@
 /**
- * Computes connectivity under the active partitions. Nodes that every partition treats the same
- * form one side, which reduces a thousand nodes to a few sides.
+ * Computes connectivity under the active partitions. Nodes that are on the same side of every
+ * partition are grouped into one side, which reduces a thousand nodes to a few sides.
  */
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 
@@ -17,7 +17,7 @@ const TO = 2;
 export function sidesOf(nodeCount: number, faults: readonly LinkFault[]): Sides {
   const cuts = faults.filter(({ kind, plane }) => kind === 'cut' && plane !== 'data');
   const sideOf = new Uint16Array(nodeCount);
-  /** For each side, which ends of each partition it is on. */
+  /** For each group of nodes, the side (`FROM` or `TO`) that it takes in each partition. */
   let sides: (readonly number[])[] = [[]];
   for (const { from, to } of cuts) {
     const ends = new Uint8Array(nodeCount);

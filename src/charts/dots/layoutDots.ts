@@ -18,7 +18,7 @@ export interface Dot {
 
 const MARGIN_PX = 5;
 const BEYOND_PX = 30;
-/** Dots are drawn larger when there are only this few. */
+/** Dots are drawn larger if there are at most this many. */
 const FEW = 30;
 
 /** Returns a round number that no finite value exceeds, or 1 if all values are 0. */
@@ -60,8 +60,8 @@ export function layoutDots(values: readonly number[], frame: DotsFrame): readonl
 }
 
 /**
- * Builds a single SVG path for all dots. Coinciding dots are drawn once, so ten thousand cost no
- * more than a few hundred.
+ * Builds a single SVG path for all dots. Dots at the same position are drawn once, so ten thousand
+ * dots cost no more than a few hundred.
  */
 export function dotsPath(dots: readonly Dot[]): string {
   const r = dotRadiusPx(dots.length);

@@ -1,19 +1,25 @@
-/** One change of master as the failover timeline shows it: automatic, manual or still pending. */
+/**
+ * An episode is one change of master as shown on the failover timeline. It may be automatic, manual
+ * or still pending.
+ */
 import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
 import type { HandoverPhase } from '../anatomy/handoverPhases.ts';
 import type { PhaseName } from '../anatomy/phase.ts';
 
 export interface EpisodePhase {
-  /** `operator` is the wait for a manual promotion when there is neither Cluster nor Sentinel. */
+  /**
+   * The phase's name. `operator` is the wait for a manual promotion in a deployment with neither
+   * Cluster nor Sentinel.
+   */
   readonly name: PhaseName | HandoverPhase['name'] | 'operator';
   /**
    * `blocked`: waiting will not end the phase. `abandoned`: the failover ended in another way
    * during the phase.
    */
   readonly state: 'waiting' | 'running' | 'blocked' | 'done' | 'abandoned' | 'skipped';
-  /** -1 if the phase has not started. */
+  /** The start time, or -1 if the phase has not started. */
   readonly startUs: number;
-  /** -1 if the phase has not ended. */
+  /** The end time, or -1 if the phase has not ended. */
   readonly endUs: number;
 }
 

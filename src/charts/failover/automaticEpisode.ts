@@ -10,7 +10,7 @@ export interface FailoverContext {
    * episode.
    */
   readonly awaitsWrite: boolean;
-  /** When the master came back, if it did. */
+  /** The time at which the master came back, if it did. */
   readonly returnedUs: number;
 }
 
@@ -22,8 +22,8 @@ export function automaticEpisode(failover: FailoverPhases, context: FailoverCont
   const shown = [...summedPhases(all), ...all.filter(({ name }) => name === 'reconfigure')];
   const phases = shown.map(({ name, state, startUs, endUs: doneUs }, at) => {
     if (name === 'write') return phaseBetween(name, [decidedUs, endUs], -1);
-    // The failover's outcome ends all earlier phases, and so does a later phase that an operator's
-    // command skipped to.
+    // A phase ends at the latest when the failover is decided, or when an operator's command skips
+    // ahead to a later phase.
     const next = shown.slice(at + 1).find((later) => later.startUs >= 0);
     const untilUs = name === 'reconfigure' || decidedUs < 0 ? -1 : (next?.startUs ?? decidedUs);
     return phaseBetween(name, [startUs, state === 'done' ? doneUs : -1], untilUs);
@@ -57,7 +57,8 @@ function endOf(
 }
 
 /**
- * Returns the first phase that the failover's obstacle can block, or null if there is no obstacle.
+ * Returns the first phase that can be blocked by the condition that the failover is waiting for, or
+ * null if the failover is not blocked.
  */
 function earliestBlocked(failover: FailoverPhases): PhaseName | null {
   const { waitingFor } = failover;

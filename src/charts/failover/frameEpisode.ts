@@ -6,7 +6,8 @@ import type { Episode } from './Episode.ts';
 const BEFORE = 0.1;
 const AFTER = 0.26;
 /**
- * An overdue episode widens its time range in steps, so that its bars do not shrink continuously.
+ * If a failover takes longer than expected, its time range grows in steps of this factor, so that
+ * its bars do not shrink continuously.
  */
 const GROWTH = 1.5;
 const SPAN_MIN_US = 1_000;
@@ -19,8 +20,8 @@ export function frameEpisode(episode: Episode, nowUs: number): TimeView {
 }
 
 /**
- * The time range does not grow with a wait that may never end, which would shrink the finished
- * phases to slivers.
+ * Returns the time span to show for an ongoing failover. The span does not grow during a wait that
+ * may never end, because the finished phases would become too narrow to see.
  */
 function openSpanUs({ startUs, expectedUs, phases, isReplaced }: Episode, nowUs: number): number {
   const reachedUs = Math.max(startUs, ...phases.flatMap((one) => [one.startUs, one.endUs]));
@@ -32,9 +33,9 @@ function openSpanUs({ startUs, expectedUs, phases, isReplaced }: Episode, nowUs:
 }
 
 /**
- * Returns the most relevant episode at a given time. Among those that started with the latest
- * fault, it prefers a blocked one, then an ongoing one, then the one that ended last. Ties go to
- * the last, as in the headline.
+ * Returns the most relevant failover episode at a given time. Among the episodes that started with
+ * the latest fault, a blocked episode is preferred, then an ongoing one, then the one that ended
+ * last. In a tie, the last episode wins, as in the headline.
  */
 export function leadingEpisode(episodes: readonly Episode[], atUs: number): Episode | undefined {
   const begun = episodes.filter(({ startUs }) => startUs <= atUs);

@@ -18,7 +18,9 @@ export interface NodeSpan extends Period {
   readonly shard: number;
 }
 
-/** More spans than this in one row are too narrow to see; the latest are kept. */
+/**
+ * Maximum number of spans per row. More would be too narrow to see, so only the latest are kept.
+ */
 const SPANS_MAX = 60;
 
 export function nodeSpans(lane: NodeLane, view: TimeView): readonly NodeSpan[] {

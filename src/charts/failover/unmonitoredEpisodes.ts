@@ -1,4 +1,7 @@
-/** Without Cluster and Sentinel, each loss of a master is an episode that waits for an operator. */
+/**
+ * Builds the failover episodes of a deployment with neither Cluster nor Sentinel, where each master
+ * failure has to wait for an operator.
+ */
 import { ProcessState } from '../../protocol/Frame.ts';
 import { readRole, type NodeLane } from '../timeline/TimelineModel.ts';
 import { phaseBetween, type Episode } from './Episode.ts';
@@ -10,7 +13,7 @@ export interface ClientOutage {
   readonly isOver: boolean;
 }
 
-/** The width of the time range until the operator acts. */
+/** The time span that is shown while waiting for the operator. */
 const EXPECTED_US = 10_000_000;
 const FAULT_KINDS: Readonly<Record<number, string>> = {
   [ProcessState.killed]: 'fault.kill',

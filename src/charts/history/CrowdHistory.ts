@@ -1,5 +1,5 @@
 /**
- * The history of a large cluster: shard counts per site over time, and each loss of a master. It
+ * The history of a large cluster: shard counts per site over time, and each master failure. It
  * consumes the trace event by event. Evaluating the status visits every node, so changes that are
  * close in time are evaluated in one batch.
  */
@@ -14,7 +14,7 @@ import { SpanTrack } from '../timeline/SpanTrack.ts';
 import { Losses } from './Losses.ts';
 import { TracedNodes, type Present, type TracedSetup } from './TracedNodes.ts';
 
-/** Changes within one cron tick are batched and take the time of the first change. */
+/** Changes within one cron tick are batched and get the timestamp of the first change. */
 const TOGETHER_US = 100_000;
 
 /**
@@ -81,7 +81,7 @@ export class CrowdHistory {
     this.traced.resume(present);
     this.sinceUs = this.resumedUs = present.atUs;
     this.judge();
-    // The times at which these masters were lost are unknown.
+    // The times at which these masters failed are unknown.
     this.losses.waves.length = 0;
   }
 
@@ -120,7 +120,7 @@ export class CrowdHistory {
       const served = here.filter(({ standing }) => standing === 'served');
       this.countByHome(tracks.served, served);
       this.count(tracks.refusing, here.filter(({ standing }) => standing === 'refused').length);
-      // These include masters that have been replaced without knowing it.
+      // This includes masters that have been replaced but have not learned of it yet.
       const behind = (this.crowd.sites[site]?.nodes ?? []).filter(
         (node) => cutOff[node] === 1 && nodes.isUp(node) && nodes.isMaster(node),
       );

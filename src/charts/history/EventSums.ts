@@ -8,8 +8,8 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface EventSum {
   /**
-   * The nodes that emitted the events, and their subjects. If there are no subjects, the events are
-   * about the emitting nodes.
+   * The nodes that emitted the events, and the nodes that the events are about. If `subjects` is
+   * empty, the events are about the emitting nodes.
    */
   readonly nodes: Set<number>;
   readonly subjects: Set<number>;
@@ -20,7 +20,7 @@ export interface EventSum {
 /** After a gap this long, the same kind of event starts a new row. */
 const PAUSE_US = 3_000_000;
 
-/** The facts that can name an event's subject, in order of priority. */
+/** The event fields that can name an event's subject, in order of priority. */
 const ABOUT = ['subject', 'candidate', 'to'] as const;
 
 /** Returns the subject of an event, or -1 if the event is about its own node. */

@@ -1,15 +1,16 @@
 /**
- * Records each period in which a shard had no master, grouped into waves. A loss joins the current
- * wave while other shards in it are still waiting.
+ * Records each period in which a shard had no master, and groups these periods into waves. A master
+ * failure joins the current wave as long as other shards in that wave are still waiting for a
+ * master.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { ShardStatus } from '../crowd/ClusterStatus.ts';
 
-/** The loss of one master. Times are in µs, or Infinity if not reached. */
+/** The failure of one master. Times are in µs, or Infinity if they have not been reached. */
 export interface Loss {
   readonly master: number;
   readonly lostAtUs: number;
-  /** When any node first marked the master PFAIL, and FAIL. */
+  /** The times at which the master was first marked PFAIL and first marked FAIL by any node. */
   pfailAtUs: number;
   failAtUs: number;
   endAtUs: number;

@@ -1,5 +1,5 @@
 /**
- * Reconstructs node fields and partitions from the trace, as far as `standingOf` needs them. This
+ * Reconstructs from the trace the node fields and partitions that `clusterStatusOf` needs. This
  * lets a large cluster's past be evaluated by the same rules as its present.
  */
 import { nodesOf } from '../../base/nodesOf.ts';
@@ -25,7 +25,7 @@ export type TracedSetup = Pick<RunSetup, 'processes' | 'settled'>;
 
 export interface Present {
   readonly atUs: number;
-  /** `FrameView.nodes`. */
+  /** The node fields, in the layout of `FrameView.nodes`. */
   readonly fields: Float64Array;
   readonly cuts: readonly LinkFault[];
   /** Masters that still claim slots that another master now owns. */
@@ -35,7 +35,7 @@ export interface Present {
 const NO_NODE = -1;
 
 export class TracedNodes {
-  /** Laid out as `FrameView.nodes`. */
+  /** The node fields, in the layout of `FrameView.nodes`. */
   readonly fields: Float64Array;
   cuts: readonly LinkFault[] = [];
   private readonly isCluster: boolean;
@@ -46,7 +46,7 @@ export class TracedNodes {
     for (const card of crowd.cards) this.begin(card, setup, crowd);
   }
 
-  /** Takes the state from a frame instead of from the events that led to it. */
+  /** Initializes the state from a frame instead of replaying the events that led to it. */
   resume({ fields, cuts, replaced }: Present): void {
     this.fields.set(fields.subarray(0, this.fields.length));
     this.cuts = cuts;

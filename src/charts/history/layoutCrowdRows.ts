@@ -6,7 +6,7 @@ import { layoutRows, type Row, type TimelineRows } from '../timeline/layoutRows.
 
 const BAND_MIN_PX = 11;
 const BAND_MAX_PX = 40;
-/** The preferred lane height, used while the bands can spare the space. */
+/** The preferred lane height, used if the site bands leave enough space. */
 const LANE_PX = 18;
 
 export function layoutCrowdRows(size: {

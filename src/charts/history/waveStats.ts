@@ -15,7 +15,10 @@ export interface Step {
 export interface WaveStats {
   readonly atUs: number;
   readonly masters: readonly number[];
-  /** From the loss to the first PFAIL, from there to FAIL, and from there to the new master. */
+  /**
+   * The durations from the master's failure to the first PFAIL, from PFAIL to FAIL, and from FAIL
+   * to the promotion of a new master.
+   */
   readonly detect: Step;
   readonly agree: Step;
   readonly replace: Step;

@@ -14,8 +14,8 @@ export interface PastStream {
 }
 
 /**
- * Returns null if no replica requested an offset in this master's history, because there is then
- * nothing to show on the backlog ring.
+ * Returns the stream as it was at the last PSYNC. Returns null if no replica requested an offset in
+ * this master's replication history, because the backlog ring then has nothing to show.
  */
 export function atLastPsync(stream: StreamView): PastStream | null {
   const asked = stream.replicas.flatMap((follower) =>

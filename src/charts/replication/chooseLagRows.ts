@@ -1,9 +1,9 @@
 /**
- * Decides which replicas the lag chart lists: all of them if there are few, otherwise the worst
- * replica of each of the worst shards.
+ * Decides which replicas the lag chart lists. If there are few, it lists them all. Otherwise it
+ * lists the least healthy replica of each of the least healthy shards.
  */
 
-/** From the healthiest to the worst. */
+/** The states of a replication link, from the healthiest to the worst. */
 const LINK_STATES = [
   'connected',
   'noReplica',
@@ -16,7 +16,7 @@ export type LinkState = (typeof LINK_STATES)[number];
 
 export interface LagRow {
   readonly shard: number;
-  /** -1 if the shard has no replica. */
+  /** The replica's node index, or -1 if the shard has no replica. */
   readonly replica: number;
   readonly master: number;
   readonly state: LinkState;
@@ -40,7 +40,10 @@ export function chooseLagRows(all: readonly LagRow[]): readonly LagRow[] {
   return shards.size <= ROWS_MAX ? rows.toSorted((a, b) => a.shard - b.shard) : rows;
 }
 
-/** A connected replica that lags notably ranks between a missing replica and a full sync. */
+/**
+ * Ranks a row by severity. A connected replica with significant lag ranks between a missing replica
+ * and a full sync.
+ */
 function severity({ state, lagUs }: LagRow): number {
   if (state !== 'connected' || lagUs < NOTABLE_US) return LINK_STATES.indexOf(state);
   const doublings = Math.floor(Math.log2(lagUs / NOTABLE_US));

@@ -16,7 +16,8 @@ export interface CostRow {
   /** One bar per second, scaled so that the tallest has height 1. */
   readonly bars: readonly (Extent & { readonly height: number })[];
   /**
-   * The mean of the seconds before the sync, as a height and as a value, or null if there are none.
+   * The mean over the seconds before the sync, as a bar height and as a value. Null if there is no
+   * data from before the sync.
    */
   readonly before: { readonly height: number; readonly value: number } | null;
   /** The value in the worst second of the sync. */

@@ -54,7 +54,10 @@ export function ringPath(ring: Ring, radius: number, fromTurns: number, toTurns:
 /** Labels closer than this would overlap. */
 const LABEL_GAP_PX = 27;
 
-/** Places each label at its replica's position or, if that is taken, nearby with a leader line. */
+/**
+ * Places each replica's label at the replica's position. If that position is taken, the label is
+ * placed nearby with a leader line.
+ */
 export function spreadNames(
   ring: Ring,
   places: readonly RingPosition[],

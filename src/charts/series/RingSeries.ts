@@ -2,7 +2,7 @@
  * A ring buffer of recent samples, indexed by virtual time: the bucket is `floor(atUs / stepUs)`.
  *
  * Each slot records which bucket it holds, so pausing, seeking and fast-forwarding need no
- * bookkeeping: a slot from another time reads as "not sampled".
+ * bookkeeping. A slot that holds a different bucket is treated as not sampled.
  */
 export class RingSeries {
   readonly stepUs: number;

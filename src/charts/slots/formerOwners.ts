@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import { parseRanges } from './slotRanges.ts';
 
 export interface FormerOwner {
-  /** -1 if the slot was unassigned. */
+  /** The owner's node index, or -1 if the slot was unassigned. */
   readonly node: number;
   readonly untilUs: number;
 }

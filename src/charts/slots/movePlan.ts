@@ -29,8 +29,8 @@ export function countTransfers(transfers: readonly SlotTransfer[]): number {
 }
 
 /**
- * Whether these are the lowest slots of a single owner, the only ones that `redis-cli --cluster
- * reshard` can move.
+ * Whether the transfers cover exactly the lowest slots of a single owner. `redis-cli --cluster
+ * reshard` can move only those slots.
  */
 export function areLowest(
   byOwner: readonly SlotOwner[],

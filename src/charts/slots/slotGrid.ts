@@ -26,7 +26,10 @@ export function slotAtPoint(xPx: number, yPx: number, sidePx: number): number {
   return row * GRID_SIDE + column;
 }
 
-/** At most three rectangles: the end of a first row, whole rows, the beginning of a last row. */
+/**
+ * Covers a slot range with at most three rectangles: the end of its first row, the full rows, and
+ * the beginning of its last row.
+ */
 export function runRects({ from, to }: Pick<SlotRun, 'from' | 'to'>): CellRect[] {
   const first = slotCell(from);
   const last = slotCell(to);

@@ -1,11 +1,12 @@
 /**
- * Converts the slot table to runs of one owner and to counts, for drawing the map and its legend.
+ * Converts the slot table to contiguous ranges with a single owner and to slot counts, for drawing
+ * the map and its legend.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 
 export interface SlotRun {
   readonly from: number;
-  /** Inclusive. */
+  /** The last slot, inclusive. */
   readonly to: number;
   /** The owner's node index, or -1 if unassigned. */
   readonly owner: number;
@@ -17,7 +18,10 @@ export interface SlotOwner {
   readonly runs: readonly SlotRun[];
 }
 
-/** Maximal runs of equal owners, in slot order; [] if the table is empty (not subscribed). */
+/**
+ * Returns the maximal slot ranges with a single owner, in slot order. The result is empty if the
+ * table is empty, as it is when no view has subscribed to it.
+ */
 export function slotRuns(owners: ArrayLike<number>): SlotRun[] {
   const runs: SlotRun[] = [];
   const count = Math.min(SLOT_COUNT, owners.length);
@@ -31,7 +35,7 @@ export function slotRuns(owners: ArrayLike<number>): SlotRun[] {
   return runs;
 }
 
-/** Groups runs by owner, in node order, with unassigned slots last. */
+/** Groups slot ranges by owner, in node order, with unassigned slots last. */
 export function slotOwners(runs: readonly SlotRun[]): SlotOwner[] {
   const byOwner = new Map<number, SlotRun[]>();
   for (const run of runs) {
@@ -48,7 +52,10 @@ export function slotOwners(runs: readonly SlotRun[]): SlotOwner[] {
     .sort((a, b) => rank(a.owner) - rank(b.owner));
 }
 
-/** Slots whose owner differs between two tables, as runs (`owner` is the second table's); [] if one is empty. */
+/**
+ * Returns the slot ranges whose owner differs between two tables, each with its owner in the second
+ * table. The result is empty if either table is empty.
+ */
 export function slotDifferences(left: ArrayLike<number>, right: ArrayLike<number>): SlotRun[] {
   if (left.length !== right.length) return [];
   return slotRuns(right).flatMap((run) => splitByDifference(left, run));
@@ -66,12 +73,12 @@ function splitByDifference(left: ArrayLike<number>, run: SlotRun): SlotRun[] {
   return parts;
 }
 
-/** `0-5460`, or `7` for a single slot, as CLUSTER NODES writes it. */
+/** Formats a slot range as CLUSTER NODES does: `0-5460`, or `7` for a single slot. */
 export function rangeText(run: SlotRun): string {
   return run.from === run.to ? String(run.from) : `${run.from}-${run.to}`;
 }
 
-/** @param ranges as `0-5460,7000` */
+/** @param ranges comma-separated slot ranges, such as `0-5460,7000` */
 export function parseRanges(ranges: string): readonly (readonly [first: number, last: number])[] {
   return ranges.split(',').map((range) => {
     const [first = 0, last = first] = range.split('-').map(Number);

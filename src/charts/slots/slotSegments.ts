@@ -77,7 +77,7 @@ export function extentOf({ first, last }: Slots): {
   return { left: percent(first), width: percent(last + 1) - percent(first) };
 }
 
-/** `0–5460`, or `7` for one slot. */
+/** Formats a slot range as `0–5460`, or as `7` for a single slot. */
 export function formatSlots({ first, last }: Slots): string {
   return first === last ? String(first) : `${first}–${last}`;
 }

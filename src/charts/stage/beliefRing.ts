@@ -1,7 +1,7 @@
 /**
  * The ring around each node, with one tick per peer that shows the node's view of that peer. A peer
- * has the same angle on every ring, so a node's failure shows as the same tick changing on one ring
- * after another as detection spreads.
+ * has the same angle on every ring, so as failure detection spreads, the same tick changes on one
+ * ring after another.
  */
 import { beliefAt, type Beliefs } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_LINKED, BELIEF_MASK } from '../../protocol/Frame.ts';

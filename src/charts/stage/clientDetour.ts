@@ -4,7 +4,7 @@
  */
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 
-/** With more nodes, every path crosses some disc. */
+/** Above this many nodes, no detour is computed, because every path would cross a disc anyway. */
 const NODES_MAX = 24;
 const STEP = 0.05;
 const STEPS = 16;

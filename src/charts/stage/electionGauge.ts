@@ -3,14 +3,15 @@ import { ENDED, NodeField, NodeRole, type FrameView } from '../../protocol/Frame
 import { voteGauge, type Segment, type VoteGauge } from './voteGauge.ts';
 
 /**
- * A frame gives the number of votes but not the voters, so dead masters are shown as those that did
- * not vote.
+ * Builds a candidate's vote gauge. A frame has the number of votes but not the voters, so dead
+ * masters are assumed not to have voted.
  */
 export function electionGauge({ nodes }: Pick<FrameView, 'nodes'>, candidate: number): VoteGauge {
   const votes = nodes[candidate * NodeField.size + NodeField.votes] ?? 0;
   const needed = Math.max(1, nodes[candidate * NodeField.size + NodeField.votesNeeded] ?? 0);
   const { all, dead } = countVoters(nodes);
-  // Use the candidate's own view of the cluster size, of which it needs more than half.
+  // Use the candidate's own view of the cluster size, because it needs the votes of more than half
+  // of the masters that it knows.
   const voters = Math.max(votes, needed * 2 - 2, Math.min(needed * 2 - 1, all));
   const gone = Math.min(dead, voters - votes);
   const voterOf = (_: unknown, at: number): Segment => {

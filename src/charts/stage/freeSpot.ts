@@ -7,7 +7,7 @@ import type { Point } from './stagePick.ts';
 import { pointOnRoute, type Route } from './stageRoutes.ts';
 
 export interface Box {
-  /** The centre. */
+  /** The centre of the box. */
   readonly x: number;
   readonly y: number;
   /** Half the width and half the height. */
@@ -27,14 +27,15 @@ export interface MessageLabel {
 
 const STEPS = 64;
 /**
- * A label moves to a less preferred side only if that brings it closer to the message by this
+ * A label moves to a less preferred side only if that reduces its distance from the message by this
  * factor over the whole path.
  */
 const NEARER = 0.8;
 
 /**
- * Chooses one side for the whole path, so that the label does not jump when the message passes a
- * disc. Instead, it waits at the nearest free position ahead or behind.
+ * Finds the position of a message's label. One side is chosen for the whole path, so that the label
+ * does not jump when the message passes a disc. Instead, the label stays at the nearest free
+ * position ahead of or behind the message.
  *
  * @param fixed labels that do not move
  * @param moving other boxes to avoid in this frame

@@ -7,7 +7,7 @@ export type Link = readonly [a: number, b: number];
 
 const NEAR_PX = 5;
 const SAMPLES = 24;
-/** With more nodes, the lines are too close together to pick one. */
+/** Above this many nodes, the links are too close together to be picked. */
 const NODES_MAX = 24;
 
 /** @returns null if no link is nearby or there are too many nodes */

@@ -6,12 +6,12 @@ import { Belief, BELIEF_LINKED } from '../../protocol/Frame.ts';
 import type { PeerView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { voteGauge, type Segment, type VoteGauge } from './voteGauge.ts';
 
-/** Whether a process has actually exited, which a Sentinel learns only later. */
+/** Whether a process has actually exited. A Sentinel detects this only later. */
 export type IsGone = (node: number) => boolean;
 
 /**
- * Counts the Sentinels that consider the master down, according to this Sentinel's latest
- * information.
+ * Builds the quorum gauge, which counts the Sentinels that consider the master down according to
+ * this Sentinel's latest information.
  */
 export function quorumGauge({ isSdown, peers, quorum }: SentinelView, isGone: IsGone): VoteGauge {
   const others = peers.map((peer) => opinion(peer, peer.agrees, isGone));
@@ -36,8 +36,8 @@ function opinion({ node, isDown }: PeerView, hasSaidYes: boolean, isGone: IsGone
 }
 
 /**
- * For each master that a Sentinel considers down, returns the view of the Sentinel that has seen
- * the most agreement.
+ * For each master that is marked SDOWN, returns the view of the Sentinel with the most agreeing
+ * peers.
  */
 export function sdownViews(views: readonly SentinelView[]): readonly SentinelView[] {
   const best = new Map<number, SentinelView>();
@@ -54,9 +54,9 @@ function weightOf({ isOdown, agreed }: SentinelView): number {
 }
 
 /**
- * Chooses which master a Sentinel's gauge and label describe when it monitors several. It prefers
- * the master whose failover it started most recently, then the master in the worst state, then the
- * first.
+ * Chooses which master a Sentinel's gauge and label describe when the Sentinel monitors several.
+ * The order of preference is the master whose failover it started most recently, then the master in
+ * the worst state, then the first master.
  */
 export function mostUrgentView(
   views: readonly SentinelView[],
@@ -98,8 +98,8 @@ export function directionsOf(views: readonly SentinelView[]): readonly Direction
 }
 
 /**
- * Builds the Sentinels' rows of a belief matrix in the format of `FrameView`, with SDOWN as PFAIL
- * and ODOWN as FAIL.
+ * Builds the Sentinels' rows of the node-state matrix in the format of `FrameView`, with SDOWN
+ * stored as PFAIL and ODOWN as FAIL.
  */
 export function sentinelBeliefs(views: readonly SentinelView[], nodeCount: number): Uint8Array {
   const cells = new Uint8Array(nodeCount * nodeCount);

@@ -1,6 +1,6 @@
 /**
- * Decides whether to draw individual packets or aggregated flows. The choice is stable, so the two
- * never alternate.
+ * Decides whether to draw individual packets or aggregated flows. The choice is stable, so the
+ * display does not flicker between the two.
  */
 
 export interface PacketTime {
@@ -11,7 +11,10 @@ export interface PacketTime {
   readonly latencyUs: number;
 }
 
-/** About one frame. A packet that is in flight for less would be seen only by chance. */
+/**
+ * The minimum time on screen, about one frame. A packet that is in flight for a shorter time would
+ * be seen only by chance.
+ */
 export const SEEN_MS = 20;
 
 /**

@@ -62,8 +62,8 @@ const PARTITION_MARGIN = 10;
 const ASPECT_MAX = 3.2;
 const CLIENTS_MARGIN = 46;
 /**
- * An ellipse is easier to read than a grid, so it wins even with a radius smaller by this factor,
- * as long as the labels remain.
+ * An ellipse is easier to read than a grid, so it is preferred even if its node radius is smaller
+ * by up to this factor, provided that the labels still fit.
  */
 const ELLIPSE_BONUS = 1.3;
 
@@ -174,7 +174,7 @@ function largestThatFits(
   let high = ceiling;
   let best: Candidate | null = null;
   while (low <= high) {
-    // Try the floor first. If that does not fit, nothing does.
+    // Try the smallest radius first. If it does not fit, no radius does.
     const radius: number = best ? (low + high + 1) >> 1 : low;
     const places = tryRadius(radius);
     if (places) {

@@ -73,7 +73,10 @@ export function insideLasso(
   return places.filter((place) => isInside(place, stroke)).map((place) => place.index);
 }
 
-/** A stroke whose path is this much longer than the distance between its ends is a loop, not a line. */
+/**
+ * A stroke counts as a loop, not a line, if its length is this many times the distance between its
+ * ends.
+ */
 const LOOP_RATIO = 1.4;
 
 /** The two groups that a drawn stroke separates: those inside and outside a loop, or on either side of a line. */

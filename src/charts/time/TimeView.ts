@@ -19,7 +19,10 @@ export interface TimeBounds {
   readonly headUs: number;
 }
 
-/** The closest zoom. At 200 µs across the full width, the votes of one election are separate. */
+/**
+ * The smallest time span that can be shown. With 200 µs across the full width, the individual votes
+ * of an election can be told apart.
+ */
 export const SPAN_MIN_US = 200;
 
 /** The span shown while following playback at 1×. */
@@ -27,8 +30,8 @@ export const FOLLOWED_SPAN_US = 12_000_000;
 const FOLLOWED_SPAN_MAX_US = 120_000_000;
 
 /**
- * The span scales with the square root of the speed, so that the cursor still moves visibly and its
- * context stays in view.
+ * Returns the time span to show at a playback speed. It scales with the square root of the speed,
+ * so that the cursor still moves visibly and nearby events stay in view.
  */
 export function spanAtSpeed(speed: number): number {
   if (speed === 0) return FOLLOWED_SPAN_MAX_US;
@@ -104,7 +107,10 @@ function clampSpan(span: number, bounds: TimeBounds): number {
   return Math.min(spanMax, Math.max(SPAN_MIN_US, span));
 }
 
-/** Allows up to half a span beyond the end, so that the end can be centred. */
+/**
+ * Clamps the view to the run. The view may extend half a span beyond the end of the run, so that
+ * the end can be centred.
+ */
 function clampView(view: TimeView, bounds: TimeBounds): TimeView {
   const span = spanUs(view);
   const lowest = bounds.startUs - span * 0.02;

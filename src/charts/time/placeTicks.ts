@@ -14,7 +14,9 @@ export interface AxisTick {
 export interface AxisScale {
   /** The values at the left and the right edge. */
   readonly domain: readonly [number, number];
-  /** Where labels collide, the one that comes first is kept. */
+  /**
+   * The ticks in order of priority. If two labels collide, the earlier one in this list is kept.
+   */
   readonly ticks: readonly AxisTick[];
 }
 

@@ -28,7 +28,10 @@ export function tickStepUs(view: TimeView, widthPx: number, gapPx: number): numb
   return STEPS_US.find((step) => step >= wanted) ?? 86_400 * SECOND;
 }
 
-/** Ticks inside the view. `isRelative` labels them as `+1.5 s` from the origin, else as clock time. */
+/**
+ * Returns the ticks inside the view. With `isRelative`, they are labelled relative to the origin
+ * (`+1.5 s`), otherwise with the clock time.
+ */
 export function timeTicks(
   view: TimeView,
   widthPx: number,

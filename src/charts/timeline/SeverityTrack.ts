@@ -6,8 +6,8 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import { eventSeverity } from './eventSeverity.ts';
 
 /**
- * More buckets than the minimap has pixels. The number is even, because pairs are merged when the
- * run outgrows them.
+ * The number of time buckets, which is more than the minimap has pixels. It must be even, because
+ * pairs of buckets are merged as the run grows.
  */
 const BUCKETS = 8_192;
 const FIRST_BUCKET_US = 1_000;

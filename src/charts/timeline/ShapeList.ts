@@ -61,7 +61,7 @@ export class ShapeList {
     this.boxes.set(box, at * 4);
   }
 
-  /** Topmost shape (the last drawn) within `slackPx` of a point, -1 = none. */
+  /** Returns the topmost (last drawn) shape within `slackPx` of a point, or -1 if there is none. */
   hit(xPx: number, yPx: number, slackPx: number): number {
     const { boxes } = this;
     for (let at = this.count - 1; at >= 0; at--) {

@@ -57,7 +57,7 @@ export class SpanTrack {
     return low;
   }
 
-  /** Index of the span that covers `atUs`, -1 = none. */
+  /** Returns the index of the span that covers `atUs`, or -1 if there is none. */
   indexAt(atUs: number): number {
     const index = this.firstEndingAfter(atUs);
     return index < this.count && (this.starts[index] ?? 0) <= atUs ? index : -1;

@@ -22,7 +22,7 @@ export interface NodeLane {
   readonly name: string;
   /** The shard that gives the lane its initial colour. */
   readonly shard: number;
-  /** `roleValue(shard, isMaster)`. */
+  /** The node's role over time. The values come from `roleValue(shard, isMaster)`. */
   readonly role: SpanTrack;
   /** The `ProcessState`, with spans only while the process is not up. */
   readonly process: SpanTrack;
@@ -39,7 +39,7 @@ export interface NodeLane {
    * Number of live observers that have marked this node FAIL, with spans only while it is non-zero.
    */
   readonly fail: SpanTrack;
-  /** `ElectionSpan`. */
+  /** The node's election phases, as `ElectionSpan` values. */
   readonly election: SpanTrack;
   /** The times at which elections were scheduled. The value is the delay in µs. */
   readonly delays: MarkTrack;
@@ -48,8 +48,8 @@ export interface NodeLane {
   /** The periods in which this Sentinel is in TILT mode. */
   readonly tilt: SpanTrack;
   /**
-   * The times at which a Sentinel started directing clients to this node, or it was promoted
-   * manually. The value is the acting node.
+   * The times at which a Sentinel started directing clients to this node, or at which the node was
+   * promoted manually. The value is the node that acted.
    */
   readonly switches: MarkTrack;
   /** The times at which slots migrated to this node. The value is the slot count. */
@@ -59,11 +59,11 @@ export interface NodeLane {
 export interface ShardLane {
   readonly shard: number;
   readonly letter: string;
-  /** 1 while the last client operation on the shard failed. */
+  /** Has the value 1 while the last client operation on the shard has failed. */
   readonly failing: SpanTrack;
-  /** 1 while the master has paused writes for a manual failover. */
+  /** Has the value 1 while the master has paused writes for a manual failover. */
   readonly waiting: SpanTrack;
-  /** The value is the number of acknowledged writes found to be lost. */
+  /** The times at which acknowledged writes were found to be lost. The value is their number. */
   readonly lost: MarkTrack;
   /**
    * Time of the shard's first successful client command according to the trace, or NaN if unknown.
@@ -95,9 +95,12 @@ export interface TimelineModel {
   readonly failingShards: SpanTrack;
   /** Number of events consumed so far. */
   eventCount: number;
-  /** `observer * 4096 + subject` → `Belief`, for live observers. */
+  /**
+   * Each running observer's view of each subject, as a `Belief` keyed by `observer * 4096 +
+   * subject`.
+   */
   readonly beliefs: Map<number, number>;
-  /** Counts of `beliefs` for each subject. */
+  /** For each subject node, the number of observers that have set each flag. */
   readonly pfailCounts: Int32Array;
   readonly failCounts: Int32Array;
   readonly sdownCounts: Int32Array;
@@ -112,7 +115,7 @@ export function roleValue(shard: number, isMaster: boolean): number {
   return (shard + 1) * 2 + (isMaster ? 1 : 0);
 }
 
-/** Only a Sentinel's lane has no shard. */
+/** Whether a lane belongs to a Sentinel, which is the only kind of node without a shard. */
 export function isSentinelLane({ shard }: Pick<NodeLane, 'shard'>): boolean {
   return shard < 0;
 }
@@ -172,8 +175,8 @@ export function createTimelineModel(
 }
 
 /**
- * Returns the time from which a shard's clients were served, apart from its failing spans, or
- * Infinity if they have not been served yet.
+ * Returns the time from which a shard's clients were served, ignoring later outages, or Infinity if
+ * they have not been served yet.
  *
  * @param ok the result of the shard's last operation: 1 for success, 0 for failure, -1 if there was
  *   none

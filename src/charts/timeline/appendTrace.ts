@@ -169,7 +169,10 @@ function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefi
   lane.role.open(event.atUs, roleValue(shard, false), event.seq);
 }
 
-/** Slots acquired through a promotion are already shown by the role change. */
+/**
+ * Marks slots that arrived by migration. Slots acquired through a promotion are skipped, because
+ * the role change already shows them.
+ */
 function onOwned(event: TraceEvent, lane: NodeLane | undefined): void {
   if (lane === undefined || numberFact(event, 'from') < 0) return;
   const isInOffice = lane.role.starts[lane.role.count - 1] !== event.atUs;
@@ -184,8 +187,8 @@ function onClients(model: TimelineModel, event: TraceEvent): void {
     return;
   }
   const wasFailing = shard.failing.isOpen;
-  // A shard that starts failing was served before. One that recovers without having failed had
-  // never been served.
+  // If the shard's first event is a failure, it was served from the start. If the first event is a
+  // recovery, it had not been served before.
   if (Number.isNaN(shard.firstServedUs))
     shard.firstServedUs = event.kind === 'client.failing' ? 0 : event.atUs;
   if (event.kind === 'client.failing') shard.failing.open(event.atUs, 1, event.seq);
@@ -204,7 +207,7 @@ function stopNode(
 ): void {
   for (const other of model.lanes) setBelief(model, event, event.node, other.node, Belief.fine);
   if (lane === undefined) return;
-  // `node.exited` follows a kill and must not hide a power cut.
+  // A `node.exited` event can follow a fault, and must not overwrite a state such as a power cut.
   if (event.kind !== 'node.exited' || !lane.process.isOpen) {
     lane.process.open(event.atUs, state, event.seq);
   }

@@ -1,4 +1,7 @@
-/** Shrinks a run's timeline to a thumbnail of its eventful period and the affected nodes. */
+/**
+ * Shrinks a run's timeline to a thumbnail that shows only the period with notable events and the
+ * affected nodes.
+ */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -47,8 +50,8 @@ export function layoutMiniature(
   const events = trace.filter(({ atUs }) => atUs <= summary.nowUs);
   const model = createTimelineModel(summary, areStrangers);
   appendTrace(model, events);
-  // Otherwise the timeline would treat a node that was stopped and restarted at the same instant as
-  // newly added.
+  // Start each lane at its node's first event. Otherwise the timeline would treat a node that was
+  // stopped and restarted at the same instant as newly added.
   for (const { node, role } of model.lanes)
     role.beginAt(events.find((event) => event.node === node)?.atUs ?? 0);
   const late = events.filter(isAfterBoot);
@@ -80,8 +83,8 @@ export function layoutMiniature(
 }
 
 /**
- * Returns the eventful period with a margin on both sides. An ongoing failure is shown to the end
- * of the run.
+ * Returns the period that contains the notable events, with a margin on both sides. An ongoing
+ * failure is shown to the end of the run.
  */
 function windowOf(events: readonly TraceEvent[], nowUs: number, isFailing: boolean): Window {
   const notable = events.filter(({ kind }) => NOTABLE.test(kind));

@@ -20,7 +20,10 @@ export interface TimelineRows {
   readonly scrollPx: number;
   readonly clients: Row;
   readonly stripHeightPx: number;
-  /** All shards share one client strip, because there are too many for one each. */
+  /**
+   * Whether all shards share one client strip, because there are too many shards to give each its
+   * own.
+   */
   readonly isMerged: boolean;
 }
 
@@ -32,11 +35,11 @@ export interface CrowdBands {
 /** A lane's priority when not all lanes fit. */
 export interface LaneNeed {
   /**
-   * The lane must be tall enough for its name. This applies to masters, Sentinels and the selected
-   * node.
+   * Whether the lane must be tall enough to show its name. This applies to masters, Sentinels and
+   * the selected node.
    */
   readonly isNamed: boolean;
-  /** The lane's shard has a problem. */
+  /** Whether the lane's shard has a problem. */
   readonly isWrong: boolean;
 }
 
@@ -130,7 +133,7 @@ export function visibleLanes({ laneRows, lanes, scrollPx }: TimelineRows): reado
   });
 }
 
-/** Lane under a point, -1 = none. */
+/** Returns the lane under a point, or -1 if there is none. */
 export function laneAtPx({ laneRows, lanes, scrollPx }: TimelineRows, yPx: number): number {
   const insidePx = yPx - lanes.yPx;
   if (insidePx < 0 || insidePx >= lanes.heightPx) return -1;

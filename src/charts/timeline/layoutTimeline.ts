@@ -27,7 +27,8 @@ export interface TimelineSpace {
 }
 
 /**
- * The fraction of a lane that shows how other nodes see the node. The rest shows its actual state.
+ * The fraction of a lane's height that shows how other nodes see the lane's node. The rest shows
+ * the node's actual state.
  */
 const BELIEF_SHARE = 0.38;
 const NARROW_PX = 1;

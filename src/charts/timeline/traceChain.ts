@@ -4,7 +4,10 @@
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
-/** Position of `seq` in a list sorted by `seq`, -1 = not there (dropped or not yet known). */
+/**
+ * Returns the index of `seq` in a list sorted by `seq`, or -1 if the event was dropped or has not
+ * arrived yet.
+ */
 export function indexOfSeq(events: readonly TraceEvent[], seq: number): number {
   const at = indexFromSeq(events, seq);
   return events[at]?.seq === seq ? at : -1;
@@ -36,8 +39,8 @@ export function effectsOf(events: readonly TraceEvent[], seq: number, limit = 20
 }
 
 /**
- * Returns the effect that continues the causal chain: the oldest effect that has effects of its
- * own, otherwise the oldest.
+ * Returns the effect that continues the causal chain: the oldest effect that has effects of its own
+ * or, if there is none, the oldest effect.
  */
 export function nextOnPath(events: readonly TraceEvent[], seq: number): TraceEvent | undefined {
   const effects = effectsOf(events, seq);

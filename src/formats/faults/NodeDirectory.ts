@@ -19,11 +19,16 @@ const SITE = /^site[ -]?(\d+)$/i;
 export class NodeDirectory {
   readonly setup: RunSetup;
   readonly nodes: NodeEntry[];
-  /** The changes that `heal` has to undo. */
+  /**
+   * Whether the latency was changed and whether a link fault is active. `heal` has to undo both.
+   */
   isLatencyChanged = false;
   hasLinkFault = false;
 
-  /** @param current the names and ports in a running world, where they may differ from its setup */
+  /**
+   * @param current the names and ports in a running simulation, which may differ from those in its
+   *   setup
+   */
   constructor(
     setup: RunSetup,
     current: readonly Pick<NodeEntry, 'name' | 'port'>[] = setup.processes,
@@ -58,7 +63,10 @@ export class NodeDirectory {
     this.nodes.push({ name: process.name, port: process.port, shard: process.shard, ip });
   }
 
-  /** `A`, `7000`, `A, B and C`, `site 2`, `all`. @throws InputError */
+  /**
+   * Resolves a group of nodes, such as `A`, `7000`, `A, B and C`, `site 2` or `all`. @throws
+   * InputError
+   */
   group(text: string): readonly number[] {
     return this.resolve(splitNames(text));
   }
@@ -78,7 +86,9 @@ export class NodeDirectory {
     return nodes.filter((_, at) => hosts.indexOf(hosts[at] ?? 0) === at);
   }
 
-  /** The shortest name for a group. `opposite` is the other side of a link fault. */
+  /**
+   * Returns the shortest name for a group of nodes. `opposite` is the other side of a link fault.
+   */
   format(group: readonly number[], opposite: readonly number[] = []): string {
     if (group.length > 1 && group.length + opposite.length === this.nodes.length) return 'all';
     const site = this.sites.findIndex((nodes) => nodes.length > 1 && nodes.join() === group.join());

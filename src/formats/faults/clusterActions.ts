@@ -19,10 +19,10 @@ export function addServer(name: string, { nodes }: NodeDirectory): ProcessAddInp
   return { type: 'process.add', process, on: { ip: hostIp(at) } };
 }
 
-/** Joins the node that was added last to the cluster. */
+/** Returns the command that joins the most recently added node to the cluster. */
 export function joinNewest(directory: NodeDirectory): WorldInput {
   const newest = addressOf(directory, directory.nodes.length - 1);
-  // Consoles 3 to 15 let several nodes join at once.
+  // Use consoles 3 to 15 in turn, so that several nodes can join at the same time.
   const earlier = directory.nodes.length - directory.setup.processes.length - 1;
   return clusterManager(
     earlier === 0 ? 1 : 3 + (earlier % 13),

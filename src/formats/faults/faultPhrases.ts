@@ -7,9 +7,12 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 export interface Phrase {
   readonly type: FaultType | 'network.latency';
-  /** With placeholders: `{node}`, `{a}` and `{b}` are groups; `{ms}`, `{percent}`, `{bytes}` and `{fault}` are numbers. */
+  /**
+   * The phrase with its placeholders. `{node}`, `{a}` and `{b}` are groups of nodes; `{ms}`,
+   * `{percent}`, `{bytes}` and `{fault}` are numbers.
+   */
   readonly text: string;
-  /** Has a named group for each placeholder. */
+  /** The phrase as a regular expression, with a named group for each placeholder. */
   readonly pattern: RegExp;
   /** The fields that the phrase implies. */
   readonly fixed: Fields;
@@ -21,7 +24,10 @@ const NAME = String.raw`(?:site \d+|[^\s,]+)`;
 const GROUP = `${NAME}(?:(?:,? and |, ?)${NAME})*`;
 /** A placeholder, with the unit that follows it in the text. */
 const PLACEHOLDER = /\{\w+\}(?: ms| %)?/g;
-/** Without a unit a number matches any word, so that the error can say what is wrong with it. */
+/**
+ * The pattern for each placeholder. A number placeholder without a unit matches any word, so that
+ * the error message can say what is wrong with the word.
+ */
 const PATTERNS: Readonly<Record<string, string>> = {
   '{node}': `(?<node>${GROUP})`,
   '{a}': `(?<a>${GROUP})`,
@@ -33,13 +39,14 @@ const PATTERNS: Readonly<Record<string, string>> = {
   '{fault}': String.raw`#?(?<fault>\S+)`,
 };
 
-/** Additional forms that the fault table has no column for. */
+/** Additional fault syntax that cannot be expressed in the fault table. */
 const EXTRA_FORMS: readonly (readonly [Phrase['type'], string, Fields?])[] = [
   ['link.heal', 'heal {fault}'],
   ['link.slow', 'LATENCY {ms} {a} {b}'],
   ['network.latency', 'LATENCY {ms}'],
   ['host.powerCut', 'lose {node}'],
-  // SPOIL is the original name of CORRUPT. It is still written, so that older versions can read it.
+  // SPOIL is the original name of CORRUPT. Files are still written with SPOIL, so that older
+  // versions can read them.
   ['disk.spoil', 'DISK {node} SPOIL AOF', { file: 'aof' }],
   ['disk.spoil', 'DISK {node} SPOIL RDB', { file: 'rdb' }],
 ];
@@ -81,7 +88,10 @@ export function phraseFor(text: string): Phrase | undefined {
   return matching.toSorted((a, b) => b.text.length - a.text.length)[0];
 }
 
-/** Applied in order. They include the sentences that the page prints for a fault, in both languages. */
+/**
+ * Synonyms and their standard wording, applied in order. They include the sentences that the page
+ * prints for a fault, in both languages.
+ */
 const SYNONYMS: readonly (readonly [typed: RegExp, standard: string])[] = [
   [/机房 ?(\d+)/g, 'site $1'],
   [/ (?:all (?:the )?others|the (?:others|rest)|all nodes|everything)(?=,| |$)/gi, ' all'],

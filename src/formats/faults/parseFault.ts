@@ -15,16 +15,19 @@ import { phraseInputs } from './phraseInputs.ts';
 import { readRestartDirectives } from './restartOptions.ts';
 
 /**
- * Inputs that are applied at the same time. Their bounds are checked, but not whether the caller
- * can apply them.
+ * Inputs that are applied at the same time. Their values are checked against their bounds, but the
+ * caller must check whether it can apply them.
  */
 export interface FaultStep {
   /** Delay from the line's start time. */
   readonly afterUs: number;
   readonly inputs: readonly WorldInput[];
-  /** The nodes were named as a site or as `all`, not one by one. */
+  /** Whether the nodes were selected by site or with `all`, rather than listed individually. */
   readonly isCollective?: boolean;
-  /** The step adds a node that later lines rely on, so its time must not vary between runs. */
+  /**
+   * Whether the step's time must be the same in every run, because it adds a node that later lines
+   * rely on.
+   */
   readonly isFixed?: boolean;
 }
 
@@ -32,9 +35,15 @@ const SECOND_US = 1_000_000;
 /** Time allowed for a new server to start listening. */
 const STARTUP_US = 500_000;
 
-/** `1 s later`, `after 1 s`, `1 秒后`, with the duration in one of two groups. */
+/**
+ * Matches a delay such as `1 s later`, `after 1 s` or `1 秒后`. The duration is captured in one of
+ * two groups.
+ */
 export const DELAY = `(?:(${DURATION}) ?(?:later,? |后,? ?)|after (${DURATION}),? )`;
-/** Among directives only punctuation followed by a space separates steps, because a value may contain any text. */
+/**
+ * Matches the separator between steps. After a directive, punctuation separates steps only if a
+ * space follows it, because a directive's value may contain any text.
+ */
 const STEP_SEPARATOR = new RegExp(
   `(?:[,;] ?(?:and )?(?:then )?| (?:and then|and|then) )${DELAY}|; (?:then )?|(?:;|,? (?:and )?then )(?<! --.*)`,
   'gi',
@@ -66,7 +75,10 @@ export function withoutComment(normalized: string): string {
   return beforeUnquoted(normalized, /(?:^| )(?=#|\/\/)(?<!\bheal | --.*)| #(?!\S)/i);
 }
 
-/** A command keeps its semicolons and `#`; only a delay ends it. */
+/**
+ * Splits off the first step of a line. Semicolons and `#` are part of a Redis command, so only a
+ * delay ends a command.
+ */
 function firstStep(line: string): { text: string; delayUs: number; next: string } {
   const isCommand = splitCommandLine(line) !== null;
   const code = isCommand ? line : withoutComment(line);
@@ -129,7 +141,10 @@ function restartSteps(
   return [{ ...read, afterUs: 0, inputs: read.inputs.map((input) => ({ ...input, directives })) }];
 }
 
-/** A fault, followed by its reversal if it has a duration. */
+/**
+ * Returns the steps of a fault: the fault itself and, if it has a duration, the step that undoes
+ * it.
+ */
 function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[] | null {
   const [, fault = text, duration] = LASTING.exec(text) ?? [];
   const read = phraseInputs(withoutSynonyms(fault), directory);
@@ -148,7 +163,7 @@ function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[
 function reversalOf(input: WorldInput): readonly WorldInput[] {
   const type = Object.entries(FAULT_ROWS).find(([one]) => one === input.type)?.[1].undoneBy;
   if (type === undefined || !('node' in input)) return [];
-  // Every reversal except a restart needs only the node.
+  // Undoing a fault needs only the node, except that a restart also needs its `files` option.
   return [
     { type, node: input.node, ...(type === 'node.restart' && { files: 'kept' }) } as WorldInput,
   ];

@@ -9,7 +9,7 @@ import { takeRestartOptions } from './restartOptions.ts';
 
 export interface PhraseInputs {
   readonly inputs: readonly WorldInput[];
-  /** The nodes were named as a site or as `all`, not one by one. */
+  /** Whether the nodes were selected by site or with `all`, rather than listed individually. */
   readonly isCollective: boolean;
 }
 
@@ -31,7 +31,10 @@ export function phraseInputs(typed: string, directory: NodeDirectory): PhraseInp
   return { inputs: all as readonly WorldInput[], isCollective: isCollective(node ?? '') };
 }
 
-/** Spaces may separate the names in a list, as in `kill A B`. They count as commas only between two known names. */
+/**
+ * Inserts commas into a list of names that is separated by spaces, as in `kill A B`. A space is
+ * replaced only between two known names.
+ */
 function withCommas(text: string, directory: NodeDirectory): string {
   const [verb = '', ...words] = text.match(/site \d+|[^\s,]+|,/gi) ?? [];
   const isName = words.map((word) => directory.has(word));
@@ -54,8 +57,8 @@ function nodeInputs(
 }
 
 /**
- * A node that is in both groups goes to the first side, so that `cut A from all` means all other
- * nodes.
+ * Builds the inputs of a link fault. A node that is in both groups is put on the first side, so
+ * that `cut A from all` separates A from all other nodes.
  */
 function linkInputs(
   { type }: Phrase,

@@ -90,8 +90,8 @@ function readLines(lines: readonly string[], directory: NodeDirectory): readonly
 }
 
 /**
- * Strips comments and splits a line such as `0 kill A; 3 restart A`. A command keeps its
- * semicolons.
+ * Strips comments and splits a line such as `0 kill A; 3 restart A`. A Redis command is not split
+ * at its semicolons.
  */
 function splitLine(line: string): readonly string[] {
   const code = withoutComment(normalizeTyped(line));
@@ -124,14 +124,17 @@ function readLine(
 
 function absoluteStart(line: string): Start {
   const [all, from, fromUnit, to = from, toUnit] = ABSOLUTE.exec(foldWidth(line)) ?? [];
-  // In `500..800 ms` the unit applies to both.
+  // In a range such as `500..800 ms`, the unit applies to both numbers.
   const fromUs = parseDurationUs(`${from} ${fromUnit ?? toUnit ?? 's'}`, SECOND_US);
   const toUs = parseDurationUs(`${to} ${toUnit ?? fromUnit ?? 's'}`, SECOND_US);
   if (all === undefined || !(fromUs <= toUs)) throw noSecond(line);
   return { fromUs, toUs, text: line.slice(all.length) };
 }
 
-/** `1 s later kill B` is relative to the previous line, which must have exactly one time. */
+/**
+ * Parses a start time that is relative to the previous line, as in `1 s later kill B`. The previous
+ * line must have exactly one time.
+ */
 function relativeStart(line: string, previous: readonly FaultLine[]): Start | null {
   const [all, later, after] = RELATIVE.exec(foldWidth(line)) ?? [];
   if (all === undefined) return null;

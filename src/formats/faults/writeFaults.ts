@@ -65,7 +65,10 @@ function readsBack(text: string, input: WorldInput, directory: NodeDirectory): b
   return read.ok && read.value.map((one) => comparable(one.input)).join() === comparable(input);
 }
 
-/** Ignores the console that a command was typed at, and the order of the fields. */
+/**
+ * Returns a key for comparing inputs. It ignores the order of the fields and the console in which a
+ * command was typed.
+ */
 function comparable(input: WorldInput): string {
   const fields = Object.entries(input).filter(([name]) => name !== 'console');
   return JSON.stringify(fields.toSorted(([a], [b]) => (a < b ? -1 : 1)));

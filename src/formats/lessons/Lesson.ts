@@ -1,7 +1,7 @@
 /**
- * The data format of a lesson: a deployment, and steps that each wait for an event in it. A lesson
- * contains no code, so user-written lessons can do everything that the built-in ones can. See
- * docs/lessons.md.
+ * The data format of a lesson: a deployment, and steps that each wait for an event in the
+ * simulation. A lesson contains no code, so user-written lessons can do everything that the
+ * built-in ones can. See docs/lessons.md.
  */
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
@@ -23,11 +23,11 @@ export interface LessonWorld {
   readonly replicas?: number;
   /** Additional nodes without slots. */
   readonly emptyNodes?: number;
-  /** The nodes start without having joined a cluster. */
+  /** Whether the nodes start as separate nodes that have not joined a cluster. */
   readonly strangers?: boolean;
   /**
-   * Start from a cluster that has already run for an hour. Otherwise all nodes boot at once, which
-   * is slow with hundreds of nodes.
+   * Whether to start from a cluster that has already run for an hour. Otherwise all nodes boot at
+   * once, which is slow with hundreds of nodes.
    */
   readonly settled?: boolean;
   /**
@@ -61,10 +61,14 @@ export interface LessonAction {
   readonly says: LocalizedText;
   /** Faults or commands without a time, such as `kill A` or `A> GET user:1`. */
   readonly does?: readonly string[];
-  /** Restarts the run with these setup changes and replays it to the same time. */
+  /**
+   * Setup changes. If present, the action restarts the run with these changes and replays it to the
+   * same time.
+   */
   readonly world?: LessonWorld;
   /**
-   * Faults that then occur automatically, each prefixed with its time in seconds: `9.5 resume A`.
+   * Faults that occur automatically after the action, each prefixed with its time in seconds: `9.5
+   * resume A`.
    */
   readonly script?: readonly string[];
   /** Marks the action that leads to the goal. "Show me" performs it. */
@@ -73,13 +77,16 @@ export interface LessonAction {
 
 export interface Step {
   /**
-   * The event to play up to before the step's text is shown. If absent, the text is shown
+   * The condition to wait for before the step's text is shown. If absent, the text is shown
    * immediately.
    */
   readonly waits?: Claim;
   /** Timeout for `waits`, in virtual seconds. When it expires, `orElse` is shown instead. */
   readonly waitsS?: number;
-  /** Play up to the event in at most 8 s of screen time, because the learner has seen it before. */
+  /**
+   * Fast-forwards so that the awaited event is reached in at most 8 s of real time. This is for
+   * events that the learner has seen before.
+   */
   readonly quickly?: true;
   /**
    * The step shares the previous step's number, so that adding it does not change the URLs of later
@@ -98,9 +105,12 @@ export interface Step {
    * step's `waits` condition holds.
    */
   readonly task?: LocalizedText;
-  /** Rewinds to the lesson's opening time first. The list is the fault script for the replay. */
+  /**
+   * If present, the step first rewinds to the lesson's opening time, and then replays with this
+   * list as its fault script.
+   */
   readonly again?: readonly string[];
-  /** With `again`: replay in a different deployment. */
+  /** A different deployment to use for the replay. Applies only together with `again`. */
   readonly world?: LessonWorld;
   /**
    * The panel to show beside the nodes. `timeout` is a slider that shows the cost of each node

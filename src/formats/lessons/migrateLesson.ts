@@ -3,7 +3,10 @@ import { LESSON_ALIASES } from './lessonAliases.ts';
 
 export const LESSON_VERSION = 2;
 
-/** In version 1, which has no field `version`, the metric `atRisk` meant what is now `unreplicated`. */
+/**
+ * Migrates a lesson to the current version. In version 1, which has no `version` field, the metric
+ * `atRisk` meant what is now called `unreplicated`.
+ */
 export function migrateLesson(text: string, lesson: unknown): unknown {
   const version: unknown = Reflect.get(Object(lesson), 'version') ?? 1;
   if (version !== 1 || !text.includes('atRisk')) return lesson;

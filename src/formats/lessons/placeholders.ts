@@ -1,6 +1,9 @@
 /** Placeholders in a lesson's sentence: `{lost}` stands for a metric. */
 
-/** `{reply}`: the last reply in a console, without its type. */
+/**
+ * The name of the placeholder `{reply}`, which stands for the last console reply without its type
+ * prefix.
+ */
 export const REPLY = 'reply';
 
 export function placeholdersIn(text: string): readonly string[] {

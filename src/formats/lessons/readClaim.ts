@@ -1,4 +1,7 @@
-/** Validates a claim from untrusted data: a message or a user-written lesson. */
+/**
+ * Validates a claim (a lesson's condition) that comes from untrusted data, such as a message or a
+ * user-written lesson.
+ */
 import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
 import { FACT_VALUES, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';

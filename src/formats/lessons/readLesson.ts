@@ -46,8 +46,8 @@ const FIELDS = {
 const PANELS = ['console', 'slots', 'clients', 'replication', 'sentinels', 'disk', 'timeout'];
 const KINDS = ['cluster', 'plain', 'watched'];
 /**
- * The allowed fields of each part of a world, including optional fields that the default setup
- * lacks.
+ * The allowed fields of each part of a lesson's `world`, including optional fields that the default
+ * setup lacks.
  */
 const SETTINGS = {
   workload: Object.keys(DEFAULT_SETUP.workload).concat([
@@ -124,7 +124,7 @@ function readWhole(given: RawObject): Lesson {
   const whole = { ...given, name: given['name'], title, world, opensAtS, script };
   const knows =
     given['knows'] === undefined ? {} : { knows: readLocalizedText(given['knows'], 'knows') };
-  // Node names come from the most recently opened world.
+  // Node names are resolved against the most recently opened deployment.
   let here = world;
   return {
     ...whole,
@@ -141,8 +141,8 @@ function readWhole(given: RawObject): Lesson {
 }
 
 /**
- * Collects the worlds of the lesson, its steps and its actions. A claim may refer to a node in any
- * of them.
+ * Collects the deployments of the lesson, its steps and its actions. A condition may refer to a
+ * node in any of them.
  */
 function worldsIn(steps: readonly unknown[], world: LessonWorld): readonly LessonWorld[] {
   const others = steps.flatMap((step, at) => {
@@ -320,8 +320,8 @@ function claim(value: unknown, place: string, allNames: Names) {
 }
 
 /**
- * Parses fault lines. A script can refer to the nodes of its world; an action can also refer to
- * nodes added before it.
+ * Parses fault lines. A script can refer to the nodes of its deployment; an action can also refer
+ * to nodes that were added before it.
  */
 function readLines(
   value: unknown,

@@ -1,4 +1,4 @@
-/** Expands a lesson's world into a complete setup. */
+/** Expands a lesson's `world` description into a complete setup. */
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { expandSetup } from '../setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -23,7 +23,7 @@ export function setupsOf(lesson: Lesson): readonly (readonly [place: string, set
   return [['world', setupOf(lesson)], ...others];
 }
 
-/** @param changes overrides from an action, which take precedence over the lesson's world */
+/** @param changes overrides from an action, which take precedence over the lesson's deployment */
 export function setupOf(
   { name, world }: Pick<Lesson, 'name' | 'world'>,
   changes: LessonWorld = {},
@@ -53,8 +53,8 @@ export function setupOf(
 }
 
 /**
- * Reads a world's directives. A lesson file may give a numeric value without quotes. @throws
- * InputError
+ * Reads the directives of a lesson's deployment. A lesson file may give a numeric value without
+ * quotes. @throws InputError
  */
 export function directivesIn({ config }: LessonWorld): RunSetup['config'] {
   return readDirectives(

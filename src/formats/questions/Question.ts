@@ -27,7 +27,7 @@ export interface Question {
 
 /** A fault scenario. */
 export interface Case {
-  /** If empty, the case is labelled with its faults. */
+  /** The case's label. If it is empty, the case is labelled with its faults. */
   readonly name: string;
   /**
    * Timed faults such as `0 kill A` and `30 restart A`. Times are seconds from a start time sampled

@@ -2,7 +2,10 @@
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 
 interface Metric {
-  /** With the unit `runs`, the metric is the number of runs in which the event occurs at all. */
+  /**
+   * The metric's unit. With `runs`, the metric is the number of runs in which the event occurs at
+   * least once.
+   */
   readonly unit: 's' | 'ms' | 'count' | 'runs';
   readonly of: (run: RunMetrics) => number;
 }
@@ -37,7 +40,7 @@ export interface Distribution {
   readonly most: number;
 }
 
-/** Uses nearest-rank percentiles. All fields are 0 for an empty list. */
+/** Summarizes values using nearest-rank percentiles. All fields are 0 for an empty list. */
 export function distributionOf(values: readonly number[]): Distribution {
   const sorted = Float64Array.from(values).toSorted();
   const at = (percent: number): number =>
