@@ -77,14 +77,17 @@ export function startMark(
   nameOf: NameOf,
 ): AxisTick {
   const { source, startUs } = episode;
-  const masters = all.filter((one) => one.startUs === startUs).map(({ master }) => master);
+  const word = startWord(source);
+  const masters = all
+    .filter((one) => one.startUs === startUs && startWord(one.source) === word)
+    .map(({ master }) => master);
   const names =
     masters.length > NAMES_MAX
       ? t('failover.masters', { count: masters.length })
       : masters.map(nameOf).join(', ');
   return {
     value: startUs,
-    label: t(`failover.start_${startWord(source)}`, { names }),
+    label: t(`failover.start_${word}`, { names }),
     look: 'event',
   };
 }

@@ -41,7 +41,7 @@ export function ReplicationLag() {
     <Chart
       testId="replication-lag"
       title={t('overview.lag')}
-      note={<LiveText subscribe={onTick} everyMs={250} read={readNote} />}
+      note={<LiveText subscribe={onTick} everyMs={0} read={readNote} />}
     >
       <div ref={grid} className={styles.rows} style={{ ['--rows' as string]: rows.length || 1 }}>
         {rows.map((row) => (

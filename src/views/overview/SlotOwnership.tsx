@@ -169,8 +169,9 @@ function paled(ranges: readonly SlotRange[]): readonly BarSegment[] {
 
 /** Among many segments, those in trouble and those that have changed owner stand out. */
 function emphasized(segments: readonly SlotSegment[]): readonly BarSegment[] {
-  const isUsual = ({ state, previous }: SlotSegment): boolean =>
-    (state === 'served' || state === 'rejected') && previous < 0;
+  // When the whole cluster is down, every master rejects writes, so that state singles out none.
+  const usual = segments.some(({ state }) => state === 'served') ? 'served' : 'rejected';
+  const isUsual = ({ state, previous }: SlotSegment): boolean => state === usual && previous < 0;
   if (segments.length > NAMED_SEGMENTS_MAX)
     return joinRanges(
       segments.map((one): BarSegment => ({ ...one, look: isUsual(one) ? 'healthy' : one.state })),

@@ -1,6 +1,6 @@
 export const english = {
   search: 'Search scenarios and lessons',
-  searchFor: 'Search for an error, setting or question: MOVED, lost writes, appendfsync',
+  searchFor: 'Search for an error, setting or question, such as MOVED',
   examples: 'MOVED, lost writes, fsync',
   found: 'Lessons: {{lessons}} · scenarios: {{runs}} · yours: {{yours}}',
   see: 'See “{{part}}”',
