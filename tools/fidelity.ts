@@ -316,7 +316,7 @@ function summarize(comparisons: readonly GroupComparison[]): number {
   }
   const phases = [...new Set(verdicts.map((verdict) => verdict.phase))];
   const unjudged = phases.filter((phase) => readingOf(phase) === 'machine');
-  console.log(`\nnot judged (they measure the recording machine): ${unjudged.join(' ')}`);
+  console.log(`\nnot judged (they measure the host of the recording): ${unjudged.join(' ')}`);
   const count = (wanted: Agreement): number =>
     verdicts.filter(({ agreement }) => agreement === wanted).length;
   const passed = count('agrees') + pooled.filter((test) => test.passed).length;

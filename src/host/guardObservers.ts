@@ -6,7 +6,7 @@ import type { Observers } from '../engine/Engine.ts';
 
 /** An error that an observer threw while reading the simulation state. */
 export class ObserverError extends Error {
-  override readonly name = 'LookFailure';
+  override readonly name = 'ObserverError';
 }
 
 /**

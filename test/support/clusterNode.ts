@@ -1,5 +1,5 @@
 /** One node of a `TestCluster`: its process state, its console and its view of the cluster. */
-import { messagesOf, NO_COLUMN, Traffic } from '../../src/engine/cluster/BusTable.ts';
+import { messagesOf, NONE, Traffic } from '../../src/engine/cluster/BusTable.ts';
 import { clusterOf, type ClusterState } from '../../src/engine/cluster/ClusterState.ts';
 import { clusterInfoText } from '../../src/engine/cluster/clusterInfo.ts';
 import { genNodesDescription, representNodeFlags } from '../../src/engine/cluster/describe.ts';
@@ -184,7 +184,7 @@ export class TestNode {
   /** The flags that this node has for another node or ID, e.g. `master,fail`. */
   flagsOf(other: TestNode | string): string {
     const { bus } = this.#cluster.world;
-    const column = bus.columnOfId.get(typeof other === 'string' ? other : other.id) ?? NO_COLUMN;
+    const column = bus.columnOfId.get(typeof other === 'string' ? other : other.id) ?? NONE;
     if (!this.cluster.known.includes(column)) return 'unknown';
     return representNodeFlags(bus.flags[this.index * bus.stride + column] as number);
   }
@@ -193,7 +193,7 @@ export class TestNode {
   masterOf(other: TestNode): string {
     const { bus } = this.#cluster.world;
     const column = bus.slaveOf[this.index * bus.stride + other.cluster.myself] as number;
-    return column === NO_COLUMN ? '' : this.#cluster.idOf(column);
+    return column === NONE ? '' : this.#cluster.idOf(column);
   }
 
   /**
@@ -201,7 +201,7 @@ export class TestNode {
    */
   ownerOf(slot: number): string {
     const column = this.cluster.owner[slot] as number;
-    return column === NO_COLUMN ? '' : this.#cluster.idOf(column);
+    return column === NONE ? '' : this.#cluster.idOf(column);
   }
 
   sent(name: (typeof MESSAGE_NAMES)[number]): number {

@@ -1,5 +1,5 @@
 /** Collects each cluster member's own view for the checkers, without modifying the simulation. */
-import { cellOf, NO_COLUMN, processOf } from '../cluster/BusTable.ts';
+import { cellOf, NONE, processOf } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -10,7 +10,7 @@ export interface Member {
   readonly process: number;
   /** The `BusTable` column of the member's own node ID. */
   readonly column: number;
-  /** The `BusTable` column of the member's master, or `NO_COLUMN` if the member is a master. */
+  /** The `BusTable` column of the member's master, or `NONE` if the member is a master. */
   readonly master: number;
   readonly configEpoch: number;
   /** True if the member knows no other node. */
@@ -22,7 +22,7 @@ export function members(world: World): Member[] {
   const all: Member[] = [];
   for (const server of world.servers) {
     const cluster = server?.cluster;
-    if (!server || !cluster || cluster.myself === NO_COLUMN) continue;
+    if (!server || !cluster || cluster.myself === NONE) continue;
     const cell = cellOf(world.bus, server.process, cluster.myself);
     all.push({
       server,

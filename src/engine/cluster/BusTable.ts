@@ -79,7 +79,7 @@ export const NO_PONG = 1 - PENDING_MIN;
  */
 export const CHUNK = 32;
 
-export const NO_COLUMN = -1;
+export const NONE = -1;
 
 /** Offsets of a cell's fields in `near`. */
 export const Near = {
@@ -149,10 +149,10 @@ export interface BusTable {
   configEpoch: Float64Array;
   replOffset: Float64Array;
   numSlots: Uint16Array;
-  /** Column of the node's master, or `NO_COLUMN` if it is a master or its master is unknown. */
+  /** Column of the node's master, or `NONE` if it is a master or its master is unknown. */
   slaveOf: Int32Array;
   /**
-   * Socket of our outbound link to the node, or `NO_COLUMN`. Lower values encode a link without
+   * Socket of our outbound link to the node, or `NONE`. Lower values encode a link without
    * sockets; see `resting/Link.ts`.
    */
   outLink: Int32Array;
@@ -166,7 +166,7 @@ export interface BusTable {
    */
   address: Int32Array;
   /**
-   * Interned set of the node's slots in this observer's view; `NO_COLUMN` if it must be recomputed.
+   * Interned set of the node's slots in this observer's view; `NONE` if it must be recomputed.
    */
   slotSet: Int32Array;
   /** Lower bound (ms) of the next deadline in each chunk of each row. */
@@ -198,12 +198,12 @@ export function createBusTable(world: World, rows: number, columns: number): Bus
     configEpoch: new Float64Array(cells),
     replOffset: new Float64Array(cells),
     numSlots: new Uint16Array(cells),
-    slaveOf: new Int32Array(cells).fill(NO_COLUMN),
-    outLink: new Int32Array(cells).fill(NO_COLUMN),
-    inLink: new Int32Array(cells).fill(NO_COLUMN),
+    slaveOf: new Int32Array(cells).fill(NONE),
+    outLink: new Int32Array(cells).fill(NONE),
+    inLink: new Int32Array(cells).fill(NONE),
     linkedUs: new Float64Array(cells),
     address: new Int32Array(cells),
-    slotSet: new Int32Array(cells).fill(NO_COLUMN),
+    slotSet: new Int32Array(cells).fill(NONE),
     dueMs: new Float64Array((rows * stride) / CHUNK),
   };
 }
@@ -238,7 +238,7 @@ export function addressOf(bus: BusTable, process: number, column: number): Addre
  * because nodes reach each other by address.
  */
 export function processOf(world: World, column: number): number {
-  return world.bus.identities[column]?.process ?? NO_COLUMN;
+  return world.bus.identities[column]?.process ?? NONE;
 }
 
 /** Index of the cell that holds a process's record of a node ID. */
@@ -276,17 +276,17 @@ export function clearCell(bus: BusTable, cell: number): void {
   bus.configEpoch[cell] = 0;
   bus.replOffset[cell] = 0;
   bus.numSlots[cell] = 0;
-  bus.slaveOf[cell] = NO_COLUMN;
-  bus.outLink[cell] = NO_COLUMN;
-  bus.inLink[cell] = NO_COLUMN;
+  bus.slaveOf[cell] = NONE;
+  bus.outLink[cell] = NONE;
+  bus.inLink[cell] = NONE;
   bus.address[cell] = NO_ADDRESS;
-  bus.slotSet[cell] = NO_COLUMN;
+  bus.slotSet[cell] = NONE;
 }
 
 /** Recomputes whether gossip may include a node. Call it after the node's link or slots change. */
 export function refreshGossipEligibility(bus: BusTable, cell: number): void {
   const link = bus.outLink[cell] as number;
-  const want = link === NO_COLUMN ? NodeFlag.untold : link === Link.refused ? NodeFlag.refused : 0;
+  const want = link === NONE ? NodeFlag.untold : link === Link.refused ? NodeFlag.refused : 0;
   const others = (bus.flags[cell] as number) & ~(NodeFlag.untold | NodeFlag.refused);
   bus.flags[cell] = bus.numSlots[cell] === 0 ? others | want : others;
 }

@@ -6,7 +6,7 @@
  */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { firstCellOf, NO_COLUMN, NodeFlag, type BusTable } from './BusTable.ts';
+import { firstCellOf, NONE, NodeFlag, type BusTable } from './BusTable.ts';
 import { clusterOf, type Census, type ClusterState } from './ClusterState.ts';
 
 /**
@@ -36,7 +36,7 @@ export function takeCensus({ bus }: World, server: ServerState): Census {
     const its = flags[cell] as number;
     const owned = numSlots[cell] as number;
     if ((its & NodeFlag.noaddr) !== 0) addressless++;
-    if (master !== NO_COLUMN && slaveOf[cell] === master) siblings++;
+    if (master !== NONE && slaveOf[cell] === master) siblings++;
     if (owned === 0) continue;
     slots += owned;
     size += its & NodeFlag.master;

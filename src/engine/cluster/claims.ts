@@ -10,7 +10,7 @@ import { countKeysInSlot, delKeysInSlot } from '../database/slotKeys.ts';
 import { configBool } from '../server/config.ts';
 import { markActive } from '../server/activity.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { cellOf, firstCellOf, NO_COLUMN, nodeId, processOf, type BusTable } from './BusTable.ts';
+import { cellOf, firstCellOf, NONE, nodeId, processOf, type BusTable } from './BusTable.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
 import type { Header } from './message.ts';
 import { clusterSetMaster } from './roles.ts';
@@ -54,7 +54,7 @@ export function updateSlotsConfigWith(
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const myMaster = bus.slaveOf[base + cluster.myself] as number;
-  const current = myMaster === NO_COLUMN ? cluster.myself : myMaster;
+  const current = myMaster === NONE ? cluster.myself : myMaster;
   const outcome = rebindClaimed(world, server, claimant, epoch, set, current);
   if (outcome.taken > 0) {
     traceTaken(world, server, claimant, outcome);
@@ -101,13 +101,13 @@ function rebindClaimed(
   for (const slot of added) {
     const owner = cluster.owner[slot] as number;
     if (cluster.importingFrom.has(slot)) continue;
-    const isFree = owner === NO_COLUMN || isNotClaiming(cluster, slot);
+    const isFree = owner === NONE || isNotClaiming(cluster, slot);
     if (!isFree && (bus.configEpoch[base + owner] as number) >= epoch) continue;
     if (owner === cluster.myself) outcome.lostSlots.push(slot);
     if (owner === cluster.myself && countKeysInSlot(server, slot) > 0)
       outcome.dirtySlots.push(slot);
     if (owner === current) outcome.fromCurrent++;
-    if (owner !== NO_COLUMN) outcome.losers.set(owner, (outcome.losers.get(owner) ?? 0) + 1);
+    if (owner !== NONE) outcome.losers.set(owner, (outcome.losers.get(owner) ?? 0) + 1);
     delSlot(world, server, slot);
     addSlot(world, server, claimant, slot);
     clearNotClaiming(cluster, slot);
@@ -143,7 +143,7 @@ function newlyClaimed(
   const { owner, notClaiming } = clusterOf(server);
   const claims = bus.sets.bitmaps[set] as Uint8Array;
   const known = bus.slotSet[cellOf(bus, server.process, claimant)] as number;
-  const binds = known === NO_COLUMN ? bitmapOfOwner(owner, claimant) : bus.sets.bitmaps[known];
+  const binds = known === NONE ? bitmapOfOwner(owner, claimant) : bus.sets.bitmaps[known];
   const slots: number[] = [];
   const isEmpty = known === EMPTY_SET;
   const [first, end] = isEmpty ? spanOf(bus.sets, set) : [0, claims.length];
@@ -167,7 +167,7 @@ function traceTaken(
 ): void {
   const to = processOf(world, claimant);
   if (outcome.losers.size === 0) {
-    emit(world, server.process, 'slots.taken', { from: NO_COLUMN, to, slots: outcome.taken });
+    emit(world, server.process, 'slots.taken', { from: NONE, to, slots: outcome.taken });
   }
   for (const [loser, slots] of outcome.losers) {
     world.cause = emit(world, server.process, 'slots.taken', {
@@ -210,9 +210,9 @@ function followGrandmaster(world: World, server: ServerState): boolean {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const master = bus.slaveOf[base + cluster.myself] as number;
-  if (master === NO_COLUMN) return false;
+  if (master === NONE) return false;
   const grandmaster = bus.slaveOf[base + master] as number;
-  if (grandmaster === NO_COLUMN || grandmaster === cluster.myself) return false;
+  if (grandmaster === NONE || grandmaster === cluster.myself) return false;
   log(
     world,
     server,
@@ -228,7 +228,7 @@ function followGrandmaster(world: World, server: ServerState): boolean {
 export function correctStaleClaim(world: World, server: ServerState, message: Header): void {
   const { sender } = message;
   const owner = newerOwner(world.bus, server, message);
-  if (owner === NO_COLUMN) return;
+  if (owner === NONE) return;
   const [stale, newer] = [nodeId(world, sender), nodeId(world, owner)];
   const what = 'has old slots configuration, sending an UPDATE message about';
   log(world, server, 'verbose', `Node ${stale} ${what} ${newer}`);
@@ -249,9 +249,9 @@ function newerOwner(bus: BusTable, server: ServerState, { sender, heading }: Hea
     const claimed = (bitmap[byte] as number) & ~(notClaiming[byte] as number);
     for (let bit = 0; claimed >> bit !== 0; bit++) {
       const column = owner[byte * 8 + bit] as number;
-      if (column === sender || column === NO_COLUMN || (claimed & (1 << bit)) === 0) continue;
+      if (column === sender || column === NONE || (claimed & (1 << bit)) === 0) continue;
       if ((configEpoch[base + column] as number) > heading.configEpoch) return column;
     }
   }
-  return NO_COLUMN;
+  return NONE;
 }

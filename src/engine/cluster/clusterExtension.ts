@@ -22,7 +22,7 @@ import { UINT64_MAX } from '../server/memoryValue.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { bootAsReplica } from '../replication/role.ts';
 import { listenAddressOf } from './addresses.ts';
-import { cellOf, NO_COLUMN, NodeFlag, clearRow } from './BusTable.ts';
+import { cellOf, NONE, NodeFlag, clearRow } from './BusTable.ts';
 import { clusterOf, createClusterState, type ClusterState } from './ClusterState.ts';
 import { verifyConfigWithData } from './verifyConfigWithData.ts';
 import { updateOwnAddress } from './nodeAddress.ts';
@@ -175,7 +175,7 @@ function onAccept(world: World, server: ServerState, socket: number, port: numbe
     return true;
   }
   world.net.words[socket * SOCKET_FIELDS + SocketField.role] = SocketRole.busIn;
-  world.net.words[socket * SOCKET_FIELDS + SocketField.ref] = NO_COLUMN;
+  world.net.words[socket * SOCKET_FIELDS + SocketField.ref] = NONE;
   if (hasUnread(world.net, socket)) raise(world, socket, 0);
   return true;
 }
@@ -272,7 +272,7 @@ function busLinks(world: World, { cluster, process }: ServerState): OwnLinks {
   for (const column of cluster.known) {
     const cell = cellOf(bus, process, column);
     if (isLink(bus.outLink[cell] as number)) links++;
-    if (bus.inLink[cell] !== NO_COLUMN) links++;
+    if (bus.inLink[cell] !== NONE) links++;
   }
   const others = cluster.known.length + cluster.handshakes.length - 1;
   let bytes = links * LINK_BYTES;

@@ -17,7 +17,7 @@ import {
   cellOf,
   firstCellOf,
   messagesOf,
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   nodeId,
   processOf,
@@ -48,7 +48,7 @@ export function clusterInfoText(world: World, server: ServerState): string {
     `cluster_known_nodes:${cluster.known.length + cluster.handshakes.length}`,
     `cluster_size:${cluster.size}`,
     `cluster_current_epoch:${cluster.currentEpoch}`,
-    `cluster_my_epoch:${world.bus.configEpoch[base + (master === NO_COLUMN ? cluster.myself : master)]}`,
+    `cluster_my_epoch:${world.bus.configEpoch[base + (master === NONE ? cluster.myself : master)]}`,
     ...messageLines(world, server, 'sent'),
     ...messageLines(world, server, 'received'),
     `total_cluster_links_buffer_limit_exceeded:${cluster.linksBufferLimitExceeded}`,
@@ -147,7 +147,7 @@ export function clusterLinksReply(world: World, server: ServerState): Reply {
     const out = bus.outLink[base + column] as number;
     const incoming = bus.inLink[base + column] as number;
     if (isLink(out)) links.push(linkReply(world, server, 'to', column, out));
-    if (incoming < NO_COLUMN || (incoming !== NO_COLUMN && isOpen(world.net, incoming)))
+    if (incoming < NONE || (incoming !== NONE && isOpen(world.net, incoming)))
       links.push(linkReply(world, server, 'from', column, incoming));
   }
   return links;

@@ -4,7 +4,7 @@ import type { Call } from '../server/CommandSpec.ts';
 import { Errors } from '../server/errors.ts';
 import type { NoReply, Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cellOf, NO_COLUMN, NodeFlag } from './BusTable.ts';
+import { cellOf, NONE, NodeFlag } from './BusTable.ts';
 
 /** Wraps a handler so that it returns an error on a server without cluster support. */
 export function guarded(run: (call: Call) => Reply | NoReply): (call: Call) => Reply | NoReply {
@@ -12,12 +12,12 @@ export function guarded(run: (call: Call) => Reply | NoReply): (call: Call) => R
 }
 
 /**
- * The column of the known node with exactly this 40-character ID, or `NO_COLUMN` if there is none.
+ * The column of the known node with exactly this 40-character ID, or `NONE` if there is none.
  */
 export function knownColumn(world: World, server: ServerState, id: string): number {
-  if (!/^[0-9a-z]{40}$/.test(id)) return NO_COLUMN;
-  const column = world.bus.columnOfId.get(id) ?? NO_COLUMN;
-  if (column === NO_COLUMN) return NO_COLUMN;
+  if (!/^[0-9a-z]{40}$/.test(id)) return NONE;
+  const column = world.bus.columnOfId.get(id) ?? NONE;
+  if (column === NONE) return NONE;
   const flags = world.bus.flags[cellOf(world.bus, server.process, column)] as number;
-  return (flags & NodeFlag.known) !== 0 ? column : NO_COLUMN;
+  return (flags & NodeFlag.known) !== 0 ? column : NONE;
 }

@@ -18,7 +18,7 @@ import {
   firstCellOf,
   CHUNK,
   UNKNOWN_NODE_SEC,
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   PENDING_MIN,
   pongMsOf,
@@ -85,7 +85,7 @@ function checkOtherNodes(world: World, server: ServerState, cluster: ClusterStat
   cluster.pfailNodes = cluster.pfailFlags === 0 ? 0 : countSuspects(world, server, cluster);
   if (cluster.refused > 0) chargeRefusals(world, server);
   for (const handshake of cluster.handshakes) {
-    if (handshake.outLink === NO_COLUMN) connectToHandshake(world, server, handshake);
+    if (handshake.outLink === NONE) connectToHandshake(world, server, handshake);
   }
   if (cluster.unlinked > 0) reconnect(world, server, cluster);
 }
@@ -113,7 +113,7 @@ function reconnect(world: World, server: ServerState, cluster: ClusterState): vo
   const base = firstCellOf(bus, server.process);
   for (const column of nodesInOrder(world, cluster)) {
     const flags = bus.flags[base + column] as number;
-    if (bus.outLink[base + column] !== NO_COLUMN) continue;
+    if (bus.outLink[base + column] !== NONE) continue;
     if ((flags & (NodeFlag.myself | NodeFlag.noaddr)) === 0) connectToNode(world, server, column);
   }
 }
@@ -121,15 +121,15 @@ function reconnect(world: World, server: ServerState, cluster: ClusterState): vo
 function pingRandomPeer(world: World, server: ServerState, cluster: ClusterState): void {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
-  let oldest = NO_COLUMN;
+  let oldest = NONE;
   for (let draw = 0; draw < RANDOM_PING_DRAWS; draw++) {
     const column = drawNode(world, cluster, server.random);
     const cell = base + column;
-    if (bus.outLink[cell] === NO_COLUMN || bus.near[cell * NEAR + Near.pingSentMs] !== 0) continue;
+    if (bus.outLink[cell] === NONE || bus.near[cell * NEAR + Near.pingSentMs] !== 0) continue;
     if (((bus.flags[cell] as number) & (NodeFlag.myself | NodeFlag.handshake)) !== 0) continue;
-    if (oldest === NO_COLUMN || pongMsOf(bus, cell) < pongMsOf(bus, base + oldest)) oldest = column;
+    if (oldest === NONE || pongMsOf(bus, cell) < pongMsOf(bus, base + oldest)) oldest = column;
   }
-  if (oldest !== NO_COLUMN) sendPing(world, server, oldest);
+  if (oldest !== NONE) sendPing(world, server, oldest);
 }
 
 /** Visits the chunks whose deadline bound has passed. Returns true if a node was marked PFAIL. */
@@ -203,7 +203,7 @@ function watchPeer(
   ) {
     freeOutLink(world, server, column);
   }
-  if (bus.outLink[cell] !== NO_COLUMN && pingSent === 0 && now - pongMsOf(bus, cell) > half) {
+  if (bus.outLink[cell] !== NONE && pingSent === 0 && now - pongMsOf(bus, cell) > half) {
     sendPing(world, server, column);
     return false;
   }
@@ -226,7 +226,7 @@ function nextDeadline(world: World, server: ServerState, cell: number, now: numb
   const timeout = clusterOf(server).nodeTimeoutMs;
   const half = Math.floor(timeout / 2);
   const pingSent = bus.near[cell * NEAR + Near.pingSentMs] as number;
-  const isLinked = bus.outLink[cell] !== NO_COLUMN;
+  const isLinked = bus.outLink[cell] !== NONE;
   if (pingSent === 0) return isLinked ? pongMsOf(bus, cell) + half : Infinity;
   const heard = Math.max(pingSent, bus.near[cell * NEAR + Near.dataMs] as number);
   const isSuspect = ((bus.flags[cell] as number) & (NodeFlag.pfail | NodeFlag.fail)) !== 0;
@@ -247,7 +247,7 @@ function followMasterIfIdle(world: World, server: ServerState, cluster: ClusterS
   if (masterLinkState(server) !== 'none') return;
   const base = firstCellOf(world.bus, server.process);
   const master = world.bus.slaveOf[base + cluster.myself] as number;
-  if (master === NO_COLUMN || ((world.bus.flags[base + master] as number) & NodeFlag.noaddr) !== 0)
+  if (master === NONE || ((world.bus.flags[base + master] as number) & NodeFlag.noaddr) !== 0)
     return;
   attachMaster(world, server, master);
 }

@@ -9,7 +9,7 @@ import { unknownDebug } from '../server/unknownDebug.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { printableArgument } from '../server/errors.ts';
 import { error, OK, type Reply } from '../server/Reply.ts';
-import { NO_COLUMN } from './BusTable.ts';
+import { NONE } from './BusTable.ts';
 import { knownColumn } from './commandArgs.ts';
 import { freeInLink, freeOutLink } from './links.ts';
 
@@ -21,7 +21,7 @@ function killLinks(call: Call): Reply {
   if (server.cluster === null)
     return error('ERR Debug option only available for cluster mode enabled setup!');
   const column = knownColumn(world, server, id);
-  if (column === NO_COLUMN) return error(`ERR Unknown node ${printableArgument(id)}`);
+  if (column === NONE) return error(`ERR Unknown node ${printableArgument(id)}`);
   const isAll = isOption(direction, 'all');
   const isTo = isAll || isOption(direction, 'to');
   const isFrom = isAll || isOption(direction, 'from');

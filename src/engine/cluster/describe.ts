@@ -13,7 +13,7 @@ import type { Address } from './addresses.ts';
 import {
   addressOf,
   firstCellOf,
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   nodeId,
   pongMsOf,
@@ -73,7 +73,7 @@ export function genNodesDescription(world: World, server: ServerState): string {
   for (const handshake of cluster.handshakes) {
     const { tempId, address, pingSentMs } = handshake;
     const at = addressText(world.bus.addresses.rows[address] as Address);
-    const link = handshake.outLink === NO_COLUMN ? 'disconnected' : 'connected';
+    const link = handshake.outLink === NONE ? 'disconnected' : 'connected';
     text += `${tempId} ${at} handshake - ${pingSentMs} 0 0 ${link}\n`;
   }
   return text;
@@ -91,13 +91,13 @@ export function genNodeDescription(
   const base = firstCellOf(bus, server.process);
   const cell = base + column;
   const master = bus.slaveOf[cell] as number;
-  const epoch = bus.configEpoch[master === NO_COLUMN ? cell : base + master] as number;
+  const epoch = bus.configEpoch[master === NONE ? cell : base + master] as number;
   const isLinked = column === cluster.myself || isLink(bus.outLink[cell] as number);
   const words = [
     nodeId(world, column),
     addressText(addressOf(bus, server.process, column)),
     representNodeFlags(bus.flags[cell] as number),
-    master === NO_COLUMN ? '-' : nodeId(world, master),
+    master === NONE ? '-' : nodeId(world, master),
     String(bus.near[cell * NEAR + Near.pingSentMs]),
     String(pongMsOf(bus, cell)),
     String(epoch),

@@ -17,7 +17,7 @@ import { configNumber } from '../server/config.ts';
 import { serverMs } from '../server/clock.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { replicationOffset } from '../replication/role.ts';
-import { cellOf, firstCellOf, NO_COLUMN, NodeFlag, nodeId, processOf } from './BusTable.ts';
+import { cellOf, firstCellOf, NONE, NodeFlag, nodeId, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { updateClusterState } from './clusterStatus.ts';
 import { electionBlock, logCantFailover, voteRefusal } from './electionPreconditions.ts';
@@ -164,7 +164,7 @@ export function getReplicaRank(world: World, server: ServerState): number {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const master = masterOf(world, server, cluster.myself);
-  if (master === NO_COLUMN) return 0;
+  if (master === NONE) return 0;
   const own = replicationOffset(server);
   let rank = 0;
   for (const column of replicasOf(world, server, master)) {
@@ -275,7 +275,7 @@ export function failoverReplaceYourMaster(
   oldMaster: number,
 ): void {
   const cluster = clusterOf(server);
-  if (isMaster(world, server, cluster.myself) || oldMaster === NO_COLUMN) return;
+  if (isMaster(world, server, cluster.myself) || oldMaster === NONE) return;
   becomeMaster(world, server);
   const slots: number[] = [];
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
@@ -330,7 +330,7 @@ export function sendFailoverAuthIfNeeded(
     candidate,
     epoch: cluster.currentEpoch,
   });
-  if (link === NO_COLUMN) return;
+  if (link === NONE) return;
   const vote = buildMessage(world, server, MessageType.authAck, HEADER_BYTES, {});
   sendMessage(world, server, link, vote);
 }

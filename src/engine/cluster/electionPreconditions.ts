@@ -15,7 +15,7 @@ import { serverMs } from '../server/clock.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { wasEverInSync } from '../replication/ReplicationState.ts';
 import { secondsSinceMasterInteraction } from '../replication/role.ts';
-import { cellOf, firstCellOf, NO_COLUMN, NodeFlag, processOf } from './BusTable.ts';
+import { cellOf, firstCellOf, NONE, NodeFlag, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { VALIDITY_TIMEOUTS } from './failure.ts';
 import { MessageFlag, type BusMessage } from './message.ts';
@@ -52,7 +52,7 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
   // A manual failover ignores the master's health, the age of the replica's data and the replica's
   // settings.
   const isByHand = cluster.manual.endMs !== 0 && cluster.manual.canStart;
-  if (isMaster(world, server, cluster.myself) || master === NO_COLUMN) return 'masterNotFail';
+  if (isMaster(world, server, cluster.myself) || master === NONE) return 'masterNotFail';
   const isFailed = ((bus.flags[base + master] as number) & NodeFlag.fail) !== 0;
   if (!isFailed && !isByHand) return 'masterNotFail';
   const own = isByHand ? 'none' : ownBlock(server);
@@ -137,7 +137,7 @@ export function voteRefusal(
   }
   const master = masterOf(world, server, message.sender);
   if (isMaster(world, server, message.sender)) return ['candidateIsMaster', 'it is a master node'];
-  if (master === NO_COLUMN) return ['masterUnknown', "I don't know its master"];
+  if (master === NONE) return ['masterUnknown', "I don't know its master"];
   const isForced = (message.messageFlags & MessageFlag.forceAck) !== 0;
   const masterFlags = world.bus.flags[cellOf(world.bus, server.process, master)] as number;
   if ((masterFlags & NodeFlag.fail) === 0 && !isForced) return ['masterIsUp', 'its master is up'];
@@ -170,7 +170,7 @@ function newerSlotOwner(
   for (let slot = firstByte * 8; slot < endByte * 8; slot++) {
     if (((bitmap[slot >> 3] as number) & (1 << (slot & 7))) === 0) continue;
     const owner = cluster.owner[slot] as number;
-    if (owner === NO_COLUMN || isNotClaiming(cluster, slot)) continue;
+    if (owner === NONE || isNotClaiming(cluster, slot)) continue;
     const epoch = bus.configEpoch[base + owner] as number;
     if (epoch <= message.heading.configEpoch) continue;
     return [

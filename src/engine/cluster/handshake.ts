@@ -15,7 +15,7 @@ import { internAddress, NO_ADDRESS, type Address } from './addresses.ts';
 import {
   cellOf,
   firstCellOf,
-  NO_COLUMN,
+  NONE,
   NO_PONG,
   NodeFlag,
   clearCell,
@@ -97,9 +97,9 @@ export function delNode(world: World, server: ServerState, column: number): void
     if (other === column) cluster.importingFrom.delete(slot);
   forgetFailureState(cluster, column);
   for (const other of cluster.known)
-    if (bus.slaveOf[base + other] === column) bus.slaveOf[base + other] = NO_COLUMN;
-  if (bus.slaveOf[cell] !== NO_COLUMN) nodeRemoveReplica(world, server, column);
-  const isUnlinked = bus.outLink[cell] === NO_COLUMN;
+    if (bus.slaveOf[base + other] === column) bus.slaveOf[base + other] = NONE;
+  if (bus.slaveOf[cell] !== NONE) nodeRemoveReplica(world, server, column);
+  const isUnlinked = bus.outLink[cell] === NONE;
   const out = releaseOutLink(world, server, column);
   const incoming = releaseInLink(world, server, column);
   const flags = bus.flags[cell] as number;
@@ -107,8 +107,8 @@ export function delNode(world: World, server: ServerState, column: number): void
   if ((flags & NodeFlag.pfail) !== 0) cluster.pfailFlags--;
   recordAddress(world, server, column, NO_ADDRESS);
   clearCell(bus, cell);
-  if (out !== NO_COLUMN) freeClusterLink(world, server, out);
-  if (incoming !== NO_COLUMN) freeClusterLink(world, server, incoming);
+  if (out !== NONE) freeClusterLink(world, server, out);
+  if (incoming !== NONE) freeClusterLink(world, server, incoming);
   cluster.known = cluster.known.filter((other) => other !== column);
   cluster.dict.isStale = true;
 }
@@ -168,7 +168,7 @@ export function createHandshakeNode(
     createdMs: serverMs(world, server),
     meet,
     pingSentMs: 0,
-    outLink: NO_COLUMN,
+    outLink: NONE,
   };
   cluster.handshakes.push(handshake);
   growDict(cluster);
@@ -182,7 +182,7 @@ export function expireHandshakes(world: World, server: ServerState): void {
   const now = serverMs(world, server);
   cluster.handshakes = cluster.handshakes.filter((handshake) => {
     if (now - handshake.createdMs <= limit) return true;
-    if (handshake.outLink !== NO_COLUMN) freeClusterLink(world, server, handshake.outLink);
+    if (handshake.outLink !== NONE) freeClusterLink(world, server, handshake.outLink);
     emit(world, server.process, 'node.handshakeExpired', {});
     return false;
   });
@@ -193,7 +193,7 @@ export function forgetHandshake(world: World, server: ServerState, tempId: strin
   const cluster = clusterOf(server);
   const handshake = cluster.handshakes.find((other) => other.tempId === tempId);
   if (handshake === undefined) return false;
-  if (handshake.outLink !== NO_COLUMN) freeClusterLink(world, server, handshake.outLink);
+  if (handshake.outLink !== NONE) freeClusterLink(world, server, handshake.outLink);
   cluster.handshakes = cluster.handshakes.filter((other) => other !== handshake);
   return true;
 }
@@ -202,7 +202,7 @@ export function forgetHandshake(world: World, server: ServerState, tempId: strin
 export function dropHandshakes(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   for (const { outLink } of cluster.handshakes)
-    if (outLink !== NO_COLUMN) freeClusterLink(world, server, outLink);
+    if (outLink !== NONE) freeClusterLink(world, server, outLink);
   cluster.handshakes = [];
 }
 

@@ -11,7 +11,7 @@
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cellOf, firstCellOf, NEAR, NO_COLUMN, Near, WIRE_FLAGS } from './BusTable.ts';
+import { cellOf, firstCellOf, NEAR, NONE, Near, WIRE_FLAGS } from './BusTable.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
 import type { Header, Heading } from './message.ts';
 import { isMaster } from './roles.ts';
@@ -61,7 +61,7 @@ export function isHeadingCurrent(world: World, server: ServerState): boolean {
 function subjectOf({ bus }: World, server: ServerState): number {
   const { myself } = clusterOf(server);
   const master = bus.slaveOf[cellOf(bus, server.process, myself)] as number;
-  return master === NO_COLUMN ? myself : master;
+  return master === NONE ? myself : master;
 }
 
 function contentOf({ bus }: World, server: ServerState, subject: number): Omit<Heading, 'number'> {
@@ -72,7 +72,7 @@ function contentOf({ bus }: World, server: ServerState, subject: number): Omit<H
     currentEpoch,
     configEpoch: bus.configEpoch[base + subject] as number,
     slotSet: bus.slotSet[base + subject] as number,
-    master: subject === myself ? NO_COLUMN : subject,
+    master: subject === myself ? NONE : subject,
     flags: (bus.flags[base + myself] as number) & WIRE_FLAGS,
     address: stated,
   };
@@ -120,7 +120,7 @@ function isSettled(
 ): boolean {
   const { bus } = world;
   const senderIsMaster = isMaster(world, server, sender);
-  if (senderIsMaster !== (master === NO_COLUMN)) return false;
+  if (senderIsMaster !== (master === NONE)) return false;
   if (!senderIsMaster && bus.slaveOf[cell] !== master) return false;
   const subject = senderIsMaster ? sender : master;
   if (slotSetOf(world, server, subject) !== slotSet) return false;

@@ -19,7 +19,7 @@ import type { Address } from './addresses.ts';
 import {
   addressOf,
   cellOf,
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   markPending,
   nodeId,
@@ -41,9 +41,9 @@ export function connectToNode(world: World, server: ServerState, column: number)
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
   server.cpuUs += machineProfile(server.machine).connectUs;
-  const vain = world.resting.isOn ? connectWithoutSocket(world, server, column) : NO_COLUMN;
+  const vain = world.resting.isOn ? connectWithoutSocket(world, server, column) : NONE;
   const address = addressOf(bus, server.process, column);
-  bus.outLink[cell] = vain === NO_COLUMN ? openLink(world, server, address, column) : vain;
+  bus.outLink[cell] = vain === NONE ? openLink(world, server, address, column) : vain;
   clusterOf(server).unlinked--;
   refreshGossipEligibility(bus, cell);
   touchDue(bus, cell);
@@ -102,21 +102,21 @@ export function findHandshake(server: ServerState, ref: number): Handshake | und
 export function freeOutLink(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
-  if (bus.outLink[cell] === NO_COLUMN) return;
+  if (bus.outLink[cell] === NONE) return;
   const socket = releaseOutLink(world, server, column);
-  bus.outLink[cell] = NO_COLUMN;
+  bus.outLink[cell] = NONE;
   endQuiet(server);
   if (((bus.flags[cell] as number) & NodeFlag.noaddr) === 0) clusterOf(server).unlinked++;
   refreshGossipEligibility(bus, cell);
-  if (socket !== NO_COLUMN) freeClusterLink(world, server, socket);
+  if (socket !== NONE) freeClusterLink(world, server, socket);
 }
 
 /** Closes a node's inbound link to us. That node reconnects in its next tick. */
 export function freeInLink(world: World, server: ServerState, column: number): void {
   const socket = releaseInLink(world, server, column);
-  world.bus.inLink[cellOf(world.bus, server.process, column)] = NO_COLUMN;
-  if (socket === NO_COLUMN) return;
-  world.net.words[socket * SOCKET_FIELDS + SocketField.ref] = NO_COLUMN;
+  world.bus.inLink[cellOf(world.bus, server.process, column)] = NONE;
+  if (socket === NONE) return;
+  world.net.words[socket * SOCKET_FIELDS + SocketField.ref] = NONE;
   freeClusterLink(world, server, socket);
 }
 
@@ -146,10 +146,10 @@ export function handleLinkIOError(world: World, server: ServerState, socket: num
   if (ref >= 0) {
     const cell = cellOf(bus, server.process, ref);
     if (isOut && bus.outLink[cell] === socket) return freeOutLink(world, server, ref);
-    if (!isOut && bus.inLink[cell] === socket) bus.inLink[cell] = NO_COLUMN;
+    if (!isOut && bus.inLink[cell] === socket) bus.inLink[cell] = NONE;
   } else if (isOut) {
     const handshake = findHandshake(server, ref);
-    if (handshake !== undefined) handshake.outLink = NO_COLUMN;
+    if (handshake !== undefined) handshake.outLink = NONE;
   }
   freeClusterLink(world, server, socket);
 }

@@ -11,7 +11,7 @@ import { replicationOffset } from '../replication/role.ts';
 import { serverMs } from '../server/clock.ts';
 import { pauseClients } from '../server/pause.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { cellOf, NEAR, Near, NO_COLUMN, nodeId, processOf } from './BusTable.ts';
+import { cellOf, NEAR, Near, NONE, nodeId, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { beginManualFailover, resetManualFailover, TIMEOUT_MS } from './manualState.ts';
 import { MessageFlag, MessageType, type BusMessage } from './message.ts';
@@ -89,7 +89,7 @@ export function manualFailoverCheckTimeout(world: World, server: ServerState): v
   if (manual.endMs < serverMs(world, server)) {
     log(world, server, 'warning', 'Manual failover timed out.');
     resetManualFailover(world, server);
-  } else if (manual.replica !== NO_COLUMN) pingReplica(world, server, manual.replica);
+  } else if (manual.replica !== NONE) pingReplica(world, server, manual.replica);
 }
 
 /** Pings the replica, unless it was already pinged in this cron tick. */
@@ -97,5 +97,5 @@ function pingReplica(world: World, server: ServerState, replica: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, replica);
   const isPinged = bus.near[cell * NEAR + Near.pingSentMs] === serverMs(world, server);
-  if (bus.outLink[cell] !== NO_COLUMN && !isPinged) sendPing(world, server, replica);
+  if (bus.outLink[cell] !== NONE && !isPinged) sendPing(world, server, replica);
 }

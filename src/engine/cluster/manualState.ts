@@ -7,7 +7,7 @@ import { emit } from '../kernel/trace.ts';
 import { serverMs } from '../server/clock.ts';
 import { unpauseClients } from '../server/pause.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { NO_COLUMN } from './BusTable.ts';
+import { NONE } from './BusTable.ts';
 import { clusterOf, NO_MANUAL_FAILOVER } from './ClusterState.ts';
 
 /** Source: CLUSTER_MF_TIMEOUT. */
@@ -19,7 +19,7 @@ export const TIMEOUT_MS = 5_000;
  */
 export function resetManualFailover(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
-  if (cluster.manual.replica !== NO_COLUMN) {
+  if (cluster.manual.replica !== NONE) {
     unpauseClients(world, server, 'failover');
     emit(world, server.process, 'failover.released', {});
   }

@@ -15,7 +15,7 @@ import { Errors, printableArgument } from '../server/errors.ts';
 import { OK, error, type ErrorReply, type Reply } from '../server/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { BUS_PORT_OFFSET } from './addresses.ts';
-import { cellOf, firstCellOf, NO_COLUMN, NodeFlag, columnFor, processOf } from './BusTable.ts';
+import { cellOf, firstCellOf, NONE, NodeFlag, columnFor, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { guarded, knownColumn } from './commandArgs.ts';
 import { failoverReplaceYourMaster } from './election.ts';
@@ -75,7 +75,7 @@ function forget(call: Call): Reply {
   const id = argv[2] as string;
   if (forgetHandshake(world, server, id)) return OK;
   const column = knownColumn(world, server, id);
-  if (column === NO_COLUMN) return error(`ERR Unknown node ${printableArgument(id)}`);
+  if (column === NONE) return error(`ERR Unknown node ${printableArgument(id)}`);
   if (column === cluster.myself) return error("ERR I tried hard but I can't forget myself...");
   if (masterOf(world, server, cluster.myself) === column)
     return error("ERR Can't forget my master!");
@@ -90,7 +90,7 @@ function replicate(call: Call): Reply {
   const base = firstCellOf(bus, server.process);
   const id = argv[2] as string;
   const column = knownColumn(world, server, id);
-  if (column === NO_COLUMN) return error(`ERR Unknown node ${printableArgument(id)}`);
+  if (column === NONE) return error(`ERR Unknown node ${printableArgument(id)}`);
   if (column === cluster.myself) return error("ERR Can't replicate myself");
   if (((bus.flags[base + column] as number) & NodeFlag.slave) !== 0) {
     return error('ERR I can only replicate a master, not a replica.');
@@ -115,7 +115,7 @@ function failover(call: Call): Reply {
   const master = masterOf(world, server, myself);
   if (isMaster(world, server, myself))
     return error('ERR You should send CLUSTER FAILOVER to a replica');
-  if (master === NO_COLUMN) return error("ERR I'm a replica but my master is unknown to me");
+  if (master === NONE) return error("ERR I'm a replica but my master is unknown to me");
   const cell = cellOf(bus, server.process, master);
   const isFailed = ((bus.flags[cell] as number) & NodeFlag.fail) !== 0;
   if (option === undefined && (isFailed || !isLink(bus.outLink[cell] as number)))

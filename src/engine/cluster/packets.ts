@@ -19,7 +19,7 @@ import {
   countMessage,
   NEAR,
   Near,
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   nodeId,
   notePacketReceived,
@@ -166,10 +166,7 @@ function ignoreStranger(world: World, server: ServerState, message: BusMessage):
 function tieIfUntied(world: World, server: ServerState, socket: number, sender: number): void {
   const { words } = world.net;
   const row = socket * SOCKET_FIELDS;
-  if (
-    words[row + SocketField.ref] === NO_COLUMN &&
-    words[row + SocketField.role] === SocketRole.busIn
-  )
+  if (words[row + SocketField.ref] === NONE && words[row + SocketField.role] === SocketRole.busIn)
     setNodeToInboundLink(world, server, socket, sender);
 }
 
@@ -203,7 +200,7 @@ function onHeartbeat(
     learnOwnIp(world, server, message.type);
     const isStranger = !isKnown && message.sender !== clusterOf(server).myself;
     if (isStranger && message.type === MessageType.meet) meetBack(world, server, socket, message);
-    sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NO_COLUMN);
+    sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NONE);
   }
   if (isOut && !onOwnLink(world, server, socket, message, isKnown)) return;
   // If this packet has just completed the sender's handshake, the rest of the packet is ignored.
@@ -311,7 +308,7 @@ function learnRole(world: World, server: ServerState, message: Header): void {
   const { bus } = world;
   const cluster = clusterOf(server);
   const cell = cellOf(bus, server.process, sender);
-  if (master === NO_COLUMN) return setNodeAsMaster(world, server, sender);
+  if (master === NONE) return setNodeAsMaster(world, server, sender);
   if (isMaster(world, server, sender)) {
     delNodeSlots(world, server, sender);
     invalidateCensus(server);
@@ -322,7 +319,7 @@ function learnRole(world: World, server: ServerState, message: Header): void {
   const isMasterKnown =
     ((bus.flags[cellOf(bus, server.process, master)] as number) & NodeFlag.known) !== 0;
   if (!isMasterKnown || bus.slaveOf[cell] === master) return;
-  if (bus.slaveOf[cell] !== NO_COLUMN) nodeRemoveReplica(world, server, sender);
+  if (bus.slaveOf[cell] !== NONE) nodeRemoveReplica(world, server, sender);
   nodeAddReplica(world, server, sender, master);
   cluster.todo.saveConfig = true;
 }
@@ -332,7 +329,7 @@ function learnSlots(world: World, server: ServerState, message: Header): void {
   const { slotSet } = heading;
   const senderIsMaster = isMaster(world, server, sender);
   const subject = senderIsMaster ? sender : masterOf(world, server, sender);
-  const isDirty = subject !== NO_COLUMN && slotSetOf(world, server, subject) !== slotSet;
+  const isDirty = subject !== NONE && slotSetOf(world, server, subject) !== slotSet;
   if (senderIsMaster && isDirty)
     updateSlotsConfigWith(world, server, sender, message.heading.configEpoch, slotSet);
   if (isDirty) correctStaleClaim(world, server, message);

@@ -9,7 +9,7 @@
 import type { World } from '../kernel/World.ts';
 import { deliver, deliverToShard } from '../pubsub/deliver.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { NO_COLUMN } from './BusTable.ts';
+import { NONE } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { HEADER_BYTES, MessageType, PUBLISH_BODY_BYTES, type BusMessage } from './message.ts';
 import { outSocket } from './resting/createSockets.ts';
@@ -36,10 +36,10 @@ export function propagatePublish(
 function sendToShard(world: World, server: ServerState, message: BusMessage): void {
   const { myself } = clusterOf(server);
   const mine = masterOf(world, server, myself);
-  const master = mine === NO_COLUMN ? myself : mine;
+  const master = mine === NONE ? myself : mine;
   for (const column of [master, ...replicasOf(world, server, master)]) {
     const link = outSocket(world, server, column);
-    if (column !== myself && link !== NO_COLUMN) sendMessage(world, server, link, message);
+    if (column !== myself && link !== NONE) sendMessage(world, server, link, message);
   }
 }
 

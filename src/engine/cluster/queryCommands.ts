@@ -11,7 +11,7 @@ import { keySlot } from '../keyspace/keySlot.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { printableArgument } from '../server/errors.ts';
 import { OK, error, type Reply } from '../server/Reply.ts';
-import { NO_COLUMN, nodeId } from './BusTable.ts';
+import { NONE, nodeId } from './BusTable.ts';
 import { clusterInfoText, clusterLinksReply, clusterShardsReply } from './clusterInfo.ts';
 import { clusterSlotsReply } from './slotsReply.ts';
 import { clusterOf } from './ClusterState.ts';
@@ -27,7 +27,7 @@ function verbatim(text: string): Reply {
 function countFailureReports(call: Call): Reply {
   const { world, server, argv } = call;
   const column = knownColumn(world, server, argv[2] as string);
-  return column === NO_COLUMN
+  return column === NONE
     ? error(`ERR Unknown node ${printableArgument(argv[2] as string)}`)
     : failureReportsCount(world, server, column);
 }
@@ -52,8 +52,7 @@ function getKeys(call: Call): Reply {
 function replicas(call: Call): Reply {
   const { world, server, argv } = call;
   const column = knownColumn(world, server, argv[2] as string);
-  if (column === NO_COLUMN)
-    return error(`ERR Unknown node ${printableArgument(argv[2] as string)}`);
+  if (column === NONE) return error(`ERR Unknown node ${printableArgument(argv[2] as string)}`);
   if (!isMaster(world, server, column)) return error('ERR The specified node is not a master');
   return replicasOf(world, server, column).map((replica) =>
     genNodeDescription(world, server, replica),

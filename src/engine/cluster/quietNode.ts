@@ -10,7 +10,7 @@
 import type { World } from '../kernel/World.ts';
 import { QUIET } from '../server/loop.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { addressOf, firstCellOf, NO_COLUMN, NodeFlag } from './BusTable.ts';
+import { addressOf, firstCellOf, NONE, NodeFlag } from './BusTable.ts';
 import { hasNoFailureState, type ClusterState } from './ClusterState.ts';
 import { isHeadingCurrent } from './knownHeaders.ts';
 
@@ -43,7 +43,7 @@ function hasStableRole({ bus }: World, server: ServerState, cluster: ClusterStat
   if (((bus.flags[base + cluster.myself] as number) & NodeFlag.master) !== 0) return true;
   const master = bus.slaveOf[base + cluster.myself] as number;
   return (
-    master !== NO_COLUMN &&
+    master !== NONE &&
     ((bus.flags[base + master] as number) & NodeFlag.fail) === 0 &&
     server.replication.link !== 'none' &&
     cluster.election.blockedReason === 'masterNotFail'

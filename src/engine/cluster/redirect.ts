@@ -13,7 +13,7 @@ import { channelPositions, keyPositions } from '../server/commandKeys.ts';
 import { hasFlag, type Call, type CommandSpec } from '../server/CommandSpec.ts';
 import { commandOf } from '../server/dispatch.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
-import { NO_COLUMN } from './BusTable.ts';
+import { NONE } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { endpoint } from './describe.ts';
 import { masterOf } from './roles.ts';
@@ -98,7 +98,7 @@ function addKeys(
     const slot = keySlot(key);
     if (request.slot === -1) {
       request.slot = slot;
-      if (clusterOf(call.server).owner[slot] === NO_COLUMN) return UNBOUND;
+      if (clusterOf(call.server).owner[slot] === NONE) return UNBOUND;
     } else if (request.keys[0] !== key) {
       if (slot !== request.slot) return CROSS_SLOT;
       request.isMulti = true;
@@ -165,6 +165,6 @@ function countPresent(
 function mayReadHere(world: World, call: Call, request: Request, owner: number): boolean {
   const { server, client } = call;
   const isMine = masterOf(world, server, clusterOf(server).myself) === owner;
-  if (!isMine || owner === NO_COLUMN) return false;
+  if (!isMine || owner === NONE) return false;
   return request.isChannel || (client.readOnly && !request.isWrite);
 }

@@ -15,7 +15,7 @@ import type { Client } from '../server/Client.ts';
 import { hzOf } from '../server/hz.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { NO_COLUMN } from './BusTable.ts';
+import { NONE } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { endpoint } from './describe.ts';
 import { DOWN, UNBOUND } from './redirect.ts';
@@ -53,7 +53,7 @@ function whyNotServed(world: World, server: ServerState, client: Client): ErrorR
   const slot = keySlot(key);
   const owner = cluster.owner[slot] as number;
   if (owner === cluster.myself || cluster.importingFrom.has(slot)) return null;
-  if (owner === NO_COLUMN) return UNBOUND;
+  if (owner === NONE) return UNBOUND;
   // A replica may serve XREAD for keys in its master's slots.
   const isReading = client.readOnly && client.blocked?.call?.name === 'xread';
   if (isReading && owner === masterOf(world, server, cluster.myself)) return null;

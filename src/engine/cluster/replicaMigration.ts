@@ -11,7 +11,7 @@ import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
 import { configBool, configNumber } from '../server/config.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { firstCellOf, NO_COLUMN, NodeFlag, nodeId } from './BusTable.ts';
+import { firstCellOf, NONE, NodeFlag, nodeId } from './BusTable.ts';
 import { censusOf } from './census.ts';
 import { clusterOf, isLarge } from './ClusterState.ts';
 import { nodesInOrder } from './dict.ts';
@@ -31,7 +31,7 @@ function countNonFailingReplicas(world: World, server: ServerState): Map<number,
   for (const column of clusterOf(server).known) {
     const master = bus.slaveOf[base + column] as number;
     const isFailed = ((bus.flags[base + column] as number) & NodeFlag.fail) !== 0;
-    if (master !== NO_COLUMN && !isFailed) counts.set(master, (counts.get(master) ?? 0) + 1);
+    if (master !== NONE && !isFailed) counts.set(master, (counts.get(master) ?? 0) + 1);
   }
   return counts;
 }
@@ -73,7 +73,7 @@ function findOrphans(world: World, server: ServerState): void {
   const base = firstCellOf(bus, server.process);
   const master = bus.slaveOf[base + cluster.myself] as number;
   cluster.mayMigrate = false;
-  if (master === NO_COLUMN || !configBool(server, 'cluster-allow-replica-migration')) return;
+  if (master === NONE || !configBool(server, 'cluster-allow-replica-migration')) return;
   cluster.mayMigrate = isOneOfSeveral(world, server, master) && isWanted(world, server, master);
 }
 
@@ -127,7 +127,7 @@ export function handleReplicaMigration(world: World, server: ServerState): void 
   const replicas = countNonFailingReplicas(world, server);
   const now = serverMs(world, server);
   const target = trackOrphans(world, server, replicas, now);
-  if (target === NO_COLUMN || now - (cluster.orphanedMs.get(target) ?? now) <= DELAY_MS) return;
+  if (target === NONE || now - (cluster.orphanedMs.get(target) ?? now) <= DELAY_MS) return;
   if (!isFirstToGo(world, server, replicas)) return;
   log(world, server, 'warning', `Migrating to orphaned master ${nodeId(world, target)}`);
   clusterSetMaster(world, server, target);
@@ -150,13 +150,13 @@ function trackOrphans(
   const cluster = clusterOf(server);
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
-  let target = NO_COLUMN;
+  let target = NONE;
   for (const column of nodesInOrder(world, cluster)) {
     if (!isOrphan(world, server, column, replicas)) {
       cluster.orphanedMs.delete(column);
       continue;
     }
-    if (target === NO_COLUMN && (bus.numSlots[base + column] as number) > 0) target = column;
+    if (target === NONE && (bus.numSlots[base + column] as number) > 0) target = column;
     if (!cluster.orphanedMs.has(column)) cluster.orphanedMs.set(column, now);
   }
   return target;
@@ -197,7 +197,7 @@ function isFirstToGo(
   const own = nodeId(world, myself);
   return known.every((column) => {
     const master = bus.slaveOf[base + column] as number;
-    if (master === NO_COLUMN || !isMaster(world, server, master)) return true;
+    if (master === NONE || !isMaster(world, server, master)) return true;
     return replicas.get(master) !== most || nodeId(world, column) >= own;
   });
 }

@@ -10,7 +10,7 @@ import type { World } from '../kernel/World.ts';
 import { markActive } from '../server/activity.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { replicationSetMaster, replicationUnsetMaster } from '../replication/role.ts';
-import { addressOf, cellOf, firstCellOf, NO_COLUMN, NodeFlag, processOf } from './BusTable.ts';
+import { addressOf, cellOf, firstCellOf, NONE, NodeFlag, processOf } from './BusTable.ts';
 import { invalidateCensus } from './census.ts';
 import { clusterOf } from './ClusterState.ts';
 import { resetManualFailover } from './manualState.ts';
@@ -22,7 +22,7 @@ export function isMaster(world: World, server: ServerState, column: number): boo
 }
 
 /**
- * Column of the master of `column` in this node's view, or `NO_COLUMN` if it is a master or its master
+ * Column of the master of `column` in this node's view, or `NONE` if it is a master or its master
  * is unknown.
  */
 export function masterOf(world: World, server: ServerState, column: number): number {
@@ -58,9 +58,9 @@ export function nodeRemoveReplica(world: World, server: ServerState, column: num
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const master = bus.slaveOf[base + column] as number;
-  bus.slaveOf[base + column] = NO_COLUMN;
+  bus.slaveOf[base + column] = NONE;
   invalidateCensus(server);
-  if (master === NO_COLUMN || replicasOf(world, server, master).length > 0) return;
+  if (master === NONE || replicasOf(world, server, master).length > 0) return;
   bus.flags[base + master] = (bus.flags[base + master] as number) & ~NodeFlag.migrateTo;
 }
 
@@ -73,7 +73,7 @@ export function setNodeAsMaster(world: World, server: ServerState, column: numbe
   const cluster = clusterOf(server);
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
-  if (bus.slaveOf[cell] !== NO_COLUMN) {
+  if (bus.slaveOf[cell] !== NONE) {
     nodeRemoveReplica(world, server, column);
     if (column !== cluster.myself)
       bus.flags[cell] = (bus.flags[cell] as number) | NodeFlag.migrateTo;
@@ -98,7 +98,7 @@ export function clusterSetMaster(world: World, server: ServerState, master: numb
       ((bus.flags[me] as number) & ~(NodeFlag.master | NodeFlag.migrateTo)) | NodeFlag.slave;
     cluster.migratingTo.clear();
     cluster.importingFrom.clear();
-  } else if (bus.slaveOf[me] !== NO_COLUMN) {
+  } else if (bus.slaveOf[me] !== NONE) {
     nodeRemoveReplica(world, server, cluster.myself);
   }
   nodeAddReplica(world, server, cluster.myself, master);

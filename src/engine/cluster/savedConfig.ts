@@ -22,7 +22,7 @@ import { NO_ADDRESS } from './addresses.ts';
 import {
   cellOf,
   firstCellOf,
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   PENDING,
   columnFor,
@@ -187,7 +187,7 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
   for (const node of saved.nodes) loadNode(world, server, node);
   cluster.owner.set(ownersOf(world, saved.nodes));
   for (const node of saved.nodes)
-    if (node.master !== NO_COLUMN) nodeAddReplica(world, server, node.column, node.master);
+    if (node.master !== NONE) nodeAddReplica(world, server, node.column, node.master);
   let epoch = saved.currentEpoch;
   for (const node of saved.nodes) if (node.epoch > epoch) epoch = node.epoch;
   cluster.currentEpoch = epoch;
@@ -210,7 +210,7 @@ const ownersByNodes = new WeakMap<readonly SavedNode[], Int16Array>();
 function ownersOf(world: World, nodes: readonly SavedNode[]): Int16Array {
   const made = ownersByNodes.get(nodes);
   if (made !== undefined) return made;
-  const owners = new Int16Array(SLOT_COUNT).fill(NO_COLUMN);
+  const owners = new Int16Array(SLOT_COUNT).fill(NONE);
   for (const { column, slotSet } of nodes) {
     if (slotSet === EMPTY_SET) continue;
     const [first, end] = spanOf(world.bus.sets, slotSet);

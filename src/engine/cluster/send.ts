@@ -21,7 +21,7 @@ import {
   markPending,
   NEAR,
   Near,
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   Traffic,
 } from './BusTable.ts';
@@ -86,7 +86,7 @@ function buildMessageHdr(world: World, server: ServerState, message: Writable<Bu
   message.offset = replicationOffset(server);
   message.stateOk = cluster.state === 'ok';
   // A master that is paused for a manual failover sets the PAUSED flag.
-  if (!isPlain && cluster.manual.replica !== NO_COLUMN) message.messageFlags |= MessageFlag.paused;
+  if (!isPlain && cluster.manual.replica !== NONE) message.messageFlags |= MessageFlag.paused;
 }
 
 /**
@@ -118,8 +118,7 @@ function queueWrite(
   const before = net.words[bits] as number;
   if ((before & SocketBit.owed) !== 0) {
     // The entry's index has shifted if an earlier link was freed.
-    const noted =
-      outbox[net.words[socket * SOCKET_FIELDS + SocketField.owedAt] as number] ?? NO_COLUMN;
+    const noted = outbox[net.words[socket * SOCKET_FIELDS + SocketField.owedAt] as number] ?? NONE;
     const owed = isFor(noted, socket) ? noted : outbox.find((waiting) => isFor(waiting, socket));
     if (owed !== undefined) return void owed.messages.push(message);
   }
@@ -180,7 +179,7 @@ export function sendHeartbeat(
   server: ServerState,
   socket: number,
   type: number,
-  to = NO_COLUMN,
+  to = NONE,
   messageFlags = 0,
 ): void {
   const write = buildHeartbeat(world, server, type, to, messageFlags);
@@ -192,7 +191,7 @@ export function buildHeartbeat(
   world: World,
   server: ServerState,
   type: number,
-  to = NO_COLUMN,
+  to = NONE,
   messageFlags = 0,
 ): Heartbeat {
   const write: Heartbeat = takeHeartbeat() ?? [{ ...BLANK, entries: NO_ENTRIES }];
@@ -214,7 +213,7 @@ export function sendPing(world: World, server: ServerState, column: number): voi
   const isResting = isIdleSocketless(bus.outLink[cell] as number);
   if (!isResting || !pingSocketless(world, server, clusterOf(server), column)) {
     const link = outSocket(world, server, column);
-    if (link === NO_COLUMN) return;
+    if (link === NONE) return;
     if (bus.stride >= WIDE) readLink(world, server, link, column);
     sendHeartbeat(world, server, link, MessageType.ping, column);
   }
@@ -233,14 +232,14 @@ export function broadcastPong(world: World, server: ServerState, targets: PongTa
   const master = bus.slaveOf[base + cluster.myself] as number;
   for (const column of cluster.known) {
     const cell = base + column;
-    if (column === cluster.myself || bus.outLink[cell] === NO_COLUMN) continue;
+    if (column === cluster.myself || bus.outLink[cell] === NONE) continue;
     if (targets === 'siblings') {
       const isSibling =
         ((bus.flags[cell] as number) & NodeFlag.slave) !== 0 && bus.slaveOf[cell] === master;
       if (!isSibling) continue;
     }
     const link = outSocket(world, server, column);
-    if (link !== NO_COLUMN) sendHeartbeat(world, server, link, MessageType.pong, column);
+    if (link !== NONE) sendHeartbeat(world, server, link, MessageType.pong, column);
   }
 }
 
@@ -252,7 +251,7 @@ export function broadcastMessage(world: World, server: ServerState, message: Bus
   let sent = 0;
   for (const column of cluster.known) {
     const link = outSocket(world, server, column);
-    if (column === cluster.myself || link === NO_COLUMN) continue;
+    if (column === cluster.myself || link === NONE) continue;
     sendMessage(world, server, link, message);
     sent++;
   }
@@ -262,7 +261,7 @@ export function broadcastMessage(world: World, server: ServerState, message: Bus
 /** Sends MFSTART, which asks our master to pause writes. Source: cluster.c, clusterSendMFStart. */
 export function sendMFStart(world: World, server: ServerState, master: number): void {
   const link = outSocket(world, server, master);
-  if (link === NO_COLUMN) return;
+  if (link === NONE) return;
   const message = buildMessage(world, server, MessageType.mfStart, HEADER_BYTES, {});
   sendMessage(world, server, link, message);
 }
@@ -285,7 +284,7 @@ export function sendUpdate(world: World, server: ServerState, to: number, subjec
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   const link = outSocket(world, server, to);
-  if (link === NO_COLUMN) return;
+  if (link === NONE) return;
   const body = {
     subject,
     subjectEpoch: bus.configEpoch[base + subject] as number,

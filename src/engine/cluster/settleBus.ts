@@ -6,7 +6,7 @@ import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { listenAddressOf, internAddress, isSameEndpoint, type Address } from './addresses.ts';
-import { cellOf, NEAR, Near, NO_COLUMN, NodeFlag, notePong } from './BusTable.ts';
+import { cellOf, NEAR, Near, NONE, NodeFlag, notePong } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { updateClusterState } from './clusterStatus.ts';
 import { headingOf, noteKnownHeader } from './knownHeaders.ts';
@@ -21,7 +21,7 @@ interface AnnouncedHeader extends Header {
   readonly place: number;
   readonly process: number;
   /**
-   * The member's address with its hostname, or `NO_COLUMN` if the member announces an address that
+   * The member's address with its hostname, or `NONE` if the member announces an address that
    * differs from the one in the other nodes' files.
    */
   readonly address: number;
@@ -54,8 +54,7 @@ export function settleBus(
     recordAllPeers(world, member, others, ages.subarray(at * nodes));
     cluster.todo.saveConfig = cluster.todo.fsync = false;
     updateClusterState(world, member);
-    for (const other of others)
-      if (other.address !== NO_COLUMN) noteKnownHeader(world, member, other);
+    for (const other of others) if (other.address !== NONE) noteKnownHeader(world, member, other);
   }
   if (world.resting.isOn) return;
   for (const member of members) for (const { sender } of told) outSocket(world, member, sender);
@@ -74,7 +73,7 @@ function toldBy(world: World, server: ServerState, place: number): AnnouncedHead
     sender: heading.sender,
     heading,
     process,
-    address: isAtHome ? address : NO_COLUMN,
+    address: isAtHome ? address : NONE,
   };
 }
 
@@ -95,7 +94,7 @@ function recordAllPeers(
       ((bus.flags[cell] as number) & ~NodeFlag.untold) | (heading.flags & NodeFlag.noFailover);
     bus.configEpoch[cell] = heading.configEpoch;
     bus.replOffset[cell] = world.servers[process]?.replication.masterReplOffset ?? 0;
-    if (address !== NO_COLUMN) bus.address[cell] = address;
+    if (address !== NONE) bus.address[cell] = address;
     bus.near[cell * NEAR + Near.dataMs] = heardMs;
     notePong(bus, cell, heardMs);
   }

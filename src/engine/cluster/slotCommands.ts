@@ -12,7 +12,7 @@ import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { printableArgument, wrongArity } from '../server/errors.ts';
 import { OK, error, type ErrorReply, type Reply } from '../server/Reply.ts';
 import { emit } from '../kernel/trace.ts';
-import { cellOf, NO_COLUMN, NodeFlag, processOf } from './BusTable.ts';
+import { cellOf, NONE, NodeFlag, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { guarded, knownColumn } from './commandArgs.ts';
 import { bumpConfigEpochWithoutConsensus } from './epochs.ts';
@@ -71,7 +71,7 @@ function nameSlot(
   slot: number,
   isAdding: boolean,
 ): ErrorReply | null {
-  const isBound = clusterOf(server).owner[slot] !== NO_COLUMN;
+  const isBound = clusterOf(server).owner[slot] !== NONE;
   if (isAdding && isBound) return error(`ERR Slot ${slot} is already busy`);
   if (!isAdding && !isBound) return error(`ERR Slot ${slot} is already unassigned`);
   if (named.has(slot)) return error(`ERR Slot ${slot} specified multiple times`);
@@ -97,7 +97,7 @@ function changeSlots(call: Call, read: SlotReader, isAdding: boolean): Reply {
       world,
       server,
       [...slots].toSorted((a, b) => a - b),
-      NO_COLUMN,
+      NONE,
     );
   cluster.todo.updateState = cluster.todo.saveConfig = true;
   return OK;
@@ -152,7 +152,7 @@ function openSlot(
   if (action === 'importing' && isMine)
     return error(`ERR I'm already the owner of hash slot ${slot}`);
   const other = knownColumn(world, server, id);
-  if (other === NO_COLUMN) return error(`ERR I don't know about node ${printableArgument(id)}`);
+  if (other === NONE) return error(`ERR I don't know about node ${printableArgument(id)}`);
   if (!isMaster(world, server, other)) return error('ERR Target node is not a master');
   const open = action === 'migrating' ? migratingTo : importingFrom;
   open.set(slot, other);
@@ -165,7 +165,7 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
   const { world, server } = call;
   const cluster = clusterOf(server);
   const column = knownColumn(world, server, id);
-  if (column === NO_COLUMN) return error(`ERR Unknown node ${printableArgument(id)}`);
+  if (column === NONE) return error(`ERR Unknown node ${printableArgument(id)}`);
   if (
     ((world.bus.flags[cellOf(world.bus, server.process, column)] as number) & NodeFlag.slave) !==
     0
@@ -211,7 +211,7 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
  */
 function reportRelease(world: World, server: ServerState, slot: number, former: number): void {
   const { myself, importingFrom } = clusterOf(server);
-  if (former === NO_COLUMN || (former !== myself && !importingFrom.has(slot))) return;
+  if (former === NONE || (former !== myself && !importingFrom.has(slot))) return;
   const source = world.servers[processOf(world, former)];
   if (source && !source.isReplica) kit.dataListener.onSlotReleased(world, source, slot);
 }

@@ -5,7 +5,7 @@
  */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cellOf, firstCellOf, NO_COLUMN, NodeFlag, refreshGossipEligibility } from './BusTable.ts';
+import { cellOf, firstCellOf, NONE, NodeFlag, refreshGossipEligibility } from './BusTable.ts';
 import { invalidateCensus } from './census.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
 import { removeChannelsInSlot } from '../pubsub/shardChannels.ts';
@@ -17,7 +17,7 @@ export function slotSetOf(world: World, server: ServerState, column: number): nu
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
   const known = bus.slotSet[cell] as number;
-  if (known !== NO_COLUMN) return known;
+  if (known !== NONE) return known;
   const set =
     bus.numSlots[cell] === 0 ? EMPTY_SET : setOfOwner(bus.sets, clusterOf(server).owner, column);
   bus.slotSet[cell] = set;
@@ -45,7 +45,7 @@ export function addSlot(world: World, server: ServerState, column: number, slot:
   const cell = cellOf(bus, server.process, column);
   cluster.owner[slot] = column;
   invalidateCensus(server);
-  bus.slotSet[cell] = NO_COLUMN;
+  bus.slotSet[cell] = NONE;
   bus.numSlots[cell] = (bus.numSlots[cell] as number) + 1;
   if (bus.numSlots[cell] !== 1) return;
   if (mastersHaveReplicas(world, server))
@@ -58,13 +58,13 @@ export function delSlot(world: World, server: ServerState, slot: number): boolea
   const cluster = clusterOf(server);
   const { bus } = world;
   const column = cluster.owner[slot] as number;
-  if (column === NO_COLUMN) return false;
+  if (column === NONE) return false;
   const cell = cellOf(bus, server.process, column);
   if (server.pubsub.shardChannels.size > 0 && isOurShard(world, server, column))
     removeChannelsInSlot(server, slot);
-  cluster.owner[slot] = NO_COLUMN;
+  cluster.owner[slot] = NONE;
   invalidateCensus(server);
-  bus.slotSet[cell] = NO_COLUMN;
+  bus.slotSet[cell] = NONE;
   bus.numSlots[cell] = (bus.numSlots[cell] as number) - 1;
   if (bus.numSlots[cell] === 0) refreshGossipEligibility(bus, cell);
   return true;
@@ -95,7 +95,7 @@ export function delNodeSlots(world: World, server: ServerState, column: number):
 function mastersHaveReplicas(world: World, server: ServerState): boolean {
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
-  return clusterOf(server).known.some((column) => bus.slaveOf[base + column] !== NO_COLUMN);
+  return clusterOf(server).known.some((column) => bus.slaveOf[base + column] !== NONE);
 }
 
 export function isNotClaiming(cluster: ClusterState, slot: number): boolean {

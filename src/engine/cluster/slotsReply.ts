@@ -9,7 +9,7 @@ import { replicationOffset } from '../replication/role.ts';
 import { configText } from '../server/config.ts';
 import type { Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { addressOf, cellOf, NO_COLUMN, NodeFlag, nodeId } from './BusTable.ts';
+import { addressOf, cellOf, NONE, NodeFlag, nodeId } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { preferredEndpoint } from './describe.ts';
 import { replicasOf } from './roles.ts';
@@ -22,7 +22,7 @@ export function clusterSlotsReply(world: World, server: ServerState): Reply {
     const column = owner[from] as number;
     let to = from;
     while (to + 1 < SLOT_COUNT && owner[to + 1] === column) to++;
-    if (column !== NO_COLUMN) ranges.push([from, to, ...slotNodes(world, server, column)]);
+    if (column !== NONE) ranges.push([from, to, ...slotNodes(world, server, column)]);
     from = to + 1;
   }
   return ranges;

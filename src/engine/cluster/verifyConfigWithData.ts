@@ -9,7 +9,7 @@ import type { World } from '../kernel/World.ts';
 import { countKeysInSlot } from '../database/slotKeys.ts';
 import { exitFatally } from '../server/fatalExit.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { NO_COLUMN } from './BusTable.ts';
+import { NONE } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { traceOwnedSlots } from './ownSlots.ts';
 import { isMaster } from './roles.ts';
@@ -32,7 +32,7 @@ export function verifyConfigWithData(world: World, server: ServerState): void {
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
     if (countKeysInSlot(server, slot) > 0 && claimSlot(world, server, slot)) claimed.push(slot);
   }
-  traceOwnedSlots(world, server, claimed, NO_COLUMN);
+  traceOwnedSlots(world, server, claimed, NONE);
   if (cluster.todo.saveConfig) saveConfigOrDie(world, server);
 }
 
@@ -45,7 +45,7 @@ function claimSlot(world: World, server: ServerState, slot: number): boolean {
   const holder = owner[slot] as number;
   if (holder === myself || importingFrom.has(slot)) return false;
   todo.saveConfig = todo.fsync = true;
-  if (holder === NO_COLUMN) {
+  if (holder === NONE) {
     const text = `I have keys for unassigned slot ${slot}. Taking responsibility for it.`;
     log(world, server, 'warning', text);
     addSlot(world, server, myself, slot);

@@ -19,7 +19,7 @@ import { nextUint32 } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import {
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   GOSSIP_SKIPPED,
   PENDING,
@@ -62,7 +62,7 @@ export function writeSampledGossip(
   // (`resting/writeHeartbeatRow.ts`), which omit no entries.
   const isSettled = world.shared.setup.settled === true;
   const tellsAll = cluster.elsewhere > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
-  const theirs = Math.imul(rowOf(world, tellsAll ? NO_COLUMN : to), stride);
+  const theirs = Math.imul(rowOf(world, tellsAll ? NONE : to), stride);
   const layout = freshDict(world, cluster);
   const sample = layout.sample ?? (layout.sample = layOutSample(layout, wanted));
   const draw = nextUint32(world.random, server.random);

@@ -7,7 +7,7 @@ import { Belief, BELIEF_LINKED } from '../../protocol/Frame.ts';
 import { serverAt } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import type { Address } from '../cluster/addresses.ts';
-import { firstCellOf, NO_COLUMN, NodeFlag, type Identity } from '../cluster/BusTable.ts';
+import { firstCellOf, NONE, NodeFlag, type Identity } from '../cluster/BusTable.ts';
 import { isEstablished } from '../cluster/resting/Link.ts';
 import { clusterAt, columnAt, nodeCountOf } from '../topology/identity.ts';
 
@@ -37,7 +37,7 @@ export function fillBeliefRow(world: World, row: number, cells: Beliefs): boolea
   for (let at = 0; at < known.length; at++) {
     const column = known[at] as number;
     const { process } = identities[column] as Identity;
-    if (process === NO_COLUMN || process === row) continue;
+    if (process === NONE || process === row) continue;
     if (cells[process] !== Belief.unknown && column !== columnAt(world, process)) continue;
     const isLinked = isEstablished(world, outLink[base + column] as number);
     cells[process] = beliefOf(flags[base + column] as number) | (isLinked ? BELIEF_LINKED : 0);

@@ -9,7 +9,7 @@ import { isLinkUp } from '../replication/role.ts';
 import {
   firstCellOf,
   messagesOf,
-  NO_COLUMN,
+  NONE,
   NodeFlag,
   processOf,
   Traffic,
@@ -27,8 +27,8 @@ export function clusterStateAt(world: World, node: number): 'ok' | 'fail' | null
  * down.
  */
 export function ownerSeenBy(world: World, node: number, slot: number): number {
-  const column = clusterAt(world, node)?.owner[slot] ?? NO_COLUMN;
-  return column === NO_COLUMN ? NO_COLUMN : processOf(world, column);
+  const column = clusterAt(world, node)?.owner[slot] ?? NONE;
+  return column === NONE ? NONE : processOf(world, column);
 }
 
 /**
@@ -38,9 +38,9 @@ export function ownerSeenBy(world: World, node: number, slot: number): number {
 export function masterSeenBy(world: World, node: number, other: number): number {
   const cluster = world.processes[node]?.state === 'running' ? clusterAt(world, node) : null;
   const column = cluster?.known.find((each) => processOf(world, each) === other);
-  if (column === undefined) return NO_COLUMN;
+  if (column === undefined) return NONE;
   const master = world.bus.slaveOf[firstCellOf(world.bus, node) + column] as number;
-  return master === NO_COLUMN ? other : processOf(world, master);
+  return master === NONE ? other : processOf(world, master);
 }
 
 /** Number of nodes that `node` knows, including itself. */

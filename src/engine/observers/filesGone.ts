@@ -1,4 +1,4 @@
-import { cellOf, NO_COLUMN } from '../cluster/BusTable.ts';
+import { cellOf, NONE } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, isAlive, everyNode, ownCell } from '../topology/identity.ts';
@@ -9,8 +9,8 @@ import { clusterAt, isAlive, everyNode, ownCell } from '../topology/identity.ts'
  */
 export function hasLostItsIdentity(world: World, { process, isReplica }: ServerState): boolean {
   const { bus, processes } = world;
-  const myself = clusterAt(world, process)?.myself ?? NO_COLUMN;
-  if (isReplica || myself === NO_COLUMN || (processes[process]?.incarnation ?? 0) < 2) return false;
+  const myself = clusterAt(world, process)?.myself ?? NONE;
+  if (isReplica || myself === NONE || (processes[process]?.incarnation ?? 0) < 2) return false;
   if (bus.numSlots[cellOf(bus, process, myself)] !== 0) return false;
   const former = bus.identities.flatMap((one, column) =>
     one.process === process && column !== myself ? [column] : [],

@@ -2,7 +2,7 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Address } from '../cluster/addresses.ts';
-import { NO_COLUMN, NodeFlag, nodeId } from '../cluster/BusTable.ts';
+import { NONE, NodeFlag, nodeId } from '../cluster/BusTable.ts';
 import { addressText, representNodeFlags } from '../cluster/describe.ts';
 import type { SavedConfig, SavedNode } from '../cluster/savedConfig.ts';
 import { hasSlot } from '../cluster/slotSets.ts';
@@ -29,7 +29,7 @@ function savedLine(world: World, { myself, nodes }: SavedConfig, saved: SavedNod
     nodeId(world, saved.column),
     addressText(address),
     representNodeFlags(saved.flags | (isMyself ? NodeFlag.myself : 0)),
-    saved.master === NO_COLUMN ? '-' : nodeId(world, saved.master),
+    saved.master === NONE ? '-' : nodeId(world, saved.master),
     '0 0',
     (master ?? saved).epoch,
     isMyself ? 'connected' : 'disconnected',

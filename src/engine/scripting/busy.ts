@@ -80,4 +80,8 @@ export function resumeExecWith(resume: ExecResumer): void {
 }
 
 export const resumeExec: ExecResumer = (call, progress, reply) =>
-  must(transactions.resume, 'who runs transactions resumes them')(call, progress, reply);
+  must(transactions.resume, 'the transaction extension has a resume handler')(
+    call,
+    progress,
+    reply,
+  );

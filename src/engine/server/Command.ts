@@ -37,7 +37,7 @@ export function recallCommandsWith(recall: Recall): void {
 
 /** Rebuilds a command from its stored numbers. */
 export function recallCommand(from: Int32Array, at: number): Command {
-  return must(maker.recall, 'who stores a command recalls it')(from, at);
+  return must(maker.recall, 'a stored command has a function that restores it')(from, at);
 }
 
 /** Flags as COMMAND INFO prints them. */

@@ -21,7 +21,7 @@ const STEP_COUNT = 22;
 
 /** Builds a `StepRow` from these steps, padded with steps that do nothing. */
 export function stepRow(steps: readonly ServerStep[]): StepRow {
-  assert(steps.length <= STEP_COUNT, 'every step has a place in takeSteps');
+  assert(steps.length <= STEP_COUNT, 'every step has a place in runStepRow');
   const free = Array.from({ length: STEP_COUNT - steps.length }, () => noopStep);
   return [...steps, ...free] as unknown as StepRow;
 }

@@ -7,7 +7,7 @@ import { nextHex, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { MemberSetup, ProcessSetup, SlotRange } from '../../protocol/RunSetup.ts';
 import { NO_ADDRESS } from '../cluster/addresses.ts';
-import { columnFor, NO_COLUMN, NodeFlag } from '../cluster/BusTable.ts';
+import { columnFor, NONE, NodeFlag } from '../cluster/BusTable.ts';
 import type { SavedNode } from '../cluster/savedConfig.ts';
 import { EMPTY_SET, internSet } from '../cluster/slotSets.ts';
 import type { World } from '../kernel/World.ts';
@@ -38,13 +38,13 @@ export function writeFirstNodesConf(world: World, processes: readonly ProcessSet
   });
 }
 
-/** The columns of the processes that have an ID, and `NO_COLUMN` for the others. */
+/** The columns of the processes that have an ID, and `NONE` for the others. */
 function generateIds(world: World, processes: readonly ProcessSetup[]): readonly number[] {
   if (processes.every(({ files }) => files?.nodesConf === undefined)) return [];
   const ids = randomStream(world.random, 'ids');
   return processes.map(({ files }, index) => {
     const conf = files?.nodesConf;
-    if (conf === undefined) return NO_COLUMN;
+    if (conf === undefined) return NONE;
     // An ID is generated for every process, so that a preset ID does not change the IDs of the
     // others.
     const drawn = nextHex(world.random, ids, 40);
@@ -78,16 +78,16 @@ function savedMember(
     column,
     address: ownAddress(world, column),
     flags: isMaster ? NodeFlag.master : NodeFlag.slave,
-    master: isMaster ? NO_COLUMN : (columns[replicaOf] as number),
+    master: isMaster ? NONE : (columns[replicaOf] as number),
     epoch,
     slotSet: slots.length === 0 ? EMPTY_SET : internSet(world.bus.sets, bitmapOf(slots)),
   };
 }
 
 const EMPTY_NODE: SavedNode = {
-  column: NO_COLUMN,
+  column: NONE,
   flags: NodeFlag.master,
-  master: NO_COLUMN,
+  master: NONE,
   address: NO_ADDRESS,
   epoch: 0,
   slotSet: EMPTY_SET,

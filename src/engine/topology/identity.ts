@@ -5,7 +5,7 @@
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays } from '../network/faults.ts';
-import { cellOf, NO_COLUMN, NodeFlag, processOf } from '../cluster/BusTable.ts';
+import { cellOf, NONE, NodeFlag, processOf } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import { masterIndex } from '../replication/role.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -28,17 +28,17 @@ export function clusterAt(world: World, node: number): ClusterState | null {
 }
 
 /**
- * The column of a process's current identity, or its last one if it has exited. `NO_COLUMN` if it has
+ * The column of a process's current identity, or its last one if it has exited. `NONE` if it has
  * none yet.
  */
 export function columnAt(world: World, node: number): number {
-  return clusterAt(world, node)?.myself ?? world.nodesConf[node]?.shared?.myself ?? NO_COLUMN;
+  return clusterAt(world, node)?.myself ?? world.nodesConf[node]?.shared?.myself ?? NONE;
 }
 
 /** The cell that holds a process's view of itself, or -1 if it never had an identity. */
 export function ownCell(world: World, node: number): number {
   const column = columnAt(world, node);
-  return column === NO_COLUMN ? -1 : cellOf(world.bus, node, column);
+  return column === NONE ? -1 : cellOf(world.bus, node, column);
 }
 
 /** The server of a standalone process, or null if the process is a cluster node or dead. */
@@ -64,8 +64,8 @@ export function masterNodeOf(world: World, node: number): number {
   const alone = standaloneServerAt(world, node);
   if (alone !== null) return masterIndex(world, alone);
   const cell = ownCell(world, node);
-  const master = cell < 0 ? NO_COLUMN : (world.bus.slaveOf[cell] as number);
-  return master === NO_COLUMN ? -1 : processOf(world, master);
+  const master = cell < 0 ? NONE : (world.bus.slaveOf[cell] as number);
+  return master === NONE ? -1 : processOf(world, master);
 }
 
 /** Whether the process is up, not paused and has power, so it can reply. */

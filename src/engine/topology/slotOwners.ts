@@ -7,7 +7,7 @@
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';
-import { NO_COLUMN, processOf } from '../cluster/BusTable.ts';
+import { NONE, processOf } from '../cluster/BusTable.ts';
 import { EMPTY_SET } from '../cluster/slotSets.ts';
 import { clusterAt, isAlive, nodeCountOf, ownCell } from './identity.ts';
 
@@ -21,7 +21,7 @@ export function fillSlotOwners(world: World, seenBy: number, owners: Int16Array)
   if (cluster === null) return;
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
     const column = cluster.owner[slot] as number;
-    if (column !== NO_COLUMN) owners[slot] = processOf(world, column);
+    if (column !== NONE) owners[slot] = processOf(world, column);
   }
 }
 
@@ -77,7 +77,7 @@ function fillGlobalView(world: World, owners: Int16Array): void {
 function claim(world: World, node: number, cell: number, owners: Int16Array): void {
   const { bus } = world;
   const set = bus.slotSet[cell] as number;
-  if (set === NO_COLUMN) return claimByTable(world, node, owners);
+  if (set === NONE) return claimByTable(world, node, owners);
   if (set === EMPTY_SET) return;
   const ranges = rangesOf(bus.sets.bitmaps[set] as Uint8Array);
   for (let at = 0; at < ranges.length; at += 2) owners.fill(node, ranges[at], ranges[at + 1]);

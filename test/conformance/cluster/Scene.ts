@@ -13,7 +13,7 @@ export const NODE_TIMEOUT_MS = 1_000;
 const DIRECTIVES: Readonly<Record<string, string>> = {
   'cluster-enabled': 'yes',
   'cluster-node-timeout': String(NODE_TIMEOUT_MS),
-  // Replica migration is not simulated; turned off, it would also keep emptied masters from following.
+  // The comparison leaves out replica migration. Turning it off would also keep emptied masters from becoming replicas.
   'cluster-migration-barrier': '100',
   // A replica is listed once it has a nonzero offset, which the first ping gives it.
   'repl-ping-replica-period': '1',

@@ -1,11 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  NO_COLUMN,
-  pongMsOf,
-  NEAR,
-  Near,
-  markPending,
-} from '../../../src/engine/cluster/BusTable.ts';
+import { NONE, pongMsOf, NEAR, Near, markPending } from '../../../src/engine/cluster/BusTable.ts';
 import { hashWorld } from '../../../src/engine/index.ts';
 import { cluster, healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 import { cellOf } from '../../support/clusterPackets.ts';
@@ -57,7 +51,7 @@ test('[CR2] peers with a pending ping or without a link are skipped', () => {
   bus.near[b * NEAR + Near.pingSentMs] = 1;
   markPending(bus, b);
   const link = bus.outLink[d] as number;
-  bus.outLink[d] = NO_COLUMN;
+  bus.outLink[d] = NONE;
   const received = [c.node('B').received('ping'), c.node('C').received('ping')];
   const sent = c.node('A').sent('ping');
   c.run(20_000);

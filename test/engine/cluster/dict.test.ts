@@ -1,10 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  CHUNK,
-  columnFor,
-  createBusTable,
-  NO_COLUMN,
-} from '../../../src/engine/cluster/BusTable.ts';
+import { CHUNK, columnFor, createBusTable, NONE } from '../../../src/engine/cluster/BusTable.ts';
 import { createClusterState, type ClusterState } from '../../../src/engine/cluster/ClusterState.ts';
 import { drawNode, freshDict, growDict } from '../../../src/engine/cluster/dict.ts';
 import { nextHex, randomStream } from '../../../src/base/random.ts';
@@ -98,7 +93,7 @@ test('[GO9] a table holds more node IDs than processes, because a restart withou
   expect(c.node('A').flagsOf(c.node('B'))).toBe('master');
   expect(c.node('A').ownerOf(0)).toBe(c.id('A'));
   expect(c.node('B').lineOf(c.node('A'))?.link).toBe('connected');
-  expect(bus.outLink[c.node('A').index * bus.stride + 60]).toBe(NO_COLUMN);
+  expect(bus.outLink[c.node('A').index * bus.stride + 60]).toBe(NONE);
   c.run(3_000);
   expect(c.node('A').flagsOf(c.node('B'))).toBe('master');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NO_COLUMN, NEAR, Near, markPending } from '../../../src/engine/cluster/BusTable.ts';
+import { NONE, NEAR, Near, markPending } from '../../../src/engine/cluster/BusTable.ts';
 import { freeOutLink, setNodeToInboundLink } from '../../../src/engine/cluster/links.ts';
 import { sendPing } from '../../../src/engine/cluster/send.ts';
 import { connect } from '../../../src/engine/network/connect.ts';
@@ -83,7 +83,7 @@ test.each(SEEDS)(
     // The new link is younger than the node timeout, so it is kept.
     c.run(200);
     const second = bus.outLink[cell];
-    expect(second).not.toBe(NO_COLUMN);
+    expect(second).not.toBe(NONE);
     c.run(3_500);
     expect(bus.outLink[cell]).toBe(second);
   },
@@ -168,9 +168,9 @@ test('[LK10] DEBUG CLUSTERLINK KILL closes links, and their initiators reconnect
     catchUp(c, 'A');
     expect(kill(direction)).toEqual({ simple: 'OK' });
     expect(before.map((socket) => !isOpen(net, socket))).toEqual(closed);
-    expect(pair().map((socket) => socket === NO_COLUMN)).toEqual(closed);
+    expect(pair().map((socket) => socket === NONE)).toEqual(closed);
     c.run(1_000);
-    expect(pair().every((socket) => socket !== NO_COLUMN && isOpen(net, socket))).toBe(true);
+    expect(pair().every((socket) => socket !== NONE && isOpen(net, socket))).toBe(true);
   }
   expect(c.node('A').info()['cluster_state']).toBe('ok');
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { internAddress, type Address } from '../../../src/engine/cluster/addresses.ts';
-import { addressOf, NO_COLUMN, NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
+import { addressOf, NONE, NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
 import { freeOutLink } from '../../../src/engine/cluster/links.ts';
 import { recordAddress } from '../../../src/engine/cluster/nodeAddress.ts';
 import { buildHeartbeat } from '../../../src/engine/cluster/send.ts';
@@ -83,7 +83,7 @@ test("[AD2] a PING updates its sender's address, the link to it, and replication
     `Address updated for node ${master.id}, now ${master.ip}:${master.port}`,
   );
   expect(replica.log().at(-1)).toBe('MASTER <-> REPLICA sync started');
-  expect(bus.outLink[cell]).toBe(NO_COLUMN);
+  expect(bus.outLink[cell]).toBe(NONE);
   c.run(300);
   expect(replica.lineOf(master)?.link).toBe('connected');
   expect(replica.cluster.unlinked).toBe(0);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NO_COLUMN, NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
+import { NONE, NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
 import { clusterSetMaster, setNodeAsMaster } from '../../../src/engine/cluster/roles.ts';
 import { buildMessage } from '../../../src/engine/cluster/send.ts';
 import { hasSlot } from '../../../src/engine/cluster/slotSets.ts';
@@ -24,7 +24,7 @@ test('[RO1] a header that names a master makes its sender a replica and frees al
 
 test('[RO1] a header without a master makes its sender a master', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
-  deliver(c, 'A', packet(c, 'B/1', 'pong', { master: NO_COLUMN, slotSet: 0 }));
+  deliver(c, 'A', packet(c, 'B/1', 'pong', { master: NONE, slotSet: 0 }));
 
   expect(c.node('A').lineOf(c.node('B/1'))).toMatchObject({ flags: 'master', master: '-' });
 });
@@ -72,7 +72,7 @@ test('[RO3] a master with a replica is a target of replica migration until the l
 
 test('[RO3] a promoted replica is a migration target for other nodes but not for itself, and a replica never is', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
-  deliver(c, 'A', packet(c, 'B/1', 'pong', { master: NO_COLUMN, slotSet: 0 }));
+  deliver(c, 'A', packet(c, 'B/1', 'pong', { master: NONE, slotSet: 0 }));
   expect(isTarget(c, 'A', 'B/1')).toBe(true);
 
   const { server, cluster } = c.node('C/1');

@@ -287,3 +287,13 @@ describe.each([
     expect(framed?.endUs).toBe(-1);
   });
 });
+
+test('the start of a failover names only the masters that had the same fault', () => {
+  const run = healthy()
+    .kill(A)
+    .give(partition([B]))
+    .to(3_500);
+  const [mark] = marksOf(timelineOf(run));
+
+  expect(['A killed', 'B isolated']).toContain(mark);
+});

@@ -1,7 +1,7 @@
 /**
  * Links without sockets. A thousand nodes have a million links, and nearly all are idle at any
  * time. In a cluster that starts already converged, an idle link is stored only as a number below
- * `NO_COLUMN` in `outLink` and `inLink`, which encodes the state of its sockets. Code that needs
+ * `NONE` in `outLink` and `inLink`, which encodes the state of its sockets. Code that needs
  * real sockets creates them first (`createSockets.ts`), and they are released again after an idle
  * period (`releaseSockets.ts`).
  */

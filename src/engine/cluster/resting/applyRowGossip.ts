@@ -2,7 +2,7 @@
 import type { World } from '../../kernel/World.ts';
 import { serverWallUs } from '../../server/clock.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { NO_COLUMN } from '../BusTable.ts';
+import { NONE } from '../BusTable.ts';
 import { holdsReports, type ClusterState } from '../ClusterState.ts';
 import {
   addReports,
@@ -25,7 +25,7 @@ import { expandGossip } from './expandGossip.ts';
 
 /** A reusable scratch object, not part of the simulation state. */
 const section = {
-  sender: NO_COLUMN,
+  sender: NONE,
   entries: new Int32Array(2 * AGES),
   entriesEnd: 0,
   flagged: false,
@@ -73,7 +73,7 @@ function applyWithReports(
   const mayReport = !isPlain || cluster.reportLog?.mayHoldOf(sender) === true;
   const isHeeded = mayReport && isReporter(world, server, sender);
   const isFlagged = isHeeded && sortNodes(world, beat);
-  const counts = withdrawReports(world, server, cluster, isHeeded ? sender : NO_COLUMN);
+  const counts = withdrawReports(world, server, cluster, isHeeded ? sender : NONE);
   const base = Math.imul(server.process, stride);
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
   const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;

@@ -6,7 +6,7 @@ import { sampleDelayUs } from '../../network/latency.ts';
 import { SocketBit } from '../../network/Network.ts';
 import { generationOf, isOpen, onNetEnd } from '../../network/sockets.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { cellOf, NO_COLUMN, processOf } from '../BusTable.ts';
+import { cellOf, NONE, processOf } from '../BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
 import {
   HeartbeatField,
@@ -27,7 +27,7 @@ import { inSocket, outSocket } from './createSockets.ts';
 /**
  * Starts closing our outbound link to a node.
  *
- * @returns the socket that the caller must still close, or `NO_COLUMN` if none is needed
+ * @returns the socket that the caller must still close, or `NONE` if none is needed
  */
 export function releaseOutLink(world: World, server: ServerState, column: number): number {
   const { bus } = world;
@@ -35,7 +35,7 @@ export function releaseOutLink(world: World, server: ServerState, column: number
   const cluster = clusterOf(server);
   const link = bus.outLink[cellOf(bus, server.process, column)] as number;
   if (link === Link.refused) cluster.refused--;
-  if (link === Link.refused || link === Link.dialing || link === Link.alone) return NO_COLUMN;
+  if (link === Link.refused || link === Link.dialing || link === Link.alone) return NONE;
   const beat = heartbeatOfLink(link);
   if (!carriesHeartbeat(link) || beats.stageOf(beat) !== HeartbeatStage.lost)
     return outSocket(world, server, column);
@@ -47,14 +47,14 @@ export function releaseOutLink(world: World, server: ServerState, column: number
     beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.closedUs] = serverNowUs(server);
     bus.inLink[cellOf(bus, processOf(world, column), cluster.myself)] = link;
   }
-  return NO_COLUMN;
+  return NONE;
 }
 
 /** Like `releaseOutLink`, for the node's inbound link to us. */
 export function releaseInLink(world: World, server: ServerState, column: number): number {
   const link = world.bus.inLink[cellOf(world.bus, server.process, column)] as number;
   if (carriesHeartbeat(link)) world.resting.beats.giveBack(heartbeatOfLink(link));
-  return carriesHeartbeat(link) || link === Link.gone ? NO_COLUMN : inSocket(world, server, column);
+  return carriesHeartbeat(link) || link === Link.gone ? NONE : inSocket(world, server, column);
 }
 
 /**
@@ -78,7 +78,7 @@ export function releaseAllLinks(world: World, server: ServerState, isSilent: boo
       bus.outLink[there] = Link.alone;
       if (!isSilent) sendFin(world, server, column, 0);
     } else releaseInLink(world, server, column);
-    bus.outLink[cell] = bus.inLink[cell] = NO_COLUMN;
+    bus.outLink[cell] = bus.inLink[cell] = NONE;
   }
   for (const ready of (world.processes[server.process] as Process).ready)
     if (

@@ -17,7 +17,7 @@ import { generationOf, resumeFin } from '../../network/sockets.ts';
 import { appendSegment, takeSegment } from '../../network/table.ts';
 import { SocketRole } from '../../server/Extension.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { addressOf, cellOf, NO_COLUMN, processOf, refreshGossipEligibility } from '../BusTable.ts';
+import { addressOf, cellOf, NONE, processOf, refreshGossipEligibility } from '../BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { takeNumbers, type Heartbeat } from '../heartbeats.ts';
 import { BLANK, MessageType } from '../message.ts';
@@ -34,16 +34,16 @@ import { heartbeatOfLink, carriesHeartbeat, Link } from './Link.ts';
 import { scheduleIdleCheck } from './releaseSockets.ts';
 
 /**
- * The socket of our outbound link to a node, created if necessary for writing or closing; `NO_COLUMN`
+ * The socket of our outbound link to a node, created if necessary for writing or closing; `NONE`
  * if there is no link.
  */
 export function outSocket(world: World, server: ServerState, column: number): number {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
   const link = bus.outLink[cell] as number;
-  if (link >= NO_COLUMN) return link;
+  if (link >= NONE) return link;
   if (carriesHeartbeat(link)) return createSocketsForHeartbeat(world, heartbeatOfLink(link));
-  if (link === Link.refused && server.cronRanUs < server.loopStartUs) return NO_COLUMN;
+  if (link === Link.refused && server.cronRanUs < server.loopStartUs) return NONE;
   if (link === Link.refused || link === Link.dialing) return wakeDial(world, server, column);
   return makeSockets(world, server.process, clusterOf(server).myself, column, link);
 }
@@ -52,7 +52,7 @@ export function outSocket(world: World, server: ServerState, column: number): nu
 export function inSocket(world: World, server: ServerState, column: number): number {
   const { bus } = world;
   const link = bus.inLink[cellOf(bus, server.process, column)] as number;
-  if (link >= NO_COLUMN) return link;
+  if (link >= NONE) return link;
   if (carriesHeartbeat(link)) return createSocketsForHeartbeat(world, heartbeatOfLink(link)) ^ 1;
   const initiator = processOf(world, column);
   const { myself } = clusterOf(server);

@@ -3,7 +3,7 @@
  * and for display.
  */
 import type { World } from '../../kernel/World.ts';
-import { NO_PONG, NO_COLUMN, NodeFlag, processOf, WIRE_FLAGS } from '../BusTable.ts';
+import { NO_PONG, NONE, NodeFlag, processOf, WIRE_FLAGS } from '../BusTable.ts';
 import type { Writable } from '../heartbeats.ts';
 import type { BusMessage } from '../message.ts';
 import {
@@ -53,13 +53,13 @@ export function expandGossip(
 const ROLE_FLAGS = WIRE_FLAGS & ~(NodeFlag.pfail | NodeFlag.fail | NodeFlag.noaddr);
 
 /**
- * For display: the column of the first node that a row flags as FAIL, or `NO_COLUMN` if there is none.
+ * For display: the column of the first node that a row flags as FAIL, or `NONE` if there is none.
  */
 export function firstFailedIn({ words, ages, voices }: HeartbeatRows, beat: number): number {
-  if (words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1) return NO_COLUMN;
+  if (words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1) return NONE;
   const { sample, wanted } = voices[beat] as HeartbeatTemplate;
   const at = ages.subarray(beat * AGES, beat * AGES + wanted).indexOf(Age.failed);
   return at < 0
-    ? NO_COLUMN
+    ? NONE
     : (sample[(words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number) + at] as number);
 }

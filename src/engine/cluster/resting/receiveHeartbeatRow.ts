@@ -12,14 +12,7 @@ import { serverMs } from '../../server/clock.ts';
 import { handleIfOurs, QUIET } from '../../server/loop.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import {
-  addressOf,
-  cellOf,
-  countMessage,
-  NO_COLUMN,
-  notePacketReceived,
-  Traffic,
-} from '../BusTable.ts';
+import { addressOf, cellOf, countMessage, NONE, notePacketReceived, Traffic } from '../BusTable.ts';
 import { clusterOf, type ClusterState } from '../ClusterState.ts';
 import { isAsleep, onHeartbeatArrive } from '../expectedHeartbeat.ts';
 import { receiveOnQuietNode } from './receiveOnQuietNode.ts';
@@ -58,7 +51,7 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
   if (isAlone || world.net.faults.length > 0) {
     const isLost = !isReachable(world, there, here, 'bus');
     if (isLost || isAlone || !isReachable(world, here, there, 'bus'))
-      return miss(world, beat, from, isLost ? medianDelayUs(world.net, there, here) : NO_COLUMN);
+      return miss(world, beat, from, isLost ? medianDelayUs(world.net, there, here) : NONE);
   }
   if (words[row + HeartbeatField.type] === MessageType.ping) {
     const leavesUs = ackLeavesUs(world.nowUs, words[row + HeartbeatField.link] === Link.resting);
@@ -74,13 +67,13 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
 }
 
 /**
- * @param delayUs latency of the path on which the heartbeat was lost, or `NO_COLUMN` if it arrived
+ * @param delayUs latency of the path on which the heartbeat was lost, or `NONE` if it arrived
  *   but cannot be delivered
  */
 function miss(world: World, beat: number, from: number, delayUs: number): void {
   const { words, times } = world.resting.beats;
   const isPing = words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] === MessageType.ping;
-  if (delayUs === NO_COLUMN || !isPing || !mayStayUnanswered(world.servers[from] as ServerState)) {
+  if (delayUs === NONE || !isPing || !mayStayUnanswered(world.servers[from] as ServerState)) {
     createSocketsForHeartbeat(world, beat);
     return arriveAsSegment(world, beat);
   }
@@ -138,7 +131,7 @@ function receiveHeartbeatRow(
   }
   world.cause = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] as number;
   const pong = isPing ? writeHeartbeatRow(world, server, cluster) : beat;
-  if (pong === NO_COLUMN) return false;
+  if (pong === NONE) return false;
   const profile = machineProfile(server.machine);
   server.cpuUs += profile.readUs + profile.busPacketUs;
   countMessage(bus, server.process, type, Traffic.received);
@@ -172,8 +165,6 @@ function isOrdinary({ bus }: World, server: ServerState, cluster: ClusterState):
 
 /** Whether the sender is at its recorded address. */
 function isAtRecordedAddress(world: World, server: ServerState, voice: HeartbeatTemplate): boolean {
-  const process = world.processes[
-    world.bus.identities[voice.sender]?.process ?? NO_COLUMN
-  ] as Process;
+  const process = world.processes[world.bus.identities[voice.sender]?.process ?? NONE] as Process;
   return isAt(world, server, voice, world.hosts[process.host]?.ip ?? '');
 }

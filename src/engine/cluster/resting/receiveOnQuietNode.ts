@@ -12,7 +12,7 @@ import {
   countMessage,
   NEAR,
   Near,
-  NO_COLUMN,
+  NONE,
   notePacketReceived,
   notePong,
   Traffic,
@@ -53,7 +53,7 @@ export function receiveOnQuietNode(
   const isPing = type === MessageType.ping;
   world.cause = beats.words[row + HeartbeatField.cause] as number;
   const pong = isPing ? writeHeartbeatRow(world, server, cluster) : beat;
-  if (pong === NO_COLUMN) return false;
+  if (pong === NONE) return false;
   server.loopStartUs = nowUs;
   server.cpuUs = profile.wakeUs + profile.readUs + profile.busPacketUs;
   countMessage(bus, server.process, type, Traffic.received);

@@ -9,7 +9,7 @@ import { sampleDelayUs, medianDelayUs } from '../../network/latency.ts';
 import { DELAYED_ACK_US } from '../../network/transmit.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { cellOf, countMessage, NO_COLUMN, processOf, Traffic } from '../BusTable.ts';
+import { cellOf, countMessage, NONE, processOf, Traffic } from '../BusTable.ts';
 import type { ClusterState } from '../ClusterState.ts';
 import { MessageType } from '../message.ts';
 import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
@@ -38,7 +38,7 @@ export function pingSocketless(
 ): boolean {
   const { bus } = world;
   const beat = writeHeartbeatRow(world, server, cluster);
-  if (beat === NO_COLUMN) return false;
+  if (beat === NONE) return false;
   const { words } = world.resting.beats;
   const row = beat * HEARTBEAT_FIELDS;
   const cell = cellOf(bus, server.process, column);

@@ -13,13 +13,7 @@ import { passesBothWays } from '../../network/faults.ts';
 import { nextAttempt } from '../../network/retransmission.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import {
-  addressOf,
-  cellOf,
-  firstCellOf,
-  NO_COLUMN,
-  refreshGossipEligibility,
-} from '../BusTable.ts';
+import { addressOf, cellOf, firstCellOf, NONE, refreshGossipEligibility } from '../BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
 import {
   HeartbeatField,
@@ -42,7 +36,7 @@ export function mayStayUnanswered(server: ServerState): boolean {
 }
 
 /**
- * The socketless link state that results from connecting to this node, or `NO_COLUMN` if a socket is
+ * The socketless link state that results from connecting to this node, or `NONE` if a socket is
  * needed.
  */
 export function connectWithoutSocket(world: World, server: ServerState, column: number): number {
@@ -51,7 +45,7 @@ export function connectWithoutSocket(world: World, server: ServerState, column: 
     clusterOf(server).refused++;
     return Link.refused;
   }
-  if (answer !== SynResponse.silence || !mayStayUnanswered(server)) return NO_COLUMN;
+  if (answer !== SynResponse.silence || !mayStayUnanswered(server)) return NONE;
   world.bus.linkedUs[cellOf(world.bus, server.process, column)] = serverNowUs(server);
   return Link.dialing;
 }
@@ -109,7 +103,7 @@ function reviewDials(world: World, server: ServerState): void {
       const dueUs = answeredUs(world, server, column);
       if (dueUs < Infinity) world.wheel.push(dueUs, EventKind.linkRedial, server.process, column);
     } else if (link === Link.refused && answerOf(world, server, column) !== SynResponse.refusal) {
-      bus.outLink[base + column] = NO_COLUMN;
+      bus.outLink[base + column] = NONE;
       cluster.refused--;
       cluster.unlinked++;
       refreshGossipEligibility(bus, base + column);

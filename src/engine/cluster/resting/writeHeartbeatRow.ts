@@ -9,13 +9,7 @@ import type { World } from '../../kernel/World.ts';
 import { replicationOffset } from '../../replication/role.ts';
 import { QUIET } from '../../server/loop.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import {
-  NO_COLUMN,
-  NodeFlag,
-  GOSSIP_SKIPPED,
-  gossipExcludedFlags,
-  type BusTable,
-} from '../BusTable.ts';
+import { NONE, NodeFlag, GOSSIP_SKIPPED, gossipExcludedFlags, type BusTable } from '../BusTable.ts';
 import { censusOf } from '../census.ts';
 import type { ClusterState } from '../ClusterState.ts';
 import { freshDict } from '../dict.ts';
@@ -36,7 +30,7 @@ import {
 /**
  * Creates the row for our next heartbeat, with its header and gossip.
  *
- * @returns `NO_COLUMN`, without changing anything, if the heartbeat cannot be stored as a row
+ * @returns `NONE`, without changing anything, if the heartbeat cannot be stored as a row
  */
 export function writeHeartbeatRow(
   world: World,
@@ -45,7 +39,7 @@ export function writeHeartbeatRow(
 ): number {
   const { beats } = world.resting;
   const voice = templateOf(world, server, cluster);
-  if (voice === null) return NO_COLUMN;
+  if (voice === null) return NONE;
   const first = firstOfSample(voice.sample, voice.wanted, peekUint32(world.random, server.random));
   const beat = beats.take(voice);
   const { words } = beats;
@@ -63,7 +57,7 @@ export function writeHeartbeatRow(
     : writeEach(world, server, voice, beat);
   if (bits >>> 0 > Age.most) {
     beats.giveBack(beat);
-    return NO_COLUMN;
+    return NONE;
   }
   nextUint32(world.random, server.random);
   return beat;
@@ -80,7 +74,7 @@ function templateOf(
 ): HeartbeatTemplate | null {
   const known = cluster.voice.shared;
   if (known !== null && (server.idle & QUIET) !== 0) return known;
-  if (cluster.elsewhere > 0 || !takesSample(cluster) || cluster.manual.replica !== NO_COLUMN)
+  if (cluster.elsewhere > 0 || !takesSample(cluster) || cluster.manual.replica !== NONE)
     return null;
   const isSettled = !cluster.todo.saveConfig && !cluster.todo.updateState;
   if (isSettled && known?.heading.currentEpoch === cluster.currentEpoch) return known;

@@ -3,7 +3,7 @@
  * would give a client the same, correct answer.
  */
 import { isAlive, members, type Member } from '../../checkers/members.ts';
-import { cellOf, NO_COLUMN, NodeFlag, processOf } from '../../cluster/BusTable.ts';
+import { cellOf, NONE, NodeFlag, processOf } from '../../cluster/BusTable.ts';
 import { announcedOffset } from '../../cluster/slotsReply.ts';
 import { firstReason, type Side } from './Side.ts';
 
@@ -48,7 +48,7 @@ function whyMisdirected(side: Side, { cluster, process, master }: Member): strin
   const who = side.name(process);
   if (cluster.handshakes.length > 0) return `${who} has a handshake in progress`;
   if (cluster.state !== 'ok') return `${who} reports that the cluster is down`;
-  const followed = master === NO_COLUMN ? process : processOf(side.world, master);
+  const followed = master === NONE ? process : processOf(side.world, master);
   return side.has(followed)
     ? null
     : `${who} still replicates from ${side.name(followed)}, which is unreachable`;
@@ -65,8 +65,7 @@ function whyMistaken(side: Side, one: Member, other: Member): string | null {
   if ((flags & NodeFlag.known) === 0) return say('does not know');
   if ((flags & DOUBTS) !== 0) return say('still suspects');
   if (world.bus.slaveOf[cell] !== other.master) return say('has an outdated role for');
-  const isListed =
-    other.master === NO_COLUMN || announcedOffset(world, one.server, other.column) > 0;
+  const isListed = other.master === NONE || announcedOffset(world, one.server, other.column) > 0;
   return isListed ? null : say('has a CLUSTER SLOTS reply that omits');
 }
 
