@@ -7,8 +7,8 @@ import { maskQuoted, normalizeTyped, splitUnquoted } from './typedText.ts';
 export const REDACTED = '***';
 
 /**
- * Deliberately loose: an error message quotes a misspelled directive, whose value is still a
- * password.
+ * Matches the names of directives that hold a password. The pattern is deliberately loose, because
+ * error messages quote misspelled directives, whose values are still passwords.
  */
 const SECRET_NAME = String.raw`(?:req[\w-]*pas\w*|(?:master|primary)[-_]?(?:a\w+|user)|(?:[\w-]+[-_])?pass(?:word|wd)?)`;
 const SECRET_DIRECTIVE = new RegExp(
@@ -22,12 +22,15 @@ const NAMED = String.raw`(?:^|[\s,>])(?:--)?["']?(?:sentinel auth-pass [^\s"']+(
  * password.
  */
 const RULES = {
-  /** The value runs to the next directive, step or comment. */
+  /** Matches a directive's value, which extends to the next directive, step or comment. */
   directive: new RegExp(
     String.raw`(${NAMED})(\S.*?)(?= --[a-z]|(?:, ?|; )[\w.-]+[ =]| # |$)`,
     'gi',
   ),
-  /** `CONFIG SET requirepass x`, `SENTINEL SET mymaster auth-pass x`. */
+  /**
+   * Matches a command argument, as in `CONFIG SET requirepass x` or `SENTINEL SET mymaster
+   * auth-pass x`.
+   */
   argument: new RegExp(String.raw`(${NAMED}|\bredis-cli(?: \S+)*? -a )(\S+)`, 'gi'),
   /** AUTH as a command, and as an option of HELLO and MIGRATE. */
   auth: /((?:^|[ >])["']?auth2?["']? )(.+?)(?= keys | setname |$)/gi,
@@ -78,7 +81,10 @@ export function passwordsIn(texts: readonly string[]): readonly string[] {
   return [...new Set(values)].toSorted((a, b) => b.length - a.length);
 }
 
-/** A semicolon separates settings, but it can be part of a password in a command or after `--requirepass`. */
+/**
+ * Splits a line into settings at its semicolons. A command or a line with `--requirepass` is not
+ * split, because a semicolon there can be part of a password.
+ */
 function partsOf(line: string): readonly string[] {
   const text = normalizeTyped(line);
   return isCommand(text) || / --[a-z]/i.test(text) ? [text] : splitUnquoted(text, /;/g);
@@ -117,8 +123,9 @@ function hideSpan(text: string, [from, to]: Span): string {
 }
 
 /**
- * A short password is hidden only as a whole word, and a trivial one such as `A` or `1` is not
- * hidden at all, because the pattern of redactions would reveal it.
+ * Redacts every occurrence of a password. A short password is redacted only as a whole word. A
+ * trivial password such as `A` or `1` is not redacted at all, because the pattern of redactions
+ * would reveal it.
  */
 function hideEverywhere(text: string, password: string): string {
   if (/^(?:.?|\d{2,3})$/s.test(password)) return text;

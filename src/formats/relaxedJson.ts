@@ -16,7 +16,10 @@ const CAUSES: Readonly<Record<Expected, string>> = {
   end: 'there is more text after the last closing bracket',
 };
 const SKIPPED = /[\s\u200b]+|(?:\/\/|#).*|\/\*[^]*?\*\//y;
-/** The bound on escapes keeps the regular expression's own stack from overflowing. */
+/**
+ * Matches a JSON string. The number of escapes is limited so that the regular expression engine's
+ * stack cannot overflow.
+ */
 const STRING = /"[^"\\\n]*(?:\\.[^"\\\n]*){0,100000}"(?=\s*(?:[,:}\]，："/#]|$))/my;
 /**
  * A string in single or typographic quotes. It ends at the first quote followed by punctuation, so

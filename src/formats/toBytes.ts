@@ -1,4 +1,4 @@
-/** Adding this to a byte of 0x80 or above gives a low surrogate. */
+/** Offset that maps an undecodable byte (0x80 or above) to a low surrogate. */
 export const RAW_BYTE = 0xdc00;
 
 /**
@@ -20,7 +20,10 @@ function rawBytes(part: string): string {
   return Array.from(part, (char) => String.fromCharCode(char.charCodeAt(0) - RAW_BYTE)).join('');
 }
 
-/** The code that the worker and Node share is compiled without their globals, so it has no TextEncoder. */
+/**
+ * Encodes a string as UTF-8 without TextEncoder, which is unavailable because this code is compiled
+ * without browser or Node globals.
+ */
 function encode(part: string): string {
   const escaped = encodeURIComponent(part.replaceAll(/\p{Surrogate}/gu, '\ufffd'));
   return escaped.replaceAll(/%(..)/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));

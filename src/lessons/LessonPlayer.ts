@@ -42,7 +42,7 @@ export class LessonPlayer {
   private ahead: Lookahead | null = null;
   /** A request counter, used to discard the results of superseded requests. */
   private wish = 0;
-  /** A second player that runs ahead with another seed. */
+  /** A second lesson player, which runs ahead in the background with another seed. */
   private scout: LessonPlayer | null = null;
 
   constructor(host: LessonHost) {
@@ -73,7 +73,10 @@ export class LessonPlayer {
     return state && { state, places };
   }
 
-  /** Returns to the step at which the lesson was closed, with the world that it had there. */
+  /**
+   * Returns to the step at which the lesson was closed, and restores the simulation state of that
+   * step.
+   */
   async resume({ state, places }: SuspendedLesson): Promise<void> {
     this.places = [...places];
     this.state = state;
@@ -90,7 +93,10 @@ export class LessonPlayer {
     this.ahead = null;
   }
 
-  /** Marks the current step as missed after an error, so that continuing returns to it. */
+  /**
+   * Puts the lesson in the `missed` phase after an error, so that continuing returns to the current
+   * step.
+   */
   giveUp(): void {
     this.stray();
     if (this.state !== null) this.set({ ...this.state, phase: 'missed' });
@@ -136,7 +142,7 @@ export class LessonPlayer {
     await this.tell({ ...former.state, bets, tries, missed, truths, round, others }, true);
   }
 
-  /** Asks the wrongly answered predictions again. */
+  /** Repeats the prediction questions that the learner answered incorrectly. */
   async askAgain(): Promise<void> {
     const { state } = this;
     const round = state?.missed.toSorted((a, b) => a - b) ?? [];
@@ -204,8 +210,7 @@ export class LessonPlayer {
 
   /**
    * Replays another player's actions with a different seed, without displaying them.
-   *
-   * @returns the time at which the prediction that the last step resolves is asked
+   * @returns the time of the prediction question that the last step answers
    */
   async redo(
     places: SuspendedLesson['places'],
@@ -245,8 +250,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Continues after the step's action was performed without its button: by a key, a menu or a
-   * console.
+   * Continues after the learner performed the step's action with a shortcut, a menu or a console
+   * instead of its button.
    */
   async actDone(act: LessonAction): Promise<void> {
     const { state } = this;
@@ -284,8 +289,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Handles a command typed for the step's task. The lesson continues if it reaches the goal;
-   * otherwise the run advances until the reply arrives.
+   * Handles a command typed for the step's task. If the command completes the task, the lesson
+   * continues. Otherwise the run advances until the reply arrives.
    */
   async tryTyped(): Promise<void> {
     const { state, step, wish } = this;
@@ -323,7 +328,7 @@ export class LessonPlayer {
     this.set({ ...this.state, tries });
   }
 
-  /** Shows a step at the run's current position, and starts towards the next one. */
+  /** Shows a step at the run's current position, and starts playing towards the next step. */
   private async tell(state: LessonState, plays: boolean): Promise<void> {
     this.places[state.at] = { state, place: this.world.place };
     this.ahead = null;
@@ -337,8 +342,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Keeps playing while the learner reads the step. A step that rewinds to the opening is never
-   * entered automatically.
+   * Keeps the simulation playing while the learner reads the step. A step that rewinds to the start
+   * of the lesson is never entered automatically.
    */
   private async setOut(state: LessonState): Promise<void> {
     const next = state.lesson.steps[nextStepIndex(state)];

@@ -30,7 +30,7 @@ export class LessonRun {
   private setup: RunSetup | null = null;
   private inputs: readonly TimedInput[] = [];
   private opensAtUs = 0;
-  /** The changes that actions have made to the lesson's world. */
+  /** The changes that actions have made to the lesson's deployment. */
   private changes: LessonWorld = {};
 
   constructor(host: LessonHost) {
@@ -39,9 +39,8 @@ export class LessonRun {
 
   /**
    * Opens the run at the lesson's opening time.
-   *
    * @param script the faults that then occur automatically
-   * @param changes changes to the world; defaults to the current ones
+   * @param changes changes to the deployment; defaults to the current changes
    */
   async open(
     lesson: Lesson,
@@ -74,7 +73,10 @@ export class LessonRun {
     this.setup = null;
   }
 
-  /** Returns to a position. Within the same world, other histories are kept as branches. */
+  /**
+   * Returns to an earlier position. If the setup is the same, the history after that position is
+   * kept as a branch.
+   */
   async goTo(place: LessonPosition): Promise<boolean> {
     const isThere =
       ((await this.isAt(place)) && (await this.again(place))) || (await this.reopen(place));
@@ -86,8 +88,8 @@ export class LessonRun {
   }
 
   /**
-   * Whether the open run has the position's setup and the same history up to the lesson's opening.
-   * Lesson actions come after the opening, but a user who rewound may have acted before it.
+   * Whether the open run has the position's setup and the same history up to the lesson's opening
+   * time. Lesson actions come after that time, but a user who rewound may have acted before it.
    */
   private async isAt({ setup, inputs, opensAtUs }: LessonPosition): Promise<boolean> {
     if (JSON.stringify(setup) !== JSON.stringify(this.setup)) return false;
@@ -158,8 +160,8 @@ export class LessonRun {
   }
 
   /**
-   * Whether the command that was just typed makes a claim true. If not, the run advances until the
-   * reply arrives.
+   * Whether the command that was just typed satisfies a condition. If not, the run advances until
+   * the reply arrives.
    */
   async isReachedByLine(claim: Claim | undefined): Promise<boolean> {
     const waits = claim === undefined ? [] : [claim];
@@ -172,7 +174,7 @@ export class LessonRun {
   }
 
   /**
-   * Returns the run's facts at the end of a look-ahead. Events from before a restart or rewind are
+   * Returns the run's state at the end of a look-ahead. Events from before a restart or rewind are
    * discarded.
    */
   factsOf({ summary, events, replies }: Lookahead, former: RunFacts): RunFacts {

@@ -13,21 +13,30 @@ export interface LessonState {
    * the next step's event. `there`: it has reached that event. `missed`: the event never occurs.
    */
   readonly phase: 'told' | 'moving' | 'there' | 'missed';
-  /** The facts of the run when the step was reached. */
+  /** The run's state and metrics at the time when the current step was reached. */
   readonly facts: RunFacts;
   /** Whether the step's `orElse` text is shown, because its event did not occur. */
   readonly isElse: boolean;
-  /** The chosen prediction options by step index; -1 for a show of hands. */
+  /**
+   * The option chosen for each prediction question, by step index. -1 means that a class voted by a
+   * show of hands.
+   */
   readonly bets: Readonly<Record<number, number>>;
-  /** The actions taken, by step index. There is no entry where the learner did something else. */
+  /**
+   * The actions taken, by step index. A step has no entry if the learner did something that the
+   * step did not offer.
+   */
   readonly deeds: Readonly<Record<number, LessonAction>>;
   /** Step indices of the wrongly answered predictions. */
   readonly missed: readonly number[];
-  /** The options that came true, by the step index of their prediction. */
+  /** The correct option of each resolved prediction question, by step index. */
   readonly truths: Readonly<Record<number, Option>>;
   /** Step indices of the predictions being asked again, or null in the first round. */
   readonly round: readonly number[] | null;
-  /** The attempts at steps with a choice, oldest first, and whether each reached the goal. */
+  /**
+   * The learner's attempts at steps that offer several actions, oldest first, and whether each
+   * attempt reached the goal.
+   */
   readonly tries: readonly Attempt[];
   /** This step's result in the lesson's own run, saved while a run with another seed is shown. */
   readonly first: RunFacts | null;
@@ -37,7 +46,7 @@ export interface LessonState {
 
 export interface Attempt {
   readonly says: LessonAction['says'];
-  /** Null until the attempt has been evaluated. */
+  /** Whether the attempt reached the goal, or null until it has been evaluated. */
   readonly isSolved: boolean | null;
 }
 
@@ -49,8 +58,8 @@ export function needsPrediction({ lesson, at, bets }: Asking): boolean {
 }
 
 /**
- * Whether the prediction question is on screen. Until the run continues, hands can be counted and
- * an answer chosen.
+ * Whether the prediction question is on screen. Until the run continues, a teacher can count hands
+ * and choose an answer.
  */
 export function isQuestionOpen({ lesson, at, bets, phase, first }: Asking): boolean {
   const { bet, acts = [] } = lesson.steps[at] ?? {};
@@ -76,7 +85,7 @@ export function canRepeat({ lesson, at, phase, first, deeds }: LessonState): boo
   return lesson.steps[at]?.reveals === true && isKnown && !isBusy;
 }
 
-/** A failover that ended within this time can be replayed at real speed. */
+/** A failover can be replayed at real speed if it ended at most this long ago. */
 const JUST_US = 500_000;
 
 /** Returns the start time of the failover that ended at this step, or null if none did. */
@@ -126,8 +135,8 @@ export function correctOptionOf(
 }
 
 /**
- * Returns the learner's answer to that prediction, or undefined if there was none or it was a show
- * of hands.
+ * Returns the learner's answer to the most recent prediction question, or undefined if it was
+ * unanswered or decided by a show of hands.
  */
 export function ownAnswer({
   lesson,

@@ -1,6 +1,6 @@
 /**
- * Recognizes a step's action when the learner performs it without its button: by a key, a menu or a
- * console.
+ * Recognizes a step's action when the learner performs it with a shortcut, a menu or a console
+ * instead of its button.
  */
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';

@@ -29,8 +29,8 @@ function lastReply({ replies }: RunFacts): string {
 }
 
 /**
- * Returns the range of the sentence's last metric that differs between runs, falling back to the
- * elapsed time, or null if the runs are identical.
+ * Returns the range across runs of the last metric in the sentence that differs between them. Falls
+ * back to the elapsed time, and returns null if the runs are identical.
  */
 export function spreadIn(sentence: string, runs: readonly RunFacts[], say: FormatMetric) {
   for (const name of ['elapsed', ...placeholdersIn(sentence)].toReversed()) {

@@ -9,7 +9,7 @@ export const OTHER_SEEDS = 20;
 export interface OtherRun {
   readonly seed: number;
   /**
-   * The run's facts at the step that resolves the prediction, or null if an awaited event never
+   * The run's state at the step that resolves the prediction, or null if an awaited event never
    * occurred.
    */
   readonly facts: RunFacts | null;
@@ -49,7 +49,7 @@ export async function playOtherSeeds(
   return failures[0] ?? null;
 }
 
-/** Seeds have 32 bits. */
+/** Returns a subsequent seed, wrapping around at 32 bits. */
 export function seedAfter(seed: number, at: number): number {
   return (seed + at + 1) % 2 ** 32;
 }

@@ -27,7 +27,10 @@ export function correctOptionsAt(state: LessonState): LessonState['truths'] {
 
 export interface ResolvedPrediction {
   readonly place: number;
-  /** The prediction's question or, if all predictions ask the same question, the step's text. */
+  /**
+   * The label in the review: the prediction's question or, if all predictions ask the same
+   * question, the step's text.
+   */
   readonly about: LocalizedText;
   readonly said: Option;
   readonly truth: Option;
@@ -64,8 +67,8 @@ export function hasPuzzle({ steps }: Lesson): boolean {
 }
 
 /**
- * Whether to offer the wrong predictions again. This needs independent predictions; a lesson with a
- * puzzle offers to retry the puzzle instead.
+ * Whether to offer to repeat the wrongly answered predictions. The predictions must be independent
+ * of each other. A lesson with a puzzle offers to retry the puzzle instead.
  */
 export function canAskAgain({ lesson, missed }: LessonState): boolean {
   const isApart = missed.every((place) => lesson.steps[place]?.again !== undefined);

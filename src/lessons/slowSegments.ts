@@ -32,13 +32,13 @@ interface Mark {
   /** Duration on screen. */
   readonly seconds: number;
   /**
-   * The kind of the event that ends the segment (for Sentinel events, the event name), or a number
-   * of µs after the first Sentinel voted for another.
+   * What ends the segment: an event kind (for Sentinel events, the event name), or a number of µs
+   * after the first vote by one Sentinel for another.
    */
   readonly ends: string | number;
-  /** How many of these seconds show the triggering message in flight. */
+  /** How many of the segment's seconds on screen show the triggering message in flight. */
   readonly flies?: number;
-  /** The event must occur within this many µs, or it belongs to something else. */
+  /** The event must occur within this many µs. A later event is considered unrelated. */
   readonly withinUs?: number;
   /** The segment ends at the last matching event instead of the first. */
   readonly isLast?: true;
@@ -72,8 +72,8 @@ const MARKS: readonly Mark[] = [
 ];
 
 /**
- * Speed limits in virtual seconds per second. Slower looks like a pause, and faster looks like a
- * jump.
+ * Playback speed limits, in virtual seconds per real second. Slower playback looks like a pause,
+ * and faster playback looks like a jump.
  */
 const SLOWEST = 1 / 10_000;
 const FASTEST = 20;
@@ -120,7 +120,10 @@ function endOf(
   return (isLast ? found.at(-1) : found[0])?.atUs;
 }
 
-/** Slightly longer than a message's flight time, so that the flight is seen from its start. */
+/**
+ * The span shown for a message in flight, as a multiple of the latency. It is slightly above 1 so
+ * that the flight is visible from its start.
+ */
 const FLIGHTS = 1.4;
 
 function partsOf(
@@ -166,8 +169,8 @@ function beat(
 const FLIGHT_US = 1_000;
 
 /**
- * Returns the still frame of a segment for reduced motion: the middle of a flight, otherwise the
- * end.
+ * Returns the time to show as a still image for a segment when reduced motion is on: the middle of
+ * a message's flight, or else the end of the segment.
  */
 export function stillOf(fromUs: number, { untilUs }: SlowSegment): number {
   return untilUs - fromUs < FLIGHT_US ? Math.round((fromUs + untilUs) / 2) : untilUs;

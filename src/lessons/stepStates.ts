@@ -29,12 +29,15 @@ export function isOpening(act: LessonAction | undefined): boolean {
   return act?.world !== undefined || act?.script !== undefined;
 }
 
-/** Wraps facts that are already known as a look-ahead result. */
+/** Wraps an already known run state as a look-ahead result. */
 export function aheadOf({ summary, events }: RunFacts, nowUs: number): Lookahead {
   return { foundUs: [], nowUs, summary, events, replies: [], inputs: [] };
 }
 
-/** An attempt is evaluated only at the last step, because its result can change until then. */
+/**
+ * Evaluates the learner's last attempt. This happens only at the last step, because the result can
+ * change until then.
+ */
 export function evaluateLastAttempt({ tries, lesson, at, facts }: LessonState): readonly Attempt[] {
   const last = tries.at(-1);
   if (last === undefined || at < lesson.steps.length - 1) return tries;

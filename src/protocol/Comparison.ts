@@ -7,11 +7,13 @@
  * The verdict on one metric, which `tools/fidelity/judge.ts` computes for the page and the command
  * line.
  *
- * - `differs`: the medians are further apart than the bound allows.
- * - `uncertain`: the medians exceed the bound, but by no more than the recording's sampling error.
- * - `tooFewRecordings`: no difference could count as `differs`, so the metric does not count as
- *   agreeing either.
- * - `notJudged`: the metric measures the recording machine, or one side has no value.
+ * - `differs`: the medians are further apart than the tolerance allows.
+ * - `uncertain`: the difference exceeds the tolerance, but by no more than the recording's sampling
+ *   error.
+ * - `tooFewRecordings`: there are too few recorded runs to detect any difference, so the metric
+ *   does not count as agreeing either.
+ * - `notJudged`: the metric depends on the host on which the real runs were recorded, or one side
+ *   has no value.
  */
 export type Agreement = 'differs' | 'uncertain' | 'tooFewRecordings' | 'agrees' | 'notJudged';
 
@@ -27,9 +29,7 @@ export interface ComparedMetric {
   readonly difference: number;
   readonly allowed: number;
   readonly recorded: readonly number[];
-  /**
-   * Values from runs in which the recording machine stalled. They are displayed but not counted.
-   */
+  /** Values from real runs during which the host stalled. They are displayed but not counted. */
   readonly stalled: readonly number[];
   readonly simulated: readonly number[];
 }
@@ -38,7 +38,8 @@ export interface ComparedExperiment {
   /** The experiment's file name in test/fidelity/recorded, without `.json`. */
   readonly file: string;
   /**
-   * The name used by `npm run fidelity -- --scenario`. The `messages` scenario is only recorded.
+   * The name used by `npm run fidelity -- --scenario`. The `messages` scenario is recorded but not
+   * simulated.
    */
   readonly scenario: string;
   /** The settings that distinguish this experiment from others of the same scenario. */

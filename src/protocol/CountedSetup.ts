@@ -8,11 +8,11 @@ import type { LiveSetup, RunSetup } from './RunSetup.ts';
 
 /** Identically configured Sentinels, each on its own machine. */
 export interface SentinelCounts {
-  /** 1..15. */
+  /** Number of Sentinels, from 1 to 15. */
   readonly count: number;
   /** Number of Sentinels that must agree that a master is down; at least 1. */
   readonly quorum: number;
-  /** down-after-milliseconds, 1 or more. */
+  /** The value of down-after-milliseconds, at least 1. */
   readonly downAfterMs: number;
   /** failover-timeout in ms, at least 1. Defaults to Redis's 3 minutes. */
   readonly failoverTimeoutMs?: number;
@@ -54,7 +54,8 @@ export interface CountedLive extends LiveSetup {
 export interface CountedSetup extends Omit<RunSetup, 'hosts' | 'processes' | 'shards' | 'live'> {
   readonly topology: TopologySetup;
   /**
-   * Present only in a live world, where every node has the same IP address as the external clients.
+   * Present only in a live simulation, where every node has the same IP address as the external
+   * clients.
    */
   readonly live?: CountedLive;
 }

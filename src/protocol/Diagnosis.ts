@@ -37,8 +37,8 @@ export type SymptomKind =
 export interface Symptom {
   readonly kind: SymptomKind;
   /**
-   * Depends on the kind: a count of slots, writes, masters or replicas; the occurrences within half
-   * a minute; or the number of the open slot.
+   * The size of the symptom. Depending on the kind, it is a count of slots, writes, masters or
+   * replicas, the number of occurrences within half a minute, or the number of the open slot.
    */
   readonly amount: number;
   /** First word of the error that most failing clients get, or empty if they get no reply. */
@@ -81,7 +81,7 @@ export type CauseFactor =
       readonly node: NodeIndex;
       readonly error: string;
     }
-  /** Something is missing that would have prevented the symptom. */
+  /** A node or setting that would have prevented the symptom is missing. */
   | { readonly kind: 'lacking'; readonly what: 'replica' | 'master' | 'sentinel' }
   | { readonly kind: 'unset'; readonly name: string; readonly value: string };
 
@@ -105,7 +105,7 @@ export type Remedy =
   | { readonly kind: 'undoAll' }
   /** Runs CONFIG SET or SENTINEL SET on every node that has the setting. */
   | { readonly kind: 'set'; readonly name: string; readonly value: string }
-  /** Sets on all nodes the directives that only some nodes have. */
+  /** Copies to all nodes the directives that only some nodes have. */
   | { readonly kind: 'alike'; readonly names: readonly string[] }
   /** Runs a command on one or more nodes. */
   | { readonly kind: 'command'; readonly line: string; readonly nodes: readonly NodeIndex[] }
@@ -130,9 +130,11 @@ export interface WhatIfOutcome {
   readonly servedAfterUs: number;
   /** Outage intervals, as [from, to] in µs from now. */
   readonly outages: readonly (readonly [number, number])[];
-  /** Acknowledged writes that were not lost before but are lost at the end. */
+  /** Number of acknowledged writes that become lost during the what-if simulation. */
   readonly costs: number;
-  /** Acknowledged writes at risk at the end, and the increase over those at risk before. */
+  /**
+   * Number of acknowledged writes at risk at the end, and how many more that is than at the start.
+   */
   readonly atRisk: number;
   readonly endangers: number;
   /** The simulation's trace for the timeline, or null if it is too long to send. */
@@ -144,8 +146,8 @@ export interface RemedyResult extends WhatIfOutcome {
   /** Whether the remedy ended the symptom. */
   readonly helps: boolean;
   /**
-   * Acknowledged writes lost at the end, including `costs`, and the at-risk writes that the remedy
-   * made safe again.
+   * Number of acknowledged writes that are lost at the end (including `costs`), and number of
+   * at-risk writes that the remedy made safe again.
    */
   readonly lost: number;
   readonly brings: number;
@@ -169,15 +171,17 @@ export interface Diagnosis {
   readonly harm: Symptom | null;
   /** µs from `atUs` until the symptom ends on its own, or -1 if it persists. */
   readonly passesAfterUs: number;
-  /** Null while the search is running, or if no single change prevents the symptom. */
+  /**
+   * The root cause. Null while the search is running, or if no single change prevents the symptom.
+   */
   readonly cause: Cause | null;
   /** The tested remedies, best first. Those that did not help come last. */
   readonly trials: readonly RemedyResult[];
   /** If no symptom persists, the results of undoing the active faults. */
   readonly repairs: readonly RemedyResult[];
   /**
-   * If an external client is being rejected, the results of its current way of connecting, followed
-   * by alternatives.
+   * If an external client is being rejected, the test results for its current way of connecting,
+   * followed by those for the alternatives.
    */
   readonly asked: readonly ClientProbeResult[];
   /**

@@ -2,17 +2,20 @@
 import type { NodeIndex } from './WorldInput.ts';
 
 export type ExternalClientState =
-  /** The client keeps getting the error `about`. */
+  /** The client keeps getting the error named in `about`. */
   | 'refused'
-  /** Within the last few seconds, the node was busy with another client's command `about`. */
+  /**
+   * The client was delayed within the last few seconds by another client's slow command, which is
+   * named in `about`.
+   */
   | 'behind'
   /** The client is connected to a master that has been failed over. */
   | 'replaced'
   /** The node has temporarily paused all commands or all writes (CLIENT PAUSE, manual failover). */
   | 'paused'
-  /** The client is waiting in the blocking command `about`. */
+  /** The client is waiting in the blocking command named in `about`. */
   | 'blocked'
-  /** The client is subscribed to the channels and patterns `about`. */
+  /** The client is subscribed to the channels and patterns listed in `about`. */
   | 'subscribed';
 
 /** All connections to one node that are in the same state. */
@@ -23,8 +26,8 @@ export interface ExternalClientGroup {
   /** Number of connections or, for `refused`, of error replies. */
   readonly count: number;
   /**
-   * The first few clients, by CLIENT SETNAME or else by address. For `behind`, the sender of the
-   * slow command.
+   * The first few clients, identified by their CLIENT SETNAME name or else by address. In the
+   * `behind` state, this is the client that sent the slow command.
    */
   readonly callers: readonly string[];
   /** Duration of the slow command, or 0 if there is none. */

@@ -46,7 +46,7 @@ export const FrameHeader = {
 
 /** Fields of one node, `NodeField.size` Float64 each. */
 export const NodeField = {
-  /** `ProcessState`. */
+  /** A `ProcessState` value. */
   state: 0,
   /** `NodeRole`, according to the node itself. */
   role: 1,
@@ -60,9 +60,9 @@ export const NodeField = {
   lagBytes: 6,
   /** A replica's lag as time: the age in µs of the oldest byte that it has not applied. */
   lagUs: 7,
-  /** `ReplLink`. */
+  /** The state of the replication link, as a `ReplLink` value. */
   replLink: 8,
-  /** `ElectionPhase`. */
+  /** An `ElectionPhase` value. */
   election: 9,
   electionScheduledAtUs: 10,
   electionStartsAtUs: 11,
@@ -107,8 +107,8 @@ export const ReplLink = { none: 0, connecting: 1, handshake: 2, sync: 3, connect
 export const ElectionPhase = { none: 0, delay: 1, votes: 2 } as const;
 
 /**
- * The low three bits of a belief cell. The bit with value 8 is set if the observer's outgoing link
- * is connected.
+ * One node's view of another, stored in the low three bits of a cell. The bit with value 8 is set
+ * if the observer's outgoing link is connected.
  */
 export const Belief = { unknown: 0, fine: 1, pfail: 2, fail: 3, handshake: 4, noaddr: 5 } as const;
 export const BELIEF_MASK = 7;
@@ -118,9 +118,9 @@ export const BELIEF_LINKED = 8;
 export const PacketField = {
   from: 0,
   to: 1,
-  /** `PacketKind`. */
+  /** A `PacketKind` value. */
   kind: 2,
-  /** From 0 when sent to 1 on arrival. */
+  /** The packet's progress, from 0 when it is sent to 1 on arrival. */
   progress: 3,
   /** 1 if the packet has a gossip entry flagged PFAIL or FAIL. */
   flagged: 4,
@@ -162,7 +162,10 @@ export interface FrameView {
   readonly nodes: Float64Array;
   readonly packets: Float32Array;
   readonly flows: Float32Array;
-  /** Read with `beliefAt`. Empty when not subscribed. */
+  /**
+   * Every node's view of every other node, to be read with `beliefAt`. Empty unless the page has
+   * subscribed to it.
+   */
   readonly beliefs: Beliefs;
   /**
    * The owner's node index for each of the 16384 slots, or -1 if unassigned. Empty when not

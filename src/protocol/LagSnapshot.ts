@@ -1,7 +1,7 @@
 /** A sample of every node's replication lag, as stored for the lag charts. */
 import { ENDED, FrameHeader, NodeField, NodeRole, ReplLink, type FrameView } from './Frame.ts';
 
-/** The charts have one sample per step. */
+/** The sampling interval of the lag charts. */
 export const LAG_STEP_US = 100_000;
 /** The span of the Overview's chart. */
 export const LAG_SPAN_US = 10_000_000;

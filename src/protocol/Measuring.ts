@@ -19,7 +19,7 @@ export interface RunPlan {
 export interface RunMetrics {
   /** The time at which the run was measured. */
   readonly endUs: number;
-  /** This field and the next five are defined in `analysis/outcome.ts`. */
+  /** The longest outage. This field and the next five are defined in `analysis/outcome.ts`. */
   readonly outageUs: number;
   /**
    * False if clients had not recovered by `endUs`, so the real outage is longer than `outageUs`.

@@ -12,7 +12,7 @@ export type LaneStyle = 'master' | 'replica' | 'watcher' | 'dead' | 'paused' | '
 
 export interface MiniatureLane {
   readonly name: string;
-  /** In paint order: later spans cover earlier ones. */
+  /** The lane's spans in paint order, so later spans cover earlier ones. */
   readonly spans: readonly (readonly [from: number, to: number, look: LaneStyle, shard: number])[];
   /** Positions at which slots migrated to this node. */
   readonly arrivals: readonly number[];
@@ -20,7 +20,7 @@ export interface MiniatureLane {
 
 export interface MiniatureOutcome {
   readonly lost: number;
-  /** Absent in thumbnails saved by earlier versions. */
+  /** Number of writes at risk. Absent in thumbnails saved by earlier versions. */
   readonly atRisk?: number;
   /** The shard with the longest outage, and that outage's duration (0 if there was none). */
   readonly letter: string;
@@ -36,7 +36,8 @@ export interface Miniature {
   /** Lanes for the few nodes with the most activity. */
   readonly lanes: readonly MiniatureLane[];
   /**
-   * The position from which clients were served, except during `failing`; null if they never were.
+   * The horizontal position from which clients were served, except in the `failing` intervals. Null
+   * if they were never served.
    */
   readonly servedFrom: number | null;
   readonly failing: readonly MiniatureInterval[];

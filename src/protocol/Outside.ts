@@ -1,6 +1,6 @@
 /**
- * Types for the connections of external clients: the events that the world sends them, and the
- * commands that they sent. Strings are binary strings (code units 0..255). `conn` is the number
+ * Types for the connections of external clients: the events that the simulation sends to them, and
+ * the commands that they sent. Strings are binary strings (code units 0..255). `conn` is the number
  * that the connection was opened with.
  */
 
@@ -33,7 +33,7 @@ export type OutsideEvent =
  * not recorded.
  */
 export interface SentCommand {
-  /** Virtual µs. */
+  /** The time of the command, in virtual µs. */
   readonly atUs: number;
   /** The client's `ip:port`. */
   readonly caller: string;
@@ -41,7 +41,7 @@ export interface SentCommand {
   readonly argv: readonly string[];
 }
 
-/** Maximum latency that can be set in a live world, in µs. */
+/** Maximum latency that can be set in a live simulation, in µs. */
 export const LATENCY_US_MAX = 60_000_000;
 export const FORCED_ERROR_CHARS_MAX = 1_024;
 
@@ -51,7 +51,7 @@ export const FORCED_ERROR_CHARS_MAX = 1_024;
 export interface ForcedError {
   /** The command name in lower case: `set`, `cluster`, `cluster|slots`, or `*` for any command. */
   readonly command: string;
-  /** One line, without the `-`. */
+  /** The error message: a single line, without the leading `-`. */
   readonly error: string;
   /** Restricts the error to commands with this key and to this node. Null matches any. */
   readonly key: string | null;

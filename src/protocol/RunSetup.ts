@@ -37,8 +37,8 @@ export interface MemberSetup {
 /** The files that a process finds in its directory when it first starts. */
 export interface FilesSetup {
   /**
-   * All members of a setup are in one cluster and know each other. A node that is `alone` has an ID
-   * but knows no other node. If absent, there is no nodes.conf.
+   * The node's nodes.conf, if it has one. All nodes with a `MemberSetup` are in one cluster and
+   * know each other. A node marked `alone` has an ID but knows no other node.
    */
   readonly nodesConf?: MemberSetup | 'alone';
 }
@@ -57,18 +57,18 @@ export interface ProcessSetup {
   /** The client port. The cluster bus port is 10000 higher. */
   readonly port: number;
   /**
-   * The process's own directives, which override the run's shared ones. A Sentinel uses only these.
-   * A line that names a master is keyed by everything but its value: `sentinel monitor a` maps to
-   * `10.0.0.1 7000 1`.
+   * The process's own directives, which override the run's shared directives. A Sentinel uses only
+   * its own. For a line that names a master, the key is the line without its value: `sentinel
+   * monitor a` maps to `10.0.0.1 7000 1`.
    */
   readonly config?: Readonly<Record<string, string>>;
-  /** If absent, the data directory is empty. */
+  /** The process's initial files. If absent, its data directory is empty. */
   readonly files?: FilesSetup;
 }
 
 /**
- * Settings of a live world, which real clients connect to: the clients' address and the wall-clock
- * time.
+ * Settings of a live simulation, which real clients connect to: the clients' address and the
+ * wall-clock time.
  */
 export interface LiveSetup {
   /** IP address of the external clients' host. */
@@ -98,13 +98,14 @@ export interface NetworkSetup {
   readonly bandwidthBps: number;
   /** One-way latency between a client and a node, in integer µs. */
   readonly clientLatencyUs: number;
-  /** If absent, all hosts are in one site. */
+  /** The placement of hosts in sites. If absent, all hosts are in one site. */
   readonly sites?: SitesSetup;
 }
 
 /**
- * A profile of CPU, wake-up and disk costs. `recorded` is the machine of the reference runs,
- * `contended` is the same machine under the load of recording, and `free` has no costs.
+ * A profile of CPU, wake-up and disk costs. `recorded` models the host on which the real reference
+ * runs were recorded, `contended` models the same host under the load of recording, and `free` has
+ * no costs.
  */
 export type MachineName = 'typical' | 'recorded' | 'contended' | 'free';
 
@@ -191,7 +192,7 @@ export interface ReplayCommand {
 
 export interface RunSetup {
   readonly engineVersion: number;
-  /** 0..2^32-1; every random stream of the run derives from it. */
+  /** The random seed, from 0 to 2^32-1. Every random stream of the run is derived from it. */
   readonly seed: number;
   readonly scenario: string;
   readonly hosts: readonly HostSetup[];
@@ -216,6 +217,6 @@ export interface RunSetup {
    * must establish every link.
    */
   readonly settled?: true;
-  /** Present only in a live world. */
+  /** Present only in a live simulation. */
   readonly live?: LiveSetup;
 }

@@ -13,7 +13,7 @@ export interface ScriptRecord {
   readonly name: string;
   readonly isEval: boolean;
   readonly startUs: number;
-  /** Null while the script is running. */
+  /** The script's duration, or null while it is running. */
   durationUs: number | null;
   /** The script's first few commands, truncated. */
   readonly steps: ScriptStep[];

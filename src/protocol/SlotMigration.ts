@@ -4,7 +4,7 @@ import type { NodeIndex } from './WorldInput.ts';
 /** A contiguous range of slots that migrates from one master to another. */
 export interface SlotTransfer {
   readonly first: number;
-  /** Inclusive. */
+  /** The last slot, inclusive. */
   readonly last: number;
   readonly source: NodeIndex;
   readonly target: NodeIndex;
@@ -25,7 +25,7 @@ export interface OperatorView {
     | 'asking'
     | 'ended';
   readonly startedAtUs: number;
-  /** -1 while the job is running. */
+  /** The time at which the job ended, or -1 while it is running. */
   readonly endedAtUs: number;
   /**
    * The slots that the job plans to migrate, in order. Empty if there are none or it has no plan

@@ -3,9 +3,9 @@ import type { NodeIndex } from './WorldInput.ts';
 
 export interface SlotRange {
   readonly first: number;
-  /** Inclusive. */
+  /** The last slot, inclusive. */
   readonly last: number;
-  /** -1 if the slots are unassigned. */
+  /** The owner's node index, or -1 if the slots are unassigned. */
   readonly owner: NodeIndex;
 }
 
@@ -23,8 +23,11 @@ export interface SideView {
 }
 
 export interface SlotOwnership {
-  /** The strongest claim to each slot. A master that is down keeps its slots until a running one claims them. */
+  /**
+   * The owner of each slot, according to the claim with the highest epoch. A master that is down
+   * keeps its slots until a running master claims them.
+   */
   readonly ranges: readonly ClaimedRange[];
-  /** Both sides of the newest partition; empty without one. */
+  /** The slot tables on both sides of the newest partition. Empty if there is no partition. */
   readonly sides: readonly SideView[];
 }

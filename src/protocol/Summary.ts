@@ -38,7 +38,7 @@ export interface NodeSummary {
   readonly id: string;
   readonly ip: string;
   readonly port: number;
-  /** -1 for a Sentinel. */
+  /** The node's shard, or -1 for a Sentinel. */
   readonly shard: number;
 }
 
@@ -60,9 +60,9 @@ interface Failover {
   readonly id: number;
   readonly master: NodeIndex;
   readonly shard: number;
-  /** The master's process was killed, crashed, shut down or lost power before it was replaced. */
+  /** Whether the master was killed, crashed, shut down or lost power before it was replaced. */
   readonly hasMasterEnded: boolean;
-  /** An operator requested the failover with CLUSTER FAILOVER or SENTINEL FAILOVER. */
+  /** Whether an operator requested the failover with CLUSTER FAILOVER or SENTINEL FAILOVER. */
   readonly isForced: boolean;
   readonly winner: NodeIndex;
   readonly epoch: number;
@@ -76,8 +76,8 @@ interface Failover {
   /** First acknowledged client write to the shard after the fault. */
   readonly writeOkAtUs: number;
   /**
-   * In a world with real clients, the time of the first write that the new master acknowledged, to
-   * the millisecond.
+   * In a simulation with real clients, the time of the first write that the new master
+   * acknowledged, to the millisecond.
    */
   readonly externalWriteAtUs?: number;
   readonly votes: number;
@@ -130,13 +130,13 @@ export interface SentinelFailover extends Failover {
   /** The times of the first SDOWN and the first ODOWN at any Sentinel. */
   readonly sdownAtUs: number;
   readonly odownAtUs: number;
-  /** The start of the attempt that these times describe. */
+  /** The start time of the failover attempt that the following times belong to. */
   readonly startedAtUs: number;
   readonly electedAtUs: number;
   readonly chosenAtUs: number;
   /**
    * The number of other replicas that were told to replicate from the new master, and the number
-   * that do.
+   * that already replicate from it.
    */
   readonly told: number;
   readonly following: number;
@@ -154,13 +154,13 @@ export type FailoverAbort = 'not-elected' | 'no-good-slave' | 'slave-timeout';
 
 export interface SentinelWait {
   readonly kind:
-    | 'sdown' // down-after-milliseconds has not yet elapsed at any Sentinel
-    | 'odown' // too few Sentinels agree so far; they poll each other once a second
+    | 'sdown' // waiting for down-after-milliseconds to elapse at the first Sentinel
+    | 'odown' // waiting for enough Sentinels to agree; they poll each other once a second
     | 'votes'
-    | 'choice' // the leader selects a replica at its next tick
-    | 'promotion' // the promotion was sent, and INFO has yet to confirm it
+    | 'choice' // waiting for the leader to select a replica at its next tick
+    | 'promotion' // waiting for INFO to confirm the promotion
     | 'retry' // the next attempt cannot start before `untilUs`
-    | 'blocked'; // blocked by `block`; waiting will not help
+    | 'blocked'; // the failover is blocked for the reason in `block`; waiting will not help
   readonly block: FailoverCause | 'none';
   /** The Sentinel that is closest to completing the failover, or -1. */
   readonly sentinel: NodeIndex;
@@ -173,7 +173,7 @@ export interface SentinelWait {
   readonly have: number;
   readonly need: number;
   readonly untilUs: number;
-  /** The candidate's key count, when it is relevant. */
+  /** The number of keys on the selected replica, if that matters for the wait. */
   readonly keys: number;
   /** Replicas that cannot be promoted now, with the reason for each. */
   readonly unfit: readonly UnfitReplica[];
@@ -213,8 +213,7 @@ export interface FailoverWait {
 }
 
 /**
- * A current reason why replicas are out of sync, masters reject writes, or another problem
- * persists.
+ * The cause of a current problem, such as replicas being out of sync or masters rejecting writes.
  */
 export interface ActiveCause {
   readonly id: SyncCause | WriteCause | FalseFailureCause | RedirectCause | ExternalClientCause;
@@ -245,8 +244,8 @@ export interface ActiveCause {
  */
 export interface ManualFailover {
   /**
-   * `force` and `takeover` do not involve the master, which may be down. `plain` is the FAILOVER
-   * command, outside Cluster.
+   * The kind of manual failover. `force` and `takeover` do not involve the master, which may be
+   * down. `plain` is the FAILOVER command, used outside Cluster.
    */
   readonly how: 'default' | 'force' | 'takeover' | 'plain';
   readonly master: NodeIndex;
@@ -274,7 +273,7 @@ export interface Merger {
   readonly winners: readonly NodeIndex[];
 }
 
-/** A reason why running masters could not be failed over if they failed now. */
+/** A reason why some running masters could not be failed over if they went down now. */
 export interface ExposedMaster {
   readonly id: PredictableCause;
   /** The affected masters. The other fields describe the first of them. */
@@ -284,8 +283,8 @@ export interface ExposedMaster {
    */
   readonly node: NodeIndex;
   /**
-   * The Sentinel best placed to run a failover, and its name for the master; -1 and empty if there
-   * is none.
+   * The Sentinel that is most likely to complete a failover, and its name for the master. These are
+   * -1 and empty if there is no such Sentinel.
    */
   readonly sentinel: NodeIndex;
   readonly name: string;
@@ -386,10 +385,10 @@ export interface RunSummary {
   readonly unreplicated: number;
   readonly interruptions: readonly Interruption[];
   readonly clients: ClientsSummary;
-  /** Absent outside Cluster. */
+  /** Traffic on the cluster bus. Absent outside Cluster. */
   readonly bus?: BusTraffic;
   readonly slots?: SlotOwnership;
-  /** Open connections of real clients; absent in a world that has none. */
+  /** Number of open connections of real clients. Absent in a simulation without real clients. */
   readonly externalConnections?: number;
   /** External clients that are failing, waiting or subscribed, most affected first. */
   readonly programs: readonly ExternalClientGroup[];

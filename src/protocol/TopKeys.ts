@@ -5,7 +5,7 @@
 
 export interface HotKey {
   readonly key: string;
-  /** -1 outside a cluster. */
+  /** The key's hash slot, or -1 outside a cluster. */
   readonly slot: number;
   /** Number of recent commands whose first key was this key. */
   readonly commands: number;

@@ -1,82 +1,194 @@
 /**
- * The trace: the event list that the timeline, the log, the checkers and the headline all read. An
- * event's facts are codes and numbers, never sentences, so the page can describe them in either
- * language.
+ * The trace is the list of events that the timeline, the log, the checkers and the headline all
+ * read. An event's fields (`facts`) are codes and numbers, never sentences, so the page can
+ * describe them in either language.
  */
 import type { ElectionCause } from './causes/causes.table.ts';
 import type { FaultTrace } from './faults/faults.table.ts';
 import type { NodeIndex } from './WorldInput.ts';
 
 export type TraceKind =
-  // Faults and heals. `node` is the target, and the facts are the input's fields. For a link fault,
-  // `node` is -1 and the facts are fault, ways, from, to (comma-separated indices) and amount.
-  // fault.heal has fault (-1 = all).
+  /**
+   * A fault was injected or undone. `node` is the target, and the fields are those of the input.
+   * For a link fault, `node` is -1 and the fields are `fault`, `ways`, `from` and `to`
+   * (comma-separated node indices), and `amount`. `fault.heal` has the field `fault`, which is -1
+   * if all faults were healed.
+   */
   | FaultTrace
-  | 'node.started' // id
+  /** The node started with the node ID `id`. */
+  | 'node.started'
   | 'node.exited'
-  | 'node.filesGiven' // files (count), bytes: restarted with a real server's files
-  | 'node.busy' // command, lastsUs: the node is blocked until the command ends
-  | 'node.free' // command, lastsUs: a slow script ended after this duration
-  | 'node.crashed' // error, command: a bug in the simulator, see `process.crash`
-  // failure detection (node = the observer)
-  | 'node.pfail' // subject, silentMs (since the unanswered ping), timeoutMs
-  | 'node.pfailCleared' // subject
-  | 'node.reported' // subject, reporter, reports, needed
-  | 'node.fail' // subject, via: 'quorum' (reports, needed) | 'message' (from)
-  | 'node.failCleared' // subject, reason: 'replica' | 'slotless' | 'undo'
-  | 'cluster.state' // state: 'ok' | 'fail', reason: 'slots' | 'minority' | 'startup' | 'ok'
-  // Sentinel (node = the Sentinel)
-  | 'sentinel.event' // event: SentinelEvent, text: as published, subject, master: its name; sometimes more
-  | 'sentinel.script' // path, words
-  // election (node = the replica, or the voter)
-  | 'failover.blocked' // reason: FailoverBlock, master; keys, ageMs: the replica's data
-  | 'failover.scheduled' // master, delayMs, rank, offset
-  | 'failover.rankRaised' // rank, addedMs
-  | 'failover.started' // epoch, needed
-  | 'failover.voted' // candidate, epoch
-  | 'failover.denied' // candidate, reason: VoteDenial
-  | 'failover.voteCounted' // voter, votes, needed
+  /**
+   * The node restarted with a real server's files. `files` is their count and `bytes` their size.
+   */
+  | 'node.filesGiven'
+  /** The slow command `command` blocks the node for `lastsUs`. */
+  | 'node.busy'
+  /** A slow script (`command`) ended after running for `lastsUs`. */
+  | 'node.free'
+  /** A simulator bug threw `error` while the node was running `command`. See `process.crash`. */
+  | 'node.crashed'
+  // Failure detection. `node` is the observer, and `subject` is the node that it observes.
+  /**
+   * `subject` was marked PFAIL. Its ping was unanswered for `silentMs`, longer than `timeoutMs`.
+   */
+  | 'node.pfail'
+  /** The PFAIL flag of `subject` was cleared. */
+  | 'node.pfailCleared'
+  /**
+   * `reporter` reported `subject` as failing, which makes `reports` of the `needed` failure
+   * reports.
+   */
+  | 'node.reported'
+  /**
+   * `subject` was marked FAIL. `via` is 'quorum' (with the counts `reports` and `needed`) or
+   * 'message' (with the sender in `from`).
+   */
+  | 'node.fail'
+  /** The FAIL flag of `subject` was cleared. `reason` is 'replica', 'slotless' or 'undo'. */
+  | 'node.failCleared'
+  /**
+   * cluster_state changed to `state` ('ok' or 'fail'). `reason` is 'slots', 'minority', 'startup'
+   * or 'ok'.
+   */
+  | 'cluster.state'
+  // Sentinel events. `node` is the Sentinel.
+  /**
+   * The Sentinel published `event` (a `SentinelEvent`) with `text`. `subject` is the node that it
+   * concerns, and `master` is the master's name. Some events have more fields.
+   */
+  | 'sentinel.event'
+  /** The Sentinel ran the script at `path` with the arguments `words`. */
+  | 'sentinel.script'
+  // Elections. `node` is the replica or the voter, unless noted otherwise.
+  /**
+   * The replica cannot fail over `master` because of `reason` (a `FailoverBlock`). `keys` and
+   * `ageMs` are the size and age of the replica's data.
+   */
+  | 'failover.blocked'
+  /**
+   * The replica will start an election to replace `master` after `delayMs`. `rank` and `offset` are
+   * its rank and replication offset.
+   */
+  | 'failover.scheduled'
+  /** The replica's rank rose to `rank`, which delays its election by another `addedMs`. */
+  | 'failover.rankRaised'
+  /** The replica requested votes in `epoch`. It must get `needed` votes to win. */
+  | 'failover.started'
+  /** The master voted for `candidate` in `epoch`. */
+  | 'failover.voted'
+  /** The master denied `candidate` its vote because of `reason` (a `VoteDenial`). */
+  | 'failover.denied'
+  /** The replica received the vote of `voter`, which makes `votes` of the `needed` votes. */
+  | 'failover.voteCounted'
   | 'failover.expired'
-  | 'failover.ordered' // by CLUSTER FAILOVER: master, how: 'default' | 'force' | 'takeover'
-  | 'failover.paused' // node = the master, which pauses writes for replica (-1 = any)
-  | 'failover.released' // node = the master, whose clients are unpaused
-  | 'failover.aborted' // node = the master that aborted FAILOVER; reason: 'byHand' | 'timeout' | 'rejected'
-  | 'failover.won' // epoch, master (the node replaced), votes
-  // configuration (node = the node whose state or view changed)
+  /** CLUSTER FAILOVER was run to replace `master`. `how` is 'default', 'force' or 'takeover'. */
+  | 'failover.ordered'
+  /**
+   * The master (`node`) paused writes for a manual failover to `replica`, or to any replica if -1.
+   */
+  | 'failover.paused'
+  /** The master (`node`) unpaused its clients. */
+  | 'failover.released'
+  /**
+   * The master (`node`) aborted a FAILOVER command. `reason` is 'byHand', 'timeout' or 'rejected'.
+   */
+  | 'failover.aborted'
+  /** The replica won the election in `epoch` with `votes` votes, and replaces `master`. */
+  | 'failover.won'
+  // Configuration changes. `node` is the node whose state or view changed.
   | 'role.master'
-  | 'role.replica' // master
-  | 'slot.migrating' // slot, other: the target node
-  | 'slot.importing' // slot, other: the source node
-  | 'keys.migrating' // keys (count), address: the target of MIGRATE
-  | 'slots.owned' // node = the new owner; from (-1 = unassigned), slots (count), ranges such as '0-5460,7000'
-  | 'slots.taken' // node = the node that accepts the change; from, to, slots (count)
-  | 'slots.lostKeys' // keys: deleted because the node lost a slot that still had keys
-  | 'epoch.collision' // epoch, other
-  | 'epoch.bumped' // epoch
-  | 'node.met' // subject
-  | 'node.handshakeDone' // subject
+  /** The node became a replica of `master`. */
+  | 'role.replica'
+  /** The node marked `slot` as migrating to the node `other`. */
+  | 'slot.migrating'
+  /** The node marked `slot` as importing from the node `other`. */
+  | 'slot.importing'
+  /** MIGRATE is sending a number of keys (`keys`) to `address`. */
+  | 'keys.migrating'
+  /**
+   * The node became the owner of a number of slots (`slots`), listed in `ranges` as in
+   * '0-5460,7000'. `from` is the previous owner, or -1 if the slots were unassigned.
+   */
+  | 'slots.owned'
+  /**
+   * The node accepted that a number of slots (`slots`) moved from the node `from` to the node `to`.
+   */
+  | 'slots.taken'
+  /** The node lost a slot that still had keys, and deleted them. `keys` is their count. */
+  | 'slots.lostKeys'
+  /** The node had the same config epoch as the node `other`, and moved to `epoch`. */
+  | 'epoch.collision'
+  /** The node raised its config epoch to `epoch`. */
+  | 'epoch.bumped'
+  /** The node learned of the node `subject`. */
+  | 'node.met'
+  /** The node completed its handshake with `subject`. */
+  | 'node.handshakeDone'
   | 'node.handshakeExpired'
-  | 'node.forgotten' // subject
-  // replication (node = the replica unless noted)
-  | 'repl.connecting' // master
-  | 'repl.lost' // master, reason
-  | 'repl.failed' // master, reason: SyncCause; emitted again only if the reason changes
-  | 'repl.psyncSent' // master, replid, offset
-  | 'repl.continue' // master, offset, bytes
-  | 'repl.fullresync' // master, offset, reason: 'noHistory'|'otherId'|'aheadOfId2'|'beforeBacklog'|'beyondBacklog'|'noBacklog'
-  | 'repl.saveStarted' // node = master; replicas, mode
+  /** The node removed `subject` from its node table. */
+  | 'node.forgotten'
+  // Replication. `node` is the replica, unless noted otherwise.
+  /** The replica is connecting to `master`. */
+  | 'repl.connecting'
+  /** The replica lost its link to `master` because of `reason`. */
+  | 'repl.lost'
+  /**
+   * The replica could not sync with `master` because of `reason` (a `SyncCause`). The event is
+   * repeated only if the reason changes.
+   */
+  | 'repl.failed'
+  /** The replica sent PSYNC to `master` with `replid` and `offset`. */
+  | 'repl.psyncSent'
+  /**
+   * `master` accepted a partial resync from `offset`, and sends the `bytes` that the replica
+   * missed.
+   */
+  | 'repl.continue'
+  /** `master` started a full sync at `offset` because of `reason` (a `FullReason`). */
+  | 'repl.fullresync'
+  /**
+   * The master (`node`) started a snapshot for a full sync of `replicas`, transferred by `mode`.
+   */
+  | 'repl.saveStarted'
   | 'repl.saveEnded'
-  | 'repl.loaded' // keys, bytes, loadUs: time since the transfer completed
-  | 'repl.online' // node = master; replica
-  | 'repl.promoted' // replid, replid2, offset, byHand: 0 = by a Sentinel
-  | 'aof.dumpIgnored' // keys: left in the RDB file, because the node started with a new AOF
-  // clients and data (node = -1 or the node that answered)
-  | 'client.redirected' // sampled: only the first of each (kind, node) a second
-  | 'client.failing' // shard: first failure after a success; error: its first word, empty if no reply
-  | 'client.recovered' // shard, outageMs
-  | 'client.crashed' // error, command: a simulator bug in the simulated or external clients
-  | 'write.lost' // shard, writes (count), reason: WriteLossReason
-  | 'write.judged'; // acked, kept, lost
+  /**
+   * The replica loaded a snapshot. `keys` and `bytes` are its size, and `loadUs` is the time since
+   * the transfer completed.
+   */
+  | 'repl.loaded'
+  /** The master (`node`) marked `replica` as online. */
+  | 'repl.online'
+  /**
+   * The replica became a master with the replication IDs `replid` and `replid2` at `offset`.
+   * `byHand` is 0 if a Sentinel promoted it.
+   */
+  | 'repl.promoted'
+  /**
+   * The node started with a new AOF and ignored its RDB file. `keys` counts the keys in that file.
+   */
+  | 'aof.dumpIgnored'
+  // Clients and data. `node` is the node that replied, or -1.
+  /**
+   * A client was redirected. Only the first redirection per kind and node is recorded each second.
+   */
+  | 'client.redirected'
+  /**
+   * A command for `shard` failed after a successful one. `error` is the first word of the error, or
+   * empty if there was no reply.
+   */
+  | 'client.failing'
+  /** A command for `shard` succeeded after an outage of `outageMs`. */
+  | 'client.recovered'
+  /** A simulator bug threw `error` during `command` in the simulated or external clients. */
+  | 'client.crashed'
+  /**
+   * A number of acknowledged writes (`writes`) to `shard` were lost because of `reason` (a
+   * `WriteLossReason`).
+   */
+  | 'write.lost'
+  /** The ledger reported the totals of acknowledged (`acked`), safe (`kept`) and `lost` writes. */
+  | 'write.judged';
 
 /** Why a replica is not starting an election now. */
 export type FailoverBlock = 'none' | ElectionCause;
@@ -91,9 +203,9 @@ export interface TraceEvent {
   readonly cause: number;
   readonly facts: Readonly<Record<string, number | string>>;
   /**
-   * Set only in the page's trace of a large run: the nodes of the equivalent events (same kind and
-   * subject) in the next half second. Those events are not sent separately; `nodesOf` returns their
-   * nodes together with this event's.
+   * The nodes that emitted equivalent events (same kind and subject) in the next half second. Set
+   * only in the page's trace of a large run, where those events are not sent separately. `nodesOf`
+   * returns these nodes together with the event's own node.
    */
   readonly alike?: readonly NodeIndex[];
 }

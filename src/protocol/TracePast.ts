@@ -8,8 +8,8 @@ export interface TracePast {
   /** Returns the kind of a retained event without materializing the event. */
   kindOf(seq: number): TraceKind | undefined;
   /**
-   * True for a trace of millions of events. An observer that has already read the dropped events
-   * then continues instead of rereading the rest.
+   * True for a trace with millions of events. An observer that has already read the dropped events
+   * then continues where it left off instead of rereading the retained events.
    */
   readonly isLong: boolean;
   /** Each observer's private incremental state, keyed by the observer's name. */

@@ -71,8 +71,9 @@ export interface ProcessAddInput {
 }
 
 /**
- * Crashes a process instead of delivering the event on which its code threw. The host records this
- * input when the exception happens, and a replay applies it before the exception can recur.
+ * Crashes a process instead of delivering the event whose handler threw an exception. The host
+ * records this input when the exception occurs, and a replay applies it before the exception can
+ * recur.
  */
 export interface ProcessCrashInput {
   readonly type: 'process.crash';
@@ -89,11 +90,11 @@ export interface ProcessCrashInput {
   readonly words: readonly string[];
 }
 
-/** Inputs from outside a live world: its external clients and the real clock. */
+/** Inputs to a live simulation from its external clients and from the real clock. */
 export type OutsideInput =
   | {
       readonly type: 'outside.open';
-      /** Connection numbers are never reused. */
+      /** The connection number, which is never reused. */
       readonly conn: number;
       readonly node: NodeIndex;
       /** The client's `ip:port`, as the node sees it. */

@@ -4,23 +4,23 @@ import type { NodeIndex } from './WorldInput.ts';
 export type WriteStatus = 'safe' | 'atRisk' | 'lost';
 
 export const WRITE_LOSS_REASONS = [
-  'asyncReplication', // W1: the master died before the stream reached its successor
+  'asyncReplication', // W1: the master died before the write reached the promoted replica
   'minorityMaster', // W2: accepted on the losing side of a partition
   'promotedByHand', // accepted by the old master after REPLICAOF NO ONE had promoted another node
-  'replacedMaster', // accepted by a master that the Sentinels had replaced, until they made it a replica
+  'replacedMaster', // accepted by a master that the Sentinels had replaced but not yet reconfigured
   'resumedMaster', // W3: accepted by a master that was replaced while it was paused
   'isolatedRestart', // W4: accepted after a restart by a master that had been replaced
   'emptyRestart', // W5: the master came back without its data
   'notOnDisk', // the master's append-only file lacked the newest writes
-  'notPersisted', // the last node that held it is down, and no file has it
-  'staleVote', // W8
-  'neverSynced', // a replica that never had its master's data became the master
-  'behindCopy', // a replica that had been down meanwhile became the master
+  'notPersisted', // the last node that had the write is down, and the write is in no file
+  'staleVote', // W8: a replica won with votes from an earlier election
+  'neverSynced', // a replica that had never synced with its master was promoted
+  'behindCopy', // a replica that had missed the write while it was down was promoted
   'slotSteal', // W9: another master took the slot without its keys
-  'clustersMet', // accepted by a master of the cluster that lost when two clusters met
+  'clustersMet', // accepted by a master that lost its slots when two clusters merged
   'overwrittenByOlder', // MIGRATE replaced the key by a value that lacks the write
   'replicaWrite', // accepted by a writable replica, which does not propagate its own writes
-  'unexplained', // the ledger found no reason, which is a bug of the simulator
+  'unexplained', // the ledger found no reason, which indicates a bug in the simulator
 ] as const;
 
 export type WriteLossReason = (typeof WRITE_LOSS_REASONS)[number];
@@ -40,16 +40,16 @@ export interface UnsafeWrite {
   readonly node: NodeIndex;
   /** When the write was executed, in virtual ms. */
   readonly atMs: number;
-  /** Null if the write is at risk rather than lost. */
+  /** Why the write was lost, or null if it is only at risk. */
   readonly reason: WriteLossReason | null;
 }
 
 /** Writes that one node acknowledged in one role, and that are all at risk or all lost for the same reason. */
 export interface UnsafeGroup {
   readonly node: NodeIndex;
-  /** As in the trace event `write.lost`. */
+  /** The shard of the writes, as in the trace event `write.lost`. */
   readonly shard: number;
-  /** Null if the writes are at risk rather than lost. */
+  /** Why the writes were lost, or null if they are only at risk. */
   readonly reason: WriteLossReason | null;
   readonly writes: number;
   /** When the first and last writes were executed, in virtual ms. */

@@ -51,8 +51,8 @@ export function holdsData(process: Kinded): boolean {
 }
 
 /**
- * The deployment modes, which differ in who performs a failover: an operator, Sentinels or the
- * other masters.
+ * The deployment modes, which differ in what performs a failover: an operator, Sentinels or the
+ * cluster's other masters.
  */
 export const MODES = ['replication', 'sentinel', 'cluster'] as const;
 export type Mode = (typeof MODES)[number];

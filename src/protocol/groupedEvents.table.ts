@@ -1,7 +1,7 @@
 /**
- * Event kinds that nearly every cluster node emits about the same subject, with the facts that
- * identify the subject. Their number grows with the square of the node count: a thousand nodes that
- * lose a site emit more than a million.
+ * Event kinds that nearly every cluster node emits about the same subject, with the fields that
+ * identify the subject. The number of these events grows with the square of the node count: a site
+ * failure in a thousand-node cluster produces more than a million.
  */
 import type { TraceKind } from './Trace.ts';
 

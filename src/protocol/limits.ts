@@ -8,8 +8,7 @@ export const RUN_US_MAX = 30 * 24 * 3_600 * 1_000_000;
 /** Maximum number of processes in a run. */
 export const NODES_MAX = 1_024;
 /**
- * Maximum number of masters in a counted setup, which is the size that Redis Cluster is designed
- * for.
+ * Maximum number of masters in a `CountedSetup`. It is the size that Redis Cluster is designed for.
  */
 export const MASTERS_MAX = 1_000;
 export const INPUTS_MAX = 10_000;
@@ -36,14 +35,14 @@ export const ARGUMENTS_MAX = 1_024;
 /** Maximum length of a crash's error message. */
 export const ERROR_CHARS_MAX = 300;
 /**
- * Maximum initial replication offset: 4 PB, which leaves as much again before integers lose
- * precision.
+ * Maximum initial replication offset: 4 PB. The offset can then grow by another 4 PB before
+ * integers lose precision.
  */
 export const OFFSET_MAX = 2 ** 52;
 export const PORT_MAX = 65_535;
 /** The length of the longest textual IPv6 address. */
 export const IP_CHARS_MAX = 45;
-/** Maximum number of Sentinels in a counted setup. More would only slow down elections. */
+/** Maximum number of Sentinels in a `CountedSetup`. More would only slow down elections. */
 export const SENTINELS_MAX = 15;
 /** Maximum for down-after-milliseconds and failover-timeout: one day. */
 export const DOWN_AFTER_MS_MAX = 86_400_000;

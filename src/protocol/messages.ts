@@ -68,8 +68,8 @@ export interface PlaybackSegment {
 /** A look-ahead: what will happen if the user does nothing. */
 export interface Lookahead {
   /**
-   * The time at which each claim became true, in order. Has fewer entries than requested if the
-   * time limit was reached.
+   * The time at which each awaited condition became true, in order. The list is shorter than
+   * requested if the time limit was reached.
    */
   readonly foundUs: readonly number[];
   /** The time that the look-ahead reached. The other fields describe the run at that time. */
@@ -122,7 +122,7 @@ export const DEPTH_FIELDS = [
   'afterStop',
   'afterKill',
   'afterPowerCut',
-  /** appendfsync: 0 = always, 1 = everysec, 2 = no. */
+  /** The appendfsync policy: 0 for always, 1 for everysec, 2 for no. */
   'policy',
   'syncsUs',
 ] as const;
@@ -131,7 +131,10 @@ export interface InspectAnswer {
   readonly topic: InspectTopic;
   /** Raw text as redis-cli would print it (CLUSTER NODES, INFO), empty for structured topics. */
   readonly text: string;
-  /** Rows of structured topics: `[name, value]`, or log lines `[atUs, level, line]`, files `[path, bytes]`, `DEPTH_FIELDS`. */
+  /**
+   * The rows of a structured topic. A row is `[name, value]`, a log line `[atUs, level, line]`, a
+   * file `[path, bytes]`, or the columns in `DEPTH_FIELDS`.
+   */
   readonly rows: readonly (readonly (string | number)[])[];
   /** Present for the topic `streams` if the process is running. */
   readonly streams?: QueueViews;
@@ -144,8 +147,9 @@ export interface DirectiveVerdict {
   /** The directive's current name, even if the line used an old alias. */
   readonly name: string;
   /**
-   * `idle`: stored, but has no effect in the simulation. `own`: specific to each node, so the run
-   * sets it. `unknown`: there is no such directive, or what it loads is not simulated.
+   * How the directive is treated. `idle` means that it is stored but has no effect in the
+   * simulation. `own` means that it is specific to each node, so the run sets it. `unknown` means
+   * that there is no such directive, or that it loads something that is not simulated.
    */
   readonly kind: 'taken' | 'idle' | 'own' | 'unknown' | 'wrong';
   /** The value that CONFIG GET prints. */
@@ -184,7 +188,7 @@ export interface RunPosition {
   readonly atUs: number;
 }
 
-/** Request name → [payload, answer value]. */
+/** Maps each request name to its payload type and its response type. */
 export interface Requests {
   /** Starts a new run, discarding the old one. `inputs` replay a shared run up to `atUs`. */
   'run.open': [RunPosition, RunOpened];
@@ -195,8 +199,8 @@ export interface Requests {
   ];
   /**
    * Diagnoses a run at a given time, and streams partial results as `diagnosis` events. It takes a
-   * second or more, so it should go to an otherwise idle host. A live world takes null and
-   * diagnoses its current state.
+   * second or more, so it should be sent to an otherwise idle host. For a live simulation the
+   * payload is null, and the current state is diagnosed.
    */
   'run.diagnose': [RunPosition | null, null];
   /**
@@ -207,15 +211,15 @@ export interface Requests {
   /** Returns the metrics of each run of a plan. It blocks the host until it is done. */
   'run.measure': [RunPlan, readonly RunMetrics[]];
   /**
-   * Finds when a sequence of claims will become true. The look-ahead does not move the run, which
-   * may keep playing.
+   * Finds when each condition in a sequence will become true. The look-ahead does not affect the
+   * run, which may keep playing.
    */
   'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Lookahead];
   /** Rewinds to `atUs` on a branch whose only later inputs are `inputs`, and pauses there. */
   'run.again': [{ readonly atUs: number; readonly inputs: readonly TimedInput[] }, null];
   /** Cancels all scheduled inputs, so that only the user's own actions happen from now on. */
   'run.free': [null, null];
-  /** Attaches to the host's existing run. This is the only way to open a live world. */
+  /** Attaches to the host's existing run. This is the only way to open a live simulation. */
   'run.attach': [null, RunOpened];
   /** Parses and opens a shared link's payload. */
   'run.openLink': [{ readonly link: string }, RunOpened];
@@ -286,7 +290,7 @@ export interface ConsoleReply {
   readonly console: number;
   /** Node that finally answered (after redirects). */
   readonly node: NodeIndex;
-  /** Formatted as redis-cli prints to a terminal, binary string decoded as UTF-8 where valid. */
+  /** The reply as redis-cli prints it to a terminal, decoded as UTF-8 where that is valid. */
   readonly text: string;
   readonly kind:
     | 'reply'
@@ -298,13 +302,15 @@ export interface ConsoleReply {
     /** The job has ended. */
     | 'ended';
   /**
-   * For `connection`: the command never reached the server. For `ended`: the job failed or found
-   * nothing to do, and migrated no slots.
+   * In a `connection` reply, the command never reached the server. In an `ended` reply, the job
+   * failed or had nothing to do, and migrated no slots.
    */
   readonly hasFailed?: true;
-  /** For `ended`: the job failed after migrating some slots. */
+  /** Set in an `ended` reply if the job failed after migrating some slots. */
   readonly isAborted?: true;
-  /** For `ended`: the number of lines typed during the job that it never read. */
+  /**
+   * In an `ended` reply, the number of lines that were typed during the job and that it never read.
+   */
   readonly unreadLines?: number;
 }
 
@@ -326,7 +332,7 @@ export interface ClientSecond {
   readonly latencyP99Us: number;
 }
 
-/** Event name → payload. */
+/** Maps each event name to its payload type. */
 export interface HostEvents {
   'host.ready': { readonly protocolVersion: number; readonly engineVersion: number };
   'transport.state': TransportState;
@@ -340,14 +346,17 @@ export interface HostEvents {
   /** New trace events. `reset` discards all earlier events, after a seek or branch switch. */
   trace: {
     readonly events: readonly TraceEvent[];
-    /** In a large run, the causes of these events, which may have been merged into other events. */
+    /**
+     * In a large run, the events that caused these events. They are sent separately because they
+     * may have been merged into other events.
+     */
     readonly causes?: readonly TraceEvent[];
     readonly reset: boolean;
     readonly droppedBefore: number;
   };
   /**
-   * Workload results for newly computed seconds. `reset` discards all earlier ones. A live world
-   * does not send this.
+   * Workload results for newly computed seconds. `reset` discards all earlier results. A live
+   * simulation does not send this event.
    */
   'clients.seconds': { readonly seconds: readonly ClientSecond[]; readonly reset: boolean };
   /**

@@ -1,5 +1,5 @@
 /**
- * The fact names of each event kind, and the allowed values of enumerated facts. See `Trace.ts`.
+ * The field names of each event kind, and the allowed values of enumerated fields. See `Trace.ts`.
  */
 import { FAULT_ROWS, type FaultTrace } from './faults/faults.table.ts';
 import { SENTINEL_EVENTS } from './sentinel/events.table.ts';
@@ -81,7 +81,7 @@ export const TRACE_FACTS: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(OF_FAULTS),
 };
 
-/** The allowed values of enumerated facts, keyed by event kind and fact name. */
+/** The allowed values of enumerated event fields, keyed by event kind and field name. */
 export const FACT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'sentinel.event event': Object.keys(SENTINEL_EVENTS),
   'cluster.state state': ['ok', 'fail'],
@@ -93,8 +93,8 @@ export const FACT_VALUES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Facts that hold a node, which a claim refers to by name. A Sentinel event's `master` is instead
- * the Sentinel's name for the master.
+ * Event fields that hold a node index, which a lesson's condition gives as a node name. In a
+ * Sentinel event, `master` is instead the Sentinel's name for the master.
  */
 const NODES = 'subject reporter candidate voter replica master other from to'.split(' ');
 

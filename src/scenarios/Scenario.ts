@@ -16,11 +16,14 @@ export interface LocalizedText {
 }
 
 export interface Choice {
-  /** The label of this option in the scenario's switch. Absent if the scenario has no switch. */
+  /**
+   * The label of this variant in the scenario's selector. Absent if the scenario has only one
+   * variant.
+   */
   readonly label?: LocalizedText;
   /**
-   * If the scenario has a switch, the run is named after the scenario, a hyphen and the option's
-   * index.
+   * The variant's setup. If the scenario has several variants, the run's name is the scenario's
+   * name, a hyphen and the variant's index.
    */
   readonly setup: CountedSetup | RunSetup;
   /** Scripted inputs. Empty for a sandbox in which the user injects the faults. */
@@ -28,15 +31,15 @@ export interface Choice {
 }
 
 export interface Scenario {
-  /** `topbar.scenario_<name>` */
+  /** The scenario's name. Its title is the UI string `topbar.scenario_<name>`. */
   readonly name: string;
   /** What to watch for. Absent if the name or the headline already explains it. */
   readonly about?: LocalizedText;
   /** The setting in which the scenario's runs differ. */
   readonly setting?: LocalizedText;
   /**
-   * At least one. The first is opened by default, and is the one that shows the failure if there is
-   * any.
+   * The scenario's variants, at least one. The first is opened by default, and is the variant that
+   * shows the failure if there is one.
    */
   readonly choices: readonly Choice[];
 }

@@ -16,8 +16,8 @@ const take = (worker: string): string =>
   `XREADGROUP GROUP workers ${worker} COUNT 1 STREAMS jobs >`;
 
 /**
- * Worker ann finishes two jobs and is working on the third when she goes down with B. A fourth job
- * has just arrived.
+ * Worker `ann` finishes two jobs and is working on the third when it crashes together with B. A
+ * fourth job has just arrived.
  */
 const BEFORE: readonly TimedInput[] = [
   ...at(5, consoleCommand(B, 'XGROUP CREATE jobs workers $ MKSTREAM')),
@@ -33,7 +33,7 @@ const LAST_SECOND: readonly TimedInput[] = [
   ...at(10, ...kill(B)),
 ];
 /**
- * Worker bob claims the jobs that have been pending for five seconds, then continues with
+ * Worker `bob` claims the jobs that have been pending for five seconds, then continues with
  * undelivered jobs.
  */
 const after = (done: string): readonly TimedInput[] => [

@@ -42,7 +42,8 @@ function choicesOf(
 }
 
 /**
- * IQ is in the second site and its replica in the third. IP and its replica are in the first two.
+ * Master IQ is in the second site and its replica in the third. Master IP and its replica are in
+ * the first two sites.
  */
 const [IP, IQ] = [249, 250];
 

@@ -1,6 +1,6 @@
 /**
- * A lock taken by a script during a failover, which shows that two clients can both be told that
- * they hold it.
+ * A scenario in which a script takes a lock during a failover, and two clients both acquire the
+ * same lock.
  */
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { operation } from './operate/cluster.ts';

@@ -1,4 +1,7 @@
-/** Lists the built-in runs that have a thumbnail, with a key for the data that determines it. */
+/**
+ * Lists the built-in runs that have a thumbnail, each with a checksum of the data that determines
+ * the thumbnail.
+ */
 import { fnv1a } from '../base/fnv.ts';
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import { SCENARIO_GROUPS } from './scenarioGroups.ts';
@@ -6,7 +9,7 @@ import type { Choice } from './Scenario.ts';
 
 export interface ThumbnailRun extends Choice {
   readonly name: string;
-  /** A thumbnail with the same key shows exactly this run. */
+  /** A checksum of the run. A stored thumbnail is up to date if it has the same key. */
   readonly key: string;
 }
 

@@ -55,7 +55,7 @@ export async function requestOrNotify<K extends RequestName>(
   return answer;
 }
 
-/** Errors from a live world have their own messages. */
+/** Shows a notice for a rejected request. Errors from a live simulation have their own messages. */
 function notifyRefusal({ code, params = {}, text }: RequestError): void {
   const isOfLive = code.startsWith('live');
   // Each limit that a user can exceed has its own message.
@@ -134,7 +134,10 @@ export function switchBranch(branch: number): void {
  * are also in sync.
  */
 const SETTLED_US = 4_000_000;
-/** Simulating the startup of more nodes than this would keep the user waiting too long. */
+/**
+ * Maximum number of nodes for which the startup is simulated before the run is shown. With more,
+ * the user would wait too long.
+ */
 const QUICK_NODES = 12;
 
 /**
@@ -169,7 +172,7 @@ export async function openRun(
   return true;
 }
 
-/** Attaches to the world that the host is already running. */
+/** Attaches to the simulation that the host is already running. */
 export async function attachRun(): Promise<void> {
   const answer = await askHost('run.attach', null);
   if (answer.ok) applyOpenedRun(answer.value);

@@ -1,5 +1,5 @@
 /**
- * Adds a redis-server or Sentinel to the running world, on its own machine. In a cluster, the
+ * Adds a redis-server or Sentinel to the running simulation, on its own machine. In a cluster, the
  * server joins through a command that is shown in the console, as with `redis-cli --cluster
  * add-node`, and owns no slots yet. Without Cluster, it becomes a replica of the current master.
  */

@@ -5,7 +5,10 @@ import type { ClientSecond, HostEvents } from '../protocol/messages.ts';
 
 type Listener = (told: HostEvents['clients.seconds']) => void;
 
-/** Older seconds are dropped, as on the host. The limit is more than the charts show. */
+/**
+ * Maximum number of seconds to keep, which is more than the charts show. Older seconds are dropped,
+ * as on the host.
+ */
 const SECONDS_MAX = 3_600;
 
 let seconds: readonly ClientSecond[] = [];

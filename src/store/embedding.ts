@@ -14,5 +14,5 @@ export function readEmbedding(search: string): Embedding | null {
   return { panels };
 }
 
-/** Does not change while the page is open. */
+/** The page's embedding options, which do not change while the page is open. */
 export const EMBEDDING: Embedding | null = readEmbedding(globalThis.location?.search ?? '');

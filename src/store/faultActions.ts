@@ -54,7 +54,7 @@ export type WhyNot =
 
 export interface FaultContext {
   readonly group: readonly NodeIndex[];
-  /** `ProcessState` of every node. */
+  /** The `ProcessState` of every node. */
   readonly states: readonly number[];
   readonly faults: readonly LinkFault[];
   readonly nodeFaults: readonly NodeFault[];

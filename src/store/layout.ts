@@ -29,7 +29,10 @@ export const DIALOGS = [
   'truth',
   'runs',
 ] as const;
-/** Groups of panels that are closed at first: the node list with the inspector, redis-cli, and all lanes and events. */
+/**
+ * Groups of panels that are initially closed: the node list with the inspector, the redis-cli
+ * console, and the full timeline with its events.
+ */
 const DOCKS = ['nodes', 'console', 'lanes'] as const;
 export type DockName = (typeof DOCKS)[number];
 export type StartPart = 'scenarios' | 'lessons';

@@ -88,8 +88,8 @@ export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial
 }
 
 /**
- * Reads the facts from a frame. Unchanged nodes keep their object identity, so a row re-renders
- * only when its node changes.
+ * Reads the nodes' fields from a frame. Unchanged nodes keep their object identity, so a row
+ * re-renders only when its node changes.
  */
 export function readNodeFacts(frame: FrameView | null, serial: number): void {
   if (!frame || serial === lastSerial) return;

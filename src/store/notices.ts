@@ -9,9 +9,13 @@ import { createStore } from 'zustand/vanilla';
 import { selectionStore } from './selection.ts';
 
 /**
- * Determines when a notice is dismissed. `deed`: on the next action or selection. `branch`: on a
- * switch to another branch. `copy`: on the next copy. `file`: when another file is loaded. `run`:
- * when the run is closed.
+ * Determines when a notice is dismissed:
+ *
+ * - `deed`: on the next action or selection.
+ * - `branch`: on a switch to another branch.
+ * - `copy`: on the next copy to the clipboard.
+ * - `file`: when another file is loaded.
+ * - `run`: when the run is closed.
  */
 export type Topic = 'deed' | 'branch' | 'copy' | 'file' | 'run';
 
@@ -34,7 +38,7 @@ const TOPICS: Readonly<Record<string, Topic>> = {
 const ABOUT_FILES = /^(?:file|given)/;
 
 export interface Notice {
-  /** Unchanged when an identical notice is repeated. */
+  /** The notice's ID, which stays the same when an identical notice is repeated. */
   readonly id: number;
   readonly topic: Topic;
   /** Key of a message in the `notices` strings. */

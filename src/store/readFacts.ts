@@ -5,7 +5,7 @@
 import { NodeField, NodeRole } from '../protocol/Frame.ts';
 
 export interface NodeFacts {
-  /** `ProcessState`. */
+  /** A `ProcessState` value. */
   readonly state: number;
   readonly isMaster: boolean;
   readonly isSentinel: boolean;

@@ -27,7 +27,7 @@ export function removalOf(
   const staying = cards.find(({ index }) => index !== node && owns(index));
   if (leaving === undefined || staying === undefined) return null;
   const own = facts[node];
-  // An already removed node is an empty master that sees no slot owners.
+  // A node that was already removed is an empty master that knows of no slot owners.
   if (own?.isMaster === true && own.slots === 0 && !own.isClusterOk) return null;
   if (owns(node)) return { step: 'empty', argv: emptyLine(staying, leaving) };
   return { step: 'remove', argv: delNodeLine(staying, leaving) };

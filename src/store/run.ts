@@ -20,8 +20,8 @@ export interface RunState {
   readonly phase: 'loading' | 'running' | 'crashed' | 'lost';
   readonly engineVersion: number;
   /**
-   * Whether the page is attached to a bridge's live world, which it can rewind but not pause, slow
-   * down or branch.
+   * Whether the page is attached to a live simulation in the bridge, which it can rewind but not
+   * pause, slow down or branch.
    */
   readonly isLive: boolean;
   readonly setup: RunSetup | null;
@@ -40,10 +40,7 @@ export interface RunState {
   readonly sharedTitle: string | null;
   /** The diagnosis so far, or null if no problem has been detected. */
   readonly diagnosis: Diagnosis | null;
-  /**
-   * The simulated effect of each possible failure so far, or null if it has not been requested
-   * since the last action.
-   */
+  /** The resilience report so far, or null if it has not been requested since the last action. */
   readonly survey: ResilienceReport | 'asked' | null;
   /** Incremented whenever a run is opened. A change invalidates everything that was drawn. */
   readonly generation: number;

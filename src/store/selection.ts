@@ -19,8 +19,8 @@ export interface SelectionState {
   /** The node under the pointer or with keyboard focus. It is only lightly highlighted. */
   readonly hoverNode: NodeIndex | null;
   /**
-   * The fault that a button currently suggests for one node. Its shortcut applies that fault while
-   * nothing is selected.
+   * The fault that a button currently suggests for one node. While nothing is selected, the fault's
+   * shortcut applies it to that node.
    */
   readonly offered: SuggestedFault | null;
 }

@@ -32,7 +32,7 @@ function shareRecord(former: PlainRecord, next: PlainRecord): unknown {
   const isSame =
     entries.length === Object.keys(former).length &&
     entries.every(([key, value]) => Object.hasOwn(former, key) && Object.is(value, former[key]));
-  // `fromEntries` defines properties: a key named __proto__ stays a key.
+  // `fromEntries` defines own properties, so a key named __proto__ does not change the prototype.
   return isSame ? former : Object.fromEntries(entries);
 }
 

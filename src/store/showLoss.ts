@@ -2,7 +2,7 @@ import { setDockOpen, showCentreTab, showSheetTab } from './layout.ts';
 import { selectEvent } from './selection.ts';
 import { traceStore } from './trace.ts';
 
-/** Opens the Clients tab, whose first sentence explains the loss. */
+/** Opens the Clients tab, whose first sentence explains why writes were lost. */
 export function showLoss(): void {
   selectNewestLoss();
   showCentreTab('clients');

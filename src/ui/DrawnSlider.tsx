@@ -16,7 +16,7 @@ interface DrawnSliderProps {
   readonly onKey: (event: KeyboardEvent) => boolean;
   readonly className?: string | undefined;
   readonly children: ReactNode;
-  /** For updating a value that changes every frame without re-rendering. */
+  /** A ref to the input, for updating a value that changes every frame without re-rendering. */
   readonly inputRef?: Ref<HTMLInputElement>;
 }
 

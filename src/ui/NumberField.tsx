@@ -4,7 +4,7 @@ import styles from './NumberField.module.css';
 
 interface NumberFieldProps {
   readonly label: string;
-  /** A string, so that incomplete or invalid input stays as typed. */
+  /** The field's value as a string, so that incomplete or invalid input stays as typed. */
   readonly value: string;
   readonly min: number;
   readonly max: number;

@@ -1,15 +1,15 @@
 import styles from './ShardSwatch.module.css';
 
 interface SwatchProps {
-  /** 0..7. */
+  /** The shard's hue index, from 0 to 7. */
   readonly hue: number;
   /** A pattern name from charts/shardMark. */
   readonly pattern: string;
   /** `disc` is a master and `ring` is a replica. The other shapes show why a node is down. */
   readonly shape?: 'disc' | 'ring' | 'killed' | 'paused' | 'powerCut';
-  /** For a Sentinel, which is square and has no shard colour. */
+  /** Draws a Sentinel, which is square and has no shard colour. */
   readonly isSquare?: boolean;
-  /** For a key, which is also square but has the colour of the shard that holds it. */
+  /** Draws a key, which is a square in the colour of the shard that holds it. */
   readonly isKey?: boolean;
   readonly size?: number;
 }

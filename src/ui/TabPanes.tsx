@@ -25,7 +25,7 @@ interface TabPanesProps<Name extends string> {
   readonly around?: (pane: ReactNode) => ReactNode;
 }
 
-/** How much of the next tab stays visible after scrolling. */
+/** How many pixels of the next tab stay visible after scrolling. */
 const NEXT_TAB_PX = 28;
 
 /** A row of tabs and the active pane. Inactive panes are not rendered. */

@@ -6,7 +6,7 @@ import type { Surface } from './LiveCanvas.tsx';
 import { withAlpha } from './withAlpha.ts';
 
 export interface ChartLine {
-  /** x, y pairs within the plot; NaN starts a new line. */
+  /** The line's x, y pairs within the plot. NaN starts a new segment. */
   readonly points: Float32Array;
   /** Number of used entries in `points`. */
   readonly length: number;

@@ -13,7 +13,7 @@ export function leadFocusTo(id: string | undefined): void {
   next = id ?? null;
 }
 
-/** A menu's `onCloseAutoFocus`. */
+/** The `onCloseAutoFocus` handler for menus. */
 export function giveFocus(event: Event): void {
   if (next === null) return;
   event.preventDefault();

@@ -3,8 +3,8 @@ const PARTICLES = '的了吗呢吧得着过们地';
 
 /**
  * Splits Chinese text into words, each with its trailing punctuation, so that no line starts with a
- * comma. A single character joins the next word, because a dictionary splits 主节点 in two although
- * readers see one word.
+ * comma. A single character is joined to the next word, because the segmenter splits terms such as
+ * 主节点 in two although they are read as one word.
  */
 export function phrasesOf(text: string): readonly string[] {
   // Some browsers from 2023 lack Intl.Segmenter.

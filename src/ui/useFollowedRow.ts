@@ -42,7 +42,10 @@ export function scrollRowIntoView(box: HTMLElement | null, top: number, rowPx: n
     box.scrollTop = top + rowPx - box.clientHeight;
 }
 
-/** Allows one row of slack, so that a list that grows while scrolling is still followed. */
+/**
+ * Whether a row is in view. One row of slack is allowed, so that a list that grows during scrolling
+ * is still followed.
+ */
 function isInSight(box: HTMLElement, row: number, rowPx: number): boolean {
   const top = row * rowPx;
   return top >= box.scrollTop - rowPx && top <= box.scrollTop + box.clientHeight;

@@ -12,7 +12,10 @@ export function useMedia(query: string): boolean {
   );
 }
 
-/** Phones and tablets in portrait orientation get a single column. */
+/**
+ * Whether the page uses its single-column layout, as on phones and on tablets in portrait
+ * orientation.
+ */
 export function useIsNarrow(): boolean {
   return useMedia('(max-width: 900px)');
 }

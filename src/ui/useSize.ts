@@ -5,7 +5,10 @@ export interface Size {
   readonly height: number;
 }
 
-/** The element's content box in whole CSS pixels; zero until it is measured. */
+/**
+ * Returns the size of the element's content box in whole CSS pixels, or zero until it has been
+ * measured.
+ */
 export function useSize(element: RefObject<HTMLElement | null>): Size {
   const [size, setSize] = useState<Size>({ width: 0, height: 0 });
   useLayoutEffect(() => {
@@ -24,7 +27,9 @@ export function useSize(element: RefObject<HTMLElement | null>): Size {
   return size;
 }
 
-/** The element's width in units of its font size; zero until it is measured. */
+/**
+ * Returns the element's width in units of its font size (em), or zero until it has been measured.
+ */
 export function useWidthEm(element: RefObject<HTMLElement | null>): number {
   const [widthEm, setWidthEm] = useState(0);
   useLayoutEffect(() => {

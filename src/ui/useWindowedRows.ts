@@ -3,7 +3,7 @@ import type { RefObject } from 'react';
 
 export interface RowWindow {
   readonly first: number;
-  /** Exclusive. */
+  /** The index after the last row of the window. */
   readonly last: number;
 }
 

@@ -4,14 +4,14 @@ import styles from './Chart.module.css';
 interface ChartProps {
   readonly testId: 'slot-ownership' | 'replication-lag' | 'failover-timeline';
   readonly title: string;
-  /** The chart's conclusion, or what it measures. */
+  /** A short note that gives the chart's main finding, or says what the chart measures. */
   readonly note: ReactNode;
   readonly isAlarming?: boolean;
   readonly controls?: ReactNode;
   readonly children: ReactNode;
 }
 
-/** The frame of each chart of the Overview. */
+/** The common container of the Overview's charts, with a title, a note and optional controls. */
 export function Chart({ testId, title, note, isAlarming, controls, children }: ChartProps) {
   return (
     <section className={styles.chart} data-testid={testId} aria-label={title}>

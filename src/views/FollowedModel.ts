@@ -10,14 +10,17 @@ import { inputsOfBranch, runStore } from '../store/run.ts';
 import { selectionStore } from '../store/selection.ts';
 import { traceStore } from '../store/trace.ts';
 
-/** A model that follows the trace. In a large run, it has lanes only for the shard of one node. */
+/**
+ * A timeline model that is updated as the trace grows. In a large run, it has lanes only for the
+ * shard of one node.
+ */
 export class FollowedModel {
   #model: TimelineModel | null = null;
   #builtFor = '';
   /** Number of events fed to the model, including those that the list has since dropped. */
   #fed = 0;
 
-  /** Returns null until a run is open. */
+  /** Returns the up-to-date model, or null until a run is open. */
   read(focus: number | null): TimelineModel | null {
     const { summary, generation } = runStore.getState();
     const { list, epoch } = traceStore.getState();
@@ -60,8 +63,8 @@ export function emptyModel(
 }
 
 /**
- * Returns the nodes that get a lane: the selected node's shard in a large cluster, otherwise
- * undefined for all.
+ * Returns the nodes that get a lane. In a large cluster these are the nodes of the selected node's
+ * shard. Otherwise it returns undefined, which means all nodes.
  */
 function lanedNodes(
   { nodes, shards }: RunSummary,

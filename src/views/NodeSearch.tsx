@@ -36,7 +36,7 @@ export function NodeSearch(props: NodeSelectProps) {
   };
   const close = (): void => {
     setRows(null);
-    // Deferred, because the dialog traps the focus until it is removed.
+    // Restore the focus later, because the dialog traps it until the dialog is removed.
     setTimeout(() => button.current?.focus());
   };
   return (

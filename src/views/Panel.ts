@@ -22,7 +22,8 @@ export interface Panel {
    */
   readonly name: PanelName;
   /**
-   * The tab's label, repeated here because the panel's strings may load later (`src/app/words.ts`).
+   * The tab's label. It is repeated here because the panel's strings may be loaded later
+   * (`src/app/words.ts`).
    */
   readonly tab: string;
   readonly place: PanelPlacement;
@@ -54,7 +55,10 @@ export type PanelPlacement =
   | { readonly at: 'left' }
   /** Covers the right-hand panels while it is open. See `coverSide`. */
   | { readonly at: 'cover' }
-  /** Docked below (right) or beside (bottom) the panel listed before it. */
+  /**
+   * The panel is docked on the right, below the previous panel in the list, or at the bottom,
+   * beside the previous panel.
+   */
   | {
       readonly at: 'right' | 'bottom';
       /** The panel is visible while this dock is open. */
@@ -63,7 +67,7 @@ export type PanelPlacement =
       readonly resize?: (t: T) => string;
     };
 
-/** Sizes as react-resizable-panels takes them: numbers are pixels. */
+/** A panel's sizes in the format of react-resizable-panels, where numbers are pixels. */
 interface PanelSize {
   readonly minSize: number;
   readonly defaultSize?: number | string;

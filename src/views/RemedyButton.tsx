@@ -13,8 +13,8 @@ interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
 }
 
 /**
- * Applies a tested remedy. It asks for confirmation first if the test lost writes or left any at
- * risk.
+ * A button that applies a tested remedy. It first asks for confirmation if the remedy lost writes
+ * or left any at risk in the test.
  */
 export function RemedyButton({ trial, look, ...rest }: Props) {
   const t = useT();
@@ -30,7 +30,8 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
         {...rest}
         look={isHarmful ? 'danger' : (look ?? 'plain')}
         onClick={({ currentTarget }) => {
-          // The button may be removed, so move the focus to keep a keyboard user's position.
+          // The button may be removed, so move the focus to its section, where a keyboard user can
+          // continue.
           currentTarget.closest('section')?.focus();
           if (isHarmful) setAsking(true);
           else act();

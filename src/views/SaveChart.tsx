@@ -4,7 +4,9 @@ import { DropItem, DropMenu } from '../ui/DropMenu.tsx';
 import styles from './SaveChart.module.css';
 import { saveChartAs, type ChartForm, type SavedChart } from './saveChartAs.ts';
 
-/** The button beside a chart that saves it as SVG, as PNG or, if it has rows, as CSV. */
+/**
+ * The button beside a chart that saves the chart as SVG or PNG, or its data as CSV if it has any.
+ */
 export function SaveChart(saved: SavedChart) {
   const t = useT();
   const forms: readonly ChartForm[] = saved.rows ? ['svg', 'png', 'csv'] : ['svg', 'png'];

@@ -8,7 +8,9 @@ import styles from './TimeAxis.module.css';
 interface TimeAxisProps {
   /** Returns the scale for an axis of this width, which is given in em. */
   readonly scale: (widthEm: number) => AxisScale;
-  /** The scale moves with the run, so it is read on every frame without re-rendering. */
+  /**
+   * Whether the scale moves with the run. If so, it is read on every frame without re-rendering.
+   */
   readonly isLive?: boolean;
   /** Draws a grid line from each tick to the bottom of the axis's box. */
   readonly hasGrid?: boolean;

@@ -7,12 +7,12 @@ import styles from './Tried.module.css';
 
 interface ColumnProps {
   readonly title: string;
-  /** The answer, in one sentence. */
+  /** A one-sentence summary of the results. */
   readonly sentence: string;
   readonly children: ReactNode;
 }
 
-/** A column over the panels on the right that shows the results of what-if simulations. */
+/** A column that covers the right-hand panels and shows the results of what-if simulations. */
 export function WhatIfColumn({ title, sentence, children }: ColumnProps) {
   const t = useT();
   return (

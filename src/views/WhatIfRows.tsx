@@ -31,7 +31,7 @@ interface TriedRowsProps {
 
 /**
  * Lists the what-if results so far in two groups. The timeline shows the simulation of one row,
- * initially the first.
+ * initially the first row.
  */
 export function WhatIfRows({ rows, noRows, rest, restTitle, watchedUs, progress }: TriedRowsProps) {
   const t = useT();

@@ -7,7 +7,10 @@ import {
 } from '../i18n/causes/english.table.ts';
 import type { CauseFacts, TranslateCause } from './describeCause.ts';
 
-/** Returns the fix and its possible cost, or an empty string if only waiting helps. */
+/**
+ * Returns the fix for a cause and its possible data loss, or an empty string if the only option is
+ * to wait.
+ */
 export function adviceFor(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
   return isAdvised(id) ? say(`cause.advice_${id}`, { ...facts }) : '';
 }

@@ -31,7 +31,7 @@ export type TranslateCause = (
   params: Readonly<Record<string, string | number>>,
 ) => string;
 
-/** Returns the clause that ends a sentence, without a full stop. */
+/** Returns a cause as a clause for the end of a sentence, without a full stop. */
 export function describeCause(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
   return say(`cause.why_${id}`, { ...facts });
 }

@@ -13,7 +13,10 @@ export function factsOfWait(
   return { node, master: nameOf(master), sentinel: nameOf(sentinel), name, have, need, keys };
 }
 
-/** Returns the same values for sentences about the failover of a healthy master. */
+/**
+ * Returns the names and numbers to interpolate into sentences about the failover of a healthy
+ * master.
+ */
 export function factsOfNeedlessFailover(
   { master, name, downAfterMs }: Pick<SentinelFailover, 'master' | 'name' | 'downAfterMs'>,
   nameOf: (node: number) => string,

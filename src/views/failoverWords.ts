@@ -13,7 +13,10 @@ import { describeCause, type TranslateCause } from './describeCause.ts';
 
 type NameOf = (node: number) => string;
 
-/** Returns why a failover is blocked, as the end of a sentence, or an empty string if it is not. */
+/**
+ * Returns why a failover is blocked, as a clause for the end of a sentence, or an empty string if
+ * it is not blocked.
+ */
 export function describeObstacle(failover: FailoverPhases, nameOf: NameOf): string {
   return (failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf))
     .reason;
@@ -57,7 +60,8 @@ export function sayTimeout(ms: number): string {
 }
 
 /**
- * If no replica is eligible, this reports only the first one's reason. The panel lists them all.
+ * Describes why a Sentinel failover is blocked. If no replica is eligible, only the first replica's
+ * reason is given; the panel lists them all.
  */
 function describeSentinelBlock(
   wait: SentinelWait,

@@ -29,7 +29,10 @@ import {
 
 const FORMAT = 1;
 const LINK_START = 'ask.';
-/** Same limit as for a run's link: chat applications truncate longer links. */
+/**
+ * Maximum length of a question's link. As with a run's link, chat applications truncate longer
+ * links.
+ */
 const LINK_CHARS_MAX = 64_000;
 const ALIASES = new Aliases({
   given: 'settings',
@@ -82,7 +85,8 @@ export function readQuestionLink(address: string): Result<Question, RequestError
 }
 
 export function readQuestionFile(text: string): Result<Question, RequestError> {
-  // Windows-1252 and GBK cannot be told apart reliably, and a wrong guess would garble the names.
+  // Reject text that is not UTF-8. Windows-1252 and GBK cannot be told apart reliably, and a wrong
+  // guess would garble the names.
   const foreign = text.search(/[\uDC80-\uDCFF]/u);
   if (foreign >= 0) {
     const line = text.slice(0, foreign).split('\n').length;
@@ -201,8 +205,8 @@ function isEmptyList(value: unknown): boolean {
 }
 
 /**
- * Returns the fields under their internal names. Unknown fields are rejected, because a misspelt
- * `requirements` would let every build pass.
+ * Returns the fields under their internal names. Unknown fields are rejected, because a misspelled
+ * `requirements` field would otherwise make every CI check pass.
  */
 function knownFields(check: Checker, written: Fields, known: readonly string[]): Fields {
   const other = Object.keys(written).find((name) => !known.includes(ALIASES.standard(name)));

@@ -39,7 +39,7 @@ export function redactCase(one: Case, question: Question): Case {
   return { ...one, name: redact(one.name, passwords), faults };
 }
 
-/** A copy for display and export. */
+/** Returns a copy of the question with its passwords redacted, for display and export. */
 export function redactQuestion(question: Question): Question {
   return {
     ...question,

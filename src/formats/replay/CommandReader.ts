@@ -13,7 +13,10 @@ import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts'
 /** Interval between commands, which gives 1,000 per second. */
 const GAP_US = 1_000;
 
-/** In a `session`, only text after a prompt is a command; the other lines are replies. */
+/**
+ * The format of a command file. In a `session`, only the text after a prompt is a command, and the
+ * other lines are replies.
+ */
 export type CommandFormat = 'commands' | 'session' | 'shell';
 
 export function formatOfCommands(lines: readonly string[]): CommandFormat {

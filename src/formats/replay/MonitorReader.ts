@@ -13,7 +13,7 @@ import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts'
  */
 const LINE = /^\s*\+?(\d+)\.(\d{6}) \[(\d+) (\[[^\]]*\]:\d+|[^\]]+)\] (.+)$/;
 
-/** Matches a truncated MONITOR line. */
+/** Matches a MONITOR line that was cut off before its end. */
 const TORN = /^\s*\+?\d+(\.\d*( (\[.*)?)?)?$/;
 
 /** Terminal lines to skip: the MONITOR command, its OK, telnet's messages and the final Ctrl-C. */

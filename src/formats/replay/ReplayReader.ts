@@ -17,8 +17,8 @@ export type ReplayFault =
   | 'serverFile';
 
 /**
- * Warnings about parts of the file that are not replayed literally. `databases` applies only to a
- * Cluster.
+ * Warnings about parts of the file that are not replayed exactly as recorded. The `databases`
+ * warning applies only to a Cluster.
  */
 export type ReplayRemark = 'torn' | 'scripts' | 'databases';
 

@@ -78,7 +78,9 @@ function readLine(reader: ReplayReader, line: string, isLast: boolean): ReplayFa
   return code ?? (added === undefined ? null : faultOf(added));
 }
 
-/** Checks the engine's limits early, while the line number is still known. */
+/**
+ * Checks a command against the engine's limits during parsing, so that an error can name the line.
+ */
 function faultOf({ argv, atUs }: ReplayCommand): ReplayFault | null {
   const bytes = argv.reduce((sum, word) => sum + word.length, 0);
   if (bytes > COMMAND_BYTES_MAX || argv.length > ARGUMENTS_MAX) return 'tooLong';

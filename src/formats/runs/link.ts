@@ -21,9 +21,9 @@ import {
 } from './packedRun.ts';
 
 const FORMAT = 2;
-/** Chat applications and address bars truncate longer links. */
+/** Maximum length of a link. Chat applications and address bars truncate longer links. */
 const LINK_CHARS_MAX = 64_000;
-/** Guards against decompression bombs. */
+/** Maximum decompressed size of a link, which guards against decompression bombs. */
 const INFLATED_BYTES_MAX = 4 * 1024 * 1024;
 
 export function encodeLink(

@@ -76,8 +76,8 @@ function packOutcome(
   { acked, lost, masters }: RunOutcome,
   { settled }: RunSetup,
 ): Pick<PackedRun, 'f' | 'd'> {
-  // Files from earlier versions are verified by re-serializing them, so a cold start must keep the
-  // old encoding.
+  // A run with a cold start must keep the old encoding, because files from earlier versions are
+  // verified by re-serializing them.
   if (settled === undefined) return { f: [acked, lost, ...masters.flat()] };
   const steps = masters.flatMap(([node, slots], at) => [node - (masters[at - 1]?.[0] ?? 0), slots]);
   return { f: [acked, lost, ...steps], d: 1 };

@@ -42,7 +42,8 @@ const FORMAT_DEFAULTS = {
 } as const;
 
 /**
- * The parts that are diffed field by field. Directives are stored in full, in their original order.
+ * The parts of a setup that are diffed field by field. Directives are instead stored in full, in
+ * their original order.
  */
 const PARTS = ['topology', 'network', 'workload'] as const;
 

@@ -60,7 +60,10 @@ export function readRunFile(text: unknown, reader: RunReader): Result<OpenedRun,
   return opened ?? fail(damaged('its checksum does not match'));
 }
 
-/** Returns null if anything other than the key order was changed. */
+/**
+ * Reads a run after restoring its key order. Returns null if anything other than the key order was
+ * changed.
+ */
 function readInOrder(
   run: unknown,
   directives: unknown,

@@ -16,7 +16,10 @@ import {
   type RunReader,
 } from './packedRun.ts';
 
-/** Budget of characters to check over all permutations, which takes about a second. */
+/**
+ * Maximum total number of characters to checksum while trying permutations. This takes about a
+ * second.
+ */
 const WORK_MAX = 100_000_000;
 
 /** @returns null if no permutation matches the checksum */

@@ -34,7 +34,10 @@ export interface Scale {
 
 export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
 
-/** Names that can follow a comma, besides the directives in `INITIAL_VALUES`. */
+/**
+ * Setting names that can start a new setting after a comma, in addition to the directives in
+ * `INITIAL_VALUES`.
+ */
 const OTHER_NAMES =
   /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|masterauth|masteruser|user|rename-command)$/;
 /** Maps two of the bridge's flag names to their settings. */
@@ -44,12 +47,15 @@ const FLAG_NAMES: ReadonlyMap<string, string> = new Map([
 ]);
 /** Prefixes to ignore: a list bullet, `CONFIG SET`, or the `--` of a command-line option. */
 const LEAD = /^(?:[-*•] )?(?:config set |--)?/i;
-/** `name value`, `name=value`, `name = value` or `name: value`. A password may itself begin with `=`. */
+/**
+ * Matches `name value`, `name=value`, `name = value` or `name: value`. A password may itself begin
+ * with `=`.
+ */
 const NAME_AND_VALUE = /^"?([a-z][\w-]*)"?(?:[=:] ?| [=:] | =(?=\d+$)| )(.*)$/is;
 
 /**
- * Matches the start of a comment. The first argument is a value even if it looks like a comment,
- * and a later `#` can start an ACL rule.
+ * Matches the start of a comment. The first argument is always a value, even if it looks like a
+ * comment, and a later argument that begins with `#` can be an ACL rule.
  */
 const COMMENT = /^#|^\/\/| (?:#|\/\/)(?= |$)|(?<=[ =]\S+) (?:#|\/\/)/;
 const COMMENT_AFTER_SECRET = /^#|^\/\/|(?<=[ =]\S+) (?:#|\/\/) /;
@@ -80,7 +86,10 @@ function withoutComment(parts: readonly string[]): readonly string[] {
   return kept;
 }
 
-/** A comma, or a space between `name=value` pairs, separates settings only before a known name: `A, B in site 2` is one setting. */
+/**
+ * Splits settings at commas, and at spaces between `name=value` pairs, but only before a known
+ * setting name. For example, `A, B in site 2` remains one setting.
+ */
 function splitAtCommas(part: string): readonly string[] {
   const next = [
     ...maskQuoted(part).matchAll(/(?:, ?|(?<==\S+) (?=[\w-]+=))(?=([\w-]+)[ =:])/g),
@@ -106,8 +115,8 @@ function settingOf(part: string): Setting {
 }
 
 /**
- * Redis rejects the unbalanced apostrophe in `it's`. It is accepted here because stored questions
- * may contain one.
+ * Splits a setting's arguments. Unlike Redis, it accepts an unbalanced apostrophe as in `it's`,
+ * because stored questions may contain one.
  */
 function splitArguments(text: string): readonly string[] | null {
   return splitWords(text) ?? (/(?:^| )["'“‘]/.test(text) ? null : text.split(' '));

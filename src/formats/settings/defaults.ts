@@ -27,7 +27,8 @@ export const REPLICAS_MAX = 5;
 export const COLD_NODES_MAX = 100;
 
 /**
- * The same limit for questions, which assume one replica per master. Counting the actual nodes
- * would change the runs of stored questions that have a different number of replicas.
+ * The equivalent of `COLD_NODES_MAX` for questions, assuming one replica per master. Counting the
+ * actual nodes instead would change the runs of stored questions that have a different number of
+ * replicas.
  */
 export const COLD_MASTERS_MAX = COLD_NODES_MAX / 2;

@@ -28,7 +28,10 @@ export function directiveOf([first = '', ...args]: readonly string[]): Directive
   return { name: `${name} ${args[0]}`, value: args.slice(1).map(quoteArgument).join(' ') };
 }
 
-/** Returns a directive's value after one more line. `save ""` discards the earlier lines. */
+/**
+ * Combines a directive's current value with the value from another line. `save ""` discards the
+ * earlier lines.
+ */
 export function accumulateValue(name: string, former: string, value: string): string {
   return ADDING.has(name) && former !== '' && value !== '' ? `${former} ${value}` : value;
 }

@@ -14,7 +14,8 @@ const OF_TOPOLOGY: ReadonlySet<string> = new Set(['cluster-enabled', 'replicaof'
 const VALUE_CHARS = 60;
 
 /**
- * The node timeout is listed first, even at its default value, because most metrics depend on it.
+ * Returns the non-default directives. The node timeout is always listed first, even at its default
+ * value, because most metrics depend on it.
  */
 export function directivesOf(setup: RunSetup): readonly string[] {
   const { [TIMEOUT]: timeout = INITIAL_VALUES[TIMEOUT] ?? '', ...config } = setup.config;

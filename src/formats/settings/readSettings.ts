@@ -24,7 +24,7 @@ import {
 
 export interface Deployment {
   readonly setup: RunSetup;
-  /** Clients fill the key space before the first fault. */
+  /** Whether the clients fill the key space before the first fault. */
   readonly isFilled: boolean;
 }
 
@@ -107,7 +107,10 @@ function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup
   return { ...setup, processes, config: overlayDirectives(setup.config, directives) };
 }
 
-/** After a password the text may be the rest of that password, so the error must not quote it. */
+/**
+ * Builds the error for a setting that has no value. If the setting follows a password, its text may
+ * be the rest of that password, so the error must not quote it.
+ */
 function noValue(setting: Setting, previous: Setting | undefined): InputError {
   if (previous !== undefined && isSecretDirective(previous.name)) {
     const line = shortened(previous.text);

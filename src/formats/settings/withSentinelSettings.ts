@@ -17,7 +17,7 @@ interface SentinelOption {
 
 const DURATIONS = ['down-after-milliseconds', 'failover-timeout'];
 const NUMBERS = ['quorum', 'parallel-syncs', ...DURATIONS];
-/** These may be written without `sentinel` and the master's name. */
+/** Sentinel options that may be written without the `sentinel` prefix and the master's name. */
 const SHORT_FORMS = [...NUMBERS, 'auth-pass', 'auth-user'];
 /**
  * Options that hold the identity, addresses and state of one real Sentinel. They are ignored,
@@ -100,7 +100,8 @@ function masterDirective(
   { option, args, line }: SentinelOption,
   master: NamedMaster,
 ): ReturnType<typeof sentinelDirective> {
-  // Surplus arguments would become part of the directive's name, which error messages quote.
+  // Reject extra arguments here. They would become part of the directive's name, which error
+  // messages quote, and could expose the password.
   if (option === 'auth-pass' && args.length !== 1) throw badLine(line);
   if (!NUMBERS.includes(option)) return sentinelDirective(option, [master.name, ...args]);
   const scale = DURATIONS.includes(option) ? MILLISECONDS : undefined;

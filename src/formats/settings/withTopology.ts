@@ -23,8 +23,8 @@ export function modeOf(setup: RunSetup): Mode {
 }
 
 /**
- * If the counts change, builds the default topology of that size and keeps the base deployment's
- * directives and workload.
+ * Applies the topology settings. If the node counts change, it builds the default topology of the
+ * new size and keeps the base deployment's directives and workload.
  */
 export function withTopology(base: RunSetup, settings: readonly Setting[]): RunSetup {
   const own = countSetup(base);

@@ -1,6 +1,6 @@
 /**
- * Recovers the counts that a regular setup was expanded from. The setup form and the page's
- * descriptions use them.
+ * Recovers the node counts from which a uniform setup was expanded. The setup form and the page's
+ * descriptions use these counts.
  */
 import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -12,7 +12,7 @@ export function countSetup(setup: RunSetup): CountedSetup {
   return { ...common, topology: topologyOf(setup) };
 }
 
-/** Approximates an irregular setup with counts, taking its first shard as representative. */
+/** Approximates a non-uniform setup with node counts, taking its first shard as representative. */
 export function topologyOf({ processes, shards, config }: RunSetup): TopologySetup {
   const nodes = processes.filter(holdsData);
   const isCluster = hasSlots({ config });

@@ -75,13 +75,13 @@ function filesOf(
   return { files: { nodesConf: { epoch, ...role } } };
 }
 
-/** `A`, `A/1`, …, `Z`, `AA`, … */
+/** Returns a node's display name: `A`, `A/1`, …, `Z`, `AA`, … */
 function nodeName({ shard, place }: ShardPosition): string {
   const letter = shardLetter(shard);
   return place === 0 ? letter : `${letter}/${place}`;
 }
 
-/** `A`, …, `Z`, `AA`, … */
+/** Returns a shard's letter: `A`, …, `Z`, `AA`, … */
 export function shardLetter(shard: number): string {
   const last = String.fromCharCode(65 + (shard % 26));
   return shard < 26 ? last : shardLetter(Math.floor(shard / 26) - 1) + last;

@@ -1,6 +1,6 @@
 /**
- * Generates the Sentinels of a counted setup, each monitoring every master. `countSentinels` is the
- * inverse.
+ * Generates the Sentinels of a `CountedSetup`, each monitoring every master. `countSentinels` is
+ * the inverse.
  */
 import type { SentinelCounts, TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';

@@ -5,7 +5,7 @@
 import type { ProcessSetup, RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 
 export const SITES_MAX = 9;
-/** One-way latency, for a round trip of 10 ms. */
+/** The default one-way latency between sites, which gives a round trip of 10 ms. */
 export const DEFAULT_SITE_LATENCY_US = 5_000;
 
 /**

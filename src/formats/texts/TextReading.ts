@@ -1,6 +1,6 @@
 /**
- * The information that a text gives about a Redis deployment. Each field is present only if the
- * text provides it.
+ * The information that a pasted text provides about a Redis deployment. Each field is present only
+ * if the text provides it.
  */
 import type { Mode } from '../../protocol/deployment.ts';
 import type { BadLine, NodeLine } from './clusterNodes/NodeLine.ts';
@@ -36,7 +36,7 @@ export interface Findings {
   /** Directives for the settings of a new run, or for its Sentinels. */
   readonly confs?: readonly ConfFile[];
   readonly counts?: Counts;
-  /** Other observations about the text, shown as sentences. */
+  /** Other observations about the text, which the page shows as sentences. */
   readonly facts?: readonly Fact[];
   /** Commands to replay, verbatim. */
   readonly traffic?: string;

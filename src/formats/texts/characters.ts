@@ -47,8 +47,8 @@ export function unescapeHtml(text: string): string {
 }
 
 /**
- * Expands a single line with escaped line breaks, which is how client libraries print a reply. A
- * command whose value contains such escapes is left alone.
+ * Expands a single line that contains escaped line breaks, which is how client libraries print a
+ * multi-line reply. A command whose value contains such escapes is left unchanged.
  */
 export function unescapeLine(text: string): string {
   const line = text.trim();

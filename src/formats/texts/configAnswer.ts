@@ -1,7 +1,7 @@
 /**
- * Reads a CONFIG GET reply, which is all that users have when they cannot access a server's files.
- * In a terminal, redis-cli numbers the names and values; redirected to a file, it writes one per
- * line.
+ * Reads a CONFIG GET reply, for users who cannot access a server's configuration file. In a
+ * terminal, redis-cli numbers the names and values; when its output is redirected, it writes one
+ * per line.
  */
 import { isRedisConf } from './isRedisConf.ts';
 import { quoteArgument } from '../../base/splitWords.ts';
@@ -11,7 +11,7 @@ const CALL = /^\s*$|\bredis-cli\b|\bconfig +get\b/i;
 /** Matches the prompt after the reply. */
 const END = /^\s*$|[$#%>]\s*$/;
 const NUMBERED = /^ *\d+\) (".*")$/;
-/** RESP3: `1# "hz" => "10"`. */
+/** Matches a RESP3 map entry, such as `1# "hz" => "10"`. */
 const MAPPED = /^ *\d+# "([^"]*)" => (".*")$/;
 const NAME = /^[a-z][\w-]*$/;
 

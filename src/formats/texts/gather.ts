@@ -10,7 +10,7 @@ import type { Counts, Fact, KindName, TextReading } from './TextReading.ts';
 export interface Gathered {
   /** The servers' settings. Where files differ, the last one wins. */
   readonly settings: readonly NamedConf[];
-  /** The configuration with the masters that the Sentinels monitor. */
+  /** The Sentinel configuration, which lists the monitored masters. */
   readonly watched: NamedConf | null;
   /** The nodes of the user's cluster. */
   readonly nodes: readonly NodeLine[] | null;
@@ -45,8 +45,8 @@ export const NOTHING: Gathered = {
 };
 
 /**
- * Adds a text, replacing any earlier text from the same source. Unchanged parts keep their
- * identity.
+ * Adds a text, replacing any earlier text from the same source. Unchanged parts of the result keep
+ * their object identity.
  */
 export function gather(before: Gathered, source: string, told: TextReading): Gathered {
   const { kind, confs = [], nodes, counts, facts = [], traffic } = told;

@@ -17,8 +17,8 @@ const DIRECTIVES: ReadonlySet<string> = new Set(
 const UNDECIDED: ReadonlySet<string> = new Set(['save', 'replicaof', 'slaveof']);
 
 /**
- * Options that follow `sentinel` in a sentinel.conf. The only command of the same form is SENTINEL
- * MONITOR, which has the same meaning.
+ * Options that follow `sentinel` in a sentinel.conf. The only one that is also a command is
+ * SENTINEL MONITOR, which has the same meaning as the option.
  */
 const SENTINEL_OPTIONS: ReadonlySet<string> = new Set(
   (

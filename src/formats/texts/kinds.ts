@@ -40,7 +40,8 @@ export const KINDS: readonly TextKind[] = [
     isLike: (text) => text.has(CHECKED_NODE),
     read: async (text) => (await import('./clusterNodes/readCheck.ts')).readCheck(text),
   },
-  // In a session that has real traffic, any diagnostic commands are incidental.
+  // A session that contains application commands is replayed as traffic, even if it also contains
+  // diagnostic commands.
   {
     name: 'traffic',
     isLike: isDefinitelyTraffic,

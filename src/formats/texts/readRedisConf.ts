@@ -12,7 +12,7 @@ import { toBytes } from '../toBytes.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
 export interface ConfFile {
-  /** The settings that simulated nodes implement or at least store, as CONFIG GET prints them. */
+  /** The settings that simulated nodes implement or at least store, in the format of CONFIG GET. */
   readonly config: Readonly<Record<string, string>>;
   /** Each directive once, in file order, with the last line that sets it. */
   readonly directives: readonly ConfDirective[];

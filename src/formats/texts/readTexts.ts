@@ -8,8 +8,8 @@ import type { TextReading } from './TextReading.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
 /**
- * Reads every text in the input. A ticket may contain several fenced blocks, and unrecognized text
- * around them is skipped.
+ * Reads every text in the input. A pasted support ticket may contain several fenced code blocks,
+ * and unrecognized text around them is skipped.
  *
  * @returns an empty list if nothing is recognized; the input may still be commands
  */

@@ -11,11 +11,12 @@ interface LinePrefix {
 
 const LINE_PREFIXES: readonly LinePrefix[] = [
   { mark: /^ {0,3}> ?/, linesMin: 1 },
-  // Docker Compose prefixes the container name. Old email clients quote with the bar alone.
+  // Docker Compose prefixes each line with the container name and `|`. Old email clients quote with
+  // `|` alone.
   { mark: /^ *(?:[\w./-]+ *)?\|(?: |$)/, linesMin: 2 },
-  // kubectl logs --prefix
+  // The prefix added by `kubectl logs --prefix`.
   { mark: /^\[pod\/[^\]]+\] /, linesMin: 2 },
-  // kubectl logs --timestamps, and the files in /var/log/containers
+  // The timestamp added by `kubectl logs --timestamps` and in the files in /var/log/containers.
   {
     mark: /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d) (?:(?:stdout|stderr) [FP] )?/,
     linesMin: 2,

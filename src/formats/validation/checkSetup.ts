@@ -69,7 +69,7 @@ export function checkCommon(check: Checker, given: Readonly<Record<string, unkno
       'free',
     ]),
     workload: checkWorkload(check, given['workload']),
-    // Runs from earlier versions lack this field and keep their cold start.
+    // Runs from earlier versions lack the `settled` field and keep their cold start.
     ...(given['settled'] !== undefined &&
       check.flag(given['settled'], 'settled') && { settled: true }),
   };
@@ -137,7 +137,10 @@ export function checkWorkload(check: Checker, workload: unknown): WorkloadSetup 
   };
 }
 
-/** Validates the fields that runs from earlier versions lack. An absent field stays absent. */
+/**
+ * Validates the client options, which runs from earlier versions lack. An absent field stays
+ * absent.
+ */
 function checkClientOptions(
   check: Checker,
   { library, timeoutMs, waitMs, fixedAddress }: Readonly<Record<string, unknown>>,

@@ -1,6 +1,6 @@
 /**
  * Validates one untrusted input field by field. A run without inputs does not need this module, so
- * it can be loaded later.
+ * it can be loaded on demand.
  */
 import { FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
 import { GIVEN_BYTES_MAX, GIVEN_FILES_MAX } from '../../protocol/limits.ts';
@@ -22,7 +22,7 @@ const TYPES = [
   ...FAULT_TYPES,
 ] as const satisfies readonly WorldInput['type'][];
 
-/** More redis-cli consoles than the page ever opens. */
+/** Maximum number of redis-cli consoles, which is more than the page ever opens. */
 const CONSOLES_MAX = 16;
 
 export function readInput(check: Checker, input: unknown, nodeCount: number): WorldInput {

@@ -1,4 +1,4 @@
-/** Validates the inputs that only a live world receives, as stored in a link or run file. */
+/** Validates the inputs that only a live simulation receives, as stored in a link or run file. */
 import { unreachable } from '../../base/assert.ts';
 import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import {

@@ -1,8 +1,11 @@
-/** The text and advice for each cause. Placeholders are the fields of `CauseFacts`. */
+/** The text and advice for each cause. The placeholders are the fields of `CauseFacts`. */
 import type { Advice, CauseText } from '../../protocol/causes/CauseRow.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 
-/** SENTINEL FAILOVER asks no other Sentinel, so it cannot detect that the master is only partitioned. */
+/**
+ * SENTINEL FAILOVER does not consult the other Sentinels, so it cannot detect that the master is
+ * only partitioned.
+ */
 const BY_HAND = {
   do: 'Restart {{node}}. Alternatively, run SENTINEL FAILOVER {{name}} on {{sentinel}}, which needs no agreement from the other Sentinels.',
   loses:
@@ -389,11 +392,13 @@ export const ENGLISH_CAUSES = {
 } as const satisfies Readonly<Record<CauseId, CauseText>>;
 
 type English = typeof ENGLISH_CAUSES;
-/** Causes that have a separate fix while the master is still running. */
+/**
+ * Causes that have separate advice for preventing the problem while the master is still running.
+ */
 export type ForeseeableCause = {
   [Id in CauseId]: English[Id] extends { readonly beforehand: string } ? Id : never;
 }[CauseId];
-/** Causes that have advice. */
+/** Causes for which the page can suggest a fix. */
 export type AdvisedCause = {
   [Id in CauseId]: English[Id] extends { readonly advice: Advice } ? Id : never;
 }[CauseId];

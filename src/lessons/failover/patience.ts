@@ -13,7 +13,7 @@ function wait(
 /** A timeout that is too short for a node that is briefly busy. */
 const SHORT_TIMEOUT = { 'cluster-node-timeout': '500' };
 
-/** A dead master is replaced quickly, and a healthy one is never replaced. */
+/** The goal: a dead master is replaced quickly, and a healthy master is never failed over. */
 const BOTH: Claim = {
   all: [
     { figure: 'timeout', atMost: 3_000_000 },

@@ -4,8 +4,8 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 const DEFAULT_TIMEOUT = { 'cluster-node-timeout': '15000' };
 const NODES = 1_000;
 /**
- * Heartbeat rates that separate the options of the first prediction: twice and four times the rate
- * in the first step.
+ * Heartbeat rates that separate the answer options of the first prediction question: twice and four
+ * times the rate in the first step.
  */
 const [TWICE, FOURFOLD] = [70_000, 140_000];
 
@@ -120,7 +120,7 @@ export const GOSSIP: Lesson = {
       },
     },
     {
-      // Every node except the dead one and the first to mark it FAIL.
+      // Wait for every node except the dead node and the first node that marked it FAIL.
       waits: { event: 'node.fail', times: NODES - 2 },
       reveals: true,
       says: {
@@ -135,8 +135,8 @@ export const GOSSIP: Lesson = {
       },
     },
     {
-      // Wait past the election itself, at which only the winner knows the result and the other
-      // nodes are still drawn pale.
+      // Wait until all nodes have recovered. At the election itself, only the winner knows the
+      // result, and the other nodes are still drawn faded.
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: NODES - 1 },
       quickly: true,
       says: {

@@ -3,8 +3,8 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const REPLACED: Claim = { figure: 'replaced', atLeast: 40 };
 /**
- * A state rather than an event, because if all replicas win at once, the event would occur before
- * the last step waits for it.
+ * The step waits for a state instead of an event, because if all replicas win at once, the event
+ * would occur before the last step starts waiting for it.
  */
 const SERVES: Claim = { all: [REPLACED, { figure: 'rate', atLeast: 1 }] };
 
@@ -44,7 +44,8 @@ export const RACK: Lesson = {
       ],
     },
     {
-      // One or two masters are often detected seconds before the others.
+      // Wait for most of the elections, because one or two failures are often detected seconds
+      // before the others.
       waits: { event: 'failover.scheduled', times: 30 },
       quickly: true,
       says: {

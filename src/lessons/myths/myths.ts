@@ -1,20 +1,20 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson, LessonWorld, LocalizedText, Step } from '../../formats/lessons/Lesson.ts';
 
-/** A common belief about Redis, and the run that tests it. */
+/** A common assumption about Redis, and the run that tests whether it is true. */
 interface Myth {
   readonly said: LocalizedText;
   readonly world?: LessonWorld;
   /** Faults that occur automatically, with their times in seconds. */
   readonly script?: readonly string[];
   readonly does?: readonly string[];
-  /** A step that must come before the belief can be tested. */
+  /** An optional preparatory step that comes before the myth is tested. */
   readonly first?: Step;
   readonly look?: Step['look'];
-  /** The belief is evaluated when this claim becomes true, or after `waitsS` seconds. */
+  /** The myth is evaluated when this condition becomes true, or after `waitsS` seconds. */
   readonly waits: Claim;
   readonly waitsS: number;
-  /** Holds if the belief is correct. */
+  /** The condition under which the myth is true. */
   readonly isTrue: Claim;
   readonly after: LocalizedText;
 }

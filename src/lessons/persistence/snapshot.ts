@@ -1,6 +1,6 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** A tenth of the writes made before the power failure. */
+/** The most writes that may be lost: a tenth of those made before the power failure. */
 const LOST_MAX = 170;
 
 export const SNAPSHOT: Lesson = {

@@ -65,7 +65,7 @@ export const ONE_KEY: Lesson = {
     },
     {
       waits: { figure: 'rate', atLeast: 200_000 },
-      // By then the clients have refreshed their list of replicas.
+      // After 5 s, the clients have refreshed their list of replicas.
       waitsS: 5,
       says: {
         en: 'Throughput is now {rate} commands a second, with {stale} stale reads.',

@@ -11,7 +11,10 @@ export interface ReplicaLinkState {
    * replica's own address.
    */
   readonly master: 'nobody' | 'itself' | 'down' | 'paused' | 'busy' | 'loading' | 'up';
-  /** The network is partitioned in at least one direction. */
+  /**
+   * Whether the network between the replica and its master is partitioned in at least one
+   * direction.
+   */
   readonly isCut: boolean;
   /**
    * The result of checking masteruser and masterauth against the master's users. `powerless` means
@@ -24,9 +27,9 @@ export interface ReplicaLinkState {
   readonly isFull: boolean;
   /** The master answers PING and writes with MISCONF. */
   readonly isMisconfigured: boolean;
-  /** The master is itself a replica that has lost its master. */
+  /** The master is itself a replica whose link to its own master is down. */
   readonly isOrphan: boolean;
-  /** A full sync uses the master's disk, which is full. */
+  /** The full sync needs the master's disk, which is full. */
   readonly isSourceFull: boolean;
   /** The replica's own disk is full. */
   readonly isTargetFull: boolean;
@@ -45,7 +48,7 @@ export interface MasterState {
   readonly wantsPassword: boolean;
   /** `ok`, or the reason why cluster_state is fail. */
   readonly cluster: 'ok' | 'minority' | 'uncovered';
-  /** The server was told to forget running masters that own slots. */
+  /** An operator ran CLUSTER FORGET on this server for running masters that own slots. */
   readonly hasForgottenOwners: boolean;
   /** The server still has outdated addresses for the other masters. */
   readonly havePeersMoved: boolean;
@@ -58,7 +61,7 @@ export interface MasterState {
   readonly isMisconfigured: boolean;
   /** Writes to the append-only file are failing. */
   readonly isAofStuck: boolean;
-  /** Fewer good replicas than min-replicas-to-write. */
+  /** The server has fewer good replicas than min-replicas-to-write requires. */
   readonly lacksReplicas: boolean;
   readonly isPaused: boolean;
 }
@@ -67,16 +70,16 @@ export interface MasterState {
 export interface Advice {
   readonly do: string;
   /**
-   * A sentence that says what data the fix can lose and how much, or null if it loses none. Advice
-   * must always warn of data loss.
+   * A sentence that says which data may be lost by applying the fix, or null if none can be. Any
+   * possible data loss must be stated here.
    */
   readonly loses: string | null;
 }
 
 export interface CauseText {
-  /** The reason clause that completes a sentence about what is not happening. */
+  /** A clause that gives the reason. It completes a sentence that says what is not happening. */
   readonly why: string;
-  /** Absent if the problem ends on its own or when the fault is undone. */
+  /** How to fix the problem. Absent if it ends on its own or when the fault is undone. */
   readonly advice?: Advice;
   /**
    * A sentence that describes the fix while the master is still running, if that fix is different.
@@ -84,7 +87,10 @@ export interface CauseText {
   readonly beforehand?: string;
 }
 
-/** Rows of the same kind are tested in order, and the first match is reported. */
+/**
+ * One cause and its test. Rows of the same kind are tested in order, and the first match is
+ * reported.
+ */
 export type CauseRow =
   | {
       readonly stops: 'sync';
@@ -106,8 +112,8 @@ export type CauseRow =
   /** Why a healthy master gets failed over. */
   | { readonly stops: 'reign' }
   /**
-   * An error that an external client gets repeatedly and does not handle. Empty matches any other
-   * error.
+   * An error that an external client gets repeatedly and does not handle. An empty `error` matches
+   * any error that no other row does.
    */
   | { readonly stops: 'program'; readonly error: string }
   /** Why redirected clients do not reach a master that is running. */

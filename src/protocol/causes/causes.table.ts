@@ -11,375 +11,376 @@
 import type { CauseRow } from './CauseRow.ts';
 
 const CAUSES = {
-  // Why a replica is not in sync, in the order in which it would hit each problem.
+  // Why a replica is not in sync, in the order in which the replica would encounter the problems.
   followsItself: {
     stops: 'sync',
-    // replication.c, syncCommand: -NOMASTERLINK from itself
+    // Source: replication.c, syncCommand: -NOMASTERLINK from itself
     holds: ({ master }) => master === 'itself',
   },
   nobodyThere: {
     stops: 'sync',
-    // replication.c, connectWithMaster: Unable to connect to MASTER; syncWithMaster: Error condition on socket
+    // Source: replication.c, connectWithMaster: Unable to connect to MASTER; syncWithMaster: Error condition on socket
     holds: ({ master }) => master === 'nobody',
   },
   masterDown: {
     stops: 'sync',
-    // replication.c, syncWithMaster: Error condition on socket for SYNC: Connection refused
+    // Source: replication.c, syncWithMaster: Error condition on socket for SYNC: Connection refused
     holds: ({ master }) => master === 'down',
     isKnown: true,
   },
   masterOutOfReach: {
     stops: 'sync',
-    // replication.c, replicationCron: Timeout connecting to the MASTER
+    // Source: replication.c, replicationCron: Timeout connecting to the MASTER
     holds: ({ isCut }) => isCut,
     isKnown: true,
   },
   masterSilent: {
     stops: 'sync',
-    // replication.c, replicationCron: Timeout connecting to the MASTER, MASTER timeout
+    // Source: replication.c, replicationCron: Timeout connecting to the MASTER, MASTER timeout
     holds: ({ master }) => master === 'paused',
     isKnown: true,
   },
   masterBusy: {
     stops: 'sync',
-    // replication.c, replicationCron: Timeout connecting to the MASTER, MASTER timeout
+    // Source: replication.c, replicationCron: Timeout connecting to the MASTER, MASTER timeout
     holds: ({ master }) => master === 'busy',
     isKnown: true,
   },
   masterFull: {
     stops: 'sync',
-    // networking.c, acceptCommonHandler: max number of clients reached
+    // Source: networking.c, acceptCommonHandler: max number of clients reached
     holds: ({ isFull }) => isFull,
   },
   turnedAway: {
     stops: 'sync',
-    // networking.c, clientAcceptHandler: DENIED Redis is running in protected mode
+    // Source: networking.c, clientAcceptHandler: DENIED Redis is running in protected mode
     holds: ({ isTurnedAway }) => isTurnedAway,
   },
   masterMisconfigured: {
     stops: 'sync',
-    // server.c, processCommand; replication.c, syncWithMaster: Error reply to PING from master: '-MISCONF
+    // Source: server.c, processCommand; replication.c, syncWithMaster: Error reply to PING from master: '-MISCONF
     holds: ({ isMisconfigured }) => isMisconfigured,
   },
   noMasterauth: {
     stops: 'sync',
-    // replication.c, readSyncBulkPayload: MASTER aborted replication with an error: NOAUTH
+    // Source: replication.c, readSyncBulkPayload: MASTER aborted replication with an error: NOAUTH
     holds: ({ login }) => login === 'missing',
   },
   wrongMasterauth: {
     stops: 'sync',
-    // replication.c, syncWithMaster: Unable to AUTH to MASTER: -WRONGPASS
+    // Source: replication.c, syncWithMaster: Unable to AUTH to MASTER: -WRONGPASS
     holds: ({ login }) => login === 'wrong',
   },
   needlessMasterauth: {
     stops: 'sync',
-    // replication.c, syncWithMaster: Unable to AUTH to MASTER: -ERR AUTH <password> called without any password
+    // Source: replication.c, syncWithMaster: Unable to AUTH to MASTER: -ERR AUTH <password> called without any password
     holds: ({ login }) => login === 'needless',
   },
   noRightToSync: {
     stops: 'sync',
-    // server.c, processCommand: NOPERM this user has no permissions to run the 'psync' command
+    // Source: server.c, processCommand: NOPERM this user has no permissions to run the 'psync' command
     holds: ({ login }) => login === 'powerless',
   },
   masterLoading: {
     stops: 'sync',
-    // replication.c, syncWithMaster: Error reply to PING from master: '-LOADING
+    // Source: replication.c, syncWithMaster: Error reply to PING from master: '-LOADING
     holds: ({ master }) => master === 'loading',
   },
   masterOrphaned: {
     stops: 'sync',
-    // replication.c, slaveTryPartialResynchronization: -NOMASTERLINK
+    // Source: replication.c, slaveTryPartialResynchronization: -NOMASTERLINK
     holds: ({ isOrphan }) => isOrphan,
   },
   sourceDiskFull: {
     stops: 'sync',
-    // replication.c, updateSlavesWaitingBgsave: SYNC failed. BGSAVE child returned an error
+    // Source: replication.c, updateSlavesWaitingBgsave: SYNC failed. BGSAVE child returned an error
     holds: ({ isSourceFull }) => isSourceFull,
   },
   targetDiskFull: {
     stops: 'sync',
-    // replication.c, readSyncBulkPayload: Write error or short write writing to the DB dump file
+    // Source: replication.c, readSyncBulkPayload: Write error or short write writing to the DB dump file
     holds: ({ isTargetFull }) => isTargetFull,
   },
   outputOverflow: {
     stops: 'sync',
-    // networking.c, closeClientOnOutputBufferLimitReached: overcoming of output buffer limits
+    // Source: networking.c, closeClientOnOutputBufferLimitReached: overcoming of output buffer limits
     holds: ({ hasOverflowed }) => hasOverflowed,
   },
 
   streamStalled: {
     stops: 'sync',
-    // tcp_retransmit_timer: after a partition, TCP retransmits only when its backoff expires;
-    // replication.c: repl-timeout. Detecting this needs the state of both ends: see
-    // `ongoingCauses.ts`.
+    // After a partition, TCP retransmits only when its backoff expires. Detecting this needs the
+    // state of both ends: see `ongoingCauses.ts`. Source: tcp_retransmit_timer; replication.c,
+    // repl-timeout.
     holds: () => false,
   },
 
-  // Why a running master rejects writes, in the order of processCommand. A blocked server, which
-  // sends no reply, comes first.
+  // Why a running master rejects writes, in the order of the checks in Redis's processCommand. A
+  // blocked server, which sends no reply, comes first.
   busy: {
     stops: 'write',
-    // ae.c, aeProcessEvents: one thread, one command at a time
+    // Source: ae.c, aeProcessEvents: a single thread runs one command at a time
     holds: ({ isBusy }) => isBusy,
   },
   passwordWanted: {
     stops: 'write',
-    // server.c, processCommand, authRequired
+    // Source: server.c, processCommand, authRequired
     holds: ({ wantsPassword }) => wantsPassword,
     error: 'NOAUTH',
   },
   filesGone: {
     stops: 'write',
-    // cluster.c, clusterLoadConfig: No cluster configuration found; getNodeByQuery: Hash slot not served
+    // Source: cluster.c, clusterLoadConfig: No cluster configuration found; getNodeByQuery: Hash slot not served
     holds: ({ isForgetful }) => isForgetful,
     error: 'CLUSTERDOWN',
   },
   ownersForgotten: {
     stops: 'write',
-    // cluster.c, clusterCommand: FORGET; clusterBlacklistAddNode
+    // Source: cluster.c, clusterCommand: FORGET; clusterBlacklistAddNode
     holds: ({ cluster, hasForgottenOwners }) => cluster === 'uncovered' && hasForgottenOwners,
     error: 'CLUSTERDOWN',
   },
   slotsUncovered: {
     stops: 'write',
-    // cluster.c, clusterUpdateState, getNodeByQuery
+    // Source: cluster.c, clusterUpdateState, getNodeByQuery
     holds: ({ cluster }) => cluster === 'uncovered',
     error: 'CLUSTERDOWN',
   },
   peersMoved: {
     stops: 'write',
-    // cluster.c, clusterUpdateState, clusterNodeCronHandleReconnect
+    // Source: cluster.c, clusterUpdateState, clusterNodeCronHandleReconnect
     holds: ({ havePeersMoved }) => havePeersMoved,
     error: 'CLUSTERDOWN',
   },
   inMinority: {
     stops: 'write',
-    // cluster.c, clusterUpdateState
+    // Source: cluster.c, clusterUpdateState
     holds: ({ cluster }) => cluster === 'minority',
     error: 'CLUSTERDOWN',
   },
   outOfMemory: {
     stops: 'write',
-    // server.c, processCommand, performEvictions
+    // Source: server.c, processCommand, performEvictions
     holds: ({ isOutOfMemory }) => isOutOfMemory,
     error: 'OOM',
   },
   misconfigured: {
     stops: 'write',
-    // server.c, processCommand, writeCommandsDeniedByDiskError
+    // Source: server.c, processCommand, writeCommandsDeniedByDiskError
     holds: ({ isMisconfigured }) => isMisconfigured,
     error: 'MISCONF',
   },
   aofStuck: {
     stops: 'write',
-    // aof.c, flushAppendOnlyFile: aof_last_write_status; server.c, writeCommandsDeniedByDiskError
+    // Source: aof.c, flushAppendOnlyFile: aof_last_write_status; server.c, writeCommandsDeniedByDiskError
     holds: ({ isAofStuck }) => isAofStuck,
     error: 'MISCONF',
   },
   writtenReplica: {
     stops: 'write',
-    // server.c, processCommand: server.masterhost && server.repl_slave_ro
+    // Source: server.c, processCommand: server.masterhost && server.repl_slave_ro
     holds: ({ isReplica }) => isReplica,
     error: 'READONLY',
   },
   tooFewReplicas: {
     stops: 'write',
-    // server.c, processCommand, checkGoodReplicasStatus
+    // Source: server.c, processCommand, checkGoodReplicasStatus
     holds: ({ lacksReplicas }) => lacksReplicas,
     error: 'NOREPLICAS',
   },
   loading: {
     stops: 'write',
-    // server.c, processCommand: server.loading
+    // Source: server.c, processCommand: server.loading
     holds: ({ isLoading }) => isLoading,
     error: 'LOADING',
   },
   clientsPaused: {
     stops: 'write',
-    // server.c, processCommand: server.client_pause_type
+    // Source: server.c, processCommand: server.client_pause_type
     holds: ({ isPaused }) => isPaused,
   },
 
   // Why a replica does not start an election: the early returns of clusterHandleSlaveFailover.
   masterNotFail: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover: !nodeFailed(myself->slaveof)
+    // Source: cluster.c, clusterHandleSlaveFailover: !nodeFailed(myself->slaveof)
   },
   noReplicaFailover: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover: cluster_slave_no_failover
+    // Source: cluster.c, clusterHandleSlaveFailover: cluster_slave_no_failover
   },
   masterWithoutSlots: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover: numslots == 0
+    // Source: cluster.c, clusterHandleSlaveFailover: numslots == 0
   },
   masterTakenForReplica: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover: numslots == 0, and the master's flags here say slave
+    // Source: cluster.c, clusterHandleSlaveFailover: numslots == 0, and the master's flags here say slave
   },
   neverInSync: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover, repl_down_since 0: CLUSTER_CANT_FAILOVER_DATA_AGE
+    // Source: cluster.c, clusterHandleSlaveFailover, repl_down_since 0: CLUSTER_CANT_FAILOVER_DATA_AGE
   },
   dataTooOld: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_DATA_AGE
+    // Source: cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_DATA_AGE
   },
   waitingDelay: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_WAITING_DELAY
+    // Source: cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_WAITING_DELAY
   },
   waitingVotes: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_WAITING_VOTES
+    // Source: cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_WAITING_VOTES
   },
   expired: {
     stops: 'election',
-    // cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_EXPIRED
+    // Source: cluster.c, clusterHandleSlaveFailover: CLUSTER_CANT_FAILOVER_EXPIRED
   },
 
   // Why a master denies its vote: the early returns of clusterSendFailoverAuthIfNeeded.
   oldEpoch: {
     stops: 'vote',
-    // cluster.c, clusterSendFailoverAuthIfNeeded: reqEpoch < curEpoch
+    // Source: cluster.c, clusterSendFailoverAuthIfNeeded: reqEpoch < curEpoch
   },
   alreadyVoted: {
     stops: 'vote',
-    // cluster.c, clusterSendFailoverAuthIfNeeded: already voted for epoch
+    // Source: cluster.c, clusterSendFailoverAuthIfNeeded: already voted for epoch
   },
   candidateIsMaster: {
     stops: 'vote',
-    // cluster.c, clusterSendFailoverAuthIfNeeded: it is a master node
+    // Source: cluster.c, clusterSendFailoverAuthIfNeeded: it is a master node
   },
   masterUnknown: {
     stops: 'vote',
-    // cluster.c, clusterSendFailoverAuthIfNeeded: I don't know its master
+    // Source: cluster.c, clusterSendFailoverAuthIfNeeded: I don't know its master
   },
   masterIsUp: {
     stops: 'vote',
-    // cluster.c, clusterSendFailoverAuthIfNeeded: its master is up
+    // Source: cluster.c, clusterSendFailoverAuthIfNeeded: its master is up
   },
   votedRecently: {
     stops: 'vote',
-    // cluster.c, clusterSendFailoverAuthIfNeeded: can't vote about this master before
+    // Source: cluster.c, clusterSendFailoverAuthIfNeeded: can't vote about this master before
   },
   slotEpochNewer: {
     stops: 'vote',
-    // cluster.c, clusterSendFailoverAuthIfNeeded: slot epoch > reqEpoch
+    // Source: cluster.c, clusterSendFailoverAuthIfNeeded: slot epoch > reqEpoch
   },
 
   // Why masters of a Cluster cannot agree on a failure, or elect a replica.
   tooFewMasters: {
     stops: 'majority',
-    // cluster.c, markNodeAsFailingIfNeeded, clusterHandleSlaveFailover: needed_quorum
+    // Source: cluster.c, markNodeAsFailingIfNeeded, clusterHandleSlaveFailover: needed_quorum
   },
   mastersApart: {
     stops: 'majority',
-    // cluster.c, clusterHandleSlaveFailover: failover_auth_count < needed_quorum
+    // Source: cluster.c, clusterHandleSlaveFailover: failover_auth_count < needed_quorum
   },
 
-  // Why Sentinels do not fail over a master, in the order in which they would hit each problem.
+  // Why Sentinels do not fail over a master, in the order in which they would encounter the
+  // problems.
   noSentinel: {
     stops: 'failover',
-    // sentinel.c, sentinelTimer: no Sentinel is running it
+    // Source: sentinel.c, sentinelTimer, which no Sentinel is running
   },
   noAuthPass: {
     stops: 'failover',
-    // sentinel.c, sentinelPingReplyCallback: -NOAUTH is not a valid reply
+    // Source: sentinel.c, sentinelPingReplyCallback: -NOAUTH is not a valid reply
   },
   inTilt: {
     stops: 'failover',
-    // sentinel.c, sentinelHandleRedisInstance: sentinel.tilt
+    // Source: sentinel.c, sentinelHandleRedisInstance: sentinel.tilt
   },
   tooFewAgree: {
     stops: 'failover',
-    // sentinel.c, sentinelCheckObjectivelyDown: quorum < master->quorum
+    // Source: sentinel.c, sentinelCheckObjectivelyDown: quorum < master->quorum
   },
   tooFewVote: {
     stops: 'failover',
-    // sentinel.c, sentinelGetLeader: voters_quorum; -failover-abort-not-elected
+    // Source: sentinel.c, sentinelGetLeader: voters_quorum; -failover-abort-not-elected
   },
   sentinelsApart: {
     stops: 'failover',
-    // sentinel.c, sentinelAskMasterStateToOtherSentinels: ri->link->disconnected
+    // Source: sentinel.c, sentinelAskMasterStateToOtherSentinels: ri->link->disconnected
   },
   sentinelsStrange: {
     stops: 'failover',
-    // sentinel.c, sentinelProcessHelloMessage: hellos go through the master and its replicas
+    // Source: sentinel.c, sentinelProcessHelloMessage: hellos go through the master and its replicas
   },
   noReplica: {
     stops: 'failover',
-    // sentinel.c, sentinelSelectSlave: dictSize(master->slaves) == 0
+    // Source: sentinel.c, sentinelSelectSlave: dictSize(master->slaves) == 0
   },
   noGoodReplica: {
     stops: 'failover',
-    // sentinel.c, sentinelSelectSlave: -failover-abort-no-good-slave
+    // Source: sentinel.c, sentinelSelectSlave: -failover-abort-no-good-slave
   },
   orderRefused: {
     stops: 'failover',
-    // sentinel.c, sentinelSendSlaveOf: replies are ignored; -failover-abort-slave-timeout
+    // Source: sentinel.c, sentinelSendSlaveOf: replies are ignored; -failover-abort-slave-timeout
   },
   chosenGone: {
     stops: 'failover',
-    // sentinel.c, sentinelFailoverWaitPromotion: -failover-abort-slave-timeout
+    // Source: sentinel.c, sentinelFailoverWaitPromotion: -failover-abort-slave-timeout
   },
   emptyReplica: {
     stops: 'failover',
-    // sentinel.c, sentinelSelectSlave: selects by priority and offset; even a replica that never
+    // Source: sentinel.c, sentinelSelectSlave: selects by priority and offset; even a replica that never
     // synced has an offset
   },
   waitingRetry: {
     stops: 'failover',
-    // sentinel.c, sentinelStartFailoverIfNeeded: failover_start_time + failover_timeout * 2
+    // Source: sentinel.c, sentinelStartFailoverIfNeeded: failover_start_time + failover_timeout * 2
   },
 
   // Why Sentinels fail over a healthy master.
   hastySentinels: {
     stops: 'reign',
-    // sentinel.c, sentinelReconnectInstance: once per sentinel_ping_period;
+    // Source: sentinel.c, sentinelReconnectInstance: once per sentinel_ping_period;
     // sentinelResetMasterAndChangeAddress
   },
 
   // Why healthy nodes mark each other as failing.
   timeoutTooShort: {
     stops: 'trust',
-    // cluster.c, clusterCron: the link is closed after node_timeout / 2 without an answer, and the PING is lost with it
+    // Source: cluster.c, clusterCron: the link is closed after node_timeout / 2 without an answer, and the PING is lost with it
   },
   downAfterTooShort: {
     stops: 'trust',
-    // sentinel.c, sentinelCheckSubjectivelyDown: the same after down_after_period / 2
+    // Source: sentinel.c, sentinelCheckSubjectivelyDown: the link is closed after down_after_period / 2
   },
 
   // Why redirected clients do not reach a master that is running.
   wrongAddress: {
     stops: 'redirect',
-    // cluster.c, clusterRedirectClient, getPreferredEndpoint
+    // Source: cluster.c, clusterRedirectClient, getPreferredEndpoint
   },
 
   // Errors that an external client gets repeatedly and does not handle.
   notFollowing: {
     stops: 'program',
-    // cluster.c, clusterRedirectClient
+    // Source: cluster.c, clusterRedirectClient
     error: 'MOVED',
   },
   writingReplica: {
     stops: 'program',
-    // server.c, processCommand: server.masterhost && server.repl_slave_ro
+    // Source: server.c, processCommand: server.masterhost && server.repl_slave_ro
     error: 'READONLY',
   },
   notLoggedIn: {
     stops: 'program',
-    // server.c, processCommand, authRequired
+    // Source: server.c, processCommand, authRequired
     error: 'NOAUTH',
   },
   withoutRights: {
     stops: 'program',
-    // acl.c, ACLCheckAllPerm; server.c, processCommand
+    // Source: acl.c, ACLCheckAllPerm; server.c, processCommand
     error: 'NOPERM',
   },
   acrossSlots: {
     stops: 'program',
-    // cluster.c, getNodeByQuery: CLUSTER_REDIR_CROSS_SLOT
+    // Source: cluster.c, getNodeByQuery: CLUSTER_REDIR_CROSS_SLOT
     error: 'CROSSSLOT',
   },
   unheeded: {
@@ -390,31 +391,31 @@ const CAUSES = {
   // Why a replica cannot be promoted: the reasons for which sentinelSelectSlave skips it.
   down: {
     stops: 'promotion',
-    // sentinel.c, sentinelSelectSlave: SRI_S_DOWN
+    // Source: sentinel.c, sentinelSelectSlave: SRI_S_DOWN
   },
   disconnected: {
     stops: 'promotion',
-    // sentinel.c, sentinelSelectSlave: link->disconnected
+    // Source: sentinel.c, sentinelSelectSlave: link->disconnected
   },
   silent: {
     stops: 'promotion',
-    // sentinel.c, sentinelSelectSlave: last_avail_time > sentinel_ping_period * 5
+    // Source: sentinel.c, sentinelSelectSlave: last_avail_time > sentinel_ping_period * 5
   },
   priorityZero: {
     stops: 'promotion',
-    // sentinel.c, sentinelSelectSlave: slave_priority == 0
+    // Source: sentinel.c, sentinelSelectSlave: slave_priority == 0
   },
   oldInfo: {
     stops: 'promotion',
-    // sentinel.c, sentinelSelectSlave: info_refresh > info_validity_time
+    // Source: sentinel.c, sentinelSelectSlave: info_refresh > info_validity_time
   },
   longWithoutMaster: {
     stops: 'promotion',
-    // sentinel.c, sentinelSelectSlave: master_link_down_time > max_master_down_time
+    // Source: sentinel.c, sentinelSelectSlave: master_link_down_time > max_master_down_time
   },
   notKnown: {
     stops: 'promotion',
-    // sentinel.c, sentinelRefreshInstanceInfo: slaves come from the master’s INFO
+    // Source: sentinel.c, sentinelRefreshInstanceInfo: slaves come from the master’s INFO
   },
 } as const satisfies Readonly<Record<string, CauseRow>>;
 

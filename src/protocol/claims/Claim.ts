@@ -11,7 +11,9 @@ export type Claim =
       readonly event: TraceKind;
       /** Name of the node that must have emitted the event. */
       readonly node?: string;
-      /** Facts that the event must have. A node's name stands for its index. */
+      /**
+       * Field values that the event must have. A node is given by its name instead of its index.
+       */
       readonly facts?: Readonly<Record<string, string | number>>;
       /** Required number of such events. Defaults to one. */
       readonly times?: number;

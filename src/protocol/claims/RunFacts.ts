@@ -11,6 +11,6 @@ export interface RunFacts {
   readonly sinceUs: number;
   /** The events of the period being evaluated, oldest first. */
   readonly events: readonly TraceEvent[];
-  /** Console replies. */
+  /** The replies that the consoles received. */
   readonly replies: readonly { readonly node: NodeIndex; readonly text: string }[];
 }

@@ -19,8 +19,8 @@ export type Field =
       readonly isOptional?: true;
     }
   /**
-   * One of two options. Random runs pick the second in `drawn` percent of cases; with `isRare`,
-   * only in runs that may lose files.
+   * A choice between two options. Random runs pick the second option in `drawn` percent of cases.
+   * With `isRare`, they pick it only in runs that may lose files.
    */
   | {
       readonly is: 'choice';
@@ -76,9 +76,9 @@ export type Need = keyof typeof NEEDS;
 
 /** The UI text of a fault action. */
 export interface FaultActionText {
-  /** The label on buttons and in menus: a verb. */
+  /** The label on buttons and in menus, which is a verb. */
   readonly name: string;
-  /** Describes the effect on the nodes and their kernels. */
+  /** A description of the fault's effect on the nodes and their kernels. */
   readonly signal: string;
   /** The label in a link's menu, where the action applies to that link only. */
   readonly link?: string;
@@ -86,7 +86,7 @@ export interface FaultActionText {
 
 /**
  * The text of a fault's event in the event list, and its label on the timeline. `{{node}}` and the
- * event's facts are interpolated, and a duration in µs is available as `{{amount}}`.
+ * event's fields are interpolated, and a duration in µs is available as `{{amount}}`.
  */
 export interface FaultEventText {
   readonly event: string;
@@ -158,8 +158,8 @@ export interface FaultRow extends FaultEventText {
   readonly lasts?: 'once' | 'adds';
   readonly trace: string;
   /**
-   * How random runs choose this fault: the die faces that select it, or its weight among the opt-in
-   * faults.
+   * How random runs choose this fault: either the results of a die roll that select it, or its
+   * weight among the opt-in faults.
    */
   readonly storm?: { readonly faces: readonly number[] } | { readonly weight: number };
   readonly offers: Readonly<Record<string, FaultActionRow>>;

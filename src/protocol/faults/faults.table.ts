@@ -41,11 +41,13 @@ const FAULTS = {
     fields: {
       node: NODE,
       files: { is: 'choice', of: ['kept', 'lost'], drawn: 30, isRare: true },
-      /** These override the configuration file for this start only. */
+      /** Directives that override the configuration file for this start only. */
       directives: { is: 'directives', isOptional: true },
       /** `new` gives the machine a different IP address, like a recreated container. */
       address: { is: 'choice', of: ['same', 'new'], drawn: 0, isOptional: true },
-      /** In a live world all machines share one IP address, so a new address means a new port. */
+      /**
+       * In a live simulation all machines share one IP address, so a new address means a new port.
+       */
       port: { is: 'whole', min: 1, max: 65_535, drawn: [], isOptional: true },
     },
     needs: 'powered',
@@ -582,7 +584,7 @@ const FAULTS = {
         with: { fault: 'all' },
       },
     },
-    // HEAL does the same, and also restores the base network latency.
+    // The control port's HEAL command does the same, and also restores the base network latency.
     forms: [{ lesson: 'heal', with: { fault: 'all' } }],
   },
 } as const satisfies Readonly<Record<string, FaultRow>>;

@@ -17,7 +17,7 @@ export interface StreamView {
    */
   readonly firstByte: number;
   readonly newestByte: number;
-  /** repl-backlog-size. */
+  /** The value of repl-backlog-size. */
   readonly backlogBytes: number;
   /** How long the master was blocked by its last fork, in µs. */
   readonly forkUs: number;
@@ -58,7 +58,8 @@ export interface FullSyncView {
   readonly askedAtUs: number;
   readonly forkedAtUs: number;
   /**
-   * When the transfer completed and loading began. When loading from the socket, both end together.
+   * When the transfer completed and loading began. If the replica loads directly from the socket,
+   * the transfer and the loading end together.
    */
   readonly receivedAtUs: number;
   readonly loadedAtUs: number;

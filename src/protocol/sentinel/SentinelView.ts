@@ -23,7 +23,7 @@ export type IneligibleReason =
 export interface ReplicaView {
   readonly node: NodeIndex;
   readonly isDown: boolean;
-  /** Null if the replica is eligible for promotion. */
+  /** Why the replica cannot be promoted, or null if it is eligible. */
   readonly unfit: IneligibleReason | null;
   readonly priority: number;
   readonly offset: number;
@@ -40,7 +40,7 @@ export interface PeerView {
 }
 
 export interface SentinelView {
-  /** The Sentinel. */
+  /** The node index of this Sentinel. */
   readonly node: NodeIndex;
   /** The master's name, e.g. `mymaster`. */
   readonly name: string;

@@ -1,6 +1,6 @@
 /**
- * Real-world incidents, each with the setting that caused it: first as it was configured, then as
- * it should have been.
+ * Real-world incidents, each with the setting that caused it. The first variant has the original
+ * setting, and the second has the corrected setting.
  */
 import {
   A,
@@ -86,7 +86,8 @@ export const FROZEN_SENTINELS = scenario(
   { en: 'Frozen for', zh: '暂停时长' },
   [3, 1].map((seconds) => [
     `${seconds} s`,
-    // With a shorter value, no replica would be eligible for promotion after 30 s of TILT.
+    // With a shorter down-after-milliseconds, no replica would be eligible for promotion after 30 s
+    // of TILT.
     { sentinels: { downAfterMs: 4_000 } },
     [
       ...at(8, ...pause(S1, S2, S3)),

@@ -20,8 +20,8 @@ export interface Members {
   readonly config?: RunSetup['config'];
   readonly workload?: Partial<WorkloadSetup>;
   /**
-   * The last replica replicates the first master instead of its own, which therefore never had a
-   * replica.
+   * Attaches the last replica to the first master instead of its own, so the last master never has
+   * a replica.
    */
   readonly isUneven?: true;
 }
@@ -45,7 +45,7 @@ function countsOf(scenario: string, { topology, config, workload }: Members): Co
   };
 }
 
-/** One option of a scenario's switch: its label, its deployment and its inputs. */
+/** One variant of a scenario: its label, its deployment and its inputs. */
 export type Run = readonly [
   label: string | LocalizedText,
   members: Members,

@@ -1,6 +1,6 @@
 /**
- * Incidents from cluster operations. Each shows what no single node can see: whose view differs,
- * where a key is, and which way a repair will go.
+ * Incidents from cluster operations. Each shows something that no single node can report: which
+ * nodes disagree, where a key is, or how a repair will turn out.
  */
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { at, kill, pause, restart, resume } from '../sentinel/watch.ts';
@@ -77,10 +77,12 @@ export const TARGET_DIES = operation(
   ]),
 );
 
-/** The fifth master. With five, a majority remains while two are frozen. */
+/** The fifth master. With five masters, a majority remains while two are frozen. */
 const E = 4;
 
-/** @param backS when A resumes; MIGRATE waits for it only until its timeout */
+/**
+ * @param backS the time in seconds at which A resumes; MIGRATE waits for A only until its timeout
+ */
 function slowly(timeoutMs: number, backS: number) {
   return [
     ...at(6, fill(E)),

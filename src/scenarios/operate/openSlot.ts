@@ -11,7 +11,7 @@ const KEYS = 40;
 /** The slot of the hash tag that only the incidents' keys use. */
 const SLOT = slotOf('t');
 
-/** `{t}:1` holds v1, and so on. */
+/** Returns the name of a key in the slot. `{t}:1` holds the value v1, and so on. */
 export function keyOf(number: number): string {
   return `{t}:${number}`;
 }

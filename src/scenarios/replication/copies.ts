@@ -4,7 +4,7 @@
 import { A, A1, at, cut, HEAL, kill, type } from '../sentinel/watch.ts';
 import { scenario } from './plain.ts';
 
-/** Ten megabytes uncompressed, in 20,000 keys. */
+/** Populates 20,000 keys, which take ten megabytes uncompressed. */
 const MUCH_DATA = at(2, type(A, 'DEBUG POPULATE 20000 big 500'));
 const DATA_CONFIG = { 'enable-debug-command': 'yes', rdbcompression: 'no' };
 const EMPTY_RETURN = [
@@ -97,7 +97,8 @@ export const ENDLESS_SYNC = scenario(
     [
       { en: '300 kB', zh: '300 kB' },
       {
-        // Redis raises an output buffer limit that is below the backlog size to that size.
+        // If the output buffer limit is below the backlog size, Redis uses the backlog size as the
+        // limit.
         config: {
           ...DATA_CONFIG,
           'client-output-buffer-limit': 'replica 300kb 0 0',

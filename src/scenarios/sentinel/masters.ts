@@ -33,7 +33,7 @@ export const MASTER_GONE = scenario(
   ],
 );
 
-/** The writes that the replicas missed are on A's disk when it dies. */
+/** A saves the writes that its replicas missed, so they are on its disk when it dies. */
 const MISSED = [
   ...at(8, cut([A], [A1, A2])),
   ...at(11.4, type(A, 'SAVE')),

@@ -47,7 +47,7 @@ function deploy(deployment: Deployment): RunSetup {
   return { ...run, processes };
 }
 
-/** One option of a scenario's switch: its label, its deployment and its inputs. */
+/** One variant of a scenario: its label, its deployment and its inputs. */
 export type Run = readonly [
   label: string | LocalizedText,
   deployment: Deployment,
@@ -93,7 +93,8 @@ export function resume(...nodes: readonly number[]): readonly WorldInput[] {
 }
 
 /**
- * Partitions two groups. Clients reach both, unless `clients` also partitions them from the first.
+ * Partitions two groups of nodes. Clients can reach both groups, unless `clients` is set, which
+ * also cuts them off from `from`.
  */
 export function cut(from: readonly number[], to: readonly number[], clients = false): WorldInput {
   return { type: 'link.cut', from, to, ways: 'both', clients };

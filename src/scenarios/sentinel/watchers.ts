@@ -38,7 +38,7 @@ export const QUORUM = scenario(
   [quorumOf(1, 3), quorumOf(2, 3), quorumOf(3, 3), quorumOf(1, 5), quorumOf(2, 5), quorumOf(3, 5)],
 );
 
-/** A quorum of one is always reached, so only the majority can be missing. */
+/** A quorum of one is always reached, so only the lack of a majority can block the failover. */
 const QUORUM_OF_ONE = { sentinels: { quorum: 1, failoverTimeoutMs: 5_000 } } as const;
 
 export const SENTINELS_GONE = scenario(
@@ -68,8 +68,8 @@ export const SENTINELS_GONE = scenario(
 );
 
 /**
- * A replica that has been disconnected for ten times this value cannot be promoted, so that limit
- * must exceed the TILT period.
+ * A replica that has been disconnected for ten times down-after-milliseconds cannot be promoted, so
+ * ten times this value must exceed the TILT period.
  */
 const LONG_DOWN_AFTER = { sentinels: { downAfterMs: 4_000 } } as const;
 

@@ -40,7 +40,7 @@ export async function killProgram({ console }: OperatorView): Promise<void> {
   await giveInput({ type: 'console.interrupt', console });
 }
 
-/** Answers the program's question. */
+/** Answers the job's prompt. */
 export function answerProgram({ console }: OperatorView, line: string): Promise<boolean> {
   appendEntry('prompt', line, '> ');
   return giveInput({ type: 'console.command', console, node: 0, argv: [line], follow: false });

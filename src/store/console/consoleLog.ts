@@ -18,7 +18,7 @@ export interface ConsoleState {
   readonly entries: readonly ConsoleEntry[];
   /** Command history, oldest first, without consecutive duplicates. */
   readonly history: readonly string[];
-  /** `-c`: follow MOVED and ASK. */
+  /** Whether the console follows MOVED and ASK redirections, like `redis-cli -c`. */
   readonly isFollowing: boolean;
   /** The node that the console is connected to. It changes on a redirect, as in redis-cli. */
   readonly node: NodeIndex;

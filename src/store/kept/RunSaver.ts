@@ -20,9 +20,12 @@ export interface RunSnapshot extends Omit<SavedRun, 'key' | 'name'> {
 
 export class RunSaver {
   private readonly storage: RunStorage;
-  /** The key that was last saved for each `line`. */
+  /** The key that was last saved for each run and branch (`line`). */
   private readonly keys = new Map<string, string>();
-  /** Lines that were named during this visit. Their later states inherit the name. */
+  /**
+   * The runs and branches (`line` values) that the user named during this visit. Their later states
+   * inherit the name.
+   */
   private readonly named = new Set<string>();
   /** Keys of deleted runs, so that a run is not saved again just because it is still open. */
   private readonly deleted = new Set<string>();

@@ -5,7 +5,10 @@ import type { Miniature } from '../../protocol/Miniature.ts';
 export interface SavedRun {
   /** A checksum of the setup and the inputs, so that identical runs are saved only once. */
   readonly key: string;
-  /** Empty for an unnamed run, which may be evicted to make room for newer ones. */
+  /**
+   * The name that the user gave the run. It is empty for an unnamed run, which may be evicted to
+   * make room for newer runs.
+   */
   readonly name: string;
   readonly scenario: string;
   /** The simulated time at which the run opens. */

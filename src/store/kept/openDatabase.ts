@@ -5,7 +5,10 @@ export const CARDS = 'runs';
 export const FILES = 'runFiles';
 
 let connection: Promise<IDBDatabase> | null = null;
-/** Another connection is blocking our upgrade. A new request would queue behind it without any event. */
+/**
+ * Whether another connection is blocking the database upgrade. A new request would then queue
+ * behind it without firing any event.
+ */
 let isUpgradeBlocked = false;
 
 /** Reuses an open connection. After a failure, the next call tries again. */
@@ -24,7 +27,7 @@ async function connect(): Promise<IDBDatabase> {
     database.close();
     database = await request(database.version + 1);
   }
-  // The user clears the site's data, or another tab upgrades the database.
+  // Drop the connection when the user clears the site's data or another tab upgrades the database.
   for (const event of ['close', 'versionchange'])
     database.addEventListener(event, () => {
       database.close();

@@ -1,8 +1,8 @@
 /**
- * Validates the card of a saved run as it comes from IndexedDB.
+ * Validates the metadata record of a saved run as it comes from IndexedDB.
  *
- * The run's file is stored separately and may be intact, so a damaged card stays in the list: each missing or mistyped
- * field gets a default, and a damaged miniature is left out.
+ * The run's file is stored separately and may be intact, so a run with damaged metadata stays in
+ * the list. Each missing or mistyped field gets a default, and a damaged thumbnail is left out.
  */
 import type { Miniature } from '../../protocol/Miniature.ts';
 import type { SavedRun } from './SavedRun.ts';
@@ -55,7 +55,9 @@ const isMiniature = recordOf({
   }),
 } satisfies Record<keyof Miniature, Check>);
 
-/** @param key the key under which the card is stored, which is also the key of the run's file */
+/**
+ * @param key the key under which the metadata is stored, which is also the key of the run's file
+ */
 export function readCard(key: string, stored: unknown): SavedRun {
   const { name, scenario, atUs, keptAtMs, miniature } = fieldsOf(stored);
   return {

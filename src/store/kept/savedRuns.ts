@@ -8,7 +8,7 @@ import type { SavedRun } from './SavedRun.ts';
 import { newestFirst, RunSaver } from './RunSaver.ts';
 
 export interface SavedRuns {
-  /** Newest first. */
+  /** The saved runs, newest first. */
   readonly runs: readonly SavedRun[];
   /** Why the last change could not be saved. */
   readonly trouble: 'full' | 'forbidden' | null;
@@ -106,7 +106,10 @@ function fileAt(key: string): Promise<string | null> {
   return browserStorage.textOf(key).catch(() => null);
 }
 
-/** A named run that continues in another tab is stored under a new key with the same name. */
+/**
+ * Finds the newer state of a named run. If the run was continued in another tab, it is stored under
+ * a new key with the same name.
+ */
 async function fileOfSuccessor({ name }: SavedRun): Promise<string | null> {
   const listed = new Set(savedRunsStore.getState().runs.map(({ key }) => key));
   await changeSavedRuns();

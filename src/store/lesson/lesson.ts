@@ -13,7 +13,7 @@ import type { WorldInput } from '../../protocol/WorldInput.ts';
 export const LESSON_SEED = 42;
 
 export interface OpenLesson {
-  /** Null if no lesson is open. */
+  /** The state of the open lesson, or null if no lesson is open. */
   readonly state: LessonState | null;
   /** The lesson that the user last left, with its position and the data needed to resume it. */
   readonly left: SuspendedLesson | null;
@@ -26,8 +26,8 @@ export interface OpenLesson {
   /** The user's own actions during this step, oldest first. */
   readonly deeds: readonly WorldInput[];
   /**
-   * How `deeds` are interpreted. `try`: the user's own attempt at the step's task. `aside`:
-   * unrelated actions, which pause the lesson until the user returns to it.
+   * How the user's actions (`deeds`) are interpreted. `try` is the user's own attempt at the step's
+   * task. `aside` means unrelated actions, which pause the lesson until the user returns to it.
    */
   readonly own: 'try' | 'aside' | null;
   /** Whether the screen is blanked, so that the audience looks at the presenter. */

@@ -1,5 +1,5 @@
 /**
- * Lesson addresses in the URL fragment: `takeover`, or `takeover/5` for its fifth step, optionally
+ * Lesson URLs. The fragment is `takeover`, or `takeover/5` for that lesson's fifth step, optionally
  * followed by `?seed=7&lang=zh`. The format is stable across versions.
  */
 import type { LessonState } from '../../lessons/LessonState.ts';
@@ -13,7 +13,8 @@ export interface LessonAddress {
   /** The zero-based step number (see `stepNumbers.ts`). */
   readonly step: number;
   /**
-   * Null for the lesson's default seed, or `each` for a different random seed for every visitor.
+   * The seed. Null means the lesson's default seed, and `each` means a different random seed for
+   * every visitor.
    */
   readonly seed: number | 'each' | null;
   readonly language: 'en' | 'zh-CN' | null;
@@ -26,7 +27,7 @@ export interface LessonAddress {
 const FORM = /^([a-z][a-z-]*)(?:\/(\d{1,3})?)?(?:\?(.*)|[^\w/-].*)?$/s;
 const SEED_MAX = 2 ** 32 - 1;
 
-/** @returns null if the fragment is not a lesson address, e.g. if it is a link to a run */
+/** @returns null if the fragment does not refer to a lesson, e.g. if it is a link to a run */
 export function readLessonAddress(hash: string): LessonAddress | null {
   // Some chat apps also percent-encode `/` and `?`.
   const address = hash.replace(/%2f/i, '/').replace(/%3f/i, '?');

@@ -8,7 +8,7 @@ import { WorkerPool } from '../runs/WorkerPool.ts';
 import { lessonStore } from './lesson.ts';
 
 export interface OtherRuns {
-  /** Null until the user requests the runs. */
+  /** The finished runs, or null until the user requests them. */
   readonly runs: readonly OtherRun[] | null;
   readonly error: RequestError | null;
 }
@@ -16,8 +16,8 @@ export interface OtherRuns {
 /** Maximum number of workers. Starting one takes as long as a few runs. */
 const HOSTS_MAX = 3;
 /**
- * Above this many nodes, a world needs hundreds of MB per worker, so a single worker simulates all
- * runs.
+ * Above this many nodes, a simulation needs hundreds of MB per worker, so a single worker simulates
+ * all runs.
  */
 const SHARED_NODES_MAX = 300;
 

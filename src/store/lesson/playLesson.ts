@@ -184,8 +184,8 @@ function close(): void {
 }
 
 /**
- * Leaves the lesson but keeps its world. Scheduled inputs are cancelled, so from now on only the
- * user's actions apply.
+ * Leaves the lesson but keeps its simulation. Scheduled inputs are cancelled, so from now on only
+ * the user's actions apply.
  */
 export function leaveLesson(): void {
   close();
@@ -312,7 +312,8 @@ function show(mine: LessonSession, state: LessonState): void {
   const hasPanel = look !== undefined && look !== 'timeout';
   if (hasPanel && selectionStore.getState().node === null) selectNode(0);
   const isSameStep = lessonStore.getState().state?.at === state.at;
-  // A viewer who has just seen it at real speed can still compare how long each phase was.
+  // After a replay at real speed, keep the phases on screen so that the user can compare their
+  // durations.
   const isMeasured = isSameStep && isReplaying(slowMotionStore.getState());
   const isBrought = !LESSONS.includes(state.lesson);
   lessonStore.setState({ state, isBrought, deeds: [], own: null, isComing: false });

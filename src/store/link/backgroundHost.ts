@@ -10,8 +10,8 @@ let makePort: (() => WorkerPort) | null = null;
 let link: WorkerLink | null = null;
 
 /**
- * Registers the factory for background workers. They can only process local runs, because the
- * bridge holds the history of a live world.
+ * Registers the factory for background workers. They can process only local runs, because the
+ * history of a live simulation is in the bridge.
  */
 export function provideBackgroundHost(make: () => WorkerPort): void {
   makePort = make;

@@ -5,8 +5,8 @@ import { isolateNames } from '../isolateNames.ts';
 let last: RunSummary | null = null;
 
 /**
- * Completes a summary from the host. Summaries of large runs omit the node cards if they have not
- * changed.
+ * Completes a summary from the host. Summaries of large runs omit the node and shard lists if they
+ * have not changed.
  */
 export function withCards({ hasSameCards, ...told }: HostEvents['summary']): RunSummary {
   last =

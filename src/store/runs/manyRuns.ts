@@ -28,7 +28,10 @@ export interface ManyRunsState {
   readonly isUntouched: boolean;
   /** Seed settings chosen by the user. They are kept when another built-in question is selected. */
   readonly ownSeeds: OwnSeeds;
-  /** The number of seeds that the built-in question has on the command line; 0 = the question is not built in. */
+  /**
+   * The number of seeds that the built-in question uses on the command line, or 0 if the question
+   * is not built in.
+   */
   readonly fullSeeds: number;
   /** The experiment that was started last. The form may have changed since. */
   readonly inquiry: Experiment | null;

@@ -53,7 +53,7 @@ export interface ComparedOutcome {
 /** The baseline, or one alternative to it. */
 export interface ComparedRun {
   readonly setup: RunSetup;
-  /** `null` while the simulation is running. */
+  /** The run's outcome, or null while it is being simulated. */
   readonly outcome: ComparedOutcome | 'failed' | null;
 }
 
@@ -74,8 +74,8 @@ export interface Comparison {
 }
 
 /**
- * Runs are compared this long after the last input. By then, a restarted master has synced from its
- * successor.
+ * Runs are compared this long after the last input. By then, a restarted master has synced from the
+ * new master.
  */
 const JUDGED_US = 20_000_000;
 

@@ -2,7 +2,10 @@ import { nameAt } from '../../protocol/deployment.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { RunState } from '../run.ts';
 
-/** A Sentinel's worst verdict on any master that it monitors, and the name of that master. */
+/**
+ * The worst state (SDOWN or ODOWN) that a Sentinel reports for any master that it monitors, and the
+ * name of that master.
+ */
 export interface SentinelOpinion {
   readonly verdict: 'up' | 'sdown' | 'odown';
   readonly master: string;

@@ -53,7 +53,7 @@ function consider(run: RunState): void {
   }
   if (isOfNow && nowUs < (asked?.atUs ?? 0) + AGAIN_US) return;
   if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
-  // A live world is diagnosed in its current state, so skip the diagnosis while the page is
+  // A live simulation is diagnosed in its current state, so skip the diagnosis while the page is
   // rewound.
   if (run.isLive && !transport.playing) return;
   const signs = symptomsKeyOf(summary);
@@ -61,7 +61,7 @@ function consider(run: RunState): void {
   const inputs = inputsOfBranch();
   const lastUs = inputs.at(-1)?.atUs ?? 0;
   // Wait until all inputs scheduled by a script or link have taken effect, so that the diagnosis
-  // does not spoil them.
+  // does not reveal them in advance.
   if (lastUs + SETTLED_US > nowUs || transport.seeking) return;
   if (!hasSymptoms(summary)) {
     suffering = null;
@@ -86,7 +86,7 @@ function consider(run: RunState): void {
 
 /**
  * Returns a fingerprint of the symptoms. A run that was found healthy is not diagnosed again until
- * it changes.
+ * the fingerprint changes.
  */
 function symptomsKeyOf({ causes, ledger, clients, failovers }: RunSummary): string {
   const ids = causes.map(({ id }) => id);

@@ -43,9 +43,8 @@ export function endSegmentPlayback(): void {
 }
 
 /**
- * Advances to the next still frame. @returns false if no still frames are being shown
- *
- * @returns false when there is no still to turn
+ * Advances to the next still frame.
+ * @returns false if no still frames are being shown
  */
 export function nextStill(): boolean {
   if (show?.isStill !== true) return false;

@@ -57,8 +57,8 @@ const FAILOVER: Claim = {
 };
 const WITHIN_US = 30_000_000;
 /**
- * Time for all nodes to learn about the new master. It ends the slow motion if no client write
- * marks the recovery.
+ * Time allowed for all nodes to learn about the new master. Slow motion ends after this time if no
+ * client write marks the recovery.
  */
 const PROPAGATION_US = 100_000;
 /** On-screen seconds for a segment that does not end at one of the predefined events. */
@@ -86,8 +86,8 @@ export async function playFrom(atUs: number, legs: readonly SlowSegment[]): Prom
 }
 
 /**
- * Faults this recent are still handled at startup, because this module may load after the user's
- * first fault.
+ * When this module starts, it still handles faults up to this old, because it may load after the
+ * user's first fault.
  */
 const JUST_NOW_US = 1_000_000;
 

@@ -4,8 +4,8 @@ import { runStore, type RunState } from '../run.ts';
 import { seek } from './seek.ts';
 
 /**
- * A difference of one microsecond is treated as rounding. A backward step by one message may be
- * only slightly longer.
+ * A difference of one microsecond is treated as a rounding error. The limit is low because stepping
+ * back by one message may move only slightly further.
  */
 const ROUNDING_US = 1;
 
@@ -15,8 +15,8 @@ export function isPast({ transport }: Pick<RunState, 'transport'>): boolean {
 }
 
 /**
- * Jumps to the latest time. A live world keeps advancing while the request is in flight, so it is
- * followed instead.
+ * Jumps to the latest time. A live simulation keeps advancing while the request is in flight, so
+ * the page follows it instead of seeking.
  */
 export function toNow(): void {
   const { isLive, transport } = runStore.getState();

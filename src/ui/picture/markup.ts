@@ -3,7 +3,7 @@
 /** Undefined attributes are omitted. */
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** @param inner markup */
+/** @param inner the element's content, as markup */
 export function tag(name: string, attributes: Attributes, inner = ''): string {
   let start = `<${name}`;
   for (const [key, value] of Object.entries(attributes)) {

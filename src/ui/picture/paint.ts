@@ -20,7 +20,7 @@ export function isTransparent(colour: string): boolean {
   return channelsOf(colour)[3] === 0;
 }
 
-/** Red, green and blue up to 255; alpha up to 1. */
+/** A colour as red, green and blue from 0 to 255, and alpha from 0 to 1. */
 type Channels = readonly [number, number, number, number];
 
 const known = new Map<string, Channels>([['none', [0, 0, 0, 0]]]);

@@ -6,7 +6,7 @@ import { paint, scratchContext } from './paint.ts';
 
 export interface Picture {
   readonly svg: string;
-  /** CSS pixels. */
+  /** The image's size in CSS pixels. */
   readonly width: number;
   readonly height: number;
 }

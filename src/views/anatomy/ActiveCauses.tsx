@@ -4,7 +4,7 @@ import { runStore, useRun } from '../../store/run.ts';
 import styles from './Anatomy.module.css';
 import { activeCauseSentence } from './activeCauseSentence.ts';
 
-/** Shows the current obstacles to the next failover or to writes. */
+/** Shows the problems that currently block writes or would block the next failover. */
 export function ActiveCauses() {
   const t = useT();
   // Select a string, so that this re-renders when a cause changes and not on every summary.

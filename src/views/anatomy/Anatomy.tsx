@@ -97,7 +97,7 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
           </>
         )}
       </header>
-      {/* Focusable, because it scrolls and may contain no control. */}
+      {/* This element is focusable so that keyboard users can scroll it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.body} tabIndex={0}>
         {failover === undefined ? (
@@ -116,7 +116,10 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
   );
 }
 
-/** In a large run, the last node's event may have been merged into the first node's. */
+/**
+ * Whether the page has this trace event. In a large run, the last node's event may have been merged
+ * into an equivalent event of an earlier node.
+ */
 function isKnown(seq: number): boolean {
   return traceStore.getState().list.bySeq(seq) !== undefined;
 }

@@ -16,7 +16,10 @@ import { drawTotal } from './drawPhases.ts';
 import { keyOf, livePhases } from './livePhases.ts';
 import { PhaseRow } from './PhaseRow.tsx';
 
-/** The total, then its phases on the same axis. Phases that run in parallel can be far longer, so they get no bar. */
+/**
+ * A table with a failover's total duration, followed by its phases on the same axis. Phases that
+ * run in parallel can be far longer, so they get no bar.
+ */
 export function AnatomyTable({ failover }: { readonly failover: FailoverPhases }) {
   const t = useT();
   const id = keyOf(failover);

@@ -18,8 +18,8 @@ interface CrowdAnatomyProps {
 }
 
 /**
- * The failover panel of a large cluster. It shows the selected shard's failover if there is one,
- * otherwise a wave of many failovers, otherwise a single failover as in a small run.
+ * The failover panel of a large cluster. It shows the selected shard's failover if there is one.
+ * Otherwise it shows a summary of simultaneous failovers or, as in a small run, a single failover.
  */
 export function CrowdAnatomy({ renderOne }: CrowdAnatomyProps) {
   const wave = useWave();
@@ -35,7 +35,7 @@ export function CrowdAnatomy({ renderOne }: CrowdAnatomyProps) {
   return <Wave wave={wave} standing={standing} />;
 }
 
-/** Returns the wave's statistics at the currently displayed time. */
+/** Returns the statistics of the current wave of failovers at the displayed time. */
 function useWave(): WaveStats | null {
   const [wave, setWave] = useState<WaveStats | null>(null);
   useEffect(() => {

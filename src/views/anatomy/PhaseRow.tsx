@@ -26,7 +26,8 @@ interface PhaseRowProps {
 export function PhaseRow({ failover, phase, live, place, hasBar }: PhaseRowProps) {
   const t = useT();
   const now = (): FailoverPhase => live().phases[place] ?? phase;
-  // Poll the verdict, because time passing or a rewind can change it without a re-render.
+  // Poll whether the phase is within its expected range, because that can change without a
+  // re-render as time advances or after a rewind.
   const verdict = useSyncExternalStore(onTick, () => verdictOf(now()));
   const stamp = (): string => {
     const { axis } = live();

@@ -17,7 +17,7 @@ interface WaveProps {
 
 /**
  * Summarizes many simultaneous failovers: how many have completed each phase, the fastest and
- * slowest times, and which masters remain unreplaced.
+ * slowest times, and which masters have not been replaced.
  */
 export function Wave({ wave, standing }: WaveProps) {
   const t = useT();
@@ -45,7 +45,7 @@ export function Wave({ wave, standing }: WaveProps) {
           <span>{t(`anatomy.wave_${outcome}`)}</span>
         </span>
       </header>
-      {/* Focusable, because it scrolls and may contain no control. */}
+      {/* This element is focusable so that keyboard users can scroll it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.body} tabIndex={0}>
         <div className={own.bar} aria-hidden>

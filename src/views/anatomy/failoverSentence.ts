@@ -39,7 +39,7 @@ function wonSentence({ failover, hasClients }: Facts, params: Params, t: T): str
   if (failover.isForced) return say(t, 'whyWonOrdered', params);
   const outage = recoveryUs(failover);
   if (outage === null) return say(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
-  // In a partition, the old master may have kept serving for a while.
+  // During a partition, the old master may have kept serving clients for a while.
   const key = faultKey(failover.faultKind) === 'faultCut' ? 'whyWonCut' : 'whyWon';
   return say(t, key, { ...params, outage: formatDuration(outage) });
 }
@@ -92,7 +92,10 @@ function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): 
   return say(t, 'waitRefused', { ...params, denier: facts.nameOf(wait.denier), reason });
 }
 
-/** If the candidate never synced, the reason for that is more informative than the fact itself. */
+/**
+ * Explains why a failover is blocked. If the candidate never synced, the sentence gives the reason
+ * why it did not, which is more useful.
+ */
 function blockedSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
   if (wait.block === 'none') return say(t, 'whyNone', params);
   const about = causeFacts(wait, facts);
@@ -123,7 +126,7 @@ function sharedParams({ failover, nameOf }: Facts, t: T): Params {
     winner: nameOf(failover.winner),
     candidate: candidate < 0 ? t('anatomy.aReplica') : nameOf(candidate),
     rank: Math.max(0, failover.rank),
-    // As in the table: from FAIL to the request for votes.
+    // The delay is measured as in the phase table, from FAIL to the vote request.
     delay: `${shownMs({ startUs: failover.failAtUs, endUs: failover.startedAtUs }, failover.faultAtUs)} ms`,
     epoch: failover.epoch,
     votes: failover.votes,

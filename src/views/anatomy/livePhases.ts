@@ -16,7 +16,10 @@ export interface LivePhases {
   readonly axis: PhaseAxis;
 }
 
-/** The key includes the master, because the failovers caused by one partition share an ID. */
+/**
+ * Returns a failover's key. It includes the master, because all failovers caused by one partition
+ * share an ID.
+ */
 export function keyOf({ id, master }: FailoverPhases): string {
   return `${id}/${master}`;
 }

@@ -22,7 +22,10 @@ export function describeFault(
   return say(t, faultKey(faultKind), { master: nameOf(master), command });
 }
 
-/** The engine names faults as the trace does, with or without the prefix. */
+/**
+ * Returns the string key for a kind of fault. The engine reports faults by their trace names, with
+ * or without the prefix.
+ */
 export function faultKey(kind: string): string {
   const deed = kind.replace(/^(fault|node|host|link)\./, '');
   const known: Readonly<Record<string, string>> = {
@@ -37,7 +40,7 @@ export function faultKey(kind: string): string {
     busy: 'faultBusy',
     crashed: 'faultCrashed',
     exited: 'faultExited',
-    // The only evidence of a fault is the Sentinels' own events.
+    // No fault is known here; the failover was started by the Sentinels' own events.
     'sentinel.event': 'faultUnfit',
   };
   return known[deed] ?? 'faultOther';

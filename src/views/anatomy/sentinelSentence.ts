@@ -60,7 +60,10 @@ function waitSentence(wait: SentinelWait, facts: Facts, shared: Params, t: T): s
   }
 }
 
-/** Gives the reason for the block (for each replica), the fix, and the time of the next attempt. */
+/**
+ * Explains a blocked failover: the reason (for each replica), the fix, and the time of the next
+ * attempt.
+ */
 function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T): string {
   const { block, unfit, untilUs, kind } = wait;
   const { failover, nameOf, nowUs } = facts;

@@ -1,6 +1,6 @@
 /**
- * Describes a wave of failovers: a row for each phase, and a sentence for each reason why masters
- * remain unreplaced.
+ * Describes a wave of failovers, with a row for each phase and a sentence for each reason why some
+ * masters have not been replaced.
  */
 import { isCounted } from '../../charts/crowd/isCounted.ts';
 import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';

@@ -13,8 +13,8 @@ import { OneNode, SingleRows } from './SingleRows.tsx';
 import { Statements } from '../crowd/beliefs/Statements.tsx';
 
 /**
- * The failure detection view of a large cluster: by camp, then node by node for one camp, and by
- * name for the selected node.
+ * The failure detection view of a large cluster. It shows groups of nodes with the same view, then
+ * the individual nodes of one group, then details for the selected node.
  */
 export function CrowdBeliefs() {
   const t = useT();

@@ -23,8 +23,8 @@ export function beliefRows(nameOf: NameOf): Rows {
 }
 
 /**
- * The export for a large cluster, which has up to a million pairs. It includes only pairs that are
- * not healthy and connected.
+ * Exports the failure detection matrix of a large cluster. The matrix has up to a million pairs, so
+ * only those that are not healthy and connected are included.
  */
 export function differingRows(
   beliefs: Beliefs,

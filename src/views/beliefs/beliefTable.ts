@@ -1,5 +1,6 @@
 /**
- * The latest belief matrix and its disagreements, copied from a frame whenever the matrix changes.
+ * The latest failure detection matrix and its disagreements, copied from a frame whenever the
+ * matrix changes.
  */
 import type { Beliefs } from '../../base/Beliefs.ts';
 import { createStore } from 'zustand/vanilla';
@@ -16,9 +17,11 @@ export interface BeliefTable {
   readonly nodes: Float64Array;
   /** The node of each row and column. */
   readonly order: readonly number[];
-  /** Subjects on which running observers disagree, or that they have only marked PFAIL. */
+  /**
+   * The nodes on whose state the running observers disagree, or that they have only marked PFAIL.
+   */
   readonly disputes: readonly { readonly subject: number; readonly counts: BeliefCounts }[];
-  /** Subjects that all running observers have marked FAIL. */
+  /** The nodes that all running observers have marked FAIL. */
   readonly failed: readonly number[];
   readonly version: number;
 }
@@ -35,7 +38,10 @@ export function useBeliefTable<T>(select: (table: BeliefTable | null) => T): T {
 
 let lastMs = Number.NEGATIVE_INFINITY;
 
-/** Registered with the frame loop while the panel is visible. */
+/**
+ * Copies the failure detection matrix from a frame. It is registered with the frame loop while the
+ * panel is visible.
+ */
 export function sampleBeliefs(frame: FrameView | null, timeMs: number): void {
   const { summary } = runStore.getState();
   if (frame === null || summary === null || frame.beliefs.length === 0) return;
@@ -75,7 +81,8 @@ function opinionsOf(
 }
 
 /**
- * Compares only beliefs and process states, because everything else in a frame changes constantly.
+ * Whether a frame has the same matrix and process states as the table. Other fields are ignored,
+ * because they change constantly.
  */
 function isSame(table: BeliefTable, { beliefs, nodes }: FrameView): boolean {
   if (table.beliefs.length !== beliefs.length) return false;

@@ -1,7 +1,8 @@
 import type { Palette } from '../../ui/palette.ts';
 
 /**
- * Draws an 8 px crossed-out ring for a node that is down and so has no view. FAIL is a plain cross.
+ * Draws an 8 px crossed-out ring for a node that is down and therefore has no view of other nodes.
+ * FAIL is drawn as a plain cross instead.
  */
 export function drawGoneSign(
   c: CanvasRenderingContext2D,

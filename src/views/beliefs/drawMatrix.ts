@@ -14,7 +14,10 @@ import { matrixSpace } from './matrixSpace.ts';
 import type { MatrixSpace } from './matrixSpace.ts';
 
 const DOTS_MIN_PX = 14;
-/** Names have no descenders, so lines of 11 px text can be this close. */
+/**
+ * The line height of labels. Node names have no descenders, so lines of 11 px text can be this
+ * close.
+ */
 const LABEL_LINE_PX = 11;
 const LABEL_GAP_PX = 2;
 
@@ -103,7 +106,10 @@ function drawSelection(
   c.fillRect(0, top + at * cellPx, left + count * cellPx, cellPx);
 }
 
-/** Labels go first to selected or disputed nodes, then to names like A before A/1. */
+/**
+ * Returns a label's priority. Selected and disputed nodes come first, then initial masters such as
+ * A, then replicas such as A/1.
+ */
 function rankLabel(facts: MatrixFacts, node: number, at: number): number {
   if (node === facts.selected || isDisputed(facts.table, node)) return 0;
   return facts.labelOf(at).includes('/') ? Infinity : 1;

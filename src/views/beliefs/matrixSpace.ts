@@ -1,4 +1,7 @@
-/** The geometry of the belief matrix, shared by pointer handling, keyboard handling and drawing. */
+/**
+ * The geometry of the failure detection matrix, shared by pointer handling, keyboard handling and
+ * drawing.
+ */
 
 export interface MatrixSpace {
   readonly left: number;
@@ -25,7 +28,7 @@ export function matrixSide(count: number): number {
   return LABEL_LEFT_PX + 8 + count * CELL_MIN_PX;
 }
 
-/** Row and column under a point, null = outside. */
+/** Returns the row and column under a point, or null if the point is outside the matrix. */
 export function cellAt(
   space: MatrixSpace,
   xPx: number,

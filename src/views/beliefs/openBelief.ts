@@ -1,4 +1,7 @@
-/** Selects the event that set a cell: this observer's latest event about this subject. */
+/**
+ * Selects the trace event that set a cell of the matrix, which is the observer's latest event about
+ * the subject.
+ */
 import { selectEvent, selectNode } from '../../store/selection.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { traceStore } from '../../store/trace.ts';

@@ -20,7 +20,7 @@ export interface ClientChartLine extends ClientLine {
 }
 
 interface ClientChartProps {
-  /** Part of the exported file's name. */
+  /** The chart's name, which is used in the name of the exported file. */
   readonly name: string;
   readonly title: string;
   readonly lines: readonly ClientChartLine[];

@@ -30,7 +30,7 @@ export function Clients() {
   if (count === 0 && !hasRun && !hasPrograms)
     return <EmptyState>{t(isLive ? 'clients.emptyLive' : 'clients.empty')}</EmptyState>;
   return (
-    // Focusable, because the panel scrolls and contains no control.
+    // The panel is focusable so that keyboard users can scroll it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section className={styles.clients} aria-label={t('clients.title')} tabIndex={0}>
       <LossAnswer />

@@ -46,7 +46,10 @@ export function Comparison() {
   );
 }
 
-/** Scrolls a new result into view, because it may have been requested from further down. */
+/**
+ * Scrolls a new result into view, because the button that requested it may be further down the
+ * page.
+ */
 function intoView(row: HTMLElement | null): void {
   row?.scrollIntoView({ block: 'nearest' });
 }
@@ -85,8 +88,8 @@ function Row({ comparison, one, at }: RowProps) {
 }
 
 /**
- * Shows the accepted writes too, because a setting that rejects or slows writes loses fewer only by
- * accepting fewer.
+ * Shows a run's write counts. Acknowledged writes are included, because a setting that rejects or
+ * slows writes may lose fewer writes only because it accepts fewer.
  */
 function Numbers({
   outcome,

@@ -6,7 +6,10 @@ import { LIBRARY_NAMES } from '../libraryNames.ts';
 
 type Shown = Pick<ClientsSummary, 'library' | 'hasFixedAddress' | 'masters'>;
 
-/** The effect of a master's failure depends on how the clients discover the next master. */
+/**
+ * Describes the clients' library and how they discover a new master, which determines the effect of
+ * a master's failure.
+ */
 export function behaviourTexts(
   t: T,
   { library, hasFixedAddress, masters }: Shown,
@@ -18,7 +21,10 @@ export function behaviourTexts(
   return [...whose, t(`clients.${part}_${library}`)];
 }
 
-/** Returns null if there are no Sentinels or no clients. */
+/**
+ * Describes how the clients found their master. Returns null if there are no Sentinels or no
+ * clients.
+ */
 export function pathText(
   t: T,
   { clients, nodes }: Pick<RunSummary, 'clients' | 'nodes'>,

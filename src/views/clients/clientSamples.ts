@@ -1,7 +1,7 @@
 /**
  * The workload's results over the last minutes of virtual time. The host reports every computed
  * second, even during a seek. The summary supplies the current values, and is the only source in a
- * live world.
+ * live simulation.
  */
 import { RingSeries } from '../../charts/series/RingSeries.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';

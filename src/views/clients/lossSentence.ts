@@ -26,8 +26,8 @@ export function lossSentence(
 }
 
 /**
- * Returns when the ledger had reported the whole group as lost, or null if it has not yet because
- * the shard has no master.
+ * Returns the time by which the ledger had reported all writes of the group as lost. Returns null
+ * if it has not yet, because the shard has no master.
  */
 function goneAtUs(group: UnsafeGroup, losses: readonly TraceEvent[]): number | null {
   let reported = 0;
@@ -40,7 +40,10 @@ function goneAtUs(group: UnsafeGroup, losses: readonly TraceEvent[]): number | n
   return null;
 }
 
-/** A change of role after the loss is left out, because it explains nothing. */
+/**
+ * Describes which node acknowledged the writes and when. A role change after the loss is omitted,
+ * because it does not explain the loss.
+ */
 function describeAccepted(group: UnsafeGroup, goneUs: number, nameOf: NameOf, t: T): string {
   const { node, writes, firstMs, lastMs, roleEnd } = group;
   const [from, to] = [formatClock(firstMs * 1_000), formatClock(lastMs * 1_000)];

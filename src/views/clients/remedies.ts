@@ -1,7 +1,7 @@
 /**
  * Suggests changes that reduce lost writes: settings that shorten the time in which a master
- * accepts doomed writes, and client options that wait for a replica or abandon an unresponsive
- * master.
+ * accepts writes that will be lost, and client options that wait for a replica or give up on an
+ * unresponsive master.
  *
  * Source: Redis 7.0's redis.conf and cluster specification, "write safety": a master in the
  * minority stops after a node timeout; with min-replicas-to-write it stops when no replica has
@@ -13,11 +13,20 @@ import type { Change } from '../../store/story/alternatives.ts';
 import { sentinelOptions, type SentinelOptions } from '../../analysis/story/sentinelOptions.ts';
 
 const DEFAULT_TIMEOUT_MS = 15_000;
-/** Below this timeout, false positives cost more than the saved writes are worth. */
+/**
+ * The shortest timeout to suggest. Below it, unnecessary failovers do more harm than the writes
+ * that it would save.
+ */
 const TIMEOUT_MIN_MS = 1_000;
-/** A replica acknowledges within a few ms, so a longer wait means that there is no replica. */
+/**
+ * The suggested WAIT timeout. A replica acknowledges within a few ms, so reaching this timeout
+ * means that no replica is available.
+ */
 const WAIT_MS = 500;
-/** For comparison, libraries wait 5 s or forever, and the generic client waits 1 s. */
+/**
+ * The suggested client timeout. For comparison, client libraries wait 5 s or forever, and the
+ * generic client waits 1 s.
+ */
 const CLIENT_TIMEOUT_MS = 500;
 
 /** Loss reasons for writes accepted by a master that did not yet know that it had been replaced. */
@@ -50,8 +59,8 @@ export function remediesFor(
     ...(options === null ? [] : bySentinels(options, setup)),
     ...(isByFormer ? byNodes(setup) : []),
   ];
-  // WAIT would not help if a replica on the master's side acknowledges the writes that both then
-  // lose.
+  // WAIT does not help if a replica is on the master's side of the partition, because that replica
+  // acknowledges writes that are then lost on both nodes.
   if (workload.waitMs === undefined && beside === 0)
     remedies.push({ workload: { waitMs: WAIT_MS } });
   if (workload.timeoutMs === undefined)
@@ -59,7 +68,10 @@ export function remediesFor(
   return remedies;
 }
 
-/** Requires more good replicas than a partitioned master has on its side. */
+/**
+ * Suggests a min-replicas-to-write that is higher than the number of replicas on the partitioned
+ * master's side.
+ */
 function byReplicas({ config, processes }: Setup, beside: number): readonly Change[] {
   const wanted = beside + 1;
   const replicas = processes.filter((one) => holdsData(one) && one.shard === 0).length - 1;
@@ -75,7 +87,7 @@ function byNodes(setup: Setup): readonly Change[] {
   return [{ config: { 'cluster-node-timeout': String(shorterMs) } }];
 }
 
-/** Makes each write durable before it is acknowledged. */
+/** Suggests `appendfsync always`, which makes each write durable before it is acknowledged. */
 function byDisk({ config }: Setup): readonly Change[] {
   return config['appendfsync'] === 'always' ? [] : [{ config: { appendfsync: 'always' } }];
 }

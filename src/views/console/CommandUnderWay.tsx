@@ -18,8 +18,8 @@ const WORDS = {
 } as const;
 
 /**
- * Explains why there is no reply yet and what to do: a paused run sends none, and BLPOP may block
- * forever.
+ * Explains why a command has no reply yet and what to do. For example, a paused run sends no
+ * replies, and BLPOP may block forever.
  */
 export function CommandUnderWay() {
   const t = useT();

@@ -16,8 +16,8 @@ let builtFor = '';
 let fed = 0;
 
 /**
- * Returns the history before any of the list's events, or null if the required data has not arrived
- * yet.
+ * Returns the cluster's history with no trace events applied yet, or null if the required data has
+ * not arrived.
  */
 export function emptyHistory(): CrowdHistory | null {
   const { setup, summary } = runStore.getState();
@@ -31,7 +31,7 @@ export function emptyHistory(): CrowdHistory | null {
   return resumed;
 }
 
-/** Returns null until a run is open. */
+/** Returns the large cluster's history, or null until a run is open. */
 export function crowdHistory(): CrowdHistory | null {
   const run = runStore.getState();
   const { list, epoch } = traceStore.getState();

@@ -23,7 +23,7 @@ export function memoizeLast<T>(): (keys: readonly unknown[], make: () => T) => T
 const keepCrowd = memoizeLast<LargeCluster>();
 const keepStanding = memoizeLast<ClusterStatus>();
 
-/** Returns null if no run is open. */
+/** Returns the open run's nodes grouped by site, or null if no run is open. */
 export function crowdNow(): LargeCluster | null {
   const { setup, summary } = runStore.getState();
   if (setup === null || summary === null) return null;
@@ -35,15 +35,16 @@ export function useCrowd(): LargeCluster | null {
 }
 
 /**
- * Returns the status, refreshed with the node facts every tenth of a second, or null until this
- * run's first frame.
+ * Returns the cluster's status, or null until this run's first frame. It is refreshed with the node
+ * states every tenth of a second.
  */
 export function clusterStatusNow(): ClusterStatus | null {
   const { summary } = runStore.getState();
   const [crowd, fields] = [crowdNow(), frames.latest?.nodes];
   if (crowd === null || summary === null || fields === undefined) return null;
   if (fields.length < crowd.cards.length * NodeField.size) return null;
-  // An election can be lost through time passing alone, so refresh every second while one is open.
+  // An election can time out without any event, so refresh every second while a failover is in
+  // progress.
   const isOpen = summary.failovers.some(({ outcome }) => outcome === 'running');
   const second = isOpen && Math.floor(summary.nowUs / 1_000_000);
   const keys = [crowd, summary.faults, summary.failovers, factsOfNow(), second];

@@ -8,7 +8,7 @@ import { siteName } from './siteName.ts';
 
 const NAMES_MAX = 3;
 
-/** `Site 3`, `Site 3, IQ`, `166 nodes of Site 3`, `667 nodes`. */
+/** Returns a description such as `Site 3`, `Site 3, IQ`, `166 nodes of Site 3` or `667 nodes`. */
 export function describeGroup(t: T, crowd: LargeCluster, nodes: Iterable<number>): string {
   const all = new Set(nodes);
   const whole = crowd.sites.filter(
@@ -20,8 +20,8 @@ export function describeGroup(t: T, crowd: LargeCluster, nodes: Iterable<number>
 }
 
 /**
- * Describes nodes without collapsing them to a site name, so that several nodes are always a
- * plural.
+ * Describes nodes without replacing them with a site name, so that the description of several nodes
+ * is always grammatically plural.
  */
 export function describeNodes(t: T, crowd: LargeCluster, nodes: readonly number[]): string {
   const count = nodes.length;

@@ -15,7 +15,10 @@ interface Now {
   readonly second: number;
 }
 
-/** Returns null if all of the site's nodes are running and reachable. */
+/**
+ * Describes a site's failed or partitioned nodes. Returns null if all its nodes are running and
+ * reachable.
+ */
 export function describeSiteTrouble(t: T, site: SiteGroup, standing: ClusterStatus): string | null {
   const { out = 0, cutOff = 0 } = standing.sites[site.index] ?? {};
   if (out === site.nodes.length) return t('crowd.look_out');

@@ -3,7 +3,7 @@ import type { T } from '../../i18n/useT.ts';
 /** Maximum number of names in a sentence. */
 export const NAMES_MAX = 4;
 
-/** `A, B, C, D and 36 more`. */
+/** Lists the first few node names, as in `A, B, C, D and 36 more`. */
 export function firstNames(
   t: T,
   nodes: readonly number[],

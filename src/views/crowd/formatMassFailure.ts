@@ -38,7 +38,7 @@ function sayWho(t: T, crowd: LargeCluster, { kind, sites, nodes }: MassFailure):
   return t(second === undefined ? `crowd.site_${kind}` : `crowd.sites_${kind}`, { first, second });
 }
 
-/** Returns null if the verdict already says everything about the masters. */
+/** Describes the affected masters. Returns null if the rest of the sentence already covers them. */
 function describeMasters(t: T, { masters, replaced, waiting, sites }: MassFailure): string | null {
   if (masters === 0) return t('crowd.noMasters');
   if (replaced === 0 && waiting === 0) return null;

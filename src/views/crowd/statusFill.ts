@@ -7,8 +7,9 @@ import { withAlpha } from '../../ui/withAlpha.ts';
 export type Fill = CanvasPattern | string;
 
 /**
- * Returns the fill for an area of shards: solid while served, pale while waiting, striped while
- * their masters see the cluster as down, and red only if manual action is needed.
+ * Returns the fill for an area of shards: solid while they are served, pale while they wait for a
+ * failover, striped while their masters see the cluster as down, and red only if manual action is
+ * needed.
  *
  * @param mark the mark of the site in which the shards started
  */

@@ -18,7 +18,7 @@ import { useDepths } from './useDepths.ts';
 import { TimeAxis } from '../TimeAxis.tsx';
 
 /**
- * Shows a master's writes on a time axis: how much of them each node has in memory, in the page
+ * Shows a master's writes on a time axis, and which of them each node has in memory, in the page
  * cache and on disk.
  */
 export function Disk() {

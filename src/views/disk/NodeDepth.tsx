@@ -15,8 +15,8 @@ interface NodeDepthProps {
 }
 
 /**
- * Shows one node's durability: three bars for how far writes have reached each layer, and what each
- * kind of failure would leave.
+ * Shows one node's durability. Three bars show which writes have reached memory, the page cache and
+ * the disk, followed by what each kind of failure would leave.
  */
 export function NodeDepth({ depth, nowUs, spanS }: NodeDepthProps) {
   const t = useT();
@@ -67,7 +67,7 @@ interface LayerProps {
   readonly name: string;
   readonly kind: 'process' | 'cache' | 'medium';
   readonly end: number;
-  /** The position of the process itself on the axis. It has received nothing beyond this. */
+  /** The position on the axis of the latest write that the process has received. */
   readonly upTo: number;
   /** The positions of the fsyncs. */
   readonly strokes?: readonly number[];

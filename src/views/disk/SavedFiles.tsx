@@ -42,7 +42,10 @@ export function SavedFiles({ node, name }: SavedFilesProps) {
   );
 }
 
-/** A dead node's files do not change, so they are read again only in another run or after a jump in time. */
+/**
+ * Returns a dead node's files. They do not change, so they are read again only in another run or
+ * after a seek.
+ */
 function useSavedFiles(node: number): readonly SavedFile[] | null {
   const key = useRun(({ generation, transport }) => `${node}/${generation}/${transport.seeking}`);
   const [read, setRead] = useState<{ key: string; files: readonly SavedFile[] } | null>(null);

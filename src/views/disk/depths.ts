@@ -38,7 +38,7 @@ export function readDepth(row: readonly (string | number)[]): Durability {
 /** The possible axis spans in seconds, each divisible into three equal parts. */
 const SPANS_S = [3, 9, 30, 60] as const;
 
-/** Returns the shortest span that shows every node's durable position. */
+/** Returns the shortest axis span that includes every node's latest durable write. */
 export function spanOf(depths: readonly Durability[], nowUs: number): number {
   const oldestUs = Math.min(nowUs, ...depths.map(({ durableUs }) => durableUs));
   const neededS = (nowUs - oldestUs) / 1_000_000;

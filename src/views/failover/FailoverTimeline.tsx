@@ -13,14 +13,14 @@ import { Scrubber } from './Scrubber.tsx';
 import { TimelineControls } from './TimelineControls.tsx';
 import { knownUs, useTimeline } from './useTimeline.ts';
 
-/** The least distance between two regular ticks. */
+/** The minimum distance between two regular ticks. */
 const TICK_EM = 7;
 const SECOND_US = 1_000_000;
 
 /**
- * Follows the present until a fault, then frames the failover from the fault to the first successful write.
- *
- * @param isInLesson it then shows only the phases and the clients' side of a failover, and has no controls
+ * The failover timeline. It follows the current time until a fault occurs, then shows the failover
+ * from the fault to the first successful write.
+ * @param isInLesson if true, only the phases and the client impact are shown, without controls
  */
 export function FailoverTimeline({ isInLesson = false }: { readonly isInLesson?: boolean }) {
   const t = useT();
@@ -67,7 +67,10 @@ function Plot({ data, isInLesson }: { readonly data: TimelineData; readonly isIn
   );
 }
 
-/** Writes the view and the run's time, in seconds, to the CSS properties by which the rows place their bars. */
+/**
+ * Writes the visible time range and the current time, in seconds, to the CSS properties that
+ * position the rows' bars.
+ */
 function useMovingView(plot: RefObject<HTMLElement | null>, data: TimelineData): void {
   useLayoutEffect(() => {
     let written = '';

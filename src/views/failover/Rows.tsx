@@ -1,4 +1,7 @@
-/** The rows of the failover timeline. Their bars are placed by CSS from times in seconds, so that they move without renders. */
+/**
+ * The rows of the failover timeline. CSS positions their bars from times in seconds, so that the
+ * bars move without re-rendering.
+ */
 import type { CSSProperties } from 'react';
 import { textEm } from '../../charts/textEm.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -10,7 +13,7 @@ import { formatLength, type PhaseRow } from './phaseRows.ts';
 import styles from './Rows.module.css';
 import { knownUs } from './useTimeline.ts';
 
-/** Around a label within its bar. */
+/** The padding around a label inside its bar. */
 const PADDING_EM = 1.2;
 
 function period(fromUs: number, toUs: number): CSSProperties {

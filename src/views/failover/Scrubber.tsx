@@ -11,10 +11,15 @@ import { viewAt, type TimelineData } from './readTimeline.ts';
 import { chooseTimeline } from './timelineChoice.ts';
 import { knownUs } from './useTimeline.ts';
 
-/** Shares of the view by which a key moves the cursor; five times as far with Shift. */
+/**
+ * How far each key moves the cursor, as a fraction of the visible time range. With Shift, it moves
+ * five times as far.
+ */
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowLeft: -0.02, ArrowRight: 0.02 };
 
-/** Lies over the plot: dragging it, or its arrow keys, rewind the whole page. */
+/**
+ * A slider that overlays the plot. Dragging it or pressing the arrow keys rewinds the whole page.
+ */
 export function Scrubber({ data }: { readonly data: TimelineData }) {
   const t = useT();
   const slider = useRef<HTMLInputElement>(null);
@@ -22,7 +27,7 @@ export function Scrubber({ data }: { readonly data: TimelineData }) {
   const view = (): TimeView => viewAt(data, runClock().cursorUs, knownUs());
   const goTo = (atUs: number): void => {
     const { mode, framed, newestUs } = data;
-    // The frame must stay when the cursor moves to a time before its fault.
+    // Keep showing the same failover when the cursor moves to a time before its fault.
     chooseTimeline({ mode, episode: framed?.key ?? null, newestUs });
     seek(Math.min(atUs, runClock().headUs));
   };
@@ -59,7 +64,7 @@ export function Scrubber({ data }: { readonly data: TimelineData }) {
         className={styles.surface}
         onPointerDown={(event) => {
           event.currentTarget.setPointerCapture(event.pointerId);
-          // A finger may be about to scroll the page.
+          // Ignore the start of a touch, because the user may be about to scroll the page.
           if (event.pointerType !== 'touch' && event.button === 0) onPointer(event);
         }}
         onPointerMove={(event) => {

@@ -22,7 +22,7 @@ function choose(
   if (mode === 'live' && isPast(runStore.getState())) void resumeFromNow();
 }
 
-/** Chooses the stretch of time, steps through failovers, and leads to all lanes. */
+/** Controls that select the time range, step through the failovers, and open the full timeline. */
 export function TimelineControls({ data }: { readonly data: TimelineData }) {
   const t = useT();
   const isPresenting = useLayout((layout) => layout.isPresenting);
@@ -72,7 +72,10 @@ export function TimelineControls({ data }: { readonly data: TimelineData }) {
   );
 }
 
-/** Before the first fault no episode leads, so the first one has to be named. */
+/**
+ * Returns the first failover if the current time is before the newest fault, otherwise null. Before
+ * the first fault, no failover would be selected automatically.
+ */
 function episodeAhead({ episodes, newestUs }: TimelineData): string | null {
   return runStore.getState().transport.nowUs < newestUs ? (episodes[0] ?? null) : null;
 }

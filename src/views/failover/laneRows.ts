@@ -17,7 +17,7 @@ import { traceStore } from '../../store/trace.ts';
 
 export interface LaneSpan extends Period {
   readonly look: NodeSpan['look'] | 'served' | 'failing' | 'network';
-  /** The longest that fits is shown. */
+  /** Alternative labels for the span. The longest label that fits is shown. */
   readonly labels: readonly string[];
   readonly shard?: number;
 }
@@ -32,13 +32,16 @@ export interface LaneFacts {
   readonly summary: RunSummary;
   readonly model: TimelineModel;
   readonly view: TimeView;
-  /** Null = the timeline frames none. */
+  /** The failover that the timeline is showing, or null if there is none. */
   readonly episode: Episode | null;
   readonly isNarrow: boolean;
 }
 
 const NODES_MAX = 6;
-/** A failing shard's error is in the trace within this time of the start of its outage, if the error is an answer. */
+/**
+ * If a shard's clients get an error reply, the trace records it within this time of the start of
+ * the outage.
+ */
 const ERROR_US = 200_000;
 
 export function nodeRows({ t, model, view, episode }: LaneFacts): readonly LaneRow[] {
@@ -54,7 +57,10 @@ export function nodeRows({ t, model, view, episode }: LaneFacts): readonly LaneR
   return rows.filter((row) => shown.indexOf(row) < NODES_MAX);
 }
 
-/** The master and its successor, or until one is known its first replica. */
+/**
+ * Returns the lanes of the failed master and of the promoted replica. Until a replica is chosen,
+ * the master's first replica is used.
+ */
 function lanesOf({ master, successor }: Episode, { lanes }: TimelineModel): readonly NodeLane[] {
   const own = lanes.find(({ node }) => node === master);
   const other =
@@ -76,7 +82,10 @@ export function networkRows({ t, model, view }: LaneFacts): readonly LaneRow[] {
   return spans.length === 0 ? [] : [{ title: t('failover.network'), spans }];
 }
 
-/** The framed shard, or else the one with the longest outage, and then all others together. */
+/**
+ * Returns the client request rows. The first is for the shard of the displayed failover, or else
+ * the shard with the longest outage, and the second combines all other shards.
+ */
 export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const { t, summary, view, episode, isNarrow } = facts;
   if (summary.clients.clients === 0) return externalRows(facts);
@@ -132,7 +141,10 @@ function errorOf({ shard, fromUs }: Outage): string {
   return String(first?.facts['error'] ?? '');
 }
 
-/** Of real clients only their acknowledged writes are known, and a master that has ended acknowledges none. */
+/**
+ * Returns the request row for real clients. Only their acknowledged writes are known, so an outage
+ * is inferred from the fact that a master that has exited cannot acknowledge any.
+ */
 function externalRows({ t, episode }: LaneFacts): readonly LaneRow[] {
   if (episode?.source.kind !== 'automatic') return [];
   const { faultAtUs, hasMasterEnded, externalWriteAtUs } = episode.source.failover;

@@ -1,4 +1,4 @@
-/** Finds every episode of a run, in the order of time. */
+/** Lists every failover episode of a run in chronological order. */
 import { firstWriteAtUs, outagesOf, type Outage } from '../../analysis/outcome.ts';
 import { automaticEpisode } from '../../charts/failover/automaticEpisode.ts';
 import type { Episode } from '../../charts/failover/Episode.ts';
@@ -27,7 +27,10 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
   return [...automatic, ...manual, ...unmonitored].toSorted((a, b) => a.startUs - b.startUs);
 }
 
-/** The episode lasts as long as the outage, which goes on if the master serves reads but still rejects writes. */
+/**
+ * Converts a failover to an episode. The episode lasts as long as the outage, which continues while
+ * the master serves reads but still rejects writes.
+ */
 function episodeOf(
   failover: FailoverPhases,
   { summary, eventAt }: Omit<RunRecord, 'lanes'>,
@@ -49,7 +52,10 @@ function episodeOf(
   return automaticEpisode({ ...failover, writeOkAtUs }, { awaitsWrite, returnedUs });
 }
 
-/** CLUSTER FAILOVER FORCE or TAKEOVER can end a failover that began with a fault. */
+/**
+ * Whether a manual failover is part of an automatic one. CLUSTER FAILOVER FORCE or TAKEOVER can
+ * complete a failover that began with a fault.
+ */
 function isPartOf({ master, orderedAtUs }: ManualFailover, failover: FailoverPhases): boolean {
   const { outcome, faultAtUs, wonAtUs } = failover;
   const wasOpen = outcome === 'won' ? wonAtUs >= orderedAtUs : failover.waitingFor !== null;

@@ -1,4 +1,4 @@
-/** The rows and axis marks of a framed episode. */
+/** Builds the phase rows and axis marks of the failover that the timeline shows. */
 import { shownMs } from '../../charts/anatomy/failoverPhases.ts';
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { formatDuration, groupDigits } from '../../charts/time/formatTime.ts';
@@ -12,7 +12,7 @@ type NameOf = (node: number) => string;
 export interface PhaseRow extends EpisodePhase {
   readonly title: string;
   readonly explanation: string;
-  /** Where the explanation has most room. */
+  /** Where the explanation is placed relative to the bar, chosen so that it has the most space. */
   readonly side: 'before' | 'over' | 'after';
   readonly isLongest: boolean;
 }
@@ -26,7 +26,7 @@ const FAULT_WORDS = {
   'node.exited': 'crashed',
 } as const;
 const NAMES_MAX = 2;
-/** From this length on, milliseconds are no longer read easily. */
+/** Durations of at least this length are not shown in milliseconds, which would be hard to read. */
 const LONG_US = 100_000_000;
 
 export function phaseRows(
@@ -53,13 +53,20 @@ export function phaseRows(
   });
 }
 
-/** @param before and `after` are the shares of the row that are free on either side of the bar */
+/**
+ * Chooses where to place a phase's explanation.
+ * @param before the fraction of the row that is free before the bar
+ * @param after the fraction of the row that is free after the bar
+ */
 function sideOf(before: number, after: number): PhaseRow['side'] {
   if (before < 0.42 && after < 0.52) return 'over';
   return before >= after ? 'before' : 'after';
 }
 
-/** Whole milliseconds from the episode's start, so that the phases add up to the total. */
+/**
+ * Formats a phase's duration. Its start and end are rounded to whole milliseconds since the start
+ * of the failover, so that the phases add up to the total.
+ */
 export function formatLength(
   phase: Pick<EpisodePhase, 'startUs' | 'endUs'>,
   originUs: number,
@@ -69,7 +76,10 @@ export function formatLength(
   return ms < 1 ? '< 1 ms' : `${groupDigits(ms)} ms`;
 }
 
-/** `A killed`, for all the episodes that began together with this one. */
+/**
+ * Returns the axis mark for the fault, such as `A killed`. It covers all failovers that began at
+ * the same time as this one.
+ */
 export function startMark(
   t: T,
   episode: Episode,
@@ -102,7 +112,10 @@ function startWord(source: Episode['source']) {
 }
 
 interface ClientImpact {
-  /** How long the shard's clients were not served. After a partition that is shorter than the episode. */
+  /**
+   * How long the shard's clients were not served. In a partition, this is shorter than the whole
+   * failover.
+   */
   readonly outageUs: number | null;
   readonly isReadOnly: boolean;
 }
@@ -120,7 +133,7 @@ export function endMark(
   const [resumed, first] = isReadOnly
     ? (['readsResumed', 'firstRead'] as const)
     : (['resumed', 'firstWrite'] as const);
-  // A manual failover ends when the old master releases its clients, which is later than the promotion.
+  // A manual failover ends when the old master unpauses its clients, which is after the promotion.
   const replaced = episode.source.kind === 'manual' ? 'completed' : hasWrite ? first : 'promoted';
   const how = isResumed ? resumed : isReplaced ? replaced : 'ended';
   const label = t(`failover.end_${how}`, { after, name: nameOf(successor) });

@@ -10,7 +10,10 @@ type NameOf = (node: number) => string;
 /** The defaults of redis.conf and sentinel.conf. */
 const DEFAULT_TIMEOUTS_MS = { cluster: 15_000, sentinels: 30_000 } as const;
 const SETTINGS = { cluster: 'cluster-node-timeout', sentinels: 'down-after-milliseconds' } as const;
-/** A replica schedules its election within a cron tick of FAIL, unless something held it back. */
+/**
+ * A replica normally schedules its election within one cron tick of FAIL. A longer gap than this
+ * means that the election was blocked.
+ */
 const PROMPT_US = 1_000_000;
 
 export function phaseName(t: T, { name }: EpisodePhase, { source }: Episode): string {
@@ -27,7 +30,10 @@ export function timeoutOf(failover: FailoverPhases) {
   return { setting: SETTINGS[by], timeout, usual: sayTimeout(DEFAULT_TIMEOUTS_MS[by]) };
 }
 
-/** @returns '' for a phase that has not begun, so that the chart never tells what will happen */
+/**
+ * @returns an empty string for a phase that has not begun, so that the chart never reveals future
+ *   events
+ */
 export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf: NameOf): string {
   const { name, state } = phase;
   const { source, master, successor, isReplaced } = episode;
@@ -58,7 +64,10 @@ function tense({ state }: EpisodePhase): 'running' | 'done' {
   return state === 'running' ? 'running' : 'done';
 }
 
-/** @param isCounted the failover waits for this phase, so its `have` and `need` count this phase's reports or votes */
+/**
+ * @param isCounted whether the failover is waiting for this phase, in which case `have` and `need`
+ *   count this phase's reports or votes
+ */
 function countedTense(phase: EpisodePhase, isCounted: boolean): 'running' | 'uncounted' | 'done' {
   return phase.state === 'running' && !isCounted ? 'uncounted' : tense(phase);
 }

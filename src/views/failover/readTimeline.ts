@@ -1,4 +1,4 @@
-/** Gathers everything that the failover timeline shows. */
+/** Collects all the data that the failover timeline shows. */
 import { outageDuringUs } from '../../analysis/outcome.ts';
 import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
 import { episodeKey, type Episode } from '../../charts/failover/Episode.ts';
@@ -18,7 +18,7 @@ import { AUTOMATIC, type TimelineChoice, type TimelineMode } from './timelineCho
 
 export interface Framed {
   readonly key: string;
-  /** Its place among all episodes, from 0. */
+  /** The episode's 0-based index among all episodes. */
   readonly place: number;
   readonly startUs: number;
   readonly endUs: number;
@@ -28,7 +28,7 @@ export interface Framed {
 export interface TimelineData {
   readonly mode: TimelineMode;
   readonly framed: Framed | null;
-  /** The key of every episode, in the order of time. */
+  /** The keys of all failover episodes, in chronological order. */
   readonly episodes: readonly string[];
   readonly newestUs: number;
   readonly note: string;
@@ -42,7 +42,10 @@ export interface TimelineOptions {
   readonly t: T;
   readonly choice: TimelineChoice;
   readonly isNarrow: boolean;
-  /** The time of the page's cursor. The summary is a later one after a rewind. */
+  /**
+   * The time of the page's cursor. After a rewind, it is earlier than the time of the summary that
+   * the timeline is drawn from.
+   */
   readonly cursorUs: number;
 }
 
@@ -85,7 +88,7 @@ function framedOf(episode: Episode, all: readonly Episode[], view: TimeView): Fr
   return { key: episodeKey(episode), place: all.indexOf(episode), startUs, endUs, view };
 }
 
-/** The stretch of time that is on screen in this very frame. */
+/** Returns the time range that is visible in the current animation frame. */
 export function viewAt(
   { mode, framed }: TimelineData,
   cursorUs: number,
@@ -94,14 +97,17 @@ export function viewAt(
   if (framed !== null) return framed.view;
   const usual = { fromUs: 0, toUs: FOLLOWED_SPAN_US };
   if (mode === 'whole') return { fromUs: 0, toUs: Math.max(usual.toUs, knownUs * 1.04) };
-  // The view stays while the cursor is dragged back within it.
+  // Keep the visible range fixed while the cursor is dragged back within it.
   const newest = followView(usual, knownUs, { startUs: 0, headUs: knownUs });
   return cursorUs >= newest.fromUs
     ? newest
     : followView(usual, cursorUs, { startUs: 0, headUs: knownUs });
 }
 
-/** More than a moving view shows, in steps, so that the rows change seldom. */
+/**
+ * Returns the time range for which rows are built. It is wider than the visible range and advances
+ * in steps, so that the rows rarely need rebuilding.
+ */
 function viewOfRows(mode: TimelineMode, cursorUs: number): TimeView {
   const steps = mode === 'whole' ? 0 : Math.floor(cursorUs / FOLLOWED_SPAN_US) - 1;
   return { fromUs: steps * FOLLOWED_SPAN_US, toUs: Infinity };

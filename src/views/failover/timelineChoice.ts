@@ -1,4 +1,4 @@
-/** The stretch of time that the user has chosen for the failover timeline. */
+/** The time range that the user has chosen for the failover timeline. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { runStore } from '../../store/run.ts';
@@ -7,9 +7,12 @@ export type TimelineMode = 'failover' | 'whole' | 'live';
 
 export interface TimelineChoice {
   readonly mode: TimelineMode;
-  /** The key of the framed episode; null = the one that matters most. */
+  /** The key of the failover episode to show, or null to show the most relevant episode. */
   readonly episode: string | null;
-  /** The start of the newest episode at the time of the choice. A later fault is framed in any case, except in `whole`. */
+  /**
+   * The start time of the newest episode when the user made this choice. A later fault overrides
+   * the choice and is shown, except in `whole` mode.
+   */
   readonly newestUs: number;
 }
 

@@ -9,7 +9,10 @@ import { useSummarized } from '../useSummarized.ts';
 import { readTimeline, type TimelineData } from './readTimeline.ts';
 import { AUTOMATIC, useTimelineChoice } from './timelineChoice.ts';
 
-/** The summary of the latest moment that this branch has shown. With it, a rewind moves only the cursor of the chart. */
+/**
+ * The summary at the latest time that has been displayed on this branch. The chart is drawn from
+ * it, so that a rewind moves only the cursor.
+ */
 let latest: { readonly place: string; readonly summary: RunSummary } | null = null;
 
 /** The time up to which the chart is drawn. */
@@ -17,7 +20,10 @@ export function knownUs(): number {
   return Math.max(runClock().nowUs, latest?.summary.nowUs ?? 0);
 }
 
-/** @param isInLesson the chart then never shows what lies ahead, which a lesson may be about to ask for */
+/**
+ * @param isInLesson if true, the chart never shows future events, which the lesson may be about to
+ *   ask the learner to predict
+ */
 export function useTimeline(isInLesson: boolean): TimelineData | null {
   const [t, isNarrow, chosen] = [useT(), useIsNarrow(), useTimelineChoice()];
   const choice = isInLesson ? AUTOMATIC : chosen;

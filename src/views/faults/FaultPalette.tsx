@@ -18,7 +18,10 @@ const LinkPalette = lazyComponent(() =>
 
 const SIZE = 16;
 
-/** The faults that can be injected: on the selected link if there is one, else on nodes and the network. */
+/**
+ * The buttons that inject faults. They apply to the selected link if there is one, otherwise to
+ * nodes and the network.
+ */
 export function FaultPalette() {
   const link = useSelection((selection) => selection.link);
   return link === null ? <NodePalette /> : <LinkPalette link={link} />;

@@ -34,7 +34,7 @@ export function CrowdColumn() {
         <h2 className={head.name}>{t('inspector.whole')}</h2>
         <span className={head.role}>{t('inspector.nothingSelected')}</span>
       </header>
-      {/* Focusable, because it scrolls and may contain no control. */}
+      {/* This element is focusable so that keyboard users can scroll it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.body} tabIndex={0}>
         <Shares crowd={crowd} standing={standing} />

@@ -43,9 +43,10 @@ export function InspectorView() {
   if (node === null || !exists)
     return isCrowd ? <CrowdColumn /> : <EmptyState>{t('inspector.empty')}</EmptyState>;
   const tabs = INSPECTOR_TABS.filter((name) => {
-    // There is no space for more tabs, so these are reached from the overview tab.
+    // There is no space for more tabs, so the Keys and Streams tabs are opened from the overview
+    // tab.
     if (name === 'keys' || name === 'streams') return tab === name && !isWatcher;
-    // A Sentinel replicates nothing.
+    // A Sentinel has no Replication tab.
     return !isWatcher || name !== 'replication';
   });
   return (

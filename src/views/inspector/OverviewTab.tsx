@@ -140,8 +140,8 @@ function InCluster({ node }: { readonly node: number }) {
   const facts = useFactsOf(node);
   if (!facts) return null;
   const { pfailSeen, failSeen } = facts;
-  // A paused node would still claim its slots, so the count shown is what other masters have not
-  // taken over.
+  // A paused node still claims its slots, so the count shown is the number of slots that other
+  // masters have not taken over.
   const isTakenOver = facts.state === ProcessState.paused && facts.slots === 0;
   return (
     <>
@@ -262,7 +262,10 @@ function Keys({ node }: { readonly node: number }) {
   );
 }
 
-/** The button disappears with its tab, so move the focus to the new tab. */
+/**
+ * Opens another inspector tab. The clicked button disappears with its own tab, so the focus is
+ * moved to the new tab.
+ */
 function leadTo(tab: InspectorTab, { currentTarget }: MouseEvent): void {
   const inspector = currentTarget.closest('section');
   flushSync(() => showInspectorTab(tab));

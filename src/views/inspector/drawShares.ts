@@ -14,12 +14,12 @@ export interface ShareRun {
   slots: number;
 }
 
-/** Few enough rows that one shard in five hundred is still visible. */
+/** The number of rows, which is low enough for one shard in five hundred to remain visible. */
 const LINES = 32;
 
 /**
- * A shard keeps its position when its master changes. Adjacent shards that look the same are
- * merged.
+ * Orders the shards by site for the slot chart. A shard keeps its position when its master changes,
+ * and adjacent shards that look the same are merged.
  */
 export function sharesBySite(
   { cards, homeOf }: LargeCluster,

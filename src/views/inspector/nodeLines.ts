@@ -39,7 +39,10 @@ export function nodeLines(
     .toSorted((a, b) => LINE_KINDS.indexOf(a.kind) - LINE_KINDS.indexOf(b.kind));
 }
 
-/** A node's name matches the lines of its shard. Any other query is searched for in the text. */
+/**
+ * Filters the lines by a query. A node's name matches the lines of its shard, and any other query
+ * is searched for in the text.
+ */
 export function findLines(lines: readonly NodeLine[], typed: string): readonly NodeLine[] {
   const wanted = typed.trim().toLowerCase();
   if (wanted === '') return lines;

@@ -9,13 +9,16 @@ export interface Inspected {
 
 const PERIOD_MS = 500;
 /**
- * Finding streams and big keys scans every key, so each multiple of this key count adds one period
- * to the polling interval.
+ * Finding streams and big keys requires a scan of every key, so the polling interval grows by one
+ * period for each multiple of this many keys.
  */
 const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };
 
-/** Polls twice a second while the tab is visible. An unchanged answer causes no render. */
+/**
+ * Polls a node's inspector data twice a second while the tab is visible. An unchanged response does
+ * not cause a render.
+ */
 export function useInspect(node: number, topic: InspectTopic): Inspected {
   const key = `${node} ${topic}`;
   const [state, setState] = useState({ key, inspected: NOTHING });

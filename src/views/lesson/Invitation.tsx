@@ -7,8 +7,8 @@ import { isLoopbackHost } from './isLoopbackHost.ts';
 import { QrCode } from './QrCode.tsx';
 
 /**
- * In presentation mode, shows the address at which the audience can open this step, or why there is
- * none.
+ * In presentation mode, shows the URL at which the audience can open this step, or explains why
+ * there is no URL.
  */
 export function Invitation() {
   const t = useT();

@@ -24,7 +24,8 @@ export function MainButton({ state }: { readonly state: LessonState }) {
   const { at, phase } = state;
   const isAway = useLesson(({ own }) => own === 'aside') || phase === 'missed';
   const hasEnded = isAtEnd(state);
-  // A small run finishes before a progress label could be read.
+  // Show progress only for a large cluster, because a small run finishes before the label could be
+  // read.
   const isSlow = useIsWorking() && isLargeCluster(state.facts.summary.nodes.length);
   return (
     <div className={styles.main}>
@@ -84,8 +85,8 @@ function ToLesson({ at }: { readonly at: number }) {
 }
 
 /**
- * The buttons at the end of a lesson: retry the puzzle, and go to the next lesson. Unfinished work
- * comes first.
+ * The buttons at the end of a lesson, which retry the puzzle or open the next lesson. Retrying
+ * comes first if the lesson is not solved.
  */
 function AtTheEnd({ state }: { readonly state: LessonState }) {
   const t = useT();

@@ -7,7 +7,10 @@ import styles from './LessonBar.module.css';
 import { sayFigure, useLocalized } from '../useLocalized.ts';
 import { placeholdersIn, REPLY } from '../../formats/lessons/placeholders.ts';
 
-/** Shows the learner's answer next to what happened, without a score or a failure colour. */
+/**
+ * Shows the learner's prediction next to the actual result. It gives no score and does not colour a
+ * wrong answer.
+ */
 export function PredictionResult({ state }: { readonly state: LessonState }) {
   const t = useT();
   const say = useLocalized();

@@ -5,7 +5,9 @@ import { claimsOf, useVerdicts } from './tallyVerdicts.ts';
 import styles from './Tally.module.css';
 import { useLocalized } from '../useLocalized.ts';
 
-/** In a lesson that tests many claims, shows which have been disproved so far and which hold. */
+/**
+ * In a lesson that tests many statements, shows which of them have turned out true or false so far.
+ */
 export function Tally() {
   const t = useT();
   const say = useLocalized();

@@ -21,8 +21,8 @@ function onClickerKey(event: KeyboardEvent<HTMLElement>): void {
 }
 
 /**
- * A task: an input for a command, the goal to reach, and the node's reply to a command that did not
- * reach it.
+ * Shows a lesson task: its goal, an input field for a command, and the node's reply if the command
+ * did not reach the goal.
  */
 export function Task({
   state,
@@ -84,8 +84,9 @@ export function Task({
 }
 
 /**
- * Focuses the field, because outside it letters trigger faults (K kills). Skipped on phones, where
- * the keyboard would cover the view, and in presentation mode, which has its own keys.
+ * Focuses the field, because letters typed elsewhere trigger faults (K kills a node). This is
+ * skipped on phones, where the keyboard would cover the view, and in presentation mode, which has
+ * its own shortcuts.
  */
 function takeKeys(field: HTMLInputElement | null): void {
   if (matchMedia('(pointer: fine)').matches && !layoutStore.getState().isPresenting) field?.focus();

@@ -18,8 +18,7 @@ import { useTimeoutCosts } from './useTimeoutCosts.ts';
 /** The maximum of the outage bar, slightly above the outage that the longest timeout causes. */
 const OUTAGE_S_MAX = 25;
 /**
- * The subset of timeouts to compare, because Many runs allows fewer choices than the slider has
- * positions.
+ * The timeouts to compare in Many runs, which allows fewer choices than the slider has positions.
  */
 const COMPARED_MS = [100, 500, 1_000, 2_000, 5_000, 15_000];
 

@@ -1,6 +1,6 @@
 /**
- * A lesson's keys: those that presentation remotes send, and digits for answers. Escape does
- * nothing, because some remotes send it to end a slide show.
+ * The keyboard shortcuts in a lesson: the keys that presentation remotes send, and digits for
+ * answers. Escape does nothing, because some remotes send it to end a slide show.
  */
 import { canRepeat, failedOverSince, isQuestionOpen } from '../../lessons/LessonState.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';

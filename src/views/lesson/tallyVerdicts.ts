@@ -1,4 +1,6 @@
-/** Tracks which of a lesson's claims turned out true or false, for as long as the page is open. */
+/**
+ * Tracks which of a lesson's statements turned out true or false, for as long as the page is open.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
@@ -6,19 +8,25 @@ import { predictionBefore, correctOptionOf, type LessonState } from '../../lesso
 import { lessonStore } from '../../store/lesson/lesson.ts';
 
 type Verdict = 'true' | 'false';
-/** Verdicts by the index of the step that makes the claim. */
+/** Whether each statement was true, by the index of the step that presents it. */
 type Verdicts = Readonly<Record<number, Verdict>>;
 
-/** With fewer claims than this, no tally is needed. */
+/** A lesson with fewer statements than this shows no tally. */
 const CLAIMS_MIN = 4;
 
-/** Returns the steps whose text is itself a claim to predict, each tested in its own run. */
+/**
+ * Returns the steps whose text is a statement for the learner to judge. Each statement is tested in
+ * its own run.
+ */
 export function claimsOf({ steps }: Lesson): readonly number[] {
   const places = steps.flatMap(({ bet, again }, place) => (bet && again ? [place] : []));
   return places.length < CLAIMS_MIN ? [] : places;
 }
 
-/** Adds the verdict that this step reveals. A claim's first option always means that it is true. */
+/**
+ * Adds the result that this step reveals. The first answer option always means that the statement
+ * is true.
+ */
 export function withVerdict(known: Verdicts, state: LessonState): Verdicts {
   const { lesson, at, facts, phase, first } = state;
   if (phase !== 'told' || first !== null || lesson.steps[at]?.reveals !== true) return known;

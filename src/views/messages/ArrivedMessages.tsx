@@ -17,7 +17,7 @@ import styles from './Messages.module.css';
 import { tracedMessage } from './tracedMessage.ts';
 import type { MessageWords } from './useMessageWords.ts';
 
-/** The heights in MessageRow.module.css. */
+/** The row heights, which must match MessageRow.module.css. */
 const ROW_PX = 22;
 const TWO_LINES_PX = 40;
 

@@ -4,10 +4,10 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { MessageFilter, MessageGroup } from './messageFilter.ts';
 
 export interface Message {
-  /** Node indices, or `CLIENT_END` for the clients. */
+  /** The node indices of the sender and receiver, or `CLIENT_END` for the clients. */
   readonly from: number;
   readonly to: number;
-  /** `PacketKind`. */
+  /** A `PacketKind` value. */
   readonly kind: number;
   /** The node whose failure the message reports, or -1. */
   readonly about: number;
@@ -48,7 +48,10 @@ export function groupOf(kind: number): MessageGroup {
   }
 }
 
-/** In a large run, one row represents equivalent messages to any receiver. */
+/**
+ * Whether a message passes the filter. In a large run, one row represents equivalent messages to
+ * any receiver.
+ */
 export function isListed(message: Message, { group, node }: MessageFilter): boolean {
   const { from, to, kind, event } = message;
   const isOfKind = group === 'all' || groupOf(kind) === group;

@@ -15,7 +15,7 @@ interface MessageRowProps {
   readonly isChosen?: boolean;
   /** Whether the message arrives after the currently displayed time. */
   readonly isAhead?: boolean;
-  /** Only one row is a tab stop. The arrow keys reach the others. */
+  /** Whether this row is the list's single tab stop. The arrow keys reach the other rows. */
   readonly isReachable: boolean;
   readonly place?: { readonly at: number; readonly of: number };
   readonly style?: CSSProperties;

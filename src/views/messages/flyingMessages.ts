@@ -10,7 +10,7 @@ import type { Message } from './Message.ts';
 export interface Flying {
   /** The next node-to-node message to arrive comes first, and the others are sorted by progress. */
   readonly messages: readonly Message[];
-  /** Whether the first message is the one that a step by message advances to. */
+  /** Whether stepping by one message would advance to the first message in the list. */
   readonly hasNext: boolean;
   /** Playback is too fast for the list to be read. */
   readonly isTooFast: boolean;
@@ -28,7 +28,10 @@ export function useFlying(): Flying {
 let lastMs = Number.NEGATIVE_INFINITY;
 let lastSerial = -1;
 
-/** Registered with the frame loop while the panel is visible. */
+/**
+ * Reads the messages in flight from a frame. It is registered with the frame loop while the panel
+ * is visible.
+ */
 export function sampleFlying(frame: FrameView | null, timeMs: number, serial: number): void {
   if (frame === null || serial === lastSerial || timeMs - lastMs < PERIOD_MS) return;
   [lastMs, lastSerial] = [timeMs, serial];

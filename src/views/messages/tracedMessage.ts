@@ -21,7 +21,7 @@ export function tracedMessage(event: TraceEvent): Message | null {
       return between(fact('reporter'), node, PacketKind.ping, says);
     }
     case 'node.fail':
-      // A FAIL that a node sets by counting reports has no sender.
+      // If a node set FAIL by counting failure reports, there is no sender and so no message.
       return between(fact('from'), node, PacketKind.fail, { code: 'fail' });
     case 'failover.voted': {
       const says = { code: 'granted', epoch: fact('epoch') } as const;

@@ -12,7 +12,10 @@ import { RoleCards, type RoleCard } from './RoleCards.tsx';
 const PROMOTE = 'REPLICAOF NO ONE';
 const CARDS_MAX = 4;
 
-/** Plain replication: who is master, and how to promote a replica, since no process does that by itself. */
+/**
+ * For standalone replication, shows the current master and how to promote a replica, because there
+ * is no automatic failover.
+ */
 export function CurrentMaster() {
   const [t, nameOf] = [useT(), useNameOf()];
   const nodes = useNodeFacts();

@@ -6,7 +6,10 @@ import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { StateCharts } from './charts.ts';
 import styles from './Overview.module.css';
 
-/** The default view: the topology with its faults and its key, beside slot ownership and replication lag. */
+/**
+ * The default view: the topology with its fault buttons and legend, next to the slot ownership and
+ * replication lag charts.
+ */
 export function Overview() {
   const [isNarrow, isCrowd] = [useIsNarrow(), useIsLargeCluster()];
   return (

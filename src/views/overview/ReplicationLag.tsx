@@ -19,11 +19,13 @@ import { LAG_SPAN_US, LAG_STEP_US } from '../../protocol/LagSnapshot.ts';
 import { frames } from '../../store/link/link.ts';
 
 const PATHS: readonly (keyof LagPaths)[] = ['fullSync', 'area', 'line', 'gap', 'breaks'];
-/** The scale never shrinks below this, so that the lag of a single write stays a small bump. */
+/** The minimum range of the lag axis, so that the lag of a single write appears as a small bump. */
 const BYTES_LEAST = 400;
 const NO_ROWS: readonly ShownRow[] = [];
 
-/** How many bytes each replica is behind its master, on one scale, over the last ten seconds. */
+/**
+ * A chart of each replica's replication lag in bytes over the last ten seconds, on a shared scale.
+ */
 export function ReplicationLag() {
   const t = useT();
   const nameOf = useNameOf();
@@ -85,7 +87,10 @@ function sayLag(t: T, { state, replica }: ShownRow): string {
     : t('overview.fullSyncAt', { percent: Math.floor((100 * receivedBytes) / bytes) });
 }
 
-/** Keeps the plots drawn without renders. @returns the greatest lag that they show */
+/**
+ * Redraws the lag plots without re-rendering.
+ * @returns a ref to the highest lag that the plots show
+ */
 function usePlots(
   grid: RefObject<HTMLElement | null>,
   rows: readonly ShownRow[],
@@ -98,7 +103,7 @@ function usePlots(
     let drawn = '';
     return onTick(() => {
       const toUs = Math.floor(runClock().nowUs / LAG_STEP_US) * LAG_STEP_US;
-      // While the run is paused, a new frame may be of another branch at the same time.
+      // While the run is paused, a new frame may have the same time but belong to another branch.
       const wanted = `${toUs}/${runStore.getState().transport.playing ? '' : frames.serial}`;
       if (wanted === drawn) return;
       drawn = wanted;

@@ -2,16 +2,16 @@ import { hueOfNode } from '../hueOf.ts';
 import styles from './RoleCards.module.css';
 
 export interface RoleCard {
-  /** Above the card. */
+  /** The heading above the card. */
   readonly title: string;
-  /** The node that the card names, in its colour; -1 = none. */
+  /** The node that the card describes and takes its colour from, or -1 if there is none. */
   readonly node: number;
   readonly name: string;
   readonly look: 'master' | 'replica' | 'doubted' | 'down' | 'empty';
   readonly caption: string;
 }
 
-/** Takes the place of the slot bar outside a cluster. */
+/** Cards that show the nodes' roles. They replace the slot bar in deployments without Cluster. */
 export function RoleCards({ cards }: { readonly cards: readonly RoleCard[] }) {
   return (
     <ul className={styles.cards}>

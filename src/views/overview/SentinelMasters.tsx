@@ -19,10 +19,10 @@ const LOOKS: Readonly<Record<OpinionState, RoleCard['look']>> = {
   promoting: 'down',
 };
 
-/** By the number of masters that are named. */
+/** The chart's note, indexed by the number of different masters that the Sentinels report. */
 const NOTES = ['overview.noneNamed', 'overview.agreed'] as const;
 
-/** Who is master according to each Sentinel. */
+/** Shows which node each Sentinel considers the master. */
 export function SentinelMasters() {
   const [t, nameOf] = [useT(), useNameOf()];
   const opinions = useSummarized(readOpinions);

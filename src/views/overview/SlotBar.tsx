@@ -6,7 +6,10 @@ import { hueOfNode } from '../hueOf.ts';
 import styles from './SlotOwnership.module.css';
 
 export interface BarSegment extends SlotRange {
-  /** `pale` recedes in its shard's colour, `healthy` stands for many masters, `pending` has yet to migrate to its owner. */
+  /**
+   * The segment's style. `pale` is a faded shard colour, `healthy` represents many healthy masters,
+   * and `pending` marks slots that have not yet migrated to their new owner.
+   */
   readonly look: SlotState | 'pale' | 'healthy' | 'pending';
   readonly rival?: number;
 }
@@ -17,7 +20,10 @@ interface SlotBarProps {
   readonly isMain?: boolean;
 }
 
-/** All 16384 slots from left to right, with the owner's name on each segment that has room for it. */
+/**
+ * A bar of all 16384 slots from left to right. Each segment shows its owner's name if it is wide
+ * enough.
+ */
 export function SlotBar({ segments, widthEm, isMain = false }: SlotBarProps) {
   const nameOf = useNameOf();
   return (

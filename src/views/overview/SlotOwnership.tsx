@@ -18,14 +18,20 @@ import { readOwnership, type Migration, type Ownership } from './readOwnership.t
 import { SlotBar, type BarSegment } from './SlotBar.tsx';
 import styles from './SlotOwnership.module.css';
 
-/** The room that `10923–16383` needs. */
+/** The width that a caption such as `10923–16383` needs. */
 const CAPTION_EM = 6.8;
-/** With more segments, healthy ones are pale while others are not healthy; with many more, they are one grey ground. */
+/**
+ * Above the first limit, healthy segments are faded while any other segment is unhealthy. Above the
+ * second, healthy segments are merged into a grey background.
+ */
 const BOLD_SEGMENTS_MAX = 4;
 const NAMED_SEGMENTS_MAX = 24;
 const FINDINGS_MAX = 2;
 
-/** Who owns which slots now, beside the previous owners or the views of a partition's two sides. */
+/**
+ * Shows the current owner of each slot, next to the previous owners or the views from both sides of
+ * a partition.
+ */
 export function SlotOwnership() {
   const t = useT();
   const ownership = useSummarized(readOwnership);
@@ -167,7 +173,10 @@ function paled(ranges: readonly SlotRange[]): readonly BarSegment[] {
   }));
 }
 
-/** Among many segments, those in trouble and those that have changed owner stand out. */
+/**
+ * Styles a bar with many segments so that unhealthy segments and those that changed owner stand
+ * out.
+ */
 function emphasized(segments: readonly SlotSegment[]): readonly BarSegment[] {
   // When the whole cluster is down, every master rejects writes, so that state singles out none.
   const usual = segments.some(({ state }) => state === 'served') ? 'served' : 'rejected';

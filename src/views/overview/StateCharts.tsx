@@ -6,7 +6,10 @@ import { ReplicationLag } from './ReplicationLag.tsx';
 import { SentinelMasters } from './SentinelMasters.tsx';
 import { SlotOwnership } from './SlotOwnership.tsx';
 
-/** Who is in charge of the keys, as the kind of deployment decides it, and how far the replicas lag. */
+/**
+ * The Overview's state charts: slot ownership or the current master, depending on the deployment
+ * mode, and replication lag.
+ */
 export function StateCharts() {
   const isCluster = useRun(isClusterRun);
   const hasSentinels = useRun(({ summary }) => summary?.nodes.some(isSentinel) ?? false);

@@ -1,4 +1,7 @@
-/** The three charts. Their code comes right after the first picture, into boxes that already have their size. */
+/**
+ * The Overview's three charts. Their code is loaded right after the first paint, and their
+ * containers are already sized so that the layout does not shift.
+ */
 import { lazyComponent } from '../../ui/lazy.tsx';
 
 export const StateCharts = lazyComponent(() =>

@@ -1,4 +1,4 @@
-/** The words of the slot ownership chart. */
+/** The captions and notes of the slot ownership chart. */
 import {
   countSlots,
   SLOT_STATES,
@@ -16,7 +16,7 @@ export interface Finding {
   readonly tone: Exclude<SlotState, 'served'> | 'moved' | 'plain';
 }
 
-/** One segment's state, for the space below it. */
+/** Returns the caption below a segment, which describes its state. */
 export function captionOf(t: T, segment: SlotSegment, nameOf: NameOf): Finding {
   const { state, previous } = segment;
   if (state !== 'served') return { text: t(`overview.caption_${state}`), tone: state };
@@ -25,7 +25,10 @@ export function captionOf(t: T, segment: SlotSegment, nameOf: NameOf): Finding {
     : { text: t('overview.caption_moved', { name: nameOf(previous) }), tone: 'moved' };
 }
 
-/** Where the segments are too narrow for captions: one line for each kind of exception, the worst first. */
+/**
+ * Returns one line for each kind of abnormal segment, worst first. These lines replace the captions
+ * when the segments are too narrow.
+ */
 export function findingsOf(
   t: T,
   segments: readonly SlotSegment[],

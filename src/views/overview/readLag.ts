@@ -1,4 +1,4 @@
-/** Gathers the rows of the replication lag chart, and the samples behind each. */
+/** Collects the rows of the replication lag chart, and the samples for each row. */
 import { isOut } from '../../analysis/story/storyNodes.ts';
 import {
   chooseLagRows,
@@ -16,13 +16,16 @@ import { LAG_SPAN_US, LagField } from '../../protocol/LagSnapshot.ts';
 
 export interface ShownRow extends Omit<LagRow, 'lagUs'> {
   readonly letter: string;
-  /** The nodes whose samples it draws: a shard without a replica keeps the history of those that it had. */
+  /**
+   * The nodes whose samples this row draws. The row of a shard without replicas keeps showing the
+   * history of its former replicas.
+   */
   readonly nodes: readonly number[];
 }
 
 export interface LagRows {
   readonly rows: readonly ShownRow[];
-  /** The shards that have no row. */
+  /** The number of shards that have no row in the chart. */
   readonly omitted: number;
 }
 
@@ -40,7 +43,7 @@ export function readLag(summary: RunSummary, nodes: readonly NodeFacts[]): LagRo
 function allRows(summary: RunSummary, nodes: readonly NodeFacts[]): readonly LagRow[] {
   const replicas = nodes.flatMap(({ isMaster, isSentinel, master }, replica): LagRow[] => {
     if (isMaster || isSentinel) return [];
-    // A replica can migrate to another shard's master.
+    // Use the master's shard, because a replica can migrate to another shard's master.
     const shard = summary.nodes[master < 0 ? replica : master]?.shard ?? -1;
     const lagUs = frames.latest?.nodes[replica * NodeField.size + NodeField.lagUs] ?? 0;
     return [{ shard, replica, master, lagUs, state: stateOf(nodes, replica) }];
@@ -68,7 +71,7 @@ function stateOf(nodes: readonly NodeFacts[], replica: number): LinkState {
   return replLink === ReplLink.connected ? 'connected' : 'linkDown';
 }
 
-/** The greatest lag of some nodes at each sampled moment of the chart's span. */
+/** Returns the highest lag among the given nodes at each sample time in the chart's range. */
 export function lagSamplesOf(nodes: readonly number[], nowUs: number): readonly LagSample[] {
   const all = nodes.flatMap((node) => lagSeries(node) ?? []);
   const [any] = all;

@@ -1,11 +1,17 @@
-/** The master that each Sentinel names, for the monitored master that is worst off. */
+/**
+ * Collects the master that each Sentinel reports. If the Sentinels monitor several masters, the one
+ * in the worst state is used.
+ */
 import { isOut } from '../../analysis/story/storyNodes.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
 
-/** From the calmest to the most urgent. `absent`: the Sentinel itself is down, paused or monitors nothing. */
+/**
+ * The states that a Sentinel can report, from least to most urgent. `absent` means that the
+ * Sentinel itself is down, is paused or monitors no master.
+ */
 const STATES = [
   'absent',
   'up',
@@ -20,12 +26,14 @@ const STATES = [
 export type OpinionState = (typeof STATES)[number];
 
 export interface SentinelReport {
-  /** Many Sentinels that say the same are one opinion. */
+  /**
+   * The Sentinels that give this report. If there are many Sentinels, identical reports are merged.
+   */
   readonly sentinels: readonly number[];
-  /** The node to which they send clients; -1 = none. */
+  /** The node to which these Sentinels direct clients, or -1 if there is none. */
   readonly master: number;
   readonly state: OpinionState;
-  /** Another Sentinel has a newer configuration, which names another master. */
+  /** Whether another Sentinel has a newer configuration with a different master. */
   readonly isOutdated: boolean;
 }
 
@@ -64,7 +72,7 @@ function stateOf(view: SentinelView, nodes: readonly NodeFacts[]): OpinionState 
   const { step, address } = view;
   if (view.tiltUntilUs >= 0) return 'tilt';
   if (step === 'reconf_slaves' || step === 'update_config') return 'reconfiguring';
-  // SENTINEL FAILOVER promotes a replica while the master is up.
+  // Require ODOWN here, because SENTINEL FAILOVER also promotes a replica while the master is up.
   if (step !== 'none' && view.isOdown) return step === 'wait_start' ? 'electing' : 'promoting';
   if (view.isOdown) return 'odown';
   if (view.isSdown) return 'sdown';

@@ -1,4 +1,4 @@
-/** Gathers everything that the slot ownership chart shows. */
+/** Collects all the data that the slot ownership chart shows. */
 import { writableNodes } from '../../analysis/story/service.ts';
 import { isOut } from '../../analysis/story/storyNodes.ts';
 import { PreviousOwners } from '../../charts/slots/PreviousOwners.ts';
@@ -23,13 +23,13 @@ export interface Migration {
 
 export interface Ownership {
   readonly segments: readonly SlotSegment[];
-  /** Slots to which a new client could not write. */
+  /** Number of slots to which a new client could not write. */
   readonly unwritable: number;
-  /** Slots that two masters claim. */
+  /** Number of slots that two masters claim. */
   readonly contested: number;
   readonly sides: readonly SideView[];
   readonly migration: Migration | null;
-  /** Slots that are open for migration although no program is moving them. */
+  /** Slots that are stuck in migration: they are open, but no job is migrating them. */
   readonly openSlots: readonly number[];
 }
 

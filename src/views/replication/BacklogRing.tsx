@@ -94,8 +94,8 @@ export function BacklogRing({ stream, nameOf }: BacklogRingProps) {
 }
 
 /**
- * Returns a replica's position: the next byte to send or, during a full sync, the offset that it
- * requested or 0.
+ * Returns a replica's position in the backlog, which is the next byte to send. During a full sync,
+ * it is the offset that the replica requested, or 0.
  */
 function nextByteOf({ sentByte, verdict }: StreamReplicaView): number {
   if (sentByte >= 0) return sentByte + 1;

@@ -8,7 +8,7 @@ interface CostRowProps {
   readonly words: string;
 }
 
-/** Draws a bar for each second, and a line at the earlier level. */
+/** Draws a bar for each second, and a line at the level from before the sync. */
 export function CostRow({ name, row: { bars, before }, words }: CostRowProps) {
   return (
     <>

@@ -15,7 +15,7 @@ import { SiteTable } from '../crowd/SiteTable.tsx';
 
 const NAMED = ['behind', 'copying', 'unlinked', 'down'] as const;
 
-/** Lag changes without any other update, so it is re-read at this interval in virtual µs. */
+/** The lag changes without triggering a render, so it is re-read at this interval in virtual µs. */
 const AGAIN_US = 250_000;
 
 /**

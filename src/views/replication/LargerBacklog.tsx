@@ -48,7 +48,7 @@ export function LargerBacklog({ follower: { node, verdict }, name }: LargerBackl
   );
 }
 
-/** Returns from a run with a different backlog to the original run. */
+/** A button that returns from a run with a different backlog size to the original run. */
 export function OriginalBacklog() {
   const t = useT();
   const open = useRun((run) => run.setup);

@@ -33,7 +33,7 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
   if (card === undefined || facts === null) return null;
   const isDead = facts.state !== ProcessState.up;
   const read = (field: number): number => frames.latest?.nodes[node * NodeField.size + field] ?? 0;
-  // An exited process has no offset, and a lag of 0 would look healthy.
+  // Show a dash for an exited process, which has no offset. A lag of 0 would look healthy.
   const say = (field: number, format: (value: number) => string): string =>
     ENDED.includes(facts.state) ? '–' : format(read(field));
   const chart = <LagChart node={node} hue={hue} isDead={isDead} />;

@@ -86,7 +86,10 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
   );
 }
 
-/** The metrics that each case asks for or that a requirement names, then any writes that are lost or at risk. */
+/**
+ * Returns the charts to show: the metrics that each case lists or that a requirement refers to,
+ * followed by lost and at-risk writes if there are any.
+ */
 function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, figure: MetricName])[] {
   const { cases, choices, must } = many.question;
   const asked = cases.flatMap(({ figures }, inCase) => {

@@ -33,7 +33,7 @@ export function CaseFields({ question }: FieldsProps) {
   const t = useT();
   const { cases } = question;
   const deployed = deployedBy(question);
-  // A single case is expanded by default.
+  // If there is only one case, it is expanded by default.
   const [chosen, setChosen] = useState<number | null>(null);
   const open = chosen ?? (cases.length === 1 ? 0 : -1);
   const add = (one: Case, isOpened = false): void => {

@@ -114,7 +114,7 @@ export function MetricChart({ many, inCase, figure, caption }: ChartProps) {
   );
 }
 
-/** Sorts each choice's runs by this metric, and ties by lost writes. */
+/** Returns each choice's runs, sorted by this metric and then by lost writes. */
 function rowsOf(many: ManyRuns, inCase: number, figure: MetricName) {
   const { of } = METRICS[figure];
   return many.choices.map(({ setup, cases }, choice) => {

@@ -6,7 +6,7 @@ import { playFullSeeds, useManyRuns } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Answer.module.css';
 
-/** Longer estimates are given in minutes. */
+/** Time estimates longer than this are given in minutes. */
 const SECONDS_MAX = 90;
 
 /** Offers a built-in question's full number of seeds, with a time estimate based on the runs just finished. */

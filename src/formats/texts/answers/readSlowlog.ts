@@ -8,7 +8,7 @@ import type { InputText } from '../InputText.ts';
 import type { Reply } from '../replies.ts';
 import type { Fact, Findings } from '../TextReading.ts';
 
-/** Limits the list to a readable length. */
+/** Maximum number of slow commands to list. */
 const SHOWN_MAX = 10;
 const TEXT_CHARS = 120;
 

@@ -14,10 +14,10 @@ export interface OpenSlot {
 
 export interface NodeLine {
   readonly id: string;
-  /** Empty if the queried node did not know the address. */
+  /** The node's IP address, or an empty string if the queried node did not know it. */
   readonly ip: string;
   readonly port: number;
-  /** 0 if the line gives no bus port. */
+  /** The cluster bus port, or 0 if the line does not include it. */
   readonly busPort: number;
   readonly hostname: string;
   readonly flags: ReadonlySet<string>;
@@ -66,8 +66,8 @@ const NODE_LINE = /^[0-9a-f]{40}\s+\S*:\d+\S*\s+[a-z?,]+\s+(?:[0-9a-f]{40}|-)(?:
 const AROUND = /^\s*(?:\d+\) )?"?|"?\s*$/g;
 
 /**
- * Whether a line comes from CLUSTER NODES. No command, directive or other reply starts the same
- * way.
+ * Whether a line comes from CLUSTER NODES. No command, directive or other reply starts like such a
+ * line.
  */
 export function isNodeLine(line: string): boolean {
   return NODE_LINE.test(bareNodeLine(line));

@@ -27,8 +27,8 @@ export function readNodes(text: InputText): Pick<Findings, 'nodes' | 'badLine'> 
     if (node === null) {
       return { badLine: { line, text: words.join(' ').slice(0, TEXT_CHARS) } };
     }
-    // If the text has replies from several nodes, the first one wins, and the others only add nodes
-    // that it lacks.
+    // If the text has replies from several nodes, the first reply takes precedence, and later
+    // replies only add nodes that are missing from it.
     if (!nodes.has(node.id)) nodes.set(node.id, node);
   }
   return { nodes: [...nodes.values()] };

@@ -41,7 +41,7 @@ export function readSlots({ replies }: InputText): Pick<Findings, 'nodes'> | nul
   return nodes.size === 0 ? null : { nodes: [...nodes.values()] };
 }
 
-/** `from to [ip port id …] …` */
+/** Parses one entry of a CLUSTER SLOTS reply: `from to [ip port id …] …`. */
 function rangeOf(reply: Reply): Shard | null {
   if (typeof reply === 'string') return null;
   const [from, to, ...members] = reply;
@@ -53,7 +53,7 @@ function rangeOf(reply: Reply): Shard | null {
   return nodes.length === 0 ? null : { slots: [[Number(from), Number(to)]], nodes };
 }
 
-/** `slots [from to …] nodes [[id … ip … role …] …]` */
+/** Parses one entry of a CLUSTER SHARDS reply: `slots [from to …] nodes [[id … ip … role …] …]`. */
 function shardOf(reply: Reply): Shard | null {
   const pairs = pairsOf(reply);
   const [slots, members] = [pairs?.get('slots'), pairs?.get('nodes')];

@@ -85,7 +85,10 @@ export function runOfNodes(
   };
 }
 
-/** Drops the other run's site placement and start mode, which do not apply to these hosts. */
+/**
+ * Copies the common settings of another setup, without its site placement and start mode, which do
+ * not apply to the imported hosts.
+ */
 function commonOf(like: RunSetup | CountedSetup): RunSetup {
   const { settled: _start, ...common } = 'topology' in like ? expandSetup(like) : like;
   const { sites: _places, ...network } = common.network;
@@ -141,7 +144,7 @@ function unusedAddress(index: number): string {
 
 /**
  * Returns each node's address. A node whose address is unknown or was reused by another node gets a
- * substitute; it is down anyway.
+ * substitute address, which is harmless because such a node is down.
  */
 function addressesOf(members: readonly NodeLine[]): readonly NodeAddress[] {
   const taken = new Set<string>();

@@ -8,9 +8,9 @@ import type { NodeLine } from './NodeLine.ts';
 /** A replication offset from INFO, and the address of the master that it belongs to. */
 export interface ReportedOffset {
   readonly offset: number;
-  /** Null if the master is the queried node itself. */
+  /** The master's IP address, or null if the master is the queried node itself. */
   readonly ip: string | null;
-  /** 0 if unknown. */
+  /** The master's port, or 0 if it is unknown. */
   readonly port: number;
 }
 

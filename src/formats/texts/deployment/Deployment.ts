@@ -67,7 +67,9 @@ export class Deployment {
   }
 }
 
-/** In the order in which a container concatenates them. */
+/**
+ * The keys that make up a container's command line, in the order in which they are concatenated.
+ */
 const COMMAND_KEYS: readonly string[] = ['entrypoint', 'command', 'args'];
 const IMAGE = /(?:^|\/)(?:redis|valkey)(?:-stack-server)?(?:[:@]|$)/;
 
@@ -76,8 +78,8 @@ function isEntries(value: unknown): value is Entries {
 }
 
 /**
- * An item of a command list may contain spaces. A script for `sh -c` is a single item and is left
- * unchanged.
+ * Converts a container's command to arguments. An item of a command list may contain spaces. A
+ * script for `sh -c` is a single item and is left unchanged.
  */
 function wordsOf(command: unknown): readonly string[] {
   if (typeof command === 'string') return [command];

@@ -19,7 +19,7 @@ export async function confsOf(
   const isWatching = (lines: readonly SourceLine[]) => lines.some(isSentinelLine);
   const sentinels = [...files.filter(isWatching).flat(), ...linesOf(true)];
   const servers = [...files.filter((lines) => !isWatching(lines)).flat(), ...linesOf(false)];
-  // A Sentinel's other settings are meaningless without a monitored master.
+  // Ignore the Sentinel settings if no master is monitored, because they then have no effect.
   const all = [distinct(servers), isWatching(sentinels) ? distinct(sentinels) : []];
   return Promise.all(
     all.filter((lines) => lines.length > 0).map((lines) => readConfLines(lines, knowledge)),

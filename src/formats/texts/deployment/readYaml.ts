@@ -10,7 +10,7 @@ import { Deployment } from './Deployment.ts';
 import { countServers } from './ServerCommand.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
-/** Larger than any realistic deployment file. */
+/** Size limit for a YAML file. Any realistic deployment file is smaller. */
 const BYTES_MAX = 1_000_000;
 
 export async function readYaml(

@@ -1,13 +1,13 @@
 /**
- * Parses the `sentinel` lines of a file and keys them as the engine does: by everything but the
- * value, or by the whole line.
+ * Parses the `sentinel` lines of a file and gives each the key that the engine uses: the line
+ * without its value or, for repeatable options, the whole line.
  */
 import { splitWords } from '../../../base/splitWords.ts';
 import { toBytes } from '../../toBytes.ts';
 import type { SourceLine } from '../InputText.ts';
 
 export interface FileLine {
-  /** 1-based. */
+  /** The 1-based line number. */
   readonly line: number;
   readonly name: string;
   readonly value: string;
@@ -59,7 +59,10 @@ function lineOf(text: string, line: number): FileLine {
   return { line, ...sentinelDirective(option, rest), words: [option, ...rest] };
 }
 
-/** Surplus arguments stay in the directive's name, where a later check counts them. */
+/**
+ * Converts a Sentinel option to a directive. Extra arguments stay in the directive's name, so that
+ * a later check can detect them.
+ */
 export function sentinelDirective(
   option: string,
   rest: readonly string[],

@@ -44,8 +44,8 @@ export async function readSentinelConf(
 const IP = /^[\d.]+$|:/;
 
 /**
- * With resolve-hostnames, every hostname counts as resolvable, because each becomes a machine in
- * the run.
+ * With resolve-hostnames, every hostname is treated as resolvable, because the run creates a
+ * machine for each.
  */
 function asked({ name, value, words }: FileLine, hasNames: boolean) {
   const [option = '', master = '', host = '', ...rest] = words ?? [];

@@ -92,7 +92,10 @@ function isNamed(address: string): boolean {
   return address !== '' && !/^[\d.]+ |:/.test(address);
 }
 
-/** Replicas that the Sentinel had not discovered have no address in the file. */
+/**
+ * Returns empty addresses for the replicas that the Sentinel had not discovered, which the file
+ * does not list.
+ */
 function undiscoveredReplicas(count: number): readonly string[] {
   return Array.from({ length: count }, () => '');
 }

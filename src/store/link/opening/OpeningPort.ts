@@ -12,8 +12,8 @@ import type { WorkerPort } from '../WorkerLink.ts';
 import { Playback } from './Playback.ts';
 
 /**
- * How far ahead of the playback the engine's target is: the time it needs to catch up, plus a small
- * margin.
+ * How far ahead of the playback the engine is asked to simulate. It covers the time that the engine
+ * needs to catch up, plus a small margin.
  */
 const LEAD_MS = 150;
 /** IDs of this port's own requests. The page's IDs count up from 1. */
@@ -43,7 +43,7 @@ export class OpeningPort implements WorkerPort {
   readonly #worker: WorkerPort;
   /** The recording. Null until it has loaded, and again after the worker has taken over. */
   #opening: Opening | null = null;
-  /** Null until the page opens the recorded run. */
+  /** The playback of the recording, or null until the page opens the recorded run. */
   #playback: Playback | null = null;
   #isWorkerReady = false;
   /** The simulated time that the engine was asked to reach, or null before that request. */

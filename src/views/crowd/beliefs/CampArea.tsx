@@ -8,13 +8,17 @@ import { drawAreas } from './drawAreas.ts';
 
 interface CampAreaProps {
   readonly now: Disagreement;
-  /** A single node's row. If absent, all camps are drawn below their subjects' labels. */
+  /**
+   * The row of a single node. If absent, all groups of nodes are drawn, below the labels of their
+   * subjects.
+   */
   readonly row?: DescribedCamp;
   readonly className: string | undefined;
 }
 
 /**
- * Draws which nodes flag which as areas. The adjacent statements give the same information as text.
+ * Draws an area chart of which nodes have flagged which other nodes. The adjacent statements give
+ * the same information as text.
  */
 export function CampArea({ now, row, className }: CampAreaProps) {
   const t = useT();

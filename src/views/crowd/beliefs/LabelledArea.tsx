@@ -3,7 +3,10 @@ import { CampArea } from './CampArea.tsx';
 import styles from './CrowdBeliefs.module.css';
 import type { Disagreement } from './disagreement.ts';
 
-/** The matrix of a large run, with a label on each axis and a key for its background. */
+/**
+ * The failure detection matrix of a large run, with a label on each axis and a legend for its
+ * background.
+ */
 export function LabelledArea({ now }: { readonly now: Disagreement }) {
   const t = useT();
   return (

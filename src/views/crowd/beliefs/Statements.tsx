@@ -13,14 +13,17 @@ import { formatStatement } from './formatStatement.ts';
 interface StatementsProps {
   readonly crowd: LargeCluster;
   readonly camp: DescribedCamp;
-  /** Opens the camp's per-node rows. */
+  /** Shows a separate row for each node of this group. */
   readonly onOpen: () => void;
   readonly isOpen?: boolean;
 }
 
 const NAMES_MAX = 3;
 
-/** Shows a camp's size and its statements. Clicking a named node selects it. */
+/**
+ * Shows the size of a group of nodes with the same view, and statements that describe that view.
+ * Clicking a node's name selects the node.
+ */
 export function Statements({ crowd, camp, onOpen, isOpen }: StatementsProps) {
   const t = useT();
   const count = camp.nodes.length;

@@ -1,6 +1,6 @@
 /**
- * The open large cluster's beliefs, grouped into camps and sampled from frames a few times a second
- * while they are displayed.
+ * The failure detection state of the open large cluster, with nodes grouped by their view. It is
+ * sampled from frames a few times a second while it is displayed.
  */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -28,7 +28,7 @@ export interface Disagreement {
   readonly camps: readonly DescribedCamp[];
   /** The subjects from left to right, grouped by partition side and then by site. */
   readonly bands: readonly (readonly number[])[];
-  /** Unique to each sample. */
+  /** A version number that is unique to each sample. */
   readonly version: number;
 }
 
@@ -38,7 +38,10 @@ const store = createStore<{ readonly now: Disagreement | null }>()(() => ({ now:
 let lastMs = -Infinity;
 let version = 0;
 
-/** Returns null until a frame with beliefs has arrived for this run. */
+/**
+ * Returns the latest sample, or null until a frame with failure detection data has arrived for this
+ * run.
+ */
 export function useDisagreement(): Disagreement | null {
   useEffect(() => subscribeToSections({ beliefs: true }), []);
   useEffect(() => onFrame((frame, timeMs) => sample(frame, timeMs)), []);

@@ -36,7 +36,7 @@ export function drawAreas(
   const paint = (isLine: boolean): void => {
     for (const area of layout.areas) {
       if (area.isLine !== isLine) continue;
-      // Snap to whole pixels, because slivers that share a pixel would show seams.
+      // Snap to whole pixels, because thin areas that share a pixel would show visible seams.
       const [left, right] = [Math.floor(area.x), Math.ceil(area.x + area.width - 1e-6)];
       c.fillStyle = verdictFill(surface, area.verdict, isLine);
       c.fillRect(left, top + area.y, isLine ? area.width : right - left, area.height);

@@ -4,7 +4,10 @@ import { formatPercent } from '../../../charts/formatQuantity.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { describeGroup } from '../describeGroup.ts';
 
-/** Formats a statement: which sites or nodes have which flag, and for what fraction of the camp. */
+/**
+ * Formats a statement that says which sites or nodes have which flag, and what fraction of the
+ * observer group has set it.
+ */
 export function formatStatement(t: T, crowd: LargeCluster, statement: Statement): string {
   const { verdict, subjects, scope, share } = statement;
   const isSite =

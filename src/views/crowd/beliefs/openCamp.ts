@@ -1,5 +1,6 @@
 /**
- * The index of the camp whose nodes the panel lists individually. Camps are ordered largest first.
+ * The index of the observer group whose nodes the panel lists individually. Groups are ordered
+ * largest first.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -10,7 +11,7 @@ export function openCamp(place: number): void {
   store.setState({ place });
 }
 
-/** @param count the current number of camps; the index is clamped to the last one */
+/** @param count the current number of observer groups; the index is clamped to the last group */
 export function useOpenCamp(count: number): number {
   return useStore(store, ({ place }) => Math.min(place, count - 1));
 }

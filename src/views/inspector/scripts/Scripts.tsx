@@ -17,7 +17,7 @@ const SHORT_SHA = 8;
 export function Scripts({ node }: { readonly node: number }) {
   const t = useT();
   const scripts = useInspect(node, 'scripts').answer?.scripts;
-  // Null selects the newest run.
+  // The number of the selected script run, or null for the newest run.
   const [chosen, choose] = useState<number | null>(null);
   if (scripts === undefined || scripts.runs.length + scripts.libraries.length === 0) return null;
   const { cached, libraries, runs } = scripts;
