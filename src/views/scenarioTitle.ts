@@ -1,6 +1,6 @@
 import { translateCode } from '../i18n/useT.ts';
 
-/** Returns a run's scenario name, without the hyphenated index of its switch option. */
+/** Returns the name of a run's scenario, without the suffix that identifies the variant. */
 export function scenarioOf(run: string): string {
   return run.split('-')[0] ?? run;
 }

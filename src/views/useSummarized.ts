@@ -8,7 +8,7 @@ import { memoizeLast } from './crowd/crowdNow.ts';
 type Derive<T> = (summary: RunSummary, nodes: readonly NodeFacts[]) => T;
 
 /**
- * Derives plain data from each summary and its node facts, and re-renders only when that data
+ * Derives plain data from each summary and its node states, and re-renders only when that data
  * changes.
  *
  * @param derive must keep its identity between renders
@@ -25,8 +25,8 @@ function selectorOf<T>(derive: Derive<T>): (run: RunState) => T | null {
   return ({ summary }) => {
     const nodes = factsOfNow();
     return keep([summary, nodes], () => {
-      // Between two runs, or while a node is being added, the facts describe a different set of
-      // nodes.
+      // Between two runs, or while a node is being added, the node states and the summary describe
+      // different sets of nodes.
       if (summary?.nodes.length !== nodes.length) return former;
       return (former = shareUnchanged(former, derive(summary, nodes)));
     });

@@ -85,7 +85,8 @@ function openPage(event: FetchEvent): Promise<Response> {
 }
 
 /**
- * Steps aside if another application is now served at this address, as often happens on localhost.
+ * Disables this service worker if another application is now served at this URL, as often happens
+ * on localhost.
  */
 async function leaveToOthers(event: FetchEvent): Promise<void> {
   const answer = await fetch(self.registration.scope, { cache: 'no-cache' }).catch(() => null);
@@ -96,8 +97,8 @@ async function leaveToOthers(event: FetchEvent): Promise<void> {
 }
 
 /**
- * A page served by a bridge is attached to that bridge's world, so it does not count as the cached
- * page either.
+ * Whether the HTML is the standalone Slotscope page. A page served by a bridge does not count,
+ * because it is attached to that bridge's simulation.
  */
 function isOurs(html: string): boolean {
   return html.includes('<title>Slotscope</title>') && !html.includes('name="slotscope-live"');

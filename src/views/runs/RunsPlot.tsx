@@ -43,7 +43,7 @@ export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }:
   };
   const onClick = ({ clientX, clientY, currentTarget }: MouseEvent): void => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    // A bar starts with the runs in which the event occurred, worst first.
+    // In a bar, the runs in which the event occurred come first, starting with the worst.
     if (isBar) pick(runs.length - 1 - Math.floor(((clientX - left) / frame.widthPx) * runs.length));
     else pick(nearestDot(dots, clientX - left, clientY - top));
   };

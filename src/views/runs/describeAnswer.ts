@@ -36,7 +36,10 @@ export function describeAnswer(t: T, experiment: Experiment): readonly string[] 
   ];
 }
 
-/** Describes what failed to happen in some runs. Those runs still count. */
+/**
+ * Describes problems in some runs, such as rejected fault lines. Those runs still count towards the
+ * result.
+ */
 export function describeWarnings(t: T, many: ManyRuns): readonly string[] {
   const warnings = checkRequirements(many).problems.filter(({ isFatal }) => !isFatal);
   return describeProblems(t, many.question, warnings);
@@ -50,8 +53,8 @@ export function describeInvalid(t: T, { many, search }: Experiment): readonly st
 }
 
 /**
- * The first case's primary metric comes first if there are no requirements, or if the question is
- * about migration time.
+ * Describes the results of the runs. The first case's primary metric is reported first if there are
+ * no requirements, or if the question is about migration time.
  */
 function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const { choices, cases, must } = many.question;
@@ -94,14 +97,15 @@ function sayVerdict(t: T, many: ManyRuns, verdict: Verdict, runs: number): reado
       median: describeMedian(t, broken),
     });
   });
-  // A choice may lose no writes only because it accepts none, so report that cost.
+  // A choice may avoid lost writes only by rejecting writes, so also report the failed or blocked
+  // writes.
   const inCase = question.cases.findIndex(({ figures }) => figures.includes('unwritten'));
   if (inCase < 0 || holding.length === 0) return [head, ...against];
   const cost = describeMedians(t, many, { inCase, figure: 'unwritten', runs }, holding);
   return [`${head} ${cost}`, ...against];
 }
 
-/** Mentions the median only if it exceeds the limit itself. */
+/** Describes the median, but only if the median itself exceeds the limit. */
 function describeMedian(
   t: T,
   { figure, spread: { median, runs }, atMost }: RequirementResult,
@@ -154,7 +158,10 @@ function describeMedians(
   });
 }
 
-/** Time metrics have the unit in their chart name, but after the number in a sentence. */
+/**
+ * Whether a metric is a duration. A chart shows a duration's unit in its title, while a sentence
+ * puts the unit after the number.
+ */
 function isTime(figure: MetricName): figure is 'outage' | 'latency' | 'slowest' | 'moving' {
   return METRICS[figure].unit === 's' || METRICS[figure].unit === 'ms';
 }

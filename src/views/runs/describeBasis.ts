@@ -1,6 +1,6 @@
 /**
- * Describes the basis of the results: the deployment, directives and workload before any choice is
- * applied.
+ * Describes the configuration that the results are based on: the deployment, directives and
+ * workload before any choice is applied.
  */
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -37,8 +37,8 @@ function sayLoad(t: T, question: Question): readonly string[] {
 }
 
 /**
- * Explains which writes count as unwritten, and how many are expected if all choices have the same
- * steady workload.
+ * Explains which writes count as failed or blocked. If all choices have the same steady workload,
+ * it also gives the expected number of writes.
  */
 export function describeUnwritten(t: T, { choices }: ManyRuns): string {
   const [due = 0, ...others] = new Set(

@@ -1,4 +1,7 @@
-/** Describes which part of an experiment did not happen, and in how many runs. */
+/**
+ * Describes the problems of an experiment, such as rejected fault lines, and the number of runs
+ * that each affects.
+ */
 import type { Problem } from '../../analysis/experiments/requirements.ts';
 import { shorten } from '../../base/shorten.ts';
 import type { Question } from '../../formats/questions/Question.ts';

@@ -17,7 +17,10 @@ import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 
 const LABEL_CHARS = 70;
-/** A caption is a single line that determines the image's width, so it is limited. */
+/**
+ * Maximum length of the directives in a caption. A caption is a single line, so it determines the
+ * image's width.
+ */
 const DIRECTIVES_CHARS = 120;
 
 export function describeDeployment(t: T, question: Question): string {
@@ -111,7 +114,8 @@ export function formatDistribution(
   if (runs === 0) return ['', ''];
   if (METRICS[figure].unit === 'runs') return [formatInteger(some), t('runs.ofRuns', { runs })];
   const say = (value: number): string => formatValue(t, figure, value);
-  // An event too rare to show in the range must not look as if it never happened.
+  // Report an event that is too rare to appear in the percentile range, so that it does not seem
+  // never to have happened.
   if (high === 0 && most > 0)
     return [say(median), t('runs.rarely', { some, runs, most: say(most) })];
   return [say(median), say(low) === say(high) ? '' : `${say(low)}–${say(high)}`];

@@ -40,7 +40,7 @@ export function sayError({ code, params = {}, text }: RequestError, question: Qu
     translateCode(`notices.error.${code}`, params, text),
   );
   const line = params['inLine'];
-  // The English text, used when there is no translation, already names the line.
+  // The English text, which is used when there is no translation, already includes the input line.
   const said =
     line === undefined || cause === text
       ? cause

@@ -48,7 +48,10 @@ interface NumberInputProps {
   readonly onChange: (value: number) => void;
 }
 
-/** Passes on only numbers within bounds. Other input is flagged as invalid and reverted on blur. */
+/**
+ * A number input that reports only values within its bounds. Other input is flagged as invalid and
+ * reverted on blur.
+ */
 export function NumberInput({ label, value, min, max, decimals = 0, onChange }: NumberInputProps) {
   const t = useT();
   const [typed, setTyped] = useState<string | null>(null);

@@ -15,7 +15,10 @@ import { usePicked } from '../usePicked.ts';
 import styles from './EventFeed.module.css';
 import { printEvent, SUBSCRIBED } from './printed.ts';
 
-/** Older events are available in the event list beside the timeline. */
+/**
+ * Maximum number of events in the feed. Older events are available in the event list beside the
+ * timeline.
+ */
 const EVENTS_MAX = 1_000;
 
 /**

@@ -5,7 +5,7 @@
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
-/** The first lines of the output. */
+/** The lines that redis-cli prints when the subscription starts. */
 export const SUBSCRIBED = [
   'Reading messages... (press Ctrl-C to quit)',
   '1) "psubscribe"',
@@ -13,7 +13,10 @@ export const SUBSCRIBED = [
   '3) (integer) 1',
 ];
 
-/** The lines of one message: `before`, the name of the event, a quote, `after`. */
+/**
+ * One printed message, split so that the event name can be styled. The output is `before`, the
+ * name, a closing quote, then `after`.
+ */
 export interface PrintedEvent {
   readonly name: string;
   readonly before: string;

@@ -10,7 +10,8 @@ export function ConfVerdict({ conf }: { readonly conf: ConfFile }) {
   const of = (kind: ConfDirective['kind']) => conf.directives.filter((one) => one.kind === kind);
   const names = (some: readonly ConfDirective[]) => some.map(({ name }) => name).join(', ');
   const taken = of('taken');
-  // A directive that is keyed by its whole line has no value, rather than an empty one.
+  // Show an empty value as `""`, except for Sentinel directives, whose name can be the whole line
+  // and which then have no value at all.
   const values = taken
     .map(({ name, value }) =>
       `${name} ${value || (name.startsWith('sentinel ') ? '' : '""')}`.trim(),
@@ -23,7 +24,7 @@ export function ConfVerdict({ conf }: { readonly conf: ConfFile }) {
           {t('setup.confTaken', { count: taken.length })} {values}
         </p>
       )}
-      {/* A Sentinel writes many lines to its own file that the user never set. */}
+      {/* A Sentinel adds many lines to its own configuration file that the user never wrote. */}
       {taken.length > 0 && conf.sentinels !== null && (
         <details>
           <summary>{t('setup.confTaken', { count: taken.length })}</summary>

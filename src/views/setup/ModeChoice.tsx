@@ -15,8 +15,8 @@ interface ModeChoiceProps {
 }
 
 /**
- * The form's first question: what performs the failover when a master dies? The rest of the form
- * depends on it.
+ * The form's first choice: what performs the failover when a master dies. The rest of the form
+ * depends on this choice.
  */
 export function ModeChoice({ form, onChange }: ModeChoiceProps) {
   const t = useT();
@@ -42,7 +42,7 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
   const id = useId();
   const isChosen = form.mode === mode;
   const timeoutMs = detectionTimeoutMs(form, mode);
-  // The election and the promotion add about a second.
+  // The election and the promotion add about a second to the detection time.
   const seconds = Math.round(timeoutMs / 1_000) + 1;
   const isUnsure = mode === 'sentinel' && form.file !== null && hasNames(form.file);
   return (
@@ -78,7 +78,10 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
   );
 }
 
-/** Returns 0 while the field does not contain a number. */
+/**
+ * Returns the failure detection timeout from the form, or 0 while its field does not contain a
+ * number.
+ */
 function detectionTimeoutMs({ numbers, config }: SetupForm, mode: Mode): number {
   const timeoutMs = Number(mode === 'cluster' ? config['cluster-node-timeout'] : numbers.downAfter);
   return Number.isFinite(timeoutMs) ? timeoutMs : 0;

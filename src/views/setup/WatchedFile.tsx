@@ -47,7 +47,7 @@ export function SentinelConfSummary({ form, conf, onRemove }: WatchedFileProps) 
   );
 }
 
-/** Enough addresses for users to recognize their cluster. */
+/** Maximum number of addresses to list, which is enough for users to recognize their cluster. */
 const ADDRESSES_SHOWN = 60;
 
 interface OwnClusterProps {

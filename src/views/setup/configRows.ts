@@ -10,9 +10,12 @@ export interface ConfigRow {
 }
 
 const yesNo = { kind: 'switch', min: 0, max: 0 } as const;
-/** A C `int`. */
+/** The bounds of a directive that Redis stores in a C `int`. */
 const int = { kind: 'number', min: 0, max: 2_147_483_647 } as const;
-/** 64 bits in Redis, but limited here to the integers that JavaScript represents exactly. */
+/**
+ * The bounds of a 64-bit directive, limited here to the integers that JavaScript represents
+ * exactly.
+ */
 const long = { kind: 'number', min: 0, max: Number.MAX_SAFE_INTEGER } as const;
 
 export const TIMEOUT_ROW = {

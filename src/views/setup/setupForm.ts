@@ -42,7 +42,7 @@ export interface SetupForm {
   readonly readFromReplicas: boolean;
   /** Whether clients use a fixed address instead of asking a Sentinel. */
   readonly fixedAddress: boolean;
-  /** Null for the generic client. */
+  /** The client library to imitate, or null for the generic client. */
   readonly library: ClientLibrary | null;
   readonly replay: readonly ReplayCommand[] | null;
 }
@@ -164,7 +164,7 @@ function topologyOf(form: SetupForm): TopologySetup {
   };
 }
 
-/** Settings at Redis's default value are omitted. */
+/** Returns the form's Sentinel settings, omitting those that have Redis's default value. */
 function sentinelsOf({ numbers, knowReplicas }: SetupForm): SentinelCounts {
   const failoverTimeoutMs = Number(numbers.failoverTimeout);
   const parallelSyncs = Number(numbers.parallelSyncs);
@@ -179,8 +179,8 @@ function sentinelsOf({ numbers, knowReplicas }: SetupForm): SentinelCounts {
 }
 
 /**
- * Omits the form's directives that are at their default. Directives that the form does not show are
- * kept, except cluster directives outside Cluster.
+ * Returns the form's directives, omitting those that have their default value. Directives that the
+ * form does not show are kept, except for cluster directives when Cluster is off.
  */
 export function configOf({ mode, config }: SetupForm): CountedSetup['config'] {
   const isCluster = mode === 'cluster';

@@ -17,7 +17,7 @@ import {
 import { clusterSize } from './setupStart.ts';
 
 export interface FormProblem extends Omit<NumberRow, 'name'> {
-  /** `nodes` stands for the total of all counts. */
+  /** The name of the invalid field. `nodes` means the total number of nodes. */
   readonly name: NumberName | Directive | 'nodes';
 }
 
@@ -84,8 +84,8 @@ function clusterWarnings(form: SetupForm): WarningChecks {
 }
 
 /**
- * An election needs a majority of all known Sentinels. The quorum only decides that the master is
- * down.
+ * Returns warnings about the Sentinel count and quorum. An election needs a majority of all known
+ * Sentinels; the quorum only decides that the master is down.
  */
 function sentinelWarnings({ numbers }: SetupForm): WarningChecks {
   const count = Number(numbers.sentinels);

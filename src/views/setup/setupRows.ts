@@ -30,8 +30,8 @@ const TOPOLOGY_ROWS = {
 } as const;
 
 /**
- * @param hasShards whether the original run had several masters; otherwise there is one outside
- *   Cluster
+ * @param hasShards whether the original run had several masters; if not, a deployment without
+ *   Cluster has a single master
  */
 export function topologyRows(mode: Mode, hasShards: boolean): readonly NumberRow[] {
   const rows: readonly NumberRow[] = TOPOLOGY_ROWS[mode];

@@ -17,7 +17,7 @@ export function clusterSize({ nodes, numbers }: SetupForm): number {
   return Number(numbers.masters) * (1 + Number(numbers.replicas)) + Number(numbers.emptyNodes);
 }
 
-/** Each node opens a link to every other node. */
+/** Returns the number of cluster bus links. Each node opens a link to every other node. */
 export function linksOf(form: SetupForm): number {
   const nodes = clusterSize(form);
   return nodes * (nodes - 1);
@@ -36,7 +36,10 @@ export function formToBegin(setup: CountedSetup): SetupForm {
   return { ...form, isCold: form.isCold && isColdSlow(form) };
 }
 
-/** A repeated run keeps its original start mode unless the user changed it. */
+/**
+ * Returns the form for repeating a run. The run keeps its original start mode unless the user
+ * changed it.
+ */
 export function formToRepeat(form: SetupForm, setup: CountedSetup): SetupForm {
   const isUntouched = form.isCold === formToBegin(setup).isCold;
   return isUntouched ? { ...form, isCold: setup.settled === undefined } : form;

@@ -39,7 +39,10 @@ function withCounts(form: SetupForm, { mode, masters, replicas, sentinels }: Cou
   return { ...form, mode, numbers };
 }
 
-/** Also updates the counts, because the warnings are based on them. */
+/**
+ * Applies an imported cluster to the form. The node counts are updated too, because the warnings
+ * are based on them.
+ */
 function withNodes(form: SetupForm, nodes: readonly NodeLine[] | null): SetupForm {
   if (nodes === null) return { ...form, nodes };
   const masters = nodes.filter(({ master }) => master === null).length;
@@ -49,8 +52,8 @@ function withNodes(form: SetupForm, nodes: readonly NodeLine[] | null): SetupFor
 }
 
 /**
- * The counts follow the file's first master. They drive the warnings, and remain if the file is
- * removed.
+ * Applies an imported sentinel.conf to the form. The node counts are taken from the file's first
+ * master. They determine the warnings, and are kept if the file is removed.
  */
 export function withSentinels(form: SetupForm, file: SentinelFile | null): SetupForm {
   const first = file?.masters[0];

@@ -25,7 +25,10 @@ interface Now {
   readonly standing: ClusterStatus;
 }
 
-/** Always shown, because it is also useful to know that nothing needs attention. */
+/**
+ * Lists the nodes that need manual action. The section is shown even when empty, because it is
+ * useful to know that nothing needs attention.
+ */
 export function NeedsAttention({ crowd, standing }: Now) {
   const t = useT();
   const reasons = new Map(

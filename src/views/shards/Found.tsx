@@ -30,8 +30,8 @@ export function Found({ crowd, text }: { readonly crowd: LargeCluster; readonly 
 }
 
 /**
- * Returns a slot's owner, or -1 if there is no owner or no slot. It subscribes to the slot table
- * only while a slot is queried.
+ * Returns a slot's owner, or -1 if the slot is unassigned or no slot is given. It subscribes to the
+ * slot table only while a slot is queried.
  */
 function useOwner(slot: number): number {
   const [known, setKnown] = useState({ slot: -1, owner: -1 });

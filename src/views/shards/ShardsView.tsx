@@ -95,8 +95,8 @@ interface AddProps {
 }
 
 /**
- * Hidden in a live world, whose ports are opened at the start, so real clients could not reach a
- * new node.
+ * A button that adds a node. It is hidden in a live simulation, whose ports are opened at startup,
+ * so real clients could not reach a new node.
  */
 function Add({ label, why, onAdd }: AddProps) {
   const isLive = useRun((run) => run.isLive);
@@ -124,7 +124,7 @@ function ShardRow({ shard }: { readonly shard: ShardSummary }) {
     ),
   );
   const mark = shardMark(shard.index);
-  // An added server gets its own shard, which is not missing any slots.
+  // An added server gets its own shard, which is expected to have no slots.
   const isNew = useRun(({ setup }) => setup !== null && shard.index >= setup.shards);
   const hasNone = isNew && served.length === 0 && masters.length > 0;
   return (
@@ -176,8 +176,8 @@ export function Sentinels({ nodes }: { readonly nodes: readonly number[] }) {
 }
 
 /**
- * A shard normally has one owner. Two running nodes that both claim slots are conflicting views of
- * the same shard.
+ * Shows a shard's slot count. A shard normally has one master; if two running nodes claim slots,
+ * they are competing for the same shard.
  */
 function Served({ counts }: { readonly counts: readonly number[] }) {
   const t = useT();
@@ -188,7 +188,10 @@ function Served({ counts }: { readonly counts: readonly number[] }) {
   return <span className={styles.slots}>{t('shards.slots', { count })}</span>;
 }
 
-/** Outside Cluster, a server holds all of its keys itself. */
+/**
+ * Shows the master's key count. It replaces the slot count outside Cluster, where one server holds
+ * all keys.
+ */
 function Keys({ masters }: { readonly masters: readonly number[] }) {
   const t = useT();
   const [master] = masters;
@@ -261,7 +264,9 @@ function Opinion({ sentinel }: { readonly sentinel: number }) {
   );
 }
 
-/** Returns the key number for a node's role: a master's command rate or a replica's lag. */
+/**
+ * Returns the most important metric for a node's role: a master's command rate or a replica's lag.
+ */
 export function liveFact(t: ReturnType<typeof useT>, node: number): string {
   const nodes = frames.latest?.nodes;
   const read = (field: number) => nodes?.[node * NodeField.size + field] ?? 0;

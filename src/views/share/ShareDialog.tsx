@@ -65,7 +65,7 @@ function ShareBody() {
   if (shared.error !== null) return <NoLink error={shared.error} />;
   const name = title.trim();
   const link = name === '' ? shared.link : `${shared.link}?title=${encodeURIComponent(name)}`;
-  // Never show a link for a different start time from the selected one, even briefly.
+  // Never show a link whose start time differs from the selected one, even briefly.
   const isMade = shared.start === start;
   return (
     <>

@@ -25,7 +25,10 @@ export interface Shared {
  */
 const BEFORE_US = 1_000_000;
 
-/** Returns the opening time for the first fault so far, or null if there has been none. */
+/**
+ * Returns the time at which to open the run just before its first fault, or null if there has been
+ * no fault.
+ */
 export function firstFaultUs(events: readonly TraceEvent[], nowUs: number): number | null {
   const fault = events.find(({ kind, atUs }) => kind.startsWith('fault.') && atUs <= nowUs);
   return fault === undefined ? null : Math.max(0, fault.atUs - BEFORE_US);

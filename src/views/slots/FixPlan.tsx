@@ -83,8 +83,8 @@ function sayStep(t: T, step: FixStep, slot: number, nameOf: (node: number) => st
 }
 
 /**
- * Shows the replies of the migrating node in the meantime. Without such a node, clients are never
- * redirected to the others.
+ * Shows how the source node replies while the slot is stuck. If no node is in the migrating state,
+ * clients are never redirected to the other nodes.
  */
 function Meanwhile({ open: { sides } }: { readonly open: OpenSlot }) {
   const t = useT();

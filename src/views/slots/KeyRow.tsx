@@ -4,13 +4,16 @@ import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../crowd/markOf.ts';
 import styles from './KeyRow.module.css';
 
-/** Further keys are shown as a count. */
+/** Maximum number of keys to draw. The remaining keys are shown as a count. */
 const SHOWN = 16;
 
 interface KeyRowProps {
   readonly title: string;
   readonly sides: readonly SlotSide[];
-  /** The earlier state. Nodes that had keys then keep their position even if they are now empty. */
+  /**
+   * The earlier state of the slot. Nodes that had keys then keep their position even if they are
+   * now empty.
+   */
   readonly former?: readonly SlotSide[];
 }
 

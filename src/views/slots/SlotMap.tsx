@@ -90,7 +90,10 @@ export function SlotMap({ plan, moves }: SlotMapProps) {
   );
 }
 
-/** Returns the selected cell, or null for a range, which has its own handles. */
+/**
+ * Returns the selected slot, or null if a range is selected, because a range is marked by its own
+ * handles.
+ */
 function cursorOf({ chosen }: MoveMarks): number | null {
   const { slot } = selectionStore.getState();
   return countSlots(chosen) > 1 ? null : slot;
@@ -151,7 +154,10 @@ function drawTable(surface: Surface, nameOf: (owner: number) => string): void {
 
 const keepMarks = memoizeLast<string>();
 
-/** A large cluster's map also depends on the owners' status and the selected shard. */
+/**
+ * Returns the part of the redraw key for a large cluster, whose map also depends on the owners'
+ * status and the selected shard.
+ */
 function crowdStamp(): string {
   const standing = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0)
     ? clusterStatusNow()

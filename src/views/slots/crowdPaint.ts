@@ -20,15 +20,21 @@ const STANDINGS: Readonly<Record<number, ShardStatus['standing']>> = {
   [NodeMark.stuck]: 'stuck',
 };
 
-/** With more shards than the map has rows, a shard is a stripe too thin for a pattern. */
+/**
+ * Maximum number of shards that get a pattern. With more shards than the map has rows, each shard's
+ * stripe is too thin for a pattern.
+ */
 const PATTERNED_MAX = GRID_SIDE;
 /**
- * If only this few shards have no master, they are outlined so that they stand out among the
+ * If at most this many shards have no master, they are outlined so that they stand out among the
  * stripes.
  */
 const OUTLINED_MAX = 12;
 
-/** From one node's point of view, an owner may be a replaced master, which is also drawn pale. */
+/**
+ * Returns the fill for each slot owner. In one node's view, an owner may be a replaced master,
+ * which is also drawn faded.
+ */
 export function crowdPaint(
   surface: Surface,
   crowd: LargeCluster,

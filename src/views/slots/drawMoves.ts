@@ -8,7 +8,7 @@ import { fillRun, mapBox, outlinePath, type MapBox } from './drawSlots.ts';
 
 export interface MoveMarks {
   readonly chosen: readonly SlotSpan[];
-  /** The slots that redis-cli chose, and those still to migrate. */
+  /** The slots that redis-cli plans to migrate, and the slots that it has not migrated yet. */
   readonly planned: readonly SlotSpan[];
   readonly toGo: readonly SlotSpan[];
   /** A label with the slot count, drawn in the largest span. */
@@ -19,11 +19,11 @@ export interface MoveMarks {
   readonly isLeftOpen: boolean;
 }
 
-/** More outlines than this would merge into solid grey. */
+/** Maximum number of outlines. More would merge into a solid grey area. */
 const SPANS_MAX = 400;
 const HANDLE_PX = 5;
 const OPEN_PX = 11;
-/** With a narrower map, the slot's detail view is below it. */
+/** If the map is narrower than this, the slot's detail view is placed below it. */
 const WIDE_PX = 270;
 
 export function drawMoves(surface: Surface, marks: MoveMarks, gapPx: number): void {

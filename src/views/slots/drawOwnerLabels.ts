@@ -13,7 +13,7 @@ export interface OwnerLabels {
 const HEIGHT_PX = 17;
 const PAD_PX = 4;
 
-/** The origin of the context is the top left corner of the map. */
+/** Draws the owner labels. The context's origin must be the top left corner of the map. */
 export function drawOwnerLabels(surface: Surface, labels: OwnerLabels, cellPx: number): void {
   const { context: c, palette } = surface;
   const sidePx = GRID_SIDE * cellPx;

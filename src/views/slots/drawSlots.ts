@@ -1,5 +1,5 @@
 /**
- * Draws the slot map on a canvas: a fill for each run of slots, row numbers, differences, and the
+ * Draws the slot map on a canvas: a fill for each range of slots, row numbers, differences, and the
  * hovered cell.
  */
 import { GRID_SIDE, runRects, slotCell } from '../../charts/slots/slotGrid.ts';
@@ -22,7 +22,7 @@ export interface SlotMapFacts {
   readonly runs: readonly SlotRun[];
   readonly differences: readonly SlotRun[];
   readonly shardOf: (node: number) => number;
-  /** If absent, the areas get no labels. */
+  /** Returns an owner's name. If absent, the areas get no labels. */
   readonly nameOf?: (owner: number) => string;
   /** A custom fill for large clusters, where shards do not have their own colours. */
   readonly paintOf?: ((owner: number) => CanvasPattern | string) | undefined;
@@ -107,7 +107,10 @@ function drawRowNumbers({ context: c, palette }: Surface, { xPx, yPx, cellPx }: 
   }
 }
 
-/** In a large run neighbouring masters share a colour, so only these lines separate their ranges. */
+/**
+ * Draws the borders between slot ranges. In a large run, neighbouring masters share a colour, so
+ * only these lines separate their ranges.
+ */
 function drawBorders(
   { context: c, palette }: Surface,
   runs: readonly SlotRun[],
@@ -121,7 +124,10 @@ function drawBorders(
   }
 }
 
-/** The outline is drawn outside the run, which may be thinner than the line. */
+/**
+ * Outlines a slot range. The outline is drawn outside the range, which may be thinner than the
+ * line.
+ */
 function ringRun({ context: c, palette }: Surface, run: SlotRun, { cellPx }: MapBox): void {
   outlinePath(c, run, cellPx);
   for (const [colour, widthPx] of [

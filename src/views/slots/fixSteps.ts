@@ -7,11 +7,12 @@ import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 
 export type FixStep =
   /**
-   * The node with most of the slot's keys becomes its owner, regardless of the intended direction.
+   * The node with most of the slot's keys becomes its owner, regardless of the migration's original
+   * direction.
    */
   | { readonly kind: 'elects'; readonly owner: number }
   | { readonly kind: 'carries'; readonly from: number; readonly to: number; readonly keys: number }
-  /** The migration had moved either no keys or all of them. */
+  /** The slot is simply closed, because the migration had moved either none or all of its keys. */
   | { readonly kind: 'closes'; readonly at: number }
   | { readonly kind: 'tells'; readonly owner: number }
   /** The repair fails with this redis-cli error. */

@@ -10,13 +10,14 @@ export interface SlotChoice {
   readonly spans: readonly SlotSpan[];
   /** The selected ranges other than the active one. */
   readonly kept: readonly SlotSpan[];
-  /**
-   * The ends of the active range, of which the second moves, or null if there is no active range.
-   */
+  /** The fixed end and the moving end of the active range, or null if there is no active range. */
   readonly ends: readonly [fixed: number, moving: number] | null;
-  /** Null until a target is chosen. */
+  /** The target master, or null until it is chosen. */
   readonly target: NodeIndex | null;
-  /** Rebalance instead: redis-cli chooses the slots so that all masters get the same number. */
+  /**
+   * Whether to rebalance, in which case redis-cli chooses the slots so that all masters get the
+   * same number.
+   */
   readonly isEven: boolean;
 }
 
@@ -44,7 +45,7 @@ export function extendSpan(to: number, from: number): void {
   setSpan(kept, [ends?.[0] ?? from, to]);
 }
 
-/** Makes the range that ends at this slot the active one, with this end moving. */
+/** Activates the range that ends at this slot, so that this end can be dragged. */
 export function takeEnd(end: number): void {
   const { spans } = slotChoiceStore.getState();
   const held = spans.find(({ from, to }) => from === end || to === end);

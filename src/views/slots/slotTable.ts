@@ -19,12 +19,12 @@ export interface SlotTable {
 }
 
 export interface SlotTables {
-  /** Null until a frame with slots has arrived. */
+  /** The current slot table, or null until a frame with slots has arrived. */
   readonly now: SlotTable | null;
   /** The table that `now` is compared with. */
   readonly pinned: SlotTable | null;
   readonly differences: readonly SlotRun[];
-  /** Incremented on every change, for use as a drawing's stamp. */
+  /** Incremented on every change, so that canvases know when to redraw. */
   readonly version: number;
 }
 
@@ -43,7 +43,10 @@ export function useSlotTables<T>(select: (tables: SlotTables) => T): T {
 
 let lastMs = Number.NEGATIVE_INFINITY;
 
-/** Registered with the frame loop while the panel is visible. */
+/**
+ * Copies the slot table from a frame. It is registered with the frame loop while the panel is
+ * visible.
+ */
 export function sampleSlots(frame: FrameView | null, timeMs: number): void {
   if (frame === null || frame.slots.length === 0 || timeMs - lastMs < PERIOD_MS) return;
   lastMs = timeMs;

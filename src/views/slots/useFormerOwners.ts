@@ -15,7 +15,7 @@ const OWNERS_MAX = 3;
  */
 export function useFormerOwners(slot: number | null): string {
   const t = useT();
-  // Re-render when either source changes.
+  // Re-render when the trace or the slot table changes.
   useTrace((trace) => trace.version);
   useSlotTables((tables) => tables.version);
   const { nameOf } = useOwnerWords();

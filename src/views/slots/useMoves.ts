@@ -14,7 +14,7 @@ export interface Moves {
 }
 
 const CHANGE_MS = 500;
-/** Most slots are empty, so a slot with keys is shown for longer. */
+/** How long a slot with keys is shown. It is shown for longer because most slots are empty. */
 const FULL_MS = 1_200;
 const NONE: readonly never[] = [];
 

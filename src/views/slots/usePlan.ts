@@ -24,7 +24,7 @@ export interface Plan {
   readonly foresight: DryRunResult | 'unknown' | null;
 }
 
-/** Returns null while nothing is selected. */
+/** Returns the migration plan for the selected slots, or null while nothing is selected. */
 export function usePlan(): Plan | null {
   const choice = useSlotChoice((state) => state);
   const table = useSlotTables((tables) => tables.now);

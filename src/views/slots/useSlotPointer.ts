@@ -75,8 +75,8 @@ function pointerPositionOf({
 }
 
 /**
- * Returns the range end near this point. A range that is too small for separate handles is ignored,
- * so a new selection starts.
+ * Returns the end of a selected range near this point. Ranges that are too small for separate
+ * handles are ignored, so pressing on them starts a new selection.
  */
 function endNear(
   { cellPx }: MapBox,

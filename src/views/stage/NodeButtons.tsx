@@ -52,7 +52,7 @@ export function NodeButtons({ layout }: { readonly layout: StageLayout }) {
 interface NodeButtonProps {
   readonly place: NodePosition;
   readonly isCurrent: boolean;
-  /** Announced after the node's description. */
+  /** Additional text that screen readers announce after the node's description. */
   readonly note?: string;
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
@@ -62,7 +62,8 @@ export function NodeButton({ place, isCurrent, note, onKeyDown }: NodeButtonProp
   const { index, x, y, radius } = place;
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const facts = useFactsOf(index);
-  // Re-render when a Sentinel's verdict changes, because its description includes it.
+  // Re-render when a Sentinel's view of its master changes, because the node's description includes
+  // that view.
   useRun((run) => opinionOf(run, index)?.verdict);
   const isSelected = useSelection((selection) => selection.group.includes(index));
   const reach = radius + ringWidth(radius) + 3;

@@ -57,8 +57,8 @@ export interface Scene {
   readonly timeMs: number;
   readonly isPlaying: boolean;
   /**
-   * Whether all packets are drawn individually. Otherwise flows are drawn with beads, and
-   * individual packets only on slow links.
+   * Whether all packets are drawn individually. Otherwise traffic is drawn as flows of moving dots,
+   * and individual packets appear only on slow links.
    */
   readonly hasSinglePackets: boolean;
   readonly isSlow: IsSlow;
@@ -78,7 +78,7 @@ export function shardOf(scene: Scene, node: number): number {
   return scene.summary.nodes[node]?.shard ?? -1;
 }
 
-/** Segments in which nodes agree and vote without involving clients. */
+/** Slow-motion segments in which the nodes agree and vote without involving clients. */
 const NODES_ALONE: ReadonlySet<SlowSegmentName | null> = new Set([
   'agree',
   'delay',

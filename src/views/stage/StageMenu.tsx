@@ -31,14 +31,14 @@ export interface MenuTarget {
   readonly link: Link | null;
 }
 
-/** The far end of a link that the menu offers to break: one node or several. */
+/** The remote end of a link that the menu offers to break, which may be one node or several. */
 export interface LinkEnd {
   readonly name: string;
   readonly nodes: readonly number[];
 }
 
 interface Ends {
-  /** Defaults to every other node. */
+  /** Returns the link endpoints that the menu offers. Defaults to every other node. */
   readonly endsOf?: ((group: readonly number[]) => readonly LinkEnd[]) | undefined;
 }
 
@@ -137,7 +137,10 @@ function HandOverItem({ node }: { readonly node: number }) {
   );
 }
 
-/** The menu item for the next of the two redis-cli steps that remove a node from the cluster. */
+/**
+ * The menu item that removes a node from the cluster. Removal takes two redis-cli steps, and the
+ * item runs the next one.
+ */
 function RemovalItem({ node }: { readonly node: number }) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];

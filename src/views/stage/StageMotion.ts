@@ -7,9 +7,9 @@ const APPEAR_MS = 260;
 const STAGGER_MS = 45;
 
 export class StageMotion {
-  /** 1 for a filled disc (a running master), 0 for a hollow one. */
+  /** Each node's fill: 1 for a filled disc (a running master), 0 for a hollow disc. */
   fill = new Float32Array(0);
-  /** Fraction of all slots, 0..1. */
+  /** Each node's fraction of all slots, from 0 to 1. */
   share = new Float32Array(0);
   /** Progress of the entry animation, 0..1. */
   appear = new Float32Array(0);

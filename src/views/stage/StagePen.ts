@@ -1,8 +1,9 @@
 import type { Scene } from './Scene.ts';
 
 /**
- * State shared by the pointer handlers and the canvas: the last scene drawn, and what the pointer
- * adds to the next. Every change requests a redraw even without a new frame.
+ * State shared by the pointer handlers and the canvas: the last scene that was drawn, and the
+ * stroke and hover state to draw in the next scene. Every change requests a redraw, even without a
+ * new frame.
  */
 export class StagePen {
   scene: Scene | null = null;

@@ -17,7 +17,7 @@ import { useStageCanvas } from './useStageCanvas.ts';
 import { useStagePointer } from './useStagePointer.ts';
 import styles from './StageView.module.css';
 
-/** Up to this width, there is no space for larger text. */
+/** Up to this width, the topology has no space for enlarged text. */
 const PHONE_PX = 600;
 
 /** The topology: a canvas, overlaid with a list of buttons for keyboard and screen reader users. */
@@ -36,7 +36,7 @@ export function StageView() {
     if (isRoom) return forPresentation(usual);
     return isLesson && width > PHONE_PX ? forPresentation(usual, TEXT_SCALES.lesson) : usual;
   }, [shape, width, height, isRoom, isLesson]);
-  // From one node's point of view, the slot arcs come from that node's slot table.
+  // When one node's view is shown, the slot arcs come from that node's slot table.
   const isEye = useLayout((state) => state.seenBy >= 0);
   useEffect(() => subscribeToSections({ beliefs: true, packets: true, slots: isEye }), [isEye]);
   const pen = useStageCanvas(canvas, layout);
@@ -82,8 +82,8 @@ function shapeOf({ summary }: RunState): string {
 }
 
 /**
- * Parses the Sentinels and shards from one string, which is used so that unchanged summaries do not
- * trigger a new layout.
+ * Parses the Sentinels and shards from their serialized form. A string is used so that unchanged
+ * summaries do not trigger a new layout.
  */
 function parseShape(shape: string): readonly [readonly StageShard[], readonly number[]] {
   const [sentinels = '', ...groups] = shape.split(';');

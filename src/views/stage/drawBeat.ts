@@ -12,9 +12,12 @@ import { field, type Scene } from './Scene.ts';
 
 const SCALE = 2.2;
 const STEPS = 24;
-/** More labels than this would overlap. */
+/** Maximum number of message labels. More would overlap. */
 const LABELS_MAX = 4;
-/** A label further than this from its message would not be associated with it. */
+/**
+ * Maximum distance between a label and its message. A more distant label would not appear to belong
+ * to the message.
+ */
 const AWAY_PX = 110;
 
 const WEIGHTY: ReadonlySet<number> = new Set([
@@ -29,7 +32,10 @@ interface SpeakingPacket {
   readonly says: string;
 }
 
-/** Drawn beneath the node labels, so that they stay readable as a message passes. */
+/**
+ * Draws the highlighted messages. They are drawn beneath the node labels, so that the labels stay
+ * readable as a message passes.
+ */
 export function drawMessages(scene: Scene): void {
   for (const { at, says } of speakingPackets(scene)) drawOnItsWay(scene, at, says === '');
 }
@@ -98,7 +104,7 @@ function wordsOf(scene: Scene, at: number): string | null {
   }
 }
 
-/** Masters with slots vote. */
+/** Whether a node can vote, which requires it to be a master with slots. */
 function isVoter(scene: Scene, node: number): boolean {
   return (
     field(scene, node, NodeField.role) === NodeRole.master &&

@@ -50,7 +50,7 @@ export function drawRing(scene: Scene, place: NodePosition, beliefs: Beliefs): v
   c.globalAlpha = 1;
 }
 
-/** Grey first, so that failures are drawn on top. */
+/** The drawing order of the peer states. Grey comes first, so that failures are drawn on top. */
 const BELIEFS_DRAWN = [
   Belief.fine,
   Belief.noaddr,

@@ -1,6 +1,6 @@
 /**
- * Draws a line from the clients to their master, which swings over when they switch to another. If
- * the Sentinels now report a different master, a thinner line leads there.
+ * Draws a line from the clients to their master, which rotates to the new master when they switch.
+ * If the Sentinels already report a different master, a thinner line leads to that master.
  */
 import type { Direction } from '../../charts/stage/sentinelWatch.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';

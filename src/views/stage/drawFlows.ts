@@ -1,6 +1,6 @@
 /**
- * Draws aggregated traffic as lines whose width shows the rate, with beads that show the direction.
- * Individual packets replace them at slow speeds.
+ * Draws aggregated traffic as lines whose width shows the rate, with moving dots that show the
+ * direction. Individual packets replace them at slow speeds.
  *
  * Hundreds of long translucent curves are the most expensive part of the topology to rasterize, and
  * they change slowly, so they are drawn into a separate layer a few times a second and copied in
@@ -12,7 +12,7 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import { colourOfKind } from './packetStyle.ts';
 import { clientsAlpha, type Scene } from './Scene.ts';
 
-/** With more flows than this, only the lines are drawn. */
+/** With more flows than this, only the lines are drawn, without moving dots. */
 const BEADS_MAX = 150;
 const FLOWS_MAX = 1_500;
 const TRAVEL_MS = 1_100;
@@ -101,18 +101,22 @@ function strokeLines(c: Pen, scene: Scene): void {
   }
 }
 
-/** More messages get more beads, but all beads move at the same speed. */
+/**
+ * Draws the moving dots on each flow. A higher message rate gets more dots, but all dots move at
+ * the same speed.
+ */
 function drawBeads(scene: Scene): void {
   const { context: c } = scene;
   const point = { x: 0, y: 0 };
   for (let at = 0; at < flowCount(scene); at++) {
     const flow = readFlow(scene, at);
-    // Skip links whose packets are drawn individually, where beads would look like extra packets.
+    // Skip links whose packets are drawn individually, where the moving dots would look like extra
+    // packets.
     if (!flow || scene.isSlow(flow.from, flow.to)) continue;
     c.fillStyle = flow.colour;
     c.globalAlpha = flow.isGossip ? 0.55 : 0.9;
     const beads = Math.max(1, Math.min(5, Math.round(Math.log2(1 + flow.perSecond) / 2)));
-    // Each route gets its own phase, so that the beads do not move in unison.
+    // Each route gets its own phase, so that the dots do not move in unison.
     const offset = ((flow.from * 7 + flow.to * 13 + flow.kind * 3) * 0.137) % 1;
     for (let bead = 0; bead < beads; bead++) {
       pointOnRoute(flow.route, (scene.timeMs / TRAVEL_MS + offset + bead / beads) % 1, point);

@@ -18,8 +18,8 @@ export type GateScene = Pick<Scene, 'layout' | 'frame' | 'walls'> & {
 };
 
 /**
- * Erases the partition lines along the routes on which clients currently get replies. Nothing else
- * has been drawn yet.
+ * Erases the partition lines along the routes on which clients currently get replies. This must run
+ * before anything else is drawn.
  */
 export function drawGates({ context: c, layout, frame, walls, palette }: GateScene): void {
   if (walls.length === 0) return;

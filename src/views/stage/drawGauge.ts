@@ -37,7 +37,7 @@ export function drawGauge(
   drawNotch(scene, place, notchAngle(gauge));
 }
 
-/** Returns the angle at which the ring has enough votes. */
+/** Returns the angle of the notch that marks the required number of votes. */
 export function notchAngle({ segments, needed }: VoteGauge): number {
   return TOP + (Math.PI * 2 * needed) / Math.max(1, segments.length);
 }

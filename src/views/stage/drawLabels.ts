@@ -165,9 +165,7 @@ function factsOf(scene: Scene, index: number): Label {
   };
 }
 
-/**
- * Returns a node's label from another node's point of view, which uses only that node's beliefs.
- */
+/** Returns a node's label as another node sees it, using only that observer's knowledge. */
 function believedOf(scene: Scene, index: number): Label {
   const { words } = scene;
   switch (beliefOf(scene, index)) {

@@ -30,7 +30,9 @@ export function drawPackets(scene: Scene): void {
   c.globalAlpha = 1;
 }
 
-/** The packet nearest to a point, as its offset in `packets`; -1 when none is near. */
+/**
+ * Returns the offset in `packets` of the packet nearest to a point, or -1 if no packet is nearby.
+ */
 export function pickPacket(scene: Scene, x: number, y: number): number {
   const count = Math.floor(scene.frame.packets.length / PacketField.size);
   const point = { x: 0, y: 0 };

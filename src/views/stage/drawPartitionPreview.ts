@@ -1,6 +1,7 @@
 /**
- * Previews a partition that is being drawn. The side that the selected node would lose fades, and
- * each side shows its number of masters, because only a majority can replace a lost master.
+ * Previews a partition while the user draws it. The nodes that the selected node could no longer
+ * reach are faded. Each side shows its number of masters, because only a majority can fail over a
+ * master.
  */
 import { sidesOfStroke, type Point } from '../../charts/stage/stagePick.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';

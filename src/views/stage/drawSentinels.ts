@@ -12,9 +12,14 @@ import { drawGauge, notchAngle, type GaugeGeometry } from './drawGauge.ts';
 import type { Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
 
-/** A shorter silence is just the round trip of a PING. */
+/**
+ * Minimum time without a reply that is shown. A shorter time may just be the round trip of a PING.
+ */
 const SILENCE_MIN_US = 200_000;
-/** On a phone, the labels below give the required count instead. */
+/**
+ * Minimum width at which the notch is labelled. On a phone, the labels below the node give the
+ * required count instead.
+ */
 const NOTCH_WIDTH_MIN = 600;
 
 /** Returns how long a master has not replied to a Sentinel in µs, or 0 if it is replying. */
@@ -103,7 +108,7 @@ function drawQuorum(
   drawNotchWord(scene, place, gauge, scene.words.say('sentinels.quorum', { count: quorum }));
 }
 
-/** Labels the notch. */
+/** Labels the notch that marks the required number of votes. */
 function drawNotchWord(
   { context: c, palette, layout }: Scene,
   { x, y, reach, width }: GaugeGeometry,

@@ -43,7 +43,7 @@ export function labelsNow(scene: Scene): Labels {
     : watchLabels(scene);
 }
 
-/** Drawn above the flows and beneath the discs. */
+/** Draws the layers that are above the traffic flows and beneath the node discs. */
 export function drawBeneathNodes(scene: Scene): void {
   drawUnansweredPings(scene);
   drawDirections(scene);
@@ -66,7 +66,10 @@ export function drawAboveAll(scene: Scene): void {
 let wallsKey: readonly unknown[] = [];
 let wallsMade: readonly DrawnPartition[] = [];
 
-/** Cached, because partition lines change only with the faults and the layout. */
+/**
+ * Returns the partition lines. They are cached, because they change only with the faults and the
+ * layout.
+ */
 export function wallsOf(
   layout: StageLayout,
   faults: readonly LinkFault[],

@@ -1,7 +1,7 @@
 import { lazyPart } from '../../ui/lazy.tsx';
 
 /**
- * Drawing code that is needed only once something happens. It is loaded right after the first
- * paint.
+ * Drawing code for faults, failovers and Sentinels. It is loaded right after the first paint, which
+ * does not need it.
  */
 export const laterMarks = lazyPart(() => import('./eventMarks.ts'));

@@ -56,7 +56,10 @@ export function tracePacket(
   }
 }
 
-/** A triangle is elongated in front, so that a still frame shows its direction. */
+/**
+ * The factor by which a packet's triangle is elongated at the front, so that its direction is
+ * visible in a still frame.
+ */
 const LONG = 1.5;
 
 /**

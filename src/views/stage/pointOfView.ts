@@ -1,5 +1,6 @@
 /**
- * Draws the topology from one node's point of view: its beliefs determine how the other nodes look.
+ * Helpers for drawing the topology as one node sees it. That node's flags determine how the other
+ * nodes are drawn.
  */
 import { beliefAt } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_MASK, FEW_NODES_MAX, NodeField } from '../../protocol/Frame.ts';
@@ -7,8 +8,8 @@ import { field, shardOf, type Scene } from './Scene.ts';
 import { isOut } from '../../analysis/story/storyNodes.ts';
 
 /**
- * Returns the chosen observer's belief about a node. It is `fine` for the actual state and for the
- * observer itself.
+ * Returns the state of a node as the chosen observer sees it. It is `fine` when the actual state is
+ * shown, and for the observer itself.
  */
 export function beliefOf(scene: Scene, subject: number): number {
   const { seenBy, nodeCount, frame } = scene;
@@ -16,7 +17,10 @@ export function beliefOf(scene: Scene, subject: number): number {
   return beliefAt(frame.beliefs, nodeCount, seenBy, subject) & BELIEF_MASK;
 }
 
-/** True for every node except the observer, which knows other nodes only through its beliefs. */
+/**
+ * Whether a node is drawn as another node sees it. When one node's view is shown, this is true for
+ * every node except that observer.
+ */
 export function isSeenByOther(scene: Pick<Scene, 'seenBy'>, node: number): boolean {
   return scene.seenBy >= 0 && scene.seenBy !== node;
 }
@@ -46,7 +50,7 @@ export function dimming(scene: Scene, subject: number): number {
   }
 }
 
-/** Among more nodes than this, a failure is hard to find. */
+/** With more nodes than this, a failure is hard to spot, so healthy shards are dimmed. */
 const FEW_NODES = 12;
 
 /** Healthy shards are dimmed while another shard has a node down or a failover in progress. */

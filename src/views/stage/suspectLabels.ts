@@ -16,12 +16,12 @@ import { field, type Label, type Scene } from './Scene.ts';
 import type { Labels } from './watchLabels.ts';
 
 const NONE: Labels = new Map();
-/** Further nodes are shown as a count. */
+/** Maximum number of names in a label. The remaining nodes are shown as a count. */
 const NAMES_MAX = 2;
 
 /**
- * Only suspects that own slots are named, so a master disappears from the labels once it is
- * replaced.
+ * Returns the labels that name each node's suspects. Only suspects that own slots are named, so a
+ * master disappears from the labels once it is replaced.
  */
 export function suspectLabels(scene: Scene): Labels {
   const { frame, layout, seenBy } = scene;
@@ -56,7 +56,7 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
       },
     ];
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
-  // Being unable to reach a majority matters more than which nodes are suspected.
+  // If a master sees the cluster as down, show that instead of the nodes that it suspects.
   if (isMaster && field(scene, node, NodeField.clusterOk) === 0)
     return [{ text: words.clusterDown, short: words.say('stage.rejects'), tone: 'failed' }];
   return [

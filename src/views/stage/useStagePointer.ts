@@ -46,9 +46,9 @@ export interface StageTipAt {
 export const DRAG_MIN_PX = 6;
 
 /**
- * Mouse and touch handling for the topology. A click selects (Shift adds), and a drag from empty
- * space draws a lasso or, in partition mode, a partition line. A line's close button heals it, and
- * its handle moves it to separate other nodes.
+ * Mouse and touch handling for the topology. A click selects a node, and Shift adds it to the
+ * selection. A drag from empty space draws a lasso or, in partition mode, a partition line. The
+ * line's close button heals the partition, and its handle moves the line.
  */
 export function useStagePointer(pen: StagePen, layout: StageLayout) {
   const drag = useRef<Drag | null>(null);
@@ -156,7 +156,10 @@ export function continueDrag(pen: StagePen, drag: Drag, at: Point): void {
   pen.draw({ kind: isDrawing ? 'wall' : 'lasso', points: [...points, at] });
 }
 
-/** Previews a moved partition line: the same direction, through the pointer. */
+/**
+ * Previews a partition line that is being moved. The line keeps its direction and passes through
+ * the pointer.
+ */
 function moveWall(pen: StagePen, fault: number, at: Point): void {
   const drawn = pen.scene?.walls.find((one) => one.fault.id === fault);
   if (!drawn || drawn.wall.shape !== 'line') return;

@@ -35,8 +35,9 @@ export function voteLabels(scene: Scene): Labels {
 }
 
 /**
- * A partitioned master does not vote for its own replacement, so its own state is the more useful
- * label. In a manual failover, the master is not marked FAIL and does vote.
+ * Whether a node is the candidate's master and is still running although it is marked FAIL. Such a
+ * master does not vote for its own replacement, so its state is the more useful label. In a manual
+ * failover, the master is not marked FAIL and does vote.
  */
 function isReplacedAlive(scene: Scene, candidate: number, node: number): boolean {
   const { frame, nodeCount } = scene;

@@ -14,11 +14,11 @@ import { field, type Scene } from './Scene.ts';
 
 export interface Watch {
   /**
-   * One view for each master that a Sentinel considers down, which supplies the count drawn around
-   * it.
+   * For each master that is marked SDOWN, the Sentinel view that supplies the agreement count drawn
+   * around that master.
    */
   readonly accused: readonly SentinelView[];
-  /** One view for each running Sentinel, of the master that its gauge and label describe. */
+  /** For each running Sentinel, its view of the master that its gauge and label describe. */
   readonly worries: readonly SentinelView[];
   readonly directions: readonly Direction[];
   readonly beliefs: Uint8Array;

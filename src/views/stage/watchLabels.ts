@@ -70,7 +70,10 @@ function failoverLabel(scene: Scene, view: SentinelView): Label {
   return { text, short: say('sentinels.leads'), tone: 'vote', isStrong: true };
 }
 
-/** The Sentinels may be wrong, so a running master is labelled only as considered down. */
+/**
+ * Labels a master that Sentinels have marked as down. They may be wrong, so a master that is still
+ * running is labelled only as considered down.
+ */
 function verdict(scene: Scene, view: SentinelView): readonly Label[] {
   const { say } = scene.words;
   const { master, isOdown, agreed, known } = view;

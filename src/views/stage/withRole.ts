@@ -37,7 +37,8 @@ function roleLabel(scene: Scene, node: number): Label {
 }
 
 /**
- * Checks the current state, because a replaced master may since have been promoted again manually.
+ * Whether a master has been replaced. This uses the current state instead of the failover history,
+ * because an operator may have promoted the node again.
  */
 function isReplaced({ summary }: Scene, node: number): boolean {
   if (summary.slots !== undefined) return summary.slots.ranges.every(({ owner }) => owner !== node);

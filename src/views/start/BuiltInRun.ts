@@ -3,7 +3,7 @@ import type { RunThumbnail } from '../../protocol/Miniature.ts';
 import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 
-/** `course` is for runs added by a custom build. */
+/** The categories of built-in runs. `course` is for runs added by a custom build. */
 export const RUN_KINDS = ['course', 'toBreak', 'cluster', 'replication', 'sentinel'] as const;
 export type RunKind = (typeof RUN_KINDS)[number];
 
@@ -12,7 +12,7 @@ export interface BuiltInRun {
   /** The title in the current language. */
   readonly title: string;
   readonly kind: RunKind;
-  /** `topbar.group_<group>` */
+  /** The run's group. Its title is the UI string `topbar.group_<group>`. */
   readonly group: string;
   readonly about: LocalizedText | undefined;
   /**
@@ -21,7 +21,7 @@ export interface BuiltInRun {
    */
   readonly picture: Pick<RunThumbnail, 'miniature' | 'errors'> | null;
   readonly nodes: readonly ProcessSetup[];
-  /** Search data: the label, settings and inputs of each option of the scenario's switch. */
+  /** Search data: the label, settings and inputs of each variant of the scenario. */
   readonly runs: readonly unknown[];
   readonly open: () => Promise<unknown>;
 }

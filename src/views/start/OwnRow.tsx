@@ -16,7 +16,7 @@ interface OwnRowProps {
   readonly onOpen: () => void;
   readonly onName: (name: string) => void;
   readonly onSave: () => void;
-  /** Absent if the run is not saved. */
+  /** Deletes the saved run. Undefined if the run is not saved. */
   readonly onDelete: (() => void) | undefined;
   /** The line below the title. */
   readonly children: ReactNode;

@@ -22,12 +22,14 @@ import { walk } from './walk.ts';
 import { useYours, Yours } from './Yours.tsx';
 
 interface StartSheetProps {
-  /** Called again when the language changes. */
+  /** Returns the built-in runs. It is called again when the language changes. */
   readonly offered: () => readonly BuiltInRun[];
   readonly isNarrow: boolean;
 }
 
-/** On a wide screen, the last two parts are shown beside the scenarios. */
+/**
+ * The sections of the start sheet. On a wide screen, the last two are shown beside the scenarios.
+ */
 const PARTS = ['scenarios', 'lessons', 'yours', 'bring'] as const;
 type Part = (typeof PARTS)[number];
 
@@ -112,7 +114,10 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
   );
 }
 
-/** Returns the visible part. Only a phone shows the last two parts on their own. */
+/**
+ * Returns the visible section. The saved runs and import sections are separate pages only on a
+ * phone.
+ */
 function usePart(isNarrow: boolean): readonly [Part, (part: Part) => void] {
   const main = useLayout((layout) => layout.startPart);
   const [side, setSide] = useState<Part | null>(null);

@@ -13,12 +13,15 @@ import { traceStore } from '../../store/trace.ts';
 import { miniatureOf } from './miniatureOf.ts';
 
 /**
- * How much time after the last action is saved. Opening a run replays it, so a long idle period is
- * left out.
+ * Maximum simulated time after the last action that is saved. Opening a run replays it, so a long
+ * idle period is left out.
  */
 const AFTERMATH_US = 60_000_000;
 const PERIOD_MS_MIN = 3_000;
-/** Serializing a large world is slow, so saving may use at most a fiftieth of the time. */
+/**
+ * Serializing a large simulation is slow, so the save interval is at least this many times the
+ * duration of a save.
+ */
 const PERIOD_PER_COST = 50;
 
 /** Whether a run with this setup and number of inputs is a built-in one. */
@@ -72,7 +75,7 @@ export function nameOpenRun(name: string): Promise<void> {
   return changeSavedRuns(() => saveState(name));
 }
 
-/** Returns null if the open run is not saved. */
+/** Returns the open run's storage key, or null if the run is not saved. */
 export function keyOfOpenRun(): string | null {
   return keeper.keyOf(lineOf(runStore.getState()));
 }
@@ -106,8 +109,8 @@ function isOwn(): boolean {
 }
 
 /**
- * Whether this is an unmodified run from *Many runs*. These are not saved, so that browsing twenty
- * of them does not evict the user's own.
+ * Whether this is an unmodified run from *Many runs*. Such runs are not saved, so that browsing
+ * twenty of them does not evict the user's own runs.
  */
 function isOnlyLookedAt(): boolean {
   const { generation, transport } = runStore.getState();

@@ -32,7 +32,7 @@ export function CrowdSentence({ children }: { readonly children: ReactNode }) {
   return (
     <Told
       text={formatMassFailure(t, crowd, story)}
-      // Counts change ten times a second, so screen readers are told only about phase changes.
+      // Counts change ten times a second, so only phase changes are announced to screen readers.
       turn={
         story.kind === 'back'
           ? String(story.unaware > 0)
@@ -44,7 +44,10 @@ export function CrowdSentence({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Whether something current is more important than the aftermath of the failure. */
+/**
+ * Whether an ongoing event is more important for the headline than the aftermath of the mass
+ * failure.
+ */
 function hasOngoingEvent(run: RunState, nodes: readonly StoryNode[]): boolean {
   const { summary } = run;
   if (summary === null) return false;
@@ -64,12 +67,15 @@ function hasRemedy({ diagnosis }: RunState): boolean {
 }
 
 /**
- * Long enough to be read aloud. After that its counts are stale, and the visible sentence has the
- * current ones.
+ * How long the screen reader text stays, which is long enough to read it aloud. After that, its
+ * counts are stale and the visible sentence has the current counts.
  */
 const SPOKEN_MS = 3_000;
 
-/** Briefly returns the sentence as of its last phase change, for screen readers. */
+/**
+ * Returns the text to announce to screen readers. It is the sentence at its last phase change, and
+ * is cleared after a short time.
+ */
 function useSpoken(text: string, turn: string): string {
   const [spoken, setSpoken] = useState({ turn, text });
   if (spoken.turn !== turn) setSpoken({ turn, text });

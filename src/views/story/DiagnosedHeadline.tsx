@@ -16,7 +16,10 @@ import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import { formatSuggestion } from './storyWords.ts';
 
 interface DiagnosedHeadlineProps {
-  /** The headline's own sentence if it explains the cause, or null to use the diagnosis. */
+  /**
+   * The regular headline sentence if it already explains the cause, or null to use the diagnosis
+   * instead.
+   */
   readonly told: string | null;
   readonly offers: readonly Suggestion[];
   readonly children?: ReactNode;
@@ -80,7 +83,7 @@ function Cure({ trial }: { readonly trial: RemedyResult }) {
   const t = useT();
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    // If another element has the focus, Enter belongs to that element.
+    // Leave Enter to any other element that has the focus.
     const onKeyDown = (event: KeyboardEvent): void => {
       const isOurs =
         event.target === document.body || event.target === button.current?.closest('section');

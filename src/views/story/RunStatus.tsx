@@ -51,7 +51,10 @@ function Writes() {
   );
 }
 
-/** A replaced master that still claims its slots needs no failover. */
+/**
+ * Returns the masters that could not be failed over. A replaced master that still claims its slots
+ * is excluded, because it needs no failover.
+ */
 function exposedMasters({ summary }: RunState): readonly number[] {
   const rivals = new Set(summary?.slots?.ranges.map(({ rival }) => rival));
   return (

@@ -120,7 +120,10 @@ function StorySentence() {
   );
 }
 
-/** A button that replays the failover at real speed, which shows which phases really took long. */
+/**
+ * A button that replays the failover at real speed, so that the user can see the true length of
+ * each phase.
+ */
 function Replay({ failover }: { readonly failover: FailoverPhases }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
@@ -151,8 +154,8 @@ function useLeftLesson(): boolean {
 const STILL_MS = 400;
 
 /**
- * A Continue button, shown because nothing that the headline describes progresses while the run is
- * paused.
+ * A Continue button for a paused run, in which the events that the headline describes cannot
+ * progress.
  */
 function ContinueButton() {
   const t = useT();

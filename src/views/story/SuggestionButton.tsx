@@ -15,8 +15,8 @@ import { formatSuggestion } from './storyWords.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 
 /**
- * While nothing is selected, points the fault shortcut at the target of the first button that has
- * one.
+ * While no node is selected, makes the fault shortcut act on the target of the first suggestion
+ * that has a shortcut.
  */
 export function useAim(offers: readonly Suggestion[]): void {
   const aimed = offers.find(({ deed, node }) => node >= 0 && KEYS[deed] !== undefined);
@@ -61,7 +61,8 @@ export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps
     <Button
       look={deed === 'kill' ? 'danger' : isSecondary ? 'plain' : 'strong'}
       onClick={({ currentTarget }) => {
-        // The button may be removed, so move the focus to keep a keyboard user's position.
+        // The button may be removed, so move the focus to its section, where a keyboard user can
+        // continue.
         currentTarget.closest('section')?.focus();
         act();
       }}

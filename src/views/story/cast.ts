@@ -4,7 +4,7 @@ import { nameOf } from '../../store/nodeNames.ts';
 import { runStore } from '../../store/run.ts';
 import type { Cast } from './storyWords.ts';
 
-/** Supplies the headline with information about the open run's nodes. */
+/** The node names and slot ranges of the open run, which the headline's sentences interpolate. */
 export const CAST: Cast = {
   nameOf,
   slotsOf: (node) =>

@@ -1,4 +1,7 @@
-/** The headline, for a reader who has never seen a cluster. Its first sentence is set in bold. */
+/**
+ * The headline strings, written for a reader who has never seen a cluster. The first sentence of
+ * each is shown in bold.
+ */
 export const english = {
   label: 'Current status',
   intro: 'This is a simulated Redis Cluster. Kill a master.',

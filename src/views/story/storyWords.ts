@@ -1,4 +1,4 @@
-/** Turns a story's codes and numbers into a sentence and button labels. */
+/** Turns the headline's codes and numbers into a sentence and button labels. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { translateCode, type T } from '../../i18n/useT.ts';
 import type { ActiveCause } from '../../protocol/Summary.ts';
@@ -22,7 +22,7 @@ export interface Cast {
 }
 
 /**
- * Stories about a master that is down in standalone replication, where only an operator can replace
+ * Headlines for a master that is down in standalone replication, where only an operator can replace
  * it.
  */
 const UNREPLACED: ReadonlySet<Story['code']> = new Set(['serverDown', 'copiedDown', 'emptyHeir']);
@@ -77,7 +77,7 @@ function formatTopic(story: Story, { nameOf, slotsOf, successorOf, isReadOnly }:
   return translateCode(`story.${key}`, { ...params, first, slots: describeSlots(t, slots) }, '');
 }
 
-/** Returns a more specific variant of a story's sentence if more is known. */
+/** Returns a more specific variant of the headline's sentence if more details are known. */
 function variantOf(
   { code, outageUs, failover }: Story,
   hasSlots: boolean,

@@ -18,7 +18,7 @@ export interface PageStory extends Story {
   readonly isUntouched: boolean;
 }
 
-/** Returns the current story, and re-renders only when it changes. */
+/** Returns the current headline data, and re-renders only when it changes. */
 export function useStory(): PageStory {
   const nodes = useNodeFacts();
   const selected = useSelection((selection) => selection.node);
@@ -38,10 +38,15 @@ export function useStory(): PageStory {
 
 const NOTHING_TOLD: PageStory = { ...NO_STORY, isUntouched: false };
 
-/** Cached because counting a thousand nodes on every summary is too slow. */
+/**
+ * Caches each setup's node counts, because counting a thousand nodes on every summary is too slow.
+ */
 const topologies = new WeakMap<object, ReturnType<typeof topologyOf>>();
 
-/** In a live world, the external clients are responsible for joining empty nodes. */
+/**
+ * Returns the progress of forming a cluster. It is null in a live simulation, where the external
+ * clients join the nodes themselves.
+ */
 function formingStateOf({ setup, isLive, branches, transport }: RunState): StoryFacts['strangers'] {
   if (isLive || setup === null) return null;
   const topology = topologies.get(setup) ?? topologyOf(setup);
@@ -58,7 +63,7 @@ function formingStateOf({ setup, isLive, branches, transport }: RunState): Story
   return { haveMet, wantReplicas: replicasPerMaster > 0 };
 }
 
-/** Returns a key that changes with everything in the run that the story depends on. */
+/** Returns a key that changes whenever any part of the run that the headline depends on changes. */
 function stageOf(run: RunState): string {
   const { summary, generation } = run;
   if (summary === null) return '';
@@ -94,8 +99,8 @@ function stageOf(run: RunState): string {
 }
 
 /**
- * Returns a key for the parts of a wait that the story shows, excluding the clock and the
- * once-a-second replies.
+ * Returns a key for the parts of a failover's wait that the headline shows. The clock and the
+ * Sentinels' once-a-second replies are excluded.
  */
 function waitStage(waitingFor: FailoverPhases['waitingFor']): string {
   if (waitingFor === null) return '';

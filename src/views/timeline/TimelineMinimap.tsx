@@ -75,7 +75,10 @@ let readFor = '';
 /** Number of events read so far, including those that the list has since dropped. */
 let read = 0;
 
-/** A long run drops its oldest events, but their marks stay on the strip. */
+/**
+ * Returns the severity track. A long run drops its oldest events, but their marks stay on the
+ * minimap.
+ */
 function severitiesNow(): SeverityTrack {
   const { list, epoch } = traceStore.getState();
   const wanted = `${runStore.getState().generation}/${epoch}`;

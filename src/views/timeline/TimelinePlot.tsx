@@ -127,8 +127,8 @@ function baseStamp(): string {
   const { headUs, cursorUs } = runClock();
   const { node, hoverNode: hovered, event } = selectionStore.getState();
   const { scrollPx } = cameraStore.getState();
-  // The head affects the drawing only while it is visible, and the cursor only affects the roles
-  // beside the names.
+  // The latest computed time affects the drawing only while it is in view, and the cursor affects
+  // only the roles shown beside the names.
   const head = Math.min(headUs, toUs);
   const roles = Math.floor(cursorUs / 100_000);
   return `${bandsStamp()}/${traceStamp()}/${fromUs}/${toUs}/${head}/${roles}/${node}/${hovered}/${event}/${scrollPx}`;

@@ -32,7 +32,7 @@ const SUMS: Readonly<Partial<Record<TraceKind, Parameters<T>[0]>>> = {
   'repl.lost': 'timeline.sumReplLost',
 };
 
-/** A shorter aggregate is treated as a single instant. */
+/** A group of events that spans less time than this is described as a single instant. */
 const LASTS_MIN_US = 100_000;
 
 /** @param text the description of the first event */

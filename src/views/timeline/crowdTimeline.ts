@@ -15,7 +15,7 @@ import { bandsOf, drawBandNames, drawBandWords, type WordSpace } from './drawBan
 import { drawCounts } from './drawCounts.ts';
 
 export const crowdTimeline = {
-  /** Changes whenever the bands do. */
+  /** Returns a value that changes whenever the bands change. */
   stamp: (): number => crowdHistory()?.version ?? -1,
 
   rows({ lanes, shards }: TimelineModel, heightPx: number, scrollPx: number): TimelineRows {
@@ -24,7 +24,7 @@ export const crowdTimeline = {
     return layoutCrowdRows({ ...counts, heightPx, scrollPx });
   },
 
-  /** The band of a node's site. */
+  /** Returns the timeline band of a node's site. */
   bandOf: ({ crowd }: TimelineRows, node: number): Row | undefined =>
     crowd?.sites[crowdNow()?.siteOf[node] ?? -1],
 
@@ -33,7 +33,10 @@ export const crowdTimeline = {
     if (history !== null) drawCounts(plot, history, space);
   },
 
-  /** Uses the run's own scale, so that the bands continue at the same height. */
+  /**
+   * Draws a what-if simulation with the open run's scale, so that the bands continue at the same
+   * height.
+   */
   drawFuture(plot: Surface, space: TimelineSpace, shown: ShownFuture): void {
     const [history, future] = [crowdHistory(), futureOf(shown)];
     if (history === null || future === null) return;
@@ -61,7 +64,10 @@ export const crowdTimeline = {
 
 const futures = new WeakMap<ShownFuture, CrowdHistory>();
 
-/** Returns a history of the run up to the what-if simulation, followed by the simulation. */
+/**
+ * Returns a history that consists of the run up to the start of the what-if simulation, followed by
+ * that simulation.
+ */
 function futureOf(shown: ShownFuture): CrowdHistory | null {
   const known = futures.get(shown);
   if (known !== undefined) return known;

@@ -11,7 +11,7 @@ import { bandCount, bandName, bandAnomalies, stuckWords, type BandMoment } from 
 
 export type WordSpace = Pick<TimelineSpace, 'view' | 'rows' | 'headUs'>;
 
-/** A narrower gutter has space only for the name. */
+/** Minimum gutter width for showing counts. A narrower gutter has space only for the name. */
 const COUNTS_MIN_PX = 80;
 const PAD_PX = 6;
 const PLATE_PX = 12;
@@ -68,8 +68,8 @@ interface Word {
 }
 
 /**
- * Draws text on a backing plate to the right of the cursor, where it hides least, or to the left if
- * there is no space.
+ * Draws text on a solid background to the right of the cursor, where it hides the least, or to the
+ * left if there is no space.
  */
 function drawBeside(plot: Surface, words: readonly Word[], cursorPx: number, row: Row): void {
   const { context: c, palette } = plot;

@@ -17,7 +17,7 @@ import {
 
 /** The data needed to paint the shapes. */
 export interface BandFacts {
-  /** Number of observers of each node, which is all the other nodes. */
+  /** The number of nodes that observe each node, which is the node count minus one. */
   readonly others: number;
   readonly sentinels: number;
   readonly shards: number;

@@ -11,7 +11,10 @@ import { drawFaultWedge } from './drawGlyphs.ts';
 import { faultLabels, type FaultMark } from './faultLabels.ts';
 
 export interface FaultRow extends Row {
-  /** Every fault in view; the shapes have only one wedge for faults that share a pixel. */
+  /**
+   * All faults in view. The shape list is not enough, because it has only one wedge for faults that
+   * share a pixel.
+   */
   readonly marks: readonly FaultMark[];
   readonly labelOf: (seq: number) => string;
   readonly selectedSeq: number | null;
@@ -42,7 +45,10 @@ export function drawFaults(surface: Surface, shapes: ShapeList, row: FaultRow): 
   drawLabels(surface, row);
 }
 
-/** Only a labelled fault gets a line through the lanes, because many lines would hide them. */
+/**
+ * Draws the fault labels. Only a labelled fault gets a line through the lanes, because many lines
+ * would hide the lanes.
+ */
 function drawLabels({ context: c, palette: { colour }, height }: Surface, row: FaultRow): void {
   const widthOf = (text: string): number => INDENT_PX + c.measureText(text).width + LABEL_GAP_PX;
   const selected = row.marks.find(({ seq }) => seq === row.selectedSeq);

@@ -62,7 +62,10 @@ export function drawFuture(
   c.fillText(shown.label, left + LABEL_GAP_PX, rows.faults.yPx + rows.faults.heightPx / 2);
 }
 
-/** Returns a model of the run up to the what-if simulation, followed by the simulation. */
+/**
+ * Returns a timeline model that consists of the run up to the start of the what-if simulation,
+ * followed by that simulation.
+ */
 function modelOf(shown: ShownFuture): TimelineModel | null {
   const { summary } = runStore.getState();
   const known = models.get(shown);

@@ -66,7 +66,7 @@ export function drawArrival({ context: c, palette }: Surface, x: number, y: numb
   c.stroke();
 }
 
-/** Draws a slot map cell where slots migrated to this master. */
+/** Draws a small square, like a slot map cell, where slots migrated to this master. */
 export function drawCell({ context: c, palette }: Surface, x: number, y: number): void {
   c.fillStyle = palette.colour.paper;
   c.fillRect(x - 3, y - 3, 6, 6);

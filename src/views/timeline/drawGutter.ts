@@ -10,10 +10,13 @@ import { withAlpha } from '../../ui/withAlpha.ts';
 import { markOf } from '../crowd/markOf.ts';
 import { drawCross, drawPauseBars } from './drawGlyphs.ts';
 
-/** A narrower gutter has space only for the clients label. */
+/**
+ * Minimum gutter width for showing shard letters. A narrower gutter has space only for the clients
+ * label.
+ */
 const LETTERS_MIN_PX = 80;
 
-/** A shorter lane has no space for a name. */
+/** Minimum lane height for showing the node's name. */
 const NAME_MIN_PX = 10;
 
 export interface GutterFacts {

@@ -13,15 +13,18 @@ export interface LaneWords {
   readonly deathBy: (seq: number) => string;
   readonly paused: string;
   readonly powerCut: string;
-  /** Number of observers of each node, which is all the other nodes. */
+  /** The number of nodes that observe each node, which is the node count minus one. */
   readonly others: number;
   readonly sentinels: number;
   readonly leads: string;
-  /** The timer that the event `seq` set. The election delay phase is longer, because it includes waits for cron ticks. */
+  /**
+   * Formats the election timer that the event `seq` set. The election delay phase is longer than
+   * this timer, because it includes waiting for cron ticks.
+   */
   readonly timerOf: (seq: number) => string;
 }
 
-/** A shorter band cannot hold 10 px text, not counting ascenders. */
+/** Minimum band height for 10 px text, not counting ascenders. */
 const BAND_MIN_PX = 9;
 const PAD_PX = 5;
 const PLATE_PX = 12;
@@ -84,7 +87,8 @@ function beliefWord(shapes: ShapeList, at: number, { others, sentinels }: LaneWo
   if (kind === ShapeKind.fail) return `FAIL ${count}/${others}`;
   if (kind === ShapeKind.odown) return `ODOWN ${count}/${sentinels}`;
   if (kind === ShapeKind.sdown && count * 2 >= sentinels) return `SDOWN ${count}/${sentinels}`;
-  // A few partitioned nodes flag every lane, so PFAIL is labelled only when many nodes agree.
+  // A few partitioned nodes mark every other node PFAIL, so the label is shown only if at least
+  // half of the observers agree.
   return kind === ShapeKind.pfail && count * 2 >= others ? `PFAIL ${count}/${others}` : '';
 }
 
@@ -95,12 +99,12 @@ function isTaken(taken: readonly Taken[], row: number, x0: number, x1: number): 
 interface InsideWord {
   readonly text: string;
   readonly indentPx: number;
-  /** Empty if the band is hollow. */
+  /** The text colour on the label's background, or an empty string if the band is hollow. */
   readonly plateInk: string;
   readonly taken: readonly Taken[];
 }
 
-/** Draws a label inside a band if it fits, with a backing plate if the band is filled. */
+/** Draws a label inside a band if it fits, on a solid background if the band is filled. */
 function drawInside(
   surface: Surface,
   shapes: ShapeList,
@@ -140,7 +144,7 @@ function drawBelow(
 ): void {
   const { context: c, palette, width } = surface;
   const [x0, y0, x1, y1] = boxOf(shapes, at);
-  // The strip takes about two fifths of the lane, and the text must fit in the rest.
+  // The flag strip takes about two fifths of the lane, and the text must fit in the rest.
   if ((y1 - y0) * 1.6 < BAND_MIN_PX - 1) return;
   c.font = `600 10px ${palette.sans}`;
   const size = c.measureText(text).width;
@@ -148,7 +152,8 @@ function drawBelow(
   if (x + size + PAD_PX > Math.min(width, x1)) return;
   const lane = laneRow(rows, shapes.rows[at] ?? 0);
   const bottom = lane.yPx + lane.heightPx;
-  // In a short lane the plate covers the band's edges, so that no line crosses the text.
+  // In a short lane, the label's background covers the band's edges, so that no line crosses the
+  // text.
   const top = Math.min(Math.round((y1 + bottom - PLATE_PX) / 2), bottom - PLATE_PX);
   taken.push({ row: shapes.rows[at] ?? -1, x0: x - 2, x1: x + size + 2 });
   c.fillStyle = palette.colour.paper;

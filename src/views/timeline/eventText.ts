@@ -26,7 +26,7 @@ type OtherKey =
   | 'fault.mark_kill';
 type Params = Readonly<Record<string, string | number>>;
 
-/** Facts that hold a node's index. */
+/** Event fields that hold a node index. */
 const NODE_FACTS: ReadonlySet<string> = new Set([
   'subject',
   'reporter',
@@ -45,7 +45,7 @@ const BY_CAUSE: ReadonlySet<TraceKind> = new Set([
 ]);
 
 /**
- * For each event kind, the fact whose codes are translated, and the prefix of their string keys.
+ * For each event kind, the field whose codes are translated, and the prefix of their string keys.
  */
 const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: string]>>> = {
   'repl.fullresync': ['reason', 'timeline.sync'],

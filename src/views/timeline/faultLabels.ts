@@ -18,7 +18,7 @@ export interface FaultLabel {
   readonly lastSeq: number;
 }
 
-/** Further faults under one label are shown as an ellipsis. */
+/** Maximum number of faults named in one label. The remaining faults are shown as an ellipsis. */
 const NAMES_MAX = 3;
 
 export function faultMarks(track: MarkTrack, view: TimeView, widthPx: number): FaultMark[] {

@@ -26,8 +26,9 @@ export function chosenChain(): readonly TraceEvent[] {
 }
 
 /**
- * Returns the fault that times are measured from, or null for the virtual clock. A suspicion is
- * caused only by silence, so its origin is the suspect's latest earlier fault.
+ * Returns the fault that times are measured from, or null to use the virtual clock. A PFAIL is
+ * caused by a missing reply and not by an event, so its origin is the latest earlier fault on the
+ * suspected node.
  */
 export function originFault(): TraceEvent | null {
   const root = chosenChain()[0];

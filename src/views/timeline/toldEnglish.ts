@@ -1,4 +1,4 @@
-/** Descriptions of Sentinel events. The event list adds the Redis name of each. */
+/** Descriptions of Sentinel events. The event list adds each event's Redis name. */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 
 export const toldEnglish = {

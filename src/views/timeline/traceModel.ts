@@ -6,12 +6,15 @@ import { FollowedModel } from '../FollowedModel.ts';
 
 const followed = new FollowedModel();
 
-/** Returns null until a run is open. */
+/** Returns the timeline model, or null until a run is open. */
 export function traceModel(): TimelineModel | null {
   return followed.read(selectionStore.getState().node);
 }
 
-/** Changes whenever the model or the displayed what-if simulation does. */
+/**
+ * Returns a key that changes whenever the timeline model or the displayed what-if simulation
+ * changes.
+ */
 export function traceStamp(): string {
   return `${followed.stamp}/${futureStore.getState().changes}`;
 }

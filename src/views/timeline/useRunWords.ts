@@ -68,8 +68,8 @@ function withAlike(sentence: string, { alike = [] }: TraceEvent, t: T): string {
 }
 
 /**
- * Labels are drawn on every frame and each is built from hundreds of events, so they are cached
- * until more actions occur at that time.
+ * Returns a cached formatter for fault labels. Labels are drawn on every frame and each is built
+ * from hundreds of events, so a label is rebuilt only if more actions occur at its time.
  */
 function actionLabels(t: T, crowd: LargeCluster): (fault: TraceEvent) => string {
   const known = new WeakMap<TraceEvent, { readonly end: number; readonly label: string }>();

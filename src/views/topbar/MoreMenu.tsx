@@ -89,7 +89,7 @@ function randomSeed(): number {
   return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
 }
 
-/** The bridge serves this file next to the page. */
+/** Downloads the recorded workload, which the bridge serves next to the page. */
 function downloadWorkload(): void {
   const anchor = document.createElement('a');
   anchor.href = `workload.txt${location.search}`;

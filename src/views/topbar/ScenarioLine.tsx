@@ -7,7 +7,7 @@ import type { OfferedGroup, OfferedScenario } from './Offered.ts';
 import { scenarioOf } from '../scenarioTitle.ts';
 import styles from './ScenarioLine.module.css';
 
-/** Describes the open scenario, with a switch for the setting that decides its outcome. */
+/** Describes the open scenario, with a selector for the setting that determines its outcome. */
 export function ScenarioLine({ groups }: { readonly groups: readonly OfferedGroup[] }) {
   const t = useT();
   const run = useRun(({ setup, isLive }) => (isLive ? '' : (setup?.scenario ?? '')));
@@ -31,7 +31,10 @@ interface SwitchProps {
   readonly language: 'en' | 'zh';
 }
 
-/** Each option is a separate run, which starts from the beginning. */
+/**
+ * The selector for a scenario's variants. Each variant is a separate run, which starts from the
+ * beginning.
+ */
 function Switch({ scenario: { setting, choices }, run, language }: SwitchProps) {
   const name = setting?.[language] ?? '';
   return (

@@ -9,12 +9,12 @@ import { SPEEDS, speedText } from './speedScale.ts';
 import styles from './TopBar.module.css';
 import { StepItems } from './Transport.tsx';
 
-/** Shows the playback speed, or the lower speed that this machine achieves. */
+/** Shows the requested playback speed, or the actual speed if the computer cannot keep up. */
 export function SpeedMenu() {
   const t = useT();
   const isNarrow = useIsNarrow();
   const isLive = useRun((run) => run.isLive);
-  // Slow motion changes the speed constantly, and the headline shows it instead.
+  // Hide the speed during slow motion, when it changes constantly and the headline shows it.
   const speed = useRun(({ transport }) => (transport.legsLeft > 0 ? null : transport.speed));
   const pace = useRun(({ transport: { behind, playing, pace: reached } }) =>
     behind && playing ? Math.max(0.001, Number(reached.toPrecision(2))) : null,

@@ -60,7 +60,9 @@ export function Transport({ isNarrow }: { readonly isNarrow: boolean }) {
   );
 }
 
-/** @param hasBack for phones, whose bar has no step buttons */
+/**
+ * @param hasBack whether to include a step back item, for phones, whose top bar has no step buttons
+ */
 export function StepItems({ hasBack = false }: { readonly hasBack?: boolean }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);

@@ -6,7 +6,8 @@ const STEPS = [1, 2, 5] as const;
 const DECADES = 6;
 
 /**
- * The speeds in the menus. The keyboard also reaches those in between. 0 means as fast as possible.
+ * The speeds in the menus, where 0 means as fast as possible. The keyboard shortcuts also select
+ * the speeds in between.
  */
 export const SPEEDS = [0.001, 0.01, 0.1, 0.5, 1, 2, 10, 100, 0] as const;
 

@@ -37,7 +37,7 @@ export function countRuns(experiments: readonly ComparedExperiment[]): number {
 
 const SOURCES = ['recorded', 'stalled', 'simulated'] as const;
 
-/** Exports one row per dot. */
+/** Exports an experiment's data with one row per plotted value. */
 export function dotRows({ file, figures }: ComparedExperiment): Rows {
   const rows = figures.flatMap((figure) =>
     SOURCES.flatMap((source) =>

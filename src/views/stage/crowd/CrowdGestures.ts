@@ -126,7 +126,10 @@ function nodeAt({ inView, pitch }: CrowdView, at: Point): number | null {
   return nearestNode(inView, at, Math.max(6, Math.min(44, pitch * 0.72)));
 }
 
-/** Partition lines run close to dots, so a pointer directly on a dot targets the dot. */
+/**
+ * Returns the fault under the pointer. Partition lines run close to the nodes' dots, so a pointer
+ * directly on a dot targets the node instead.
+ */
 function faultAt(pen: StagePen, { inView, pitch }: CrowdView, at: Point): number | null {
   const isOnHandle = pen.scene?.walls.some(({ wall }) => distance(wall.handle, at) <= 10) === true;
   return isOnHandle || nearestNode(inView, at, pitch * 0.4) === null ? pickFault(pen, at) : null;

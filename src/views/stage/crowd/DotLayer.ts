@@ -4,9 +4,9 @@ import { drawDots, isLoud, styleKey } from './drawDots.ts';
 type Surface = Pick<OffscreenCanvas, 'getContext'>;
 
 /**
- * Caches one view's dots in an offscreen canvas. Without a GPU, a thousand circles take most of a
- * frame, and few of them change between frames, so only those are repainted before the canvas is
- * copied.
+ * Caches the node dots of one view in an offscreen canvas. Without a GPU, drawing a thousand
+ * circles takes most of a frame. Few dots change between frames, so only the changed dots are
+ * repainted before the canvas is copied.
  */
 export class DotLayer {
   readonly #makeSurface: (width: number, height: number) => Surface;

@@ -10,7 +10,7 @@ import { DIRECTIONS, NodeButton } from '../NodeButtons.tsx';
 import styles from '../NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
 
-/** The arrow keys reach all other abnormal nodes. */
+/** Maximum number of abnormal nodes that get a button. The arrow keys reach the others. */
 const LISTED_MAX = 20;
 
 /**

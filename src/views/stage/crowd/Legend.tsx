@@ -5,7 +5,10 @@ import styles from './Legend.module.css';
 
 const TRUTHS = ['serves', 'copy', 'waits', 'out', 'replaced', 'stuck', 'candidate'] as const;
 const BELIEFS = ['owner', 'fine', 'pfail', 'fail'] as const;
-/** Entries omitted on a phone, where each legend line costs a row of dots. */
+/**
+ * Legend entries that are omitted on a phone, where each legend line takes the space of a row of
+ * nodes.
+ */
 const RARE: readonly string[] = ['out', 'replaced', 'candidate', 'fine'];
 
 interface LegendProps {

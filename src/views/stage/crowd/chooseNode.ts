@@ -1,7 +1,10 @@
 import { flushSync } from 'react-dom';
 import { selectGroup, selectionStore, selectNode } from '../../../store/selection.ts';
 
-/** Selects a node of a large cluster and focuses it. Its button exists only once it is selected. */
+/**
+ * Selects a node of a large cluster and focuses its button, which is rendered only after the node
+ * is selected.
+ */
 export function chooseNode(node: number | null, isAdding = false): void {
   if (node === null) return selectNode(null);
   const { group } = selectionStore.getState();

@@ -15,7 +15,7 @@ import { drawCrowd } from './drawCrowd.ts';
 const SMOOTH_MAX = 60;
 const PERIOD_MS = 100;
 
-/** Returns a value that changes whenever the passage of time has changed the drawing. */
+/** Returns a value that changes whenever the drawing must be updated because time has advanced. */
 function momentOf(scene: Scene, { isNear, inView, hasClients }: CrowdView): unknown {
   if (!isNear) return scene.seenBy < 0 ? null : scene.frame;
   const isSmooth = inView.length <= SMOOTH_MAX || hasClients || scene.hasSinglePackets;

@@ -50,7 +50,9 @@ export function drawCrowd(
   c.globalAlpha = 1;
 }
 
-/** A partition gets no label, which would hide dots. */
+/**
+ * Returns the labels of link faults. A partition gets no label, because the label would hide nodes.
+ */
 function wallWords({ words }: Scene): Scene['words']['wall'] {
   return (kind, amount) => (kind === 'cut' ? '' : words.wall(kind, amount));
 }
@@ -126,8 +128,8 @@ function paleAsHollow({ motion, lost }: Scene): StageMotion {
 }
 
 /**
- * Dead nodes are hollow. A dead master whose shard is still waiting also gets the pale inner dot
- * that it has when zoomed out.
+ * Draws a faded inner dot in each dead master whose shard is still waiting for a failover, as in
+ * the zoomed-out view. Other dead nodes stay hollow.
  */
 function drawAwaited(scene: CrowdScene): void {
   const { context: c, palette, layout, standing, crowd } = scene;

@@ -12,7 +12,10 @@ import type { ColourName } from '../../../ui/palette.ts';
 import { field } from '../Scene.ts';
 import type { CrowdScene } from './CrowdScene.ts';
 
-/** More callouts of one kind would hide the cluster. The list on the left has all the names. */
+/**
+ * Maximum number of callouts of one kind, because more would hide the cluster. The node list on the
+ * left has all the names.
+ */
 const STUCK_MAX = 12;
 const FEW = 3;
 const TIP_PX = 6;
@@ -49,7 +52,10 @@ export function drawFlags(scene: CrowdScene): void {
   }
 }
 
-/** A callout covers its node's neighbour, so a pointer tip shows which node it labels. */
+/**
+ * Draws a callout's pointer. A callout covers a neighbouring node, so the pointer shows which node
+ * it labels.
+ */
 function drawTip(c: CanvasRenderingContext2D, box: Box, { x, y }: NodePosition): void {
   const isBeside = box.y === y;
   const [dx, dy] = isBeside ? [Math.sign(x - box.x), 0] : [0, Math.sign(y - box.y)];
@@ -76,7 +82,7 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
       const text = words.say('crowd.asks', { name: nameAt(summary.nodes, node) });
       return { node, tone: 'vote', text };
     });
-  // Larger discs contain their own names.
+  // No callouts are needed if the discs are large enough to contain their names.
   if (layout.isNear && layout.detail !== 'marks') return [];
   const flags = [
     ...named(few(marked(NodeMark.stuck), STUCK_MAX), 'failed'),

@@ -19,7 +19,10 @@ const ARC_MIN_PX = 3;
 const NO_ROWS = new Float32Array(0);
 const NO_BELIEFS = new Uint8Array(0);
 
-/** Red is reserved for problems that need manual action, so other crosses and arcs are grey. */
+/**
+ * Returns the scene with grey in place of red, because red is reserved for problems that need
+ * manual action.
+ */
 export function withoutRed(scene: Scene): Scene {
   const { palette } = scene;
   const colour = { ...palette.colour, failed: palette.colour['ink-2'] };
@@ -115,8 +118,8 @@ export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): F
 }
 
 /**
- * Also drops the beliefs when showing the actual state, because labels that name suspects would
- * cover only the nodes in view.
+ * Returns the frame without its messages. When the actual state is shown, the failure detection
+ * data is dropped too, because labels that name suspected nodes would cover only the nodes in view.
  */
 export function withoutMessages({ frame, seenBy }: Scene): FrameView {
   const beliefs = seenBy < 0 ? NO_BELIEFS : frame.beliefs;

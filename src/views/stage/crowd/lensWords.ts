@@ -1,4 +1,4 @@
-/** The shard detail row's text for the selection: a headline, and the reason or the fix. */
+/** The text of the shard detail row: a headline, followed by the reason or the fix. */
 import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { shardOfNode } from '../../../charts/crowd/lensLayout.ts';
 import type { ClusterStatus } from '../../../charts/crowd/ClusterStatus.ts';
