@@ -7,6 +7,9 @@ import { defineConfig } from 'vitest/config';
  */
 const SLOWER = ['e2e', 'sim-long', 'conformance', 'bench'];
 
+/** The files that the quick suite leaves out. Vitest's own `--exclude` does not apply to projects. */
+const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Boolean) ?? [];
+
 const unhandledErrors: unknown[] = [];
 
 /** An error outside any test fails the run, but the JSON report omits it. `scripts/tally.mjs` reads this file to name it. */
@@ -29,7 +32,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['test/**/*.test.{ts,tsx}'],
-          exclude: SLOWER.map((folder) => `test/${folder}/**`),
+          exclude: [...SLOWER.map((folder) => `test/${folder}/**`), ...EXCLUDED],
           // Test files share loaded and compiled modules, which halves the run time. Module state
           // is reset between files.
           isolate: false,

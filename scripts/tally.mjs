@@ -53,10 +53,9 @@ export async function tallyVitest(project, choice = {}) {
     '--reporter=./scripts/stallReporter.mjs',
     `--outputFile.json=${report}`,
     ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
-    ...excluded.map((file) => `--exclude=${file}`),
     ...files,
   ];
-  const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors };
+  const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors, SLOTSCOPE_EXCLUDED_TESTS: excluded.join(',') };
   const code = await runStage('vitest/vitest.mjs', args, choice, env);
   const result = readReport(report);
   const unhandled = unhandledFailures(project, readReport(errors) ?? []);
