@@ -1,6 +1,6 @@
 /**
  * `npm run bench` (`-- --json`) measures speed and size in one run. The results are comparable only
- * with other results from the same machine. The counts beside them serve as checksums.
+ * with other results from the same machine. The counts printed with them serve as checksums.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -37,8 +37,8 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   /** First port for the real Sentinels and their nodes. Defaults to any free port. */
   port: { kind: 'number', min: 1, max: 60_000 },
   /**
-   * A commit to compare with. Instead of absolute results, it reports the relative speed of idle
-   * clusters.
+   * A commit to compare with. If given, the script reports the relative speed of idle clusters
+   * instead of absolute results.
    */
   beside: { kind: 'text' },
   only: {
@@ -121,7 +121,9 @@ function idle(quick: boolean): Figures[] {
   return [...bus.map(row), ...whole.map(row)];
 }
 
-/** Five Sentinels monitoring many masters, and three monitoring one. */
+/**
+ * Benchmarks five Sentinels that monitor many masters, and three Sentinels that monitor one master.
+ */
 function sentinels(quick: boolean): Figures[] {
   const many = { masters: quick ? 20 : 100, replicas: 2, sentinels: 5 };
   const few = { masters: 1, replicas: 2, sentinels: 3 };
@@ -203,7 +205,7 @@ async function workerBoundary(): Promise<Figures> {
 
 const FIELDS = Array.from({ length: 16 }, (_, i) => `field${i}`);
 
-/** Measured by a separate script, which drives a browser. */
+/** Measures the page's drawing time by running a separate script that drives a browser. */
 function drawing(): Figures {
   const text = execFileSync(process.execPath, ['tools/measure/measureDrawing.mjs'], {
     encoding: 'utf8',

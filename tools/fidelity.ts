@@ -147,7 +147,7 @@ function runScenario(options: Options): number {
   return tell(options, stats, { ...scenario, stats });
 }
 
-/** Cluster operation experiments have several variants of run. */
+/** Runs a cluster operation experiment, which may have several variants. */
 function runOperated(
   options: Options,
   scenario: ScenarioOptions,
@@ -246,8 +246,8 @@ function recordedFiles(options: Options): (readonly [string, RecordedFile])[] {
 }
 
 /**
- * Writes one experiment per line. Each recording's experiments replace its old ones as soon as they
- * are ready.
+ * Writes the comparison file, with one experiment per line. The results for each recording replace
+ * its previous results as soon as they are ready.
  */
 function writeComparison(options: Options): number {
   let all = JSON.parse(readFileSync(COMPARISON, 'utf8')) as ComparedExperiment[];

@@ -3,8 +3,8 @@
  * checks every invariant.
  *
  * - `--from 5000` starts at another seed, and `--seed 42` runs one seed and prints its events.
- * - `--faults` omits the operator, and `--machines` replaces it with full or slow disks and clock
- *   jumps.
+ * - `--faults` omits the operator actions, and `--machines` replaces them with full or slow disks
+ *   and clock jumps.
  * - `--strain` uses slow replicas and small backlogs.
  * - `--sentinels` uses standalone masters monitored by Sentinels.
  * - `--trees` uses manual replication changes and failovers.

@@ -121,7 +121,7 @@ export type TraceKind =
   | 'epoch.collision'
   /** The node raised its config epoch to `epoch`. */
   | 'epoch.bumped'
-  /** The node learned of the node `subject`. */
+  /** The node learned of the node `subject` through gossip. */
   | 'node.met'
   /** The node completed its handshake with `subject`. */
   | 'node.handshakeDone'
@@ -148,7 +148,8 @@ export type TraceKind =
   /** `master` started a full sync at `offset` because of `reason` (a `FullReason`). */
   | 'repl.fullresync'
   /**
-   * The master (`node`) started a snapshot for a full sync of `replicas`, transferred by `mode`.
+   * The master (`node`) started a snapshot for a full sync. `replicas` counts the waiting replicas,
+   * and `mode` is 'diskless' or 'disk'.
    */
   | 'repl.saveStarted'
   | 'repl.saveEnded'

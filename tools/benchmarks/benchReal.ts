@@ -1,7 +1,7 @@
 /**
  * Compares the simulator with real Redis in one run on one machine: redis-benchmark against the
- * bridge and against a redis-server, and the CPU time of idle clusters. The ratios carry over to
- * other machines, but the absolute numbers do not. If Redis is not installed, that is reported.
+ * bridge and against a redis-server, and the CPU time of idle clusters. The ratios also apply to
+ * other machines, but the absolute numbers do not. If Redis is not installed, the output says so.
  */
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -131,12 +131,16 @@ function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** A newly formed cluster pings more than it does in a steady state. */
+/**
+ * Time to wait before measuring, because a newly formed cluster sends more pings than it does in a
+ * steady state.
+ */
 const SETTLE_MS = 20_000;
 const WINDOW_MS = 30_000;
 /**
- * Virtual seconds. They stay within 35 minutes, because later times in µs exceed V8's small
- * integers and cost a quarter more.
+ * The warm-up and measurement durations in virtual seconds. Their total stays under 35 minutes,
+ * because later times in µs exceed V8's small integer range, which makes the simulation 25 %
+ * slower.
  */
 const MEASURED = { warm: 300, measured: 1_500 };
 
@@ -173,7 +177,7 @@ function newFolder(): string {
 
 function runIn(folder: string, words: readonly string[]): ChildProcess {
   const program = spawn('redis-server', words, { stdio: 'ignore' });
-  // A missing program is detected when it does not respond.
+  // Ignore spawn errors here. A missing program is detected later, when it does not respond.
   program.once('error', () => undefined);
   program.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   return program;
@@ -192,7 +196,7 @@ async function freePorts(first: number, count: number): Promise<number[]> {
   return ports;
 }
 
-/** Returns a port that was just free, as was its cluster bus port. */
+/** Returns a port that was free when checked, and whose cluster bus port was also free. */
 export function freePort(wanted = 0): Promise<number> {
   return new Promise((resolve, reject) => {
     const probe = createServer();

@@ -1,7 +1,7 @@
 /**
- * Runs one benchmark of a comparison with another commit. The two commits take turns at slices of a
+ * Runs one benchmark for a comparison with another commit. The two commits alternate in slices of a
  * few hundredths of a second, so that other load on the machine slows both equally. For each input
- * line, this runs one slice and prints its CPU time in µs.
+ * line, this script runs one slice and prints its CPU time in µs.
  */
 import { createInterface } from 'node:readline';
 import { STRETCHES } from './stretches.ts';

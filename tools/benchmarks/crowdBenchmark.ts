@@ -16,7 +16,10 @@ import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
-/** Masters with one replica each in three sites, with Redis's default node timeout. */
+/**
+ * Returns a setup of masters with one replica each, spread over three sites, with Redis's default
+ * node timeout.
+ */
 export function crowdSetup(masters: number): RunSetup {
   const config = { 'cluster-node-timeout': '15000', 'cluster-require-full-coverage': 'no' };
   const plain = expandSetup({
@@ -32,14 +35,16 @@ export interface PhaseMetrics {
   readonly phase: string;
   /** Virtual seconds per wall-clock second; 1 is real time. */
   readonly pace: number;
-  /** The engine's time for a sixtieth of a virtual second. */
+  /** The p99 and maximum time that the engine takes to simulate a sixtieth of a virtual second. */
   readonly sliceP99Ms: number;
   readonly sliceMaxMs: number;
   /** The time of one host iteration: the engine's slice, frame, summary, trace and checkpoint. */
   readonly turnP99Ms: number;
   readonly turnMaxMs: number;
   readonly framesPerSecond: number;
-  /** Mean times, and the size of the largest frame. */
+  /**
+   * The mean time to build a frame, a summary and a checkpoint, and the size of the largest frame.
+   */
   readonly frameMs: number;
   readonly frameKb: number;
   readonly summaryMs: number;

@@ -22,7 +22,10 @@ export interface DiagnosisMetrics {
 /** Time for the last input to take effect. */
 const AFTER_US = 5_000_000;
 
-/** Excludes the runs with hundreds of nodes, each of which would outweigh all the others. */
+/**
+ * Measures the diagnosis of the built-in scenarios. Runs with hundreds of nodes are excluded,
+ * because each would take longer than all the others together.
+ */
 export function measureScenarios(nowMs: Clock): DiagnosisMetrics {
   const offered = SCENARIO_GROUPS.filter(({ name }) => name !== 'large')
     .flatMap(({ scenarios }) => scenarios.flatMap(({ choices }) => choices.slice(0, 1)))
@@ -34,7 +37,7 @@ export function measureScenarios(nowMs: Clock): DiagnosisMetrics {
   return measure('offered runs', offered, nowMs);
 }
 
-/** A master dies with its only replica. */
+/** Measures the diagnosis of a run in which a master and its only replica both die. */
 export function measureLostShard(masters: number, nowMs: Clock): DiagnosisMetrics {
   const topology = { ...DEFAULT_SETUP.topology, masters, replicasPerMaster: 1 };
   const kill = (node: number) =>

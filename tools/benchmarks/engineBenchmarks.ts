@@ -44,8 +44,8 @@ export interface IdleMetrics extends SliceMetrics {
   readonly nodes: number;
   readonly nodeTimeoutMs: number;
   /**
-   * Time to build the world and run its first two virtual seconds, in which processes start and
-   * links are established.
+   * Time to create the simulation and run its first two virtual seconds, in which processes start
+   * and links are established.
    */
   readonly startSeconds: number;
   readonly pingsPerSecond: number;
@@ -96,8 +96,8 @@ export interface LoadMetrics {
 /**
  * Measures clients on 3 masters with one replica each, over the full path: request, execution,
  * replication stream, replica, reply and ledger.
- *
- * @param isRestored whether to run in a copy of the world, as every run does after a seek
+ * @param isRestored whether to run in a copy of the simulation state, as every run does after a
+ *   seek
  */
 export function measureLoad(
   workload: Partial<WorkloadSetup>,
@@ -133,8 +133,8 @@ export interface CheckpointMetrics {
 const MILLION = 1_000_000;
 
 /**
- * Measures a checkpoint of a loaded 6-node world, and of a million-entry collection with its next
- * writes.
+ * Measures the time to checkpoint a 6-node simulation under load, and to copy a million-entry
+ * collection and then write to it.
  */
 export function measureCheckpoint(nowMs: Clock): CheckpointMetrics {
   const world = benchWorld(3, 1, 2000, { clients: 20, ratePerSecond: 5000, readPercent: 0 });

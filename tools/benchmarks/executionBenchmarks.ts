@@ -129,7 +129,7 @@ export function loneWorld(): World {
   return world;
 }
 
-/** Best of `rounds` rounds for each command. */
+/** Measures each command's rate, taking the best of `rounds` rounds. */
 export function measureExecution(nowMs: Clock, rounds: number): ExecutionMetrics[] {
   const client = newClient();
   const numbers = picks(ROUND, KEYS);

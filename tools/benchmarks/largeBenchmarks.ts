@@ -47,7 +47,7 @@ function kill(nodes: readonly number[]): readonly WorldInput[] {
   return nodes.map((node) => ({ type: 'node.kill', node }));
 }
 
-/** Each fault receives the nodes ordered by site. */
+/** The faults to benchmark. Each function receives the nodes ordered by site. */
 const FAULTS = {
   idle: () => [],
   'one killed': (nodes) => kill(nodes.slice(0, 1)),

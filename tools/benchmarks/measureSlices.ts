@@ -1,13 +1,13 @@
 /**
- * Measures the cost of a virtual second in slices, so that a moment when the machine is busy has
- * little effect.
+ * Measures the cost of a virtual second in several slices, so that brief load from other programs
+ * has little effect on the result.
  */
 import { runEvents, type World } from '../../src/engine/index.ts';
 
 export type Clock = () => number;
 
 export interface SliceMetrics {
-  /** Computed from the median slice. */
+  /** Virtual seconds per wall-clock second, computed from the median slice. */
   readonly virtualPerWall: number;
   readonly msPerVirtualSecond: number;
   /** Time of the fastest slice, which approximates an otherwise idle machine. */

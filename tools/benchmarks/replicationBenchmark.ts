@@ -44,7 +44,10 @@ function benchTree(replicasPerMaster: number, workload: Partial<WorkloadSetup>):
 
 export interface FullSyncMetrics {
   readonly work: string;
-  /** Time on the given clock, from when the replica starts without files. */
+  /**
+   * The duration of the full sync on the caller's clock, starting when the replica boots without
+   * files.
+   */
   readonly ms: number;
 }
 
@@ -69,14 +72,14 @@ export interface StreamMetrics {
   readonly usPerWrite: number;
 }
 
-/** 2,000 writes a second, which all replicas execute. */
+/** Measures replication at 2,000 writes a second, which every replica executes. */
 export function measureStream(replicas: number, seconds: number, nowMs: Clock): StreamMetrics {
   const world = benchTree(replicas, {
     clients: 20,
     ratePerSecond: 2_000,
     keySpace: 10_000,
     valueBytes: 64,
-    // A fixed address saves the clients from querying a hundred replicas first.
+    // With a fixed address, the clients do not have to query a hundred replicas to find the master.
     fixedAddress: true,
   });
   const acked = summarizeLedger(world).acked;

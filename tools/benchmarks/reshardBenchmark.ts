@@ -21,7 +21,7 @@ export interface ReshardMetrics {
   readonly slots: number;
   readonly keys: number;
   readonly virtualSeconds: number;
-  /** Time on the given clock. */
+  /** The CPU time of the reshard, measured with the caller's clock. */
   readonly cpuSeconds: number;
 }
 

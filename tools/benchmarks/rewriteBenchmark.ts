@@ -16,7 +16,10 @@ export interface RewriteMetrics {
   readonly keys: number;
   /** Simulation time for each logged command. */
   readonly usPerWrite: number;
-  /** Times on the given clock. */
+  /**
+   * The time to rewrite the file and the time to load it at startup, measured with the caller's
+   * clock.
+   */
   readonly rewriteMs: number;
   readonly startMs: number;
 }

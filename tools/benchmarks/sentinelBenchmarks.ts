@@ -17,7 +17,7 @@ export interface SentinelDeploymentSize {
 }
 
 export interface SentinelMetrics extends SentinelDeploymentSize, SliceMetrics {
-  /** Time to build the world and for the Sentinels to discover all instances. */
+  /** Time to create the simulation and for the Sentinels to discover all instances. */
   readonly startSeconds: number;
   /** Commands executed by all nodes and Sentinels per virtual second. */
   readonly commandsPerSecond: number;

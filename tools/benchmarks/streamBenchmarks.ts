@@ -1,6 +1,7 @@
 /**
- * Benchmarks a stream of a million jobs on one node, without the network: its commands compared
- * with those of a short stream, and the cost of copying a world that holds it.
+ * Benchmarks a stream of a million jobs on one node, without the network. It compares the stream's
+ * commands with those on a short stream, and measures the cost of copying a simulation that holds
+ * it.
  */
 import { copyWorld, directClient, type DirectClient } from '../../src/engine/index.ts';
 import { loneWorld } from './executionBenchmarks.ts';
@@ -8,7 +9,7 @@ import type { Clock } from './measureSlices.ts';
 
 export interface QueueMetrics {
   readonly work: string;
-  /** Time in µs with ten thousand entries, and with `entries`. */
+  /** The time in µs on a stream of ten thousand entries, and on a stream of `entries` entries. */
   readonly smallUs: number;
   readonly largeUs: number;
   readonly entries: number;

@@ -10,7 +10,7 @@ type Stretch = () => void;
 
 const WARM_US = 20e6;
 
-/** A workload that advances a world by this many virtual seconds. */
+/** A workload that advances a simulation by this many virtual seconds. */
 function living(world: World, seconds: number, warmUs = WARM_US): Stretch {
   let untilUs = warmUs;
   runEvents(world, untilUs, Infinity);
@@ -18,8 +18,8 @@ function living(world: World, seconds: number, warmUs = WARM_US): Stretch {
 }
 
 /**
- * A commit without steady-state starts begins cold, and its bus then needs four minutes to reach
- * its normal rate.
+ * A workload for a cluster in a steady state. In a commit that does not support steady-state
+ * starts, the cluster starts cold, and its bus traffic needs four minutes to reach the normal rate.
  */
 function settled(
   masters: number,

@@ -1,7 +1,7 @@
 /**
- * A build step. `node scripts/runNode.mjs tools/build/course.ts FILE` validates the worlds and
- * plays the saved runs listed in FILE, then overwrites it with their thumbnails, or with the error
- * if the page would reject one.
+ * A build step. `node scripts/runNode.mjs tools/build/course.ts FILE` validates the setups and
+ * plays the saved runs listed in FILE. It then overwrites FILE with their thumbnails, or with an
+ * error if the page would reject any of them.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { playCourse, type CourseJob } from './playCourse.ts';

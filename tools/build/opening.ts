@@ -8,7 +8,10 @@ import { recordOpening } from '../../src/host/recordOpening.ts';
 import { FIRST_RUN } from '../../src/scenarios/firstRun.ts';
 import { packOpening } from './packOpening.ts';
 
-/** Longer than the engine takes to load, except on the slowest connections. */
+/**
+ * The length of the recording. It is longer than the engine takes to load, except on the slowest
+ * connections.
+ */
 const LASTS_MS = 3_000;
 /** The frame sections that the topology draws. */
 const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };

@@ -1,4 +1,4 @@
-/** Uses the engine to validate a custom course's worlds and to play its runs. */
+/** Uses the engine to validate a custom course's setups and to play its runs. */
 import { checkHistory } from '../../src/formats/validation/checkHistory.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { readRunFile } from '../../src/formats/runs/runFile.ts';
@@ -14,7 +14,7 @@ export interface CourseJob {
 }
 
 export interface PlayedRun {
-  /** Null if the run has no inputs. */
+  /** The run's thumbnail, or null if the run has no inputs. */
   readonly picture: Pick<RunThumbnail, 'miniature' | 'errors'> | null;
   readonly nodes: readonly ProcessSetup[];
 }

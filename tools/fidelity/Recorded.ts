@@ -8,54 +8,63 @@ export type Phases = Readonly<Record<string, number | null>>;
 
 export interface RecordedRun {
   readonly phases: Phases;
-  /** Longest stall of the recording harness, ms. */
+  /** The longest stall of the recording harness, in ms. */
   readonly lagMax?: number;
-  /** Stale-master runs: the length of the pause, in node timeouts. */
+  /** In stale-master runs, the length of the pause in node timeouts. */
   readonly factor?: number;
-  /** Idle and MEET runs. */
+  /**
+   * The parameters of idle and MEET runs: node count, master count, node timeout, topology and
+   * outcome.
+   */
   readonly N?: number;
   readonly masters?: number;
   readonly nt?: number;
   readonly topo?: string;
   readonly outcome?: string;
   /**
-   * Sentinel runs: down-after-milliseconds and, for a split, the min-replicas settings and whether
-   * a Sentinel was partitioned too.
+   * The parameters of Sentinel runs: down-after-milliseconds and, in split-brain runs, the
+   * min-replicas settings and whether a Sentinel was partitioned with the master.
    */
   readonly da?: number;
   readonly minrep?: number;
   readonly maxlag?: number;
   readonly withS?: boolean;
   /**
-   * Cluster operation runs: the failover option or what MOVED refreshed, what was killed, and the
-   * number of migrated slots.
+   * The parameters of cluster operation runs: the failover option or how clients refreshed their
+   * slot map after MOVED, which node was killed, and the number of migrated slots.
    */
   readonly mode?: string;
   readonly what?: string;
   readonly slots?: number;
   readonly pipeline?: number;
   /**
-   * Replication runs: the partition's length and the restart delay in ms, and the master's dataset.
+   * The parameters of replication runs: the partition's length and the restart delay in ms, and the
+   * size of the master's dataset.
    */
   readonly cut?: number;
   readonly restartDelay?: number;
   readonly keys?: number;
   readonly valueBytes?: number;
   /**
-   * Crash runs: the number of replicas, what crashed, the one-way latency in ms, WAIT's replica
-   * count, and min-replicas-to-write.
+   * The parameters of crash runs: the number of replicas, what crashed, the one-way latency in ms,
+   * WAIT's replica count, and min-replicas-to-write.
    */
   readonly R?: number;
   readonly crash?: string;
   readonly lat?: number;
   readonly wait?: number;
   readonly mr?: number;
-  /** Lag runs: the one-way latency between the servers, in ms. */
+  /** In replication lag runs, the one-way latency between the servers in ms. */
   readonly oneWayMs?: number;
-  /** Persistence runs: the server's persistence policy, and whether its machine lost power too. */
+  /**
+   * In persistence runs, the server's persistence policy and whether its machine also lost power.
+   */
   readonly policy?: string;
   readonly emulatedPowerLoss?: boolean;
-  /** Events that were logged (`l:`) and published (`s:`), in the first runs of a file. */
+  /**
+   * The events that were logged (`l:`) and published (`s:`). Only the first runs of a file include
+   * them.
+   */
   readonly events?: readonly RecordedEvent[];
 }
 
@@ -76,7 +85,7 @@ export interface RecordedFile {
   readonly replicas?: number;
   readonly downAfter?: number;
   readonly failoverTimeout?: number;
-  /** Reshard runs: the dataset and the clients' command mix. */
+  /** In reshard runs, the dataset and the clients' command mix. */
   readonly keysPerSlot?: number;
   readonly valueBytes?: number;
   readonly mix?: string;
@@ -84,12 +93,12 @@ export interface RecordedFile {
 }
 
 /**
- * A run in which the recording machine stalled for longer than this measures the machine, not
- * Redis.
+ * Maximum stall of the host on which the real runs were recorded. A run with a longer stall
+ * reflects the host's load and not the behaviour of Redis.
  */
 const LAG_MS_MAX = 300;
 
-/** Returns the runs in which the recording machine did not stall. */
+/** Returns the recorded runs during which the host did not stall. */
 export function cleanRuns(file: RecordedFile): RecordedRun[] {
   return file.runs.filter((run) => (run.lagMax ?? 0) <= LAG_MS_MAX);
 }

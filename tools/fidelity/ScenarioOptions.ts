@@ -33,58 +33,77 @@ export interface ScenarioOptions {
   readonly masters: number;
   readonly replicas: number;
   readonly nodeTimeoutMs: number;
-  /** Added one-way latency between nodes, ms. */
+  /** Added one-way latency between nodes, in ms. */
   readonly latencyMs: number;
-  /** ranks: make the failed master's last replica lag. */
+  /** In the `ranks` experiment, whether the failed master's last replica lags behind. */
   readonly spread: boolean;
-  /** stale: the length of the pause, in node timeouts. */
+  /** In the `stale` experiment, the length of the pause in node timeouts. */
   readonly factor: number;
-  /** minority: min-replicas-to-write. */
+  /** In the `minority` experiment, the value of min-replicas-to-write. */
   readonly minReplicas: number;
-  /** meet: which nodes send MEET to which. */
+  /** In the `meet` experiment, the pattern in which nodes send MEET to each other. */
   readonly topology: 'star' | 'chain';
-  /** idle: measured seconds after the warm-up. */
+  /** In the `idle` experiment, the number of seconds to measure after the warm-up. */
   readonly seconds: number;
   readonly warmSeconds: number;
-  /** sentinel-*: the number of Sentinels and their quorum. */
+  /** In the Sentinel experiments, the number of Sentinels and their quorum. */
   readonly sentinels: number;
   readonly quorum: number;
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
-  /** sentinel-split: min-replicas-max-lag, s. */
+  /** In the `sentinel-split` experiment, the value of min-replicas-max-lag in seconds. */
   readonly maxLag: number;
-  /** sentinel-split: a Sentinel is partitioned together with the master. */
+  /**
+   * In the `sentinel-split` experiment, whether a Sentinel is partitioned together with the master.
+   */
   readonly withSentinel: boolean;
-  /** manual: the option of CLUSTER FAILOVER. */
+  /** In the `manual` experiment, the option of CLUSTER FAILOVER. */
   readonly mode: (typeof FAILOVER_MODES)[number];
-  /** migration: which node of the second shard is killed. */
+  /** In the `migration` experiment, which node of the second shard is killed. */
   readonly killed: (typeof KILLED)[number];
-  /** reshard: the number of slots to migrate, and the number of keys per MIGRATE. */
+  /**
+   * In the `reshard` experiment, the number of slots to migrate and the number of keys per MIGRATE.
+   */
   readonly slots: number;
   readonly pipeline: number;
-  /** reshard: the minimum time per slot, to match a slower machine; 0 for no minimum. */
+  /**
+   * In the `reshard` experiment, the minimum time per slot, which imitates a slower machine. 0
+   * means no minimum.
+   */
   readonly slotMs: number;
-  /** reshard: whether a client refreshes one slot or the whole slot map after MOVED. */
+  /**
+   * In the `reshard` experiment, whether a client refreshes one slot or the whole slot map after
+   * MOVED.
+   */
   readonly refresh: (typeof REFRESHES)[number];
   readonly keysPerSlot: number;
   readonly valueBytes: number;
-  /** reshard: whether clients use all slots, or only the migrating ones. */
+  /** In the `reshard` experiment, whether clients use all slots or only the migrating slots. */
   readonly isUniform: boolean;
-  /** repl-cut: the duration and kind of the partition. */
+  /** In the `repl-cut` experiment, the duration and kind of the partition. */
   readonly cutMs: number;
   readonly cut: (typeof CUTS)[number];
-  /** repl-sync: the master's number of keys, with values of `valueBytes`, and the sync method. */
+  /**
+   * In the `repl-sync` experiment, the master's number of keys (each with a value of `valueBytes`
+   * bytes) and the sync method.
+   */
   readonly keys: number;
   readonly sync: (typeof SYNCS)[number];
-  /** repl-wipe: the delay before the dead master is restarted. */
+  /** In the `repl-wipe` experiment, the delay before the dead master is restarted. */
   readonly restartDelayMs: number;
-  /** *-crash: whether only the process crashes, or its machine too, losing data in flight. */
+  /**
+   * In the crash experiments, whether only the process crashes or also its machine, which loses the
+   * data in flight.
+   */
   readonly crash: (typeof CRASHES)[number];
-  /** *-crash: writes per second across all clients, or 0 for as fast as replies arrive. */
+  /**
+   * In the crash experiments, the writes per second across all clients, or 0 to write as fast as
+   * replies arrive.
+   */
   readonly writeRate: number;
-  /** repl-crash: whether clients send WAIT 1 after each write. */
+  /** In the `repl-crash` experiment, whether clients send WAIT 1 after each write. */
   readonly asksReplica: boolean;
-  /** disk-crash: the server's persistence mode. */
+  /** In the `disk-crash` experiment, the server's persistence mode. */
   readonly kept: (typeof PERSISTENCE_MODES)[number];
 }
 

@@ -38,9 +38,12 @@ export interface BoundTrialOptions {
   readonly latencyMs: number;
 }
 
-/** Clients run this long before the fault, µs. */
+/** How long the clients run before the fault, in µs. */
 const WRITING_US = 1_000_000;
-/** The recording's clients, which stay connected to one master. */
+/**
+ * The numbers of closed-loop and pipelining clients in the recording. They stay connected to one
+ * master.
+ */
 const CLOSED_LOOP = 20;
 const PIPELINING = 1;
 const FIRST_KEY = 1_000_000;

@@ -26,12 +26,12 @@ import {
 /** The restart delay, as a fraction of cluster-node-timeout. */
 const SHARE = 0.3;
 /**
- * Time from launching a process until it listens: 6 to 36 ms on the recording machine, except in
- * two runs.
+ * Time from launching a process until it listens. It was 6 to 36 ms in all but two of the recorded
+ * runs.
  */
 const [START_US, START_SPREAD_US] = [6_000, 30_000];
 const WRITING_US = 500_000;
-/** Longer than any election. */
+/** How long the run is observed, which is longer than any election takes. */
 const WATCHED_US = 6_000_000;
 
 export function runClusterWipeTrial(

@@ -36,16 +36,19 @@ export interface FailoverOptions {
   readonly replicas: number;
   readonly nodeTimeoutMs: number;
   readonly latencyMs: number;
-  /** The last replica of every master lags: its replication stream is held back before the fault. */
+  /**
+   * Whether the last replica of every master lags, because its replication stream is blocked before
+   * the fault.
+   */
   readonly spread: boolean;
 }
 
-/** Writers run this long before the fault, µs. */
+/** How long the writers run before the fault, in µs. */
 const WRITING_US = 1_000_000;
 /** A lagging replica's stream is blocked this long before the fault, in µs. */
 const LAGGING_US = 800_000;
 
-/** Runs one trial and returns its phases, ms since the fault. */
+/** Runs one trial and returns the time of each phase, in ms since the fault. */
 export function runFailoverTrial(options: FailoverOptions): Phases {
   const trial = createTrial(options);
   const { world } = trial;
@@ -89,8 +92,8 @@ function startWriters(world: World, masters: number, victim: number): Writers {
 }
 
 /**
- * Blocks the replication stream from the victim to its last replica, leaving the cluster bus
- * intact.
+ * Blocks the replication stream from the master that will fail to its last replica, leaving the
+ * cluster bus intact.
  */
 function holdBack(world: World, options: FailoverOptions, victim: number): void {
   const lagging = victim + options.masters * options.replicas;
@@ -114,8 +117,8 @@ function strike(world: World, fault: FailoverOptions['fault'], victim: number): 
 }
 
 /**
- * Polls until every running node sees the new owner, and for another half second. Returns that
- * time, or -1.
+ * Polls until every running node sees the new slot owner, then runs for another half second.
+ * Returns the time at which all nodes saw it, or -1.
  */
 function watch(trial: Trial, options: FailoverOptions, victim: number, faultUs: number): number {
   const { world } = trial;

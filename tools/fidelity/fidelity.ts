@@ -101,8 +101,8 @@ function poolOf(
 }
 
 /**
- * Whether a phase enters the pooled test. Counts are excluded, as are polled or client phases of a
- * few ms, which only show how busy the recording machine was.
+ * Whether a phase is included in the pooled test. Counts are excluded. So are polled or client-side
+ * phases of a few ms, which only reflect the load on the host during the recording.
  */
 function isPooled({ agreement, phase, recorded }: Verdict): boolean {
   const reading = readingOf(phase);
@@ -111,9 +111,9 @@ function isPooled({ agreement, phase, recorded }: Verdict): boolean {
 }
 
 /**
- * With node timeouts up to 2 s, gossip (which has one-second resolution) saves no pings, so every
- * peer is pinged at least once per half node timeout plus a tick. A lower recorded rate means that
- * the machine could not keep up.
+ * Whether a recording's ping rate was limited by the host's CPU. With node timeouts up to 2 s,
+ * gossip (which has one-second resolution) saves no pings, so every peer is pinged at least once
+ * per half node timeout plus a tick. A lower recorded rate means that the host could not keep up.
  */
 function isCpuBound(options: RecordedGroup['options'], recorded: readonly number[]): boolean {
   const nodes = options.masters * (options.replicas + 1);

@@ -30,8 +30,8 @@ const SHORT_LOG_MS = 3;
 const SHORT_POLLED_MS = 20;
 const CONFIDENCE = 0.99;
 /**
- * With fewer runs, all values fall on one side of the median too often for an interval at that
- * confidence.
+ * Minimum number of recorded runs. With fewer, the chance that all values fall on one side of the
+ * true median is too high for a 99 % interval.
  */
 const ENOUGH_RUNS = 8;
 /** The two-sided 99 % quantile of the normal distribution. */
@@ -39,7 +39,8 @@ const QUANTILE_99 = 2.576;
 const NOT_JUDGED = { difference: 0, allowed: 0, agreement: 'notJudged' } as const;
 
 /**
- * `machine` phases measure the recording machine's throughput, so they are shown without a verdict.
+ * Compares the recorded and simulated values of one phase. `machine` phases depend on the speed of
+ * the host that ran the real servers, so they are shown without a verdict.
  */
 export function comparePhase(
   phase: string,
@@ -61,15 +62,16 @@ export function comparePhase(
   return { ...samples, difference, allowed, agreement };
 }
 
-/** @param samplingError a difference that chance explains at 99 % confidence */
+/** @param samplingError the largest difference that random variation explains at 99 % confidence */
 function agreementOf(difference: number, allowed: number, samplingError: number): Agreement {
   if (Math.abs(difference) <= allowed) return 'agrees';
   return Math.abs(difference) <= samplingError ? 'uncertain' : 'differs';
 }
 
 /**
- * Rates must agree within a relative tolerance. A single recording can show a difference, because
- * each is a mean over many messages and the simulated runs give its sampling error.
+ * Compares two rates, which must agree within a relative tolerance. A single recording is enough to
+ * detect a difference, because its rate is a mean over many messages and the simulated runs provide
+ * the sampling error.
  */
 export function compareRate(
   phase: string,
@@ -81,7 +83,7 @@ export function compareRate(
   if (recorded.length === 0 || !isComparable) return { ...samples, ...NOT_JUDGED };
   const difference = mean(simulated) - mean(recorded);
   const allowed = mean(recorded) * SHARE;
-  // The rate in a 30 s window depends on the phase of each node's ticks within the second.
+  // The rate in a 30 s window varies with the offset of each node's cron ticks within the second.
   const chance = (QUANTILE_99 * deviation(simulated)) / Math.sqrt(recorded.length);
   const agreement = agreementOf(difference, allowed, recorded.length < ENOUGH_RUNS ? chance : 0);
   return { ...samples, difference, allowed, agreement };

@@ -18,19 +18,19 @@ const READINGS: Readonly<Record<string, Reading>> = {
   state_ok_first: 'log',
   state_ok_all: 'log',
   write_ok: 'client',
-  // Uniform over a cron tick, so the median of a few runs varies by tens of ms. It gets the
-  // tolerance of a polled phase.
+  // This phase is uniformly distributed over a cron tick, so the median of a few runs varies by
+  // tens of ms. It therefore gets the tolerance of a polled phase.
   d_fail_to_sched: 'poll',
   d_start_to_won: 'log',
   elections: 'count',
   vote_denied: 'count',
   other_slots_gap: 'client',
-  // c: stale master
+  // Experiment c: a stale master.
   demoted_after_cont: 'client',
   clear_fail_after_cont: 'client',
   first_refusal_after_cont: 'client',
   last_stale_ack_after_cont: 'client',
-  // The harness's own wait, max(node-timeout, 1.5 s).
+  // This phase measures the harness's own wait, max(node-timeout, 1.5 s).
   healthy_after_cont: 'machine',
   lost_acked_before_stop: 'count',
   lost_share: 'count',
@@ -39,7 +39,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lost_acked_after_cont: 'machine',
   lost_other: 'count',
   cont: 'machine',
-  // d: minority master
+  // Experiment d: a master on the minority side.
   minority_pfail_majority: 'log',
   minority_state_fail: 'log',
   first_refusal: 'client',
@@ -55,7 +55,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lost_window_ms: 'machine',
   lost_acked_before_cut: 'count',
   acked_after_heal_by_old: 'count',
-  // e: manual failovers
+  // Experiment e: manual failovers.
   reply: 'client',
   master_paused: 'log',
   offset_received: 'log',
@@ -68,9 +68,9 @@ const READINGS: Readonly<Record<string, Reading>> = {
   client_first_ok_new: 'client',
   autofailovers_before: 'count',
   ok_all_after: 'poll',
-  // The harness's own wait.
+  // This phase measures the harness's own wait.
   takeover_at: 'machine',
-  // f: reshards; their speed and their maximum latency depend on the machine
+  // Experiment f: resharding. Its speed and maximum latency depend on the host.
   duration: 'machine',
   ms_per_slot: 'machine',
   ops: 'machine',
@@ -83,14 +83,14 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lat_p50: 'client',
   lat_p99: 'client',
   lat_max: 'machine',
-  // g: replica migration
+  // Experiment g: replica migration.
   migrate: 'log',
   d_fail_to_migrate: 'log',
   d_promoted_to_migrate: 'log',
   view_first: 'poll',
   view_all: 'poll',
   synced: 'log',
-  // h: MEET
+  // Experiment h: CLUSTER MEET.
   meet_cmds: 'machine',
   first_node_knows_all: 'poll',
   median_node_knows_all: 'poll',
@@ -99,7 +99,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   all_epochs_distinct: 'poll',
   meet_msgs_sent: 'count',
   ping_msgs_sent: 'count',
-  // i: replication
+  // Experiment i: replication.
   connect_attempts: 'count',
   resync_after_heal: 'poll',
   caught_up_after_heal: 'poll',
@@ -109,23 +109,23 @@ const READINGS: Readonly<Record<string, Reading>> = {
   recv_start: 'poll',
   load_start: 'poll',
   sync_done: 'poll',
-  // k: emptied replicas
+  // Experiment k: replicas that are emptied when their master restarts without data.
   replica1_empty_after_kill: 'poll',
   replica2_empty_after_kill: 'poll',
   empty_after_restart: 'poll',
-  // i: replication lag, by the replica's offset and by its acknowledged offset
+  // Experiment i: replication lag, by the replica's offset and by its acknowledged offset.
   replica_behind_ms_med: 'poll',
   acked_behind_ms_med: 'poll',
   acked_behind_ms_max: 'poll',
-  // i, k: writes lost in a crash
+  // Experiments i and k: writes lost in a crash.
   lost_ms: 'client',
-  // k: a cluster master that restarts empty
+  // Experiment k: a cluster master that restarts empty.
   failovers: 'count',
   keys_after_master: 'count',
   keys_after_replica: 'count',
   state_ok_at_restarted: 'log',
   first_write_ok: 'client',
-  // j: Sentinels
+  // Experiment j: Sentinel failovers.
   sdown_first: 'log',
   sdown_last: 'log',
   odown_first: 'log',
@@ -144,7 +144,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   tries: 'count',
   aborted: 'count',
   old_master_reattached_after_restart: 'poll',
-  // j: split
+  // Experiment j: split brain.
   last_ack_by_old: 'client',
   convert_to_slave_after_heal: 'log',
   old_is_replica_after_heal: 'poll',

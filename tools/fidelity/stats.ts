@@ -1,10 +1,11 @@
 /**
- * The statistics by which simulated runs are compared with recorded ones: quantiles, bootstrap intervals
- * of a median, two-sample Kolmogorov-Smirnov tests, Holm's correction. Pure and seeded.
+ * Statistics for comparing simulated runs with recorded runs: quantiles, bootstrap intervals of a
+ * median, two-sample Kolmogorov-Smirnov tests and Holm's correction. All functions are
+ * deterministic.
  */
 import { createRandomStreams, nextBelow, randomStream } from '../../src/base/random.ts';
 
-/** One phase over several runs, as the recorded files print it. */
+/** The statistics of one phase over several runs, in the format of the recorded files. */
 export interface PhaseStats {
   readonly n: number;
   readonly min: number;
@@ -14,7 +15,10 @@ export interface PhaseStats {
   readonly mean: number;
 }
 
-/** Linear interpolation between order statistics; `sorted` ascending and not empty; `share` 0..1. */
+/**
+ * Returns a quantile by linear interpolation. `sorted` must be ascending and non-empty, and `share`
+ * is from 0 to 1.
+ */
 function quantile(sorted: readonly number[], share: number): number {
   const at = share * (sorted.length - 1);
   const low = sorted[Math.floor(at)] as number;
@@ -69,7 +73,10 @@ export function medianHalfWidth(values: readonly number[], confidence: number): 
   return (quantile(sorted, 1 - tail) - quantile(sorted, tail)) / 2;
 }
 
-/** Two-sample Kolmogorov-Smirnov: greatest distance of the distributions and its asymptotic p-value. */
+/**
+ * Runs a two-sample Kolmogorov-Smirnov test. Returns the greatest distance between the
+ * distributions and its asymptotic p-value.
+ */
 export function ksTest(
   a: readonly number[],
   b: readonly number[],
@@ -97,7 +104,10 @@ function kolmogorovTail(lambda: number): number {
   return Math.min(1, Math.max(0, sum));
 }
 
-/** Holm's step-down: for each p-value whether it is rejected at family-wise level `alpha`. */
+/**
+ * Applies Holm's step-down procedure. Returns whether each hypothesis is rejected at the
+ * family-wise level `alpha`.
+ */
 export function holmRejects(pValues: readonly number[], alpha: number): boolean[] {
   const order = pValues.map((p, index) => ({ p, index })).sort((a, b) => a.p - b.p);
   const rejected = pValues.map(() => false);

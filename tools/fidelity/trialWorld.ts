@@ -1,6 +1,6 @@
 /**
- * Creates the world for one experiment run: set up like the recordings, healthy, warmed up, and at
- * a random phase.
+ * Creates the simulation for one experiment run. It is configured like the recordings, and is
+ * healthy, warmed up and at a random point in its timer cycles.
  *
  * The observer polls every 20 ms, as the recording harness did, and log timestamps are floored to 1
  * ms.
@@ -21,7 +21,10 @@ import { NO_WORKLOAD, type MachineName, type RunSetup } from '../../src/protocol
 
 /** The interval at which the harness polled every node. */
 export const POLL_US = 20_000;
-/** Loopback of the recorded machine: median one-way latency and spread, µs. */
+/**
+ * The median one-way loopback latency and its jitter, in µs, on the host where the real runs were
+ * recorded.
+ */
 const LOOPBACK_US = 30;
 const LOOPBACK_JITTER_US = 12;
 
@@ -60,7 +63,7 @@ export interface TrialOptions {
 export interface Trial {
   readonly world: World;
   readonly sink: TraceSink;
-  /** Random numbers for the experiment itself, separate from the world's. */
+  /** Returns random numbers for the experiment itself, separate from those of the simulation. */
   readonly below: (bound: number) => number;
 }
 
@@ -88,7 +91,7 @@ export function trialSetup(options: TrialOptions): RunSetup {
   return expandSetup(setup);
 }
 
-/** Returns a setup with the recording's machine and network. */
+/** Returns a setup that models the host and network on which the real runs were recorded. */
 export function countedSetup(
   {
     seed,
@@ -160,7 +163,10 @@ export function greatestGapMs(world: World, writer: number, fromUs: number): num
   return Math.round(gap / 100) / 10;
 }
 
-/** Warm-up of at least one node-timeout, ending at a random phase. */
+/**
+ * Runs for at least one node timeout, plus a random time so that the fault hits a random point in
+ * the timer cycles.
+ */
 export function warmUp(trial: Trial, nodeTimeoutMs: number): void {
   advance(
     trial.world,

@@ -23,8 +23,8 @@ const ROUNDS = 12;
 /** Turns that are discarded while the JIT is still compiling. */
 const WARM_UP = 40;
 /**
- * Benchmarks that take an earlier commit a minute to start. They get one round, and run only on
- * request.
+ * Matches benchmarks that take a minute to start in an earlier commit. They get only one round, and
+ * run only on request.
  */
 const LARGE = / 1000 /;
 const LOSS = 0.03;

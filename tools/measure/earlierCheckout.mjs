@@ -11,7 +11,7 @@ const OUTPUT_BYTES_MAX = 1 << 30;
  */
 const MOVED_MODULES = [
   ['src/engine/engineApi.ts', 'src/host/engineDoor.ts', '{ engineDoor as engineApi }'],
-  // An engine without this module has Lua built in.
+  // In earlier commits without this module, Lua is part of the engine's main module.
   ['src/engine/lua.ts', 'src/engine/index.ts', '*'],
   ['src/formats/setup/expandSetup.ts', 'src/protocol/expandSetup.ts', '*'],
   ['src/formats/setup/sites.ts', 'src/protocol/sites.ts', '*'],

@@ -1,13 +1,14 @@
 /**
  * `node tools/measure/measureFirstLoad.mjs [FOLDER] [--beside REVISION] [--visits N]`
  *
- * First visits to the built page in headless Chromium, as lines of JSON: the median times until the first paint, until
- * the clock moves, and until a master that was killed at that moment is shown as killed. Each is measured with the page's
- * thread at full speed and at a quarter of it.
+ * Measures first visits to the built page in headless Chromium and prints lines of JSON. They give
+ * the median times until the first paint, until the clock starts, and until a master that is killed
+ * at that moment is shown as killed. Each time is measured with the page's thread at full speed and
+ * at a quarter of it.
  *
- * `--beside` also builds an earlier commit and alternates between the two pages, so that other load on the machine
- * affects both alike. `ratio` is today's time to a moving cluster divided by the earlier one. The exit code is 1 if a
- * ratio is over the budget.
+ * `--beside` also builds an earlier commit and alternates between the two pages, so that other load
+ * on the machine affects both equally. `ratio` is the current time until the clock starts, divided
+ * by that of the earlier commit. The exit code is 1 if a ratio is over the budget.
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -16,7 +17,10 @@ import { startStaticServer } from '../../scripts/staticServer.mjs';
 import { median } from './drivePage.mjs';
 import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
 
-/** The cluster may start to move at most a tenth later than at the earlier commit. */
+/**
+ * The time until the simulation starts playing may be at most 10 % longer than in the earlier
+ * commit.
+ */
 const RATIO_MAX = 1.1;
 
 /** Resolves with the time at which the clock first changed. */
@@ -101,7 +105,8 @@ const folders = [positionals[0] ?? 'dist', ...(earlier ? [join(earlier.folder, '
 const sites = await Promise.all(folders.map((folder) => startStaticServer({ folder })));
 const urls = sites.map(({ url }) => url);
 const browser = await launchChromium();
-// A browser's first page also pays for the start of the browser.
+// Discard one visit first, because a browser's first page load includes the browser's own startup
+// time.
 await visitInTurn(browser, urls, 1, 1);
 for (const slowness of [1, 4]) {
   const [now, then] = await visitInTurn(browser, urls, slowness, Number(values.visits));

@@ -1,8 +1,9 @@
 /**
  * `node tools/measure/measureFrames.mjs [FOLDER] [NODES …]`
  *
- * The time between frames on the Overview of the built page in headless Chromium, from the kill of a master until the
- * last phase of its failover has ended. Prints one line of JSON for each size of cluster; every master has one replica.
+ * Measures the time between frames on the Overview of the built page in headless Chromium, from
+ * when a master is killed until the last phase of its failover has ended. Prints one line of JSON
+ * for each cluster size. Every master has one replica.
  */
 import { launchChromium } from '../../scripts/chromium.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';

@@ -1,6 +1,7 @@
 /**
- * How soon the built page responds in headless Chromium, as lines of JSON: the time from a key that kills a node, and
- * from a key that rewinds the run, until the change is painted.
+ * Measures how quickly the built page responds in headless Chromium, and prints lines of JSON. It
+ * times a key press that kills a node, and a key press that rewinds the run, until the change is
+ * painted.
  */
 import { launchChromium } from '../../scripts/chromium.mjs';
 import { command, focusTimeCursor, spreadOf, waitForClock } from './drivePage.mjs';

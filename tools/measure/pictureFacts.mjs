@@ -1,6 +1,7 @@
 /**
- * The layout of the page in the README's picture: the name and position of each region, tab and button that does not
- * depend on the run. The picture is out of date when today's page has a different layout.
+ * The page layout in the README's screenshot: the name and position of each region, tab and button
+ * that does not depend on the run. The screenshot is out of date when the current page has a
+ * different layout.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** `npm run screenshots`: kills a master in the built page and writes the README's picture of what follows. */
+/**
+ * `npm run screenshots` kills a master in the built page and saves the README's screenshot of the
+ * failover.
+ */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { DIST, ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
@@ -13,9 +16,12 @@ const PICTURES = /** @type {const} */ ([
   ['dark', 'slotscope-dark.png'],
 ]);
 const FOLDER = join(ROOT, 'docs');
-/** By then the replicas are in sync and the lag chart has some history. */
+/** Time for the replicas to sync and for the lag chart to collect some history. */
 const SETTLED_S = 7;
-/** After the first successful write, so that the charts show the recovery too. */
+/**
+ * How long to keep running after the first successful write, so that the charts also show the
+ * recovery.
+ */
 const AFTER_S = 0.6;
 
 /**
@@ -47,7 +53,7 @@ async function takeAll(browser, url) {
     await waitForClock(page, 2);
     if (colorScheme === 'light') keepParts(await partsOf(page));
     await failOver(page);
-    // Tooltips and focus rings fade.
+    // Wait for tooltips and focus rings to fade out.
     await page.waitForTimeout(800);
     await page.screenshot({ path: join(FOLDER, name) });
     console.log(`docs/${name}`);

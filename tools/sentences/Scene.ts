@@ -1,6 +1,6 @@
 /**
- * A point in a run: what the page says about it, and the ground truth, which is determined in
- * copies of the world.
+ * One point in a run, with the headline that the page shows and the actual behaviour, which is
+ * determined in copies of the simulation.
  */
 import { beliefAt } from '../../src/base/Beliefs.ts';
 import { must } from '../../src/base/assert.ts';
@@ -36,9 +36,12 @@ import { isMasterUp, isUp } from '../../src/analysis/story/storyNodes.ts';
 import { isBreaking, troubleIn } from '../../src/analysis/story/troubleIn.ts';
 
 const SECOND_US = 1_000_000;
-/** A claim that a master cannot be replaced is false if it is replaced within this time. */
+/**
+ * A headline that says that a master cannot be replaced is false if the master is replaced within
+ * this time.
+ */
 const AHEAD_US = 30 * SECOND_US;
-/** Longer than a running, reachable node takes to reply. */
+/** The reply timeout, which is longer than a running, reachable node takes to reply. */
 const REPLY_TIMEOUT_US = 2 * SECOND_US;
 const POLL_US = 20_000;
 const CONSOLE = 2_000;
@@ -142,7 +145,7 @@ export class Scene {
     return this.heirIn(this.ahead, master);
   }
 
-  /** Like `syncedReplicaOf`, but only up to a given time in the run. */
+  /** Like `heirOf`, but looks ahead only up to a given time in the run. */
   heirBefore(master: NodeIndex, untilUs: number): NodeIndex {
     const afterUs = Math.min(AHEAD_US, untilUs - this.halt.world.nowUs);
     return afterUs <= 0 ? -1 : this.heirIn(this.later(afterUs), master);
@@ -158,7 +161,7 @@ export class Scene {
     return [...last.values()].includes(true) || this.summary.clients.ok === 0;
   }
 
-  /** Like `syncedReplicaOf`, if this running master is killed now. */
+  /** Like `heirOf`, but assumes that this running master is killed now. */
   heirAfterDeath(master: NodeIndex): NodeIndex {
     return this.heirIn(this.later(AHEAD_US, { type: 'node.kill', node: master }), master);
   }
@@ -180,7 +183,7 @@ export class Scene {
     return isMasterUp(ahead.nodes[owner]) && this.nodes[owner]?.isMaster === false ? owner : -1;
   }
 
-  /** Counts the slots on which this node has the strongest claim. */
+  /** Counts the slots that this node owns, according to the claims with the highest epoch. */
   slotsOf(node: NodeIndex): number {
     return this.frame.slots.reduce((sum, owner) => sum + (owner === node ? 1 : 0), 0);
   }

@@ -1,5 +1,6 @@
 /**
- * The conditions that must hold when the page shows a headline, with one check for each story code.
+ * The conditions that must hold when the page shows a headline, with one check for each headline
+ * code.
  */
 import type { FailoverPhases } from '../../src/protocol/Summary.ts';
 import type { NodeIndex } from '../../src/protocol/WorldInput.ts';
@@ -21,7 +22,10 @@ const about =
 /** A write that is delayed for longer than this counts as rejected, even if it succeeds later. */
 const SOON_US = 200_000;
 
-/** The meaning of "a moment ago": in the last full second or since. */
+/**
+ * The period that "a moment ago" covers in a headline: the last full second and the current partial
+ * second.
+ */
 const MOMENT_US = 2_000_000;
 
 /** A slot that was left open must still be open after this time. */
@@ -54,7 +58,10 @@ const isSuspected: FailoverJudge = (scene, { master }) =>
 const hasFailed: FailoverJudge = (scene, { master }) =>
   scene.doubters(master, 'fail').length > 0 ? null : 'no node has marked it FAIL';
 
-/** Uses the winner's own view, which is what clients experience. */
+/**
+ * Checks that the promoted replica serves clients. It uses that node's own view, which is what
+ * clients experience.
+ */
 const winnerServes: FailoverJudge = (scene, { winner, by }) => {
   const node = scene.nodes[winner];
   if (!isMasterUp(node)) return `${scene.nameOf(winner)} is no master that runs`;
@@ -73,7 +80,10 @@ const takesWrites: FailoverJudge = (scene, { master }) => takes(scene, master);
 const refusesWrites: FailoverJudge = (scene, { master }) =>
   scene.answerOf(master, SOON_US) === 'OK' ? `${scene.nameOf(master)} takes a write` : null;
 
-/** A reason that has an end time does not claim that the master is never replaced. */
+/**
+ * Checks that the master is never replaced. A headline whose reason has an end time does not state
+ * that, so it passes.
+ */
 const isNeverReplaced: FailoverJudge = (scene, { master, waitingFor }) =>
   (waitingFor?.untilUs ?? -1) >= 0 ? null : nobodyReplaces(scene, master);
 
@@ -90,7 +100,7 @@ function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
 /** Checks that the candidate makes no progress by waiting, or none before the stated time. */
 const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
   const candidate = waitingFor?.candidate ?? -1;
-  // A single message ends this reason, and it can arrive at any time.
+  // This block ends as soon as a FAIL message arrives, which can happen at any time.
   if (waitingFor?.block === 'masterNotFail')
     return scene.doubters(master, 'fail').includes(candidate)
       ? 'it holds its master for failed'
@@ -180,7 +190,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   barred: all(isNeverReplaced),
   barredReplica: all(isNeverReplaced),
   misjudged: all(runs),
-  // finished failovers
+  // Finished failovers
   returned: all(runs),
   won: all(winnerServes, hasLostItsSlots),
   replaced: all(winnerServes, hasLostItsSlots),
@@ -192,7 +202,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   hasty: all(winnerServes, runs),
   emptied: all(runs, hasNothing),
   rejoined: all(hasRejoined),
-  // no failover
+  // States without a failover
   whole: isWhole,
   unsettled: (scene) =>
     scene.unserved() > 0 || scene.haveClientsFailed(MOMENT_US)
@@ -218,7 +228,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
     const heir = master < 0 ? -1 : scene.heirAfterDeath(master);
     return heir < 0 ? null : `once it is dead, ${scene.nameOf(heir)} replaces it within 30 s`;
   },
-  // persistent problems
+  // Persistent problems
   notServed: (scene) => {
     const { nodes = [] } = scene.story.cause ?? {};
     return nodes.some((node) => scene.answerOf(node, SOON_US) !== 'OK')

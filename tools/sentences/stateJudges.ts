@@ -4,7 +4,7 @@ import type { LinkFault } from '../../src/protocol/WorldInput.ts';
 import { isUp } from '../../src/analysis/story/storyNodes.ts';
 import { ALL_SLOTS, type Scene } from './Scene.ts';
 
-/** Longer than a message takes in any random run. */
+/** A time that is longer than any message takes in a random run. */
 const SOON_US = 200_000;
 
 const isInForce =

@@ -1,7 +1,7 @@
 /** Random sampling for random runs. Each part of a run uses its own stream. */
 import { nextBelow, type RandomStreams } from '../../src/base/random.ts';
 
-/** One random stream of a swarm's seed. */
+/** One random number stream, derived from a random run's seed. */
 export interface Dice {
   readonly streams: RandomStreams;
   readonly stream: number;

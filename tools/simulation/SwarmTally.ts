@@ -1,4 +1,4 @@
-/** Totals and formats the results of many swarms. */
+/** Totals and formats the results of many random runs. */
 import type { SwarmResult } from './runSwarm.ts';
 
 /** Number of findings printed for one failed seed. */

@@ -1,6 +1,6 @@
 /**
- * Temporary misconfigurations that can be added to any swarm: mismatched passwords, and a network
- * that is slow everywhere.
+ * Temporary misconfigurations that can be added to any random run: mismatched passwords, and a
+ * network that is slow everywhere.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { holdsData } from '../../src/protocol/deployment.ts';

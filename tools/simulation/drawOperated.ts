@@ -1,5 +1,5 @@
 /**
- * Generates a seed's swarm with operator activity: slot migrations that may be interrupted, manual
+ * Generates a random run with operator activity: slot migrations that may be interrupted, manual
  * failovers, and nodes that temporarily announce a wrong address.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
@@ -7,7 +7,7 @@ import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type Dice } from './Dice.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
 
-/** The nodes are serving by then. */
+/** The earliest time for an operation. All nodes are serving by this time. */
 const START_US = 3_000_000;
 /** The console for operator jobs. Other consoles are for single commands. */
 export const OPERATOR = 1;
@@ -39,8 +39,8 @@ export function drawOperated(seed: number): Swarm {
 
 /**
  * Like `drawOperated`, but after the faults some nodes restart at new addresses, one at a time so
- * that the others can learn of it. This was added later, so it uses its own random stream and is
- * opt-in, which keeps existing seeds unchanged.
+ * that the other nodes can learn each new address. This feature was added later, so it uses its own
+ * random stream and is opt-in, which keeps existing seeds unchanged.
  */
 export function drawMoved(seed: number): Swarm {
   const swarm = drawOperated(seed);
@@ -61,8 +61,8 @@ export function drawMoved(seed: number): Swarm {
 }
 
 /**
- * Whether a node announces a wrong address at that time or shortly before. Two nodes that move at
- * once never find each other again.
+ * Whether any node announces a wrong address at or shortly before this time. Two nodes that change
+ * their addresses at once never find each other again.
  */
 function isAddressStale({ inputs, nodeTimeoutMs }: Swarm, atUs: number): boolean {
   const told = new Map<number, { readonly ip: string; readonly sinceUs: number }>();
@@ -102,8 +102,8 @@ function drawOperation(dice: Dice, { setup }: Swarm): WorldInput[] {
 }
 
 /**
- * Makes a node announce a wrong address, and the right one again later or once it is certain to be
- * running.
+ * Makes a node announce a wrong address. It announces the correct address again later, or once it
+ * is certain to be running.
  */
 function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
   const { setup, calmAtUs, nodeTimeoutMs } = swarm;

@@ -1,6 +1,6 @@
 /**
- * Swarms of standalone masters monitored by Sentinels. Kills, partitions, pauses and power cuts hit
- * both, and there are occasional manual failovers.
+ * Generates random runs of standalone masters monitored by Sentinels. Kills, partitions, pauses and
+ * power cuts hit both servers and Sentinels, and there are occasional manual failovers.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
@@ -75,8 +75,8 @@ function drawConfig(dice: Dice): Record<string, string> {
 }
 
 /**
- * Adds SENTINEL FAILOVER to every fourth run, never twice within the duration of one, because two
- * concurrent failovers may use the same epoch.
+ * Adds SENTINEL FAILOVER commands to a quarter of the runs. They are at least one failover apart,
+ * because two concurrent failovers may use the same epoch.
  */
 function addOrders(dice: Dice, storm: Storm, { processes }: RunSetup): Storm {
   if (!chance(dice, 25)) return storm;

@@ -50,7 +50,10 @@ function drawSmall(dice: Dice, seed: number): Swarm {
   return chance(dice, 30) ? drawOperated(seed) : drawSwarm(seed, chance(dice, 40));
 }
 
-/** Settings, network and clients are those of the seed's small run. */
+/**
+ * Generates a large cluster. Its settings, network and clients are those of the small run with the
+ * same seed.
+ */
 function drawLarge(dice: Dice, seed: number, size: keyof typeof SIZES): Swarm {
   const {
     nodes: [least, most],
@@ -77,7 +80,9 @@ function drawLarge(dice: Dice, seed: number, size: keyof typeof SIZES): Swarm {
   };
 }
 
-/** Before the other faults, partitions, powers off or kills a whole site, and then restores it. */
+/**
+ * Partitions, powers off or kills a whole site before the other faults begin, and then restores it.
+ */
 function afterLostSite(dice: Dice, storm: Storm, setup: RunSetup, nodeTimeoutMs: number): Storm {
   const sites = nodesBySite(setup);
   const from = pick(dice, sites);

@@ -27,7 +27,10 @@ export interface Storm {
   readonly calmAtUs: number;
 }
 
-/** The die that selects a fault. Each row of the fault table lists its faces. */
+/**
+ * The fault for each result of a die roll. Each row of the fault table lists the results that
+ * select it.
+ */
 const FACES: readonly FaultType[] = FAULT_TYPES.flatMap((type) => {
   const { storm } = FAULT_ROWS[type];
   return storm !== undefined && 'faces' in storm ? storm.faces.map((face) => ({ face, type })) : [];

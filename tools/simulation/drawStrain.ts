@@ -1,6 +1,7 @@
 /**
- * Swarms that stress replication. Each master has two replicas and a backlog far smaller than its
- * write volume, and one replica after another stops reading for a while and has to catch up.
+ * Generates random runs that stress replication. Each master has two replicas and a backlog far
+ * smaller than its write volume, and one replica after another stops reading for a while and has to
+ * catch up.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';

@@ -1,7 +1,7 @@
 /**
- * Swarms of standalone servers without Sentinels. An operator changes their masters, promotes them
- * and runs manual failovers while they are killed, frozen and partitioned. At the end, all are
- * pointed at one master.
+ * Generates random runs of standalone servers without Sentinels. An operator reconfigures replicas,
+ * promotes them and runs manual failovers while servers are killed, frozen and partitioned. At the
+ * end, all servers are pointed at one master.
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';

@@ -1,6 +1,6 @@
 /**
- * Runs a swarm and pauses at given times, so that the caller can inspect the world and copies of
- * it.
+ * Runs a random test and pauses at given times, so that the caller can inspect the simulation and
+ * copies of it.
  */
 import {
   createTraceSink,
@@ -26,7 +26,10 @@ export interface Halt {
 
 const EVENTS_MAX = 50_000_000;
 
-/** Half of the times closely follow an input, when the headline changes quickly. */
+/**
+ * Picks the times at which to pause. Half of them closely follow an input, when the headline
+ * changes quickly.
+ */
 export function drawMoments({ seed, inputs, calmAtUs, nodeTimeoutMs }: Swarm, count: number) {
   const streams = createRandomStreams(seed);
   const dice: Dice = { streams, stream: randomStream(streams, 'halts') };

@@ -20,7 +20,10 @@ const LIMIT_US = 300_000_000;
 const POLL_US = 100_000;
 /** Time for the last repair to reach every node. */
 const PROPAGATION_US = 5_000_000;
-/** One repair may reveal another problem, so it is repeated until no slot is open. */
+/**
+ * Maximum number of repairs. One repair may reveal another problem, so the repair is repeated until
+ * no slot is open.
+ */
 const RUNS = 3;
 
 /** Replaces `@3` in an input with the ID of node 3, or of its current master. */

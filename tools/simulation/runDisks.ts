@@ -23,7 +23,7 @@ import type { SwarmResult } from './runSwarm.ts';
 
 const ROUNDS = 6;
 const STEP_US = 50_000;
-/** Even the largest file is loaded by then. */
+/** Time for the server to load even the largest file. */
 const START_US = 3_000_000;
 const REWRITES_PERCENT = 4;
 
@@ -49,8 +49,9 @@ export function guaranteedAgeMs(policy: Policy, end: End, slowMs: number): numbe
   const waiting = policy === 'everysec' ? TICK_MS + (slowMs > 0 ? POSTPONED_MS : 0) : 0;
   if (end === 'node.kill') return waiting;
   if (policy === 'no') return WRITE_BACK_MS;
-  // There is one fsync per second, and three may be slow: the current one, that of a file closed by
-  // a rewrite (openNewIncrAofForAppend), and the next.
+  // An fsync runs once per second, and up to three slow fsyncs may delay a write: the fsync in
+  // progress, the fsync of a file closed by a rewrite (openNewIncrAofForAppend), and the next
+  // fsync.
   return 1_000 + waiting + 3 * slowMs;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Runs and checks one swarm. Safety invariants are checked twice per node timeout. After the faults
- * come ten node timeouts under load and a quiet minute, and then all invariants are checked.
+ * Runs and checks one random test. Safety invariants are checked twice per node timeout. After the
+ * faults, the run continues for ten node timeouts under load and for an idle minute, and then all
+ * invariants are checked.
  */
 import {
   checkElections,
@@ -29,7 +30,9 @@ export interface SwarmResult {
   readonly seed: number;
   /** Violated invariants, each with the virtual time in µs at which it was found. */
   readonly broken: readonly (Finding & { readonly atUs: number })[];
-  /** The names of reached states that real Redis cannot recover from either. */
+  /**
+   * The names of the states that the run reached and that real Redis cannot recover from either.
+   */
   readonly exceptions: readonly string[];
   readonly ledger: LedgerSummary;
   /** Number of slots that ended in a different shard. */
@@ -57,7 +60,7 @@ export function runSwarm(
   return runDrawn(drawSwarm(seed, hasMachineFaults), tell);
 }
 
-/** Like `runSwarm`, for a swarm that was generated or modified elsewhere. */
+/** Like `runSwarm`, but for a random run that was generated or modified elsewhere. */
 export function runDrawn(swarm: Swarm, tell?: (line: string) => void): SwarmResult {
   const sentinels = swarm.setup.processes.filter(isSentinel).length;
   // The output of redis-cli goes to the trace, too.
@@ -118,7 +121,10 @@ function runFaults(world: World, swarm: Swarm, broken: (Finding & { atUs: number
   }
 }
 
-/** A node may have exited because its disk was full, which the fault generator cannot know. */
+/**
+ * Restarts all dead nodes. A node may have exited because its disk was full, which the fault
+ * generator cannot predict.
+ */
 function restartDeadNodes(world: World): void {
   for (const { index, state } of nodeStatuses(world))
     if (state === 'dead') giveInput(world, { type: 'node.restart', node: index, files: 'kept' });

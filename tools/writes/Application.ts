@@ -5,10 +5,13 @@ import { below, chance, pick, type Dice } from '../simulation/Dice.ts';
 import type { ExternalClients, Reply } from './ExternalClients.ts';
 import { JOBS, type JobCommand, type Step } from './jobs.ts';
 
-/** A write of the simulated workload has no `argv`. */
+/** An acknowledged write. A write from the simulated workload has no `argv`. */
 export type RecordedWrite = JobCommand;
 
-/** Few slots, so that migrations meet many keys; two for each of three masters. */
+/**
+ * The hash tags of the keys, two for each of three masters. Using few slots ensures that each
+ * migrated slot contains many keys.
+ */
 export const TAGS: readonly string[] = ['b', 'f', 'c', 'g', 'a', 'd'];
 
 export class Application {

@@ -1,4 +1,7 @@
-/** Clients that talk RESP to a live world, as an application would, while simulated time passes. */
+/**
+ * Clients that send RESP commands to a live simulation, as an application would, while simulated
+ * time advances.
+ */
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 
 /** An error reply is an `Error`. */
@@ -9,7 +12,7 @@ interface Connection {
   readonly listeners: ((reply: Reply) => void)[];
 }
 
-/** Replies are delivered at least this often, simulated µs. */
+/** The maximum interval between deliveries of replies, in simulated µs. */
 const STEP_US = 100_000;
 const REPLY_MS = 2;
 const TIMEOUT_MS = 150;

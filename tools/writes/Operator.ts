@@ -1,4 +1,4 @@
-/** Breaks and operates a deployment at random, and repairs it in the end. */
+/** Injects random faults and operator actions into a deployment, and repairs it at the end. */
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { chance, pick, type Dice } from '../simulation/Dice.ts';
@@ -85,7 +85,10 @@ export class Operator {
     return new Set(masters.map(({ index }) => processes[index]?.shard)).size < masters.length;
   }
 
-  /** Whether a paused node has yet to read this key. Only that will show whether it accepts the key. */
+  /**
+   * Whether MIGRATE has sent this key to a paused node. Whether that node accepts the key is
+   * unknown until it resumes.
+   */
   isInTransit(key: string): boolean {
     return this.sentToPaused.some(([sent, target]) => sent === key && this.isPaused(target));
   }
@@ -109,7 +112,9 @@ export class Operator {
     return this.live.sentinels()[0]?.name ?? '';
   }
 
-  /** Takes a few steps of a migration, so that faults and writes come between them. */
+  /**
+   * Runs only a few steps of a migration, so that faults and writes can occur between the steps.
+   */
   private migrate(): void {
     const { dice } = this;
     if (this.migration.length === 0) this.migration = this.planMigration();

@@ -1,7 +1,7 @@
 /** Adds up the results of the independent check of acknowledged writes. */
 import type { WritesResult } from './checkWrites.ts';
 
-/** Disagreements printed for one seed. */
+/** Maximum number of disagreements printed for one seed. */
 const SHOWN = 4;
 
 export class WritesTally {

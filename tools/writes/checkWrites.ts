@@ -1,7 +1,8 @@
 /**
- * The independent check of the ledger. An application writes to a random deployment under faults, migrations and
- * failovers, and keeps its own record of acknowledged writes. That record is compared with the data, and the result with
- * what the library, the page and `slotscope try` report.
+ * An independent check of the ledger. An application writes to a random deployment during faults,
+ * migrations and failovers, and keeps its own record of acknowledged writes. That record is
+ * compared with the nodes' data, and the result is compared with what the library, the page and
+ * `slotscope try` report.
  */
 import { measureRuns } from '../../src/analysis/experiments/measureRuns.ts';
 import { must } from '../../src/base/assert.ts';
@@ -29,7 +30,7 @@ export interface WritesResult {
 }
 
 const WARM_UP_MS = 4_000;
-/** Long enough for everything that is on the wire to arrive. */
+/** Time for all data in flight to arrive. */
 const DRAIN_MS = 200;
 
 /** @param tell receives every input except the application's traffic */
@@ -85,8 +86,8 @@ function inputsOf({ tape }: LiveWorld): readonly TimedInput[] {
 }
 
 /**
- * Replays the run as an experiment, and advances the live world to the time at which the experiment
- * was measured.
+ * Replays the run as an experiment, and advances the live simulation to the time at which the
+ * experiment was measured.
  */
 function compareWithTry({ live, clients }: Scene): readonly string[] {
   const plan = { setup: live.setup, before: [], faultUs: WARM_UP_MS * 1_000 };

@@ -1,4 +1,7 @@
-/** Compares the lists of `lost()` and `atRisk()` with what the data shows of each recorded write. */
+/**
+ * Checks the results of `lost()` and `atRisk()` by looking for each recorded write in the nodes'
+ * data.
+ */
 import { writeData } from '../../src/bridge/control/unsafeWrites.ts';
 import type { World } from '../../src/engine/index.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';

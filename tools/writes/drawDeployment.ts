@@ -1,4 +1,4 @@
-/** A random deployment for the check of acknowledged writes. */
+/** Generates a random deployment for checking acknowledged writes. */
 import { liveSetup, type LiveOptions } from '../../src/host/live/liveSetup.ts';
 import { holdsData } from '../../src/protocol/deployment.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';

@@ -28,12 +28,16 @@ export function runningServers(world: World): readonly ServerState[] {
   );
 }
 
-/** Every data set that exists now, or that a node gets by executing what it has received or by loading one of its files. */
+/**
+ * Returns every dataset that exists now, or that a node would have after executing the commands
+ * that it has received or after loading one of its files.
+ */
 export function allDataSets(
   world: World,
   { servers }: Deployment,
 ): readonly (ServerState | null)[] {
-  // Nodes on one machine cannot be partitioned and would change each other's data, so they run in turns.
+  // Nodes on one machine cannot be partitioned from each other and would change each other's data,
+  // so they run one at a time.
   const hostOf = (node: number): number | undefined => world.processes[node]?.host;
   const turnOf = (node: number): number =>
     servers.filter((other) => other < node && hostOf(other) === hostOf(node)).length;
@@ -49,7 +53,8 @@ export function allDataSets(
   const loaded = turns.flatMap((turn) =>
     ['yes', 'no'].flatMap((appendonly) =>
       inIsolation(world, (copy) => {
-        // A machine that gets power starts its processes, and their first act may be to rewrite a file.
+        // Set the power state directly. Powering on a machine would start its processes, which
+        // might immediately rewrite a file.
         for (const host of copy.hosts) host.isUp = true;
         for (const node of copy.processes.keys()) giveInput(copy, { type: 'node.kill', node });
         const directives = `--appendonly ${appendonly}`;
@@ -90,8 +95,8 @@ export function answeringMasters(
       const key = keys[at] as string;
       const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;
       if (!(reply instanceof Error)) found.get(key)?.push(index);
-      // The real owner may be the master that cannot answer, and the one that answers may belong to
-      // another cluster.
+      // The real owner may be this master, which rejects the read, and a master that does answer
+      // may belong to another cluster.
       else if (reply.message === 'CLUSTERDOWN The cluster is down') found.delete(key);
       if (port === undefined) continue;
       const target = live.ports().indexOf(Number(port));

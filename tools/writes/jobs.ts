@@ -16,8 +16,8 @@ export interface Trace {
 export interface JobCommand {
   readonly argv: readonly string[];
   /**
-   * The write is present if each list has at least one trace that is present. Empty if the command
-   * never changes anything.
+   * How to detect the write in a dataset. It is present if at least one entry of every list
+   * matches. Empty if the command never changes anything.
    */
   readonly effects: readonly (readonly Trace[])[];
 }

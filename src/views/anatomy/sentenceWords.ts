@@ -40,7 +40,7 @@ export function faultKey(kind: string): string {
     busy: 'faultBusy',
     crashed: 'faultCrashed',
     exited: 'faultExited',
-    // No fault is known here; the failover was started by the Sentinels' own events.
+    // The trace has no fault event, only the Sentinels' own events about the master.
     'sentinel.event': 'faultUnfit',
   };
   return known[deed] ?? 'faultOther';

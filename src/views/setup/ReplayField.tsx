@@ -41,7 +41,7 @@ export function ReplayField({ parsed, hasReplay, isCluster, onRemove }: ReplayFi
         onChange={(event) => void importFieldText('traffic', event.target.value)}
       />
       <div className={styles.row}>
-        {/* The native file button is not used, because it is labelled in the browser's language instead of the page's. */}
+        {/* The native button is hidden, because its label ignores the page's language. */}
         <input ref={chooser} type="file" hidden onChange={onChoose} />
         <Button onClick={() => chooser.current?.click()}>{t('setup.replayChoose')}</Button>
         {hasReplay && <Button onClick={onRemove}>{t('setup.replayRemove')}</Button>}

@@ -20,7 +20,7 @@ export interface CrowdShape {
 export type LargeClusterMetrics = Readonly<Record<string, number | null>>;
 
 export interface CrowdRecord extends CrowdShape {
-  /** Who made the observation, and where it is published. */
+  /** The author of the observation, and where it is published. */
   readonly source: string;
   readonly runs: readonly LargeClusterMetrics[];
   /** A paraphrase of any findings in the report that are not metrics of a single run. */

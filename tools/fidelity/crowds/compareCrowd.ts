@@ -1,6 +1,6 @@
 /**
- * Compares a real cluster's metrics with simulated ones. The samples are small, so they are shown
- * without a verdict.
+ * Compares a real cluster's metrics with simulated metrics. The samples are small, so no pass or
+ * fail verdict is given.
  */
 import { phaseStats } from '../stats.ts';
 import {

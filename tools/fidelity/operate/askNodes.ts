@@ -28,8 +28,8 @@ export function sendCommand(
 }
 
 /**
- * Returns the time in µs at which each node was first seen to agree, earliest first. It polls until
- * all agree or until `limitUs`, each node at its own offset within every 20 ms.
+ * Polls the nodes until all satisfy `agrees` or until `limitUs`. Each node is polled every 20 ms at
+ * its own offset. Returns the time in µs at which each node first agreed, earliest first.
  */
 export function watchViews(
   { world, below }: Trial,

@@ -72,7 +72,10 @@ function eventOf(
   return [];
 }
 
-/** `M1` for the first shard's master, `R1a` and `R1b` for its replicas. */
+/**
+ * Returns the node names that the recordings use: `M1` for the first shard's master, and `R1a` and
+ * `R1b` for its replicas.
+ */
 export function recordedNames(world: World): string[] {
   return world.shared.processes.map(({ name, shard }) => {
     const place = Number(name.split('/')[1] ?? 0);

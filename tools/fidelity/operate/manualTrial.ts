@@ -30,19 +30,20 @@ export interface ManualOptions extends TrialOptions {
 }
 
 /**
- * The harness got replies after 0.2 to 0.6 ms. The machine's two processors could not handle every
- * message at once, so after TAKEOVER the old master found out in time for only half of the partial
- * resyncs.
+ * Timing that matches the host of the real runs, where the harness got replies after 0.2 to 0.6 ms.
+ * That host had two processors and could not handle all messages at once. After TAKEOVER, the old
+ * master therefore learned of the promotion early enough for a partial resync in only half of the
+ * runs.
  */
 const MACHINE = { machine: 'recorded', harnessUs: 200, loopbackJitterUs: 300 } as const;
 
 const WRITING_US = 500_000;
-/** The recording's client wrote about 1,600 times a second. */
+/** The interval between writes. The client in the recording wrote about 1,600 times a second. */
 const WRITE_US = 600;
-/** Each write uses its own key. This is more than the client ever needs. */
+/** The number of keys. Each write uses its own key, and the client never makes this many writes. */
 const KEYS = 16_384;
 const VIEWS_LIMIT_US = 10_000_000;
-/** How long the client continues afterwards. */
+/** How long the client keeps writing after the failover. */
 const AFTERWARDS_US = 1_000_000;
 
 export function runManualTrial(options: ManualOptions): OperateRun {

@@ -24,12 +24,15 @@ export interface MigrationOptions extends TrialOptions {
   readonly killed: (typeof KILLED)[number];
 }
 
-/** The second shard. */
+/** The shard that loses a node, which is the second shard. */
 const FAILED_SHARD = 1;
-/** Long enough for failure detection, an election and the five-second migration delay. */
+/**
+ * The time limit, which is long enough for failure detection, an election and the five-second
+ * migration delay.
+ */
 const LIMIT_US = 15_000_000;
 const TIMEOUTS = 3;
-/** Long enough for a second replica to have migrated, if any would. */
+/** How long to keep running afterwards, so that any migration of a second replica would be seen. */
 const AFTERWARDS_US = 1_500_000;
 
 export function runMigrationTrial(options: MigrationOptions): OperateRun {
@@ -86,7 +89,9 @@ export function runMigrationTrial(options: MigrationOptions): OperateRun {
   };
 }
 
-/** Fine enough to sample each node's view at its polling time. */
+/**
+ * The simulation step, which is short enough to sample each node's view at its own polling time.
+ */
 const FINE_US = POLL_US / 20;
 
 function smallestId(world: World, nodes: readonly number[]): number {

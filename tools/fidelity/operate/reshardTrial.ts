@@ -40,14 +40,20 @@ export interface ReshardOptions extends TrialOptions {
 }
 
 const CLIENTS = 6;
-/** The harness's 1 ms timers fired late, so 1.4 ms passed between operations. */
+/**
+ * The clients' pause between operations. The harness's 1 ms timers fired late, so 1.4 ms passed
+ * between operations.
+ */
 const THINK_US = 1_350;
 const CONSOLE = 0;
 const LIMIT_US = 600_000_000;
 /** How often the harness polled the number of migrated slots. */
 const PROGRESS_POLL_US = 200_000;
 const FINE_US = 1_000;
-/** Deliberately not a multiple of the time per slot. */
+/**
+ * The interval at which the job may be paused. It is deliberately not a multiple of the time per
+ * slot.
+ */
 const HOLD_US = 7_000;
 const SERIES_MS = 250;
 
@@ -124,8 +130,8 @@ function reshard(
     const sinceUs = world.nowUs - fromUs;
     const count = slotsAt(world, TARGET) - before;
     if (sinceUs % PROGRESS_POLL_US === 0) moved.push([sinceUs / 1000, count]);
-    // Check rarely enough that the job is held in every state, with a slot open or not, as on a
-    // slower machine.
+    // Check at long intervals, so that the job is paused at varying points, with or without an open
+    // slot, as on a slower machine.
     const isAhead = sinceUs % HOLD_US === 0 ? count * slotMs * 1000 > sinceUs : isHeld;
     if (isAhead !== isHeld)
       giveInput(world, {

@@ -75,7 +75,10 @@ export function runOperateTrial(
   return EXPERIMENTS[scenario].run({ ...options, seed });
 }
 
-/** Returns the variants to run when the user has set only the options in `told`. */
+/**
+ * Returns the variants to run, given the set of options (`told`) that the user specified
+ * explicitly.
+ */
 export function variantsOf(
   options: ScenarioOptions,
   scenario: OperateScenario,

@@ -16,9 +16,9 @@ const MASTER = 0;
  * time suffices.
  */
 const WRITING_US = 300_000;
-/** By then all clients are writing. */
+/** Time for all clients to connect and start writing. */
 const CONNECTED_US = 600_000;
-/** By then the dead node's last packets have arrived and all deferred work is done. */
+/** Time for the dead node's last packets to arrive and for all deferred work to finish. */
 const SETTLED_US = 500_000;
 const WAIT_MS = 1_000;
 
@@ -52,7 +52,10 @@ export function runCrashTrial(
   };
 }
 
-/** From this one-way latency on, the recording machine's TCP window limited a full-speed stream. */
+/**
+ * At this one-way latency and above, the TCP window limited the replication stream in the real
+ * full-speed runs.
+ */
 const WINDOW_MS = 50;
 
 /**
@@ -68,7 +71,7 @@ export function lossPhase({
   return isHeldUp ? 'lost_ms_by_window' : 'lost_ms';
 }
 
-/** When a recorded machine crashed, its data in flight was lost too. */
+/** Drops the master's data in flight, as happened in the real runs when its machine crashed. */
 function loseWhatIsSent(copies: readonly number[]): WorldInput {
   return { type: 'link.cut', from: [MASTER], to: copies, ways: 'both', clients: false };
 }

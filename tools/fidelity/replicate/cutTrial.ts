@@ -12,9 +12,12 @@ import { createStandaloneTrial, loggedMs, pollMs, type } from './standaloneServe
 const [MASTER, REPLICA] = [0, 1];
 /** SETs of 98 bytes each, at the recorded rate. */
 const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 65 } as const;
-/** The stream had been running for two seconds. */
+/** The warm-up time. In the recording, the replication stream had been running for two seconds. */
 const WARM_US = 2_000_000;
-/** The bytes that are normally in flight under this load. */
+/**
+ * The replica counts as caught up within this many bytes, which are normally in flight under this
+ * load.
+ */
 const EQUAL_BYTES = 1_000;
 const RESYNCED = /^(Successful partial resynchronization|Full resync from master)/;
 

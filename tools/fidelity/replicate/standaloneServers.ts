@@ -14,7 +14,7 @@ export interface StandaloneOptions {
   readonly latencyMs?: number;
 }
 
-/** By then all servers are running and the replicas are replicating. */
+/** Time for all servers to start and for the replicas to begin replicating. */
 const STARTED_US = 3_000_000;
 
 /**

@@ -34,7 +34,7 @@ export function runSyncTrial(
   };
 }
 
-/** The replica logs the command when it executes it. */
+/** Returns the time at which the replica executed REPLICAOF, according to its log. */
 function orderedUs(world: World): number {
   const log = world.servers[REPLICA]?.log ?? [];
   return log.find(([, , text]) => text.startsWith('Connecting to MASTER'))?.[0] ?? -1;

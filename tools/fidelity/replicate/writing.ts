@@ -56,7 +56,10 @@ export function stopWriting(world: World, begun: Begun, endUs: number): Written 
   return written;
 }
 
-/** Returns the acknowledged writes that a server lacks, expressed as ms of writing. */
+/**
+ * Returns the number of acknowledged writes that a server lacks, converted to the ms that the
+ * clients needed to make that many writes.
+ */
 export function lostMs(world: World, node: number, { acked, perMs }: Written): number {
   const lost = acked.filter((write, key) => write > 0 && writeHeld(world, node, key) < write);
   return perMs === 0 ? 0 : Math.round((writesTo(lost.length) * 10) / perMs) / 10;

@@ -48,17 +48,18 @@ export function createDeployment(options: DeploymentOptions): Trial {
   return trial;
 }
 
-/** All processes have started by then. */
+/** Time for all processes to start. */
 const STARTED_US = 2_000_000;
 
 /** Maximum time between the starts of two processes. */
 const START_GAP_US = 8_000;
 
 /**
- * Restarts all processes at once, as the harness did. Shortly afterwards the Sentinels' PINGs are
- * still nearly synchronized, so a frozen master is detected by all within a fifth of a second, or
- * by one a second before the others. The nodes' crons also stay synchronized, so a master that
- * waits for its replicas gives up a whole number of seconds after their last acknowledgement.
+ * Restarts all processes at once, as the harness did. This matters for two reasons. The Sentinels'
+ * PINGs are still nearly synchronized shortly afterwards, so either all Sentinels detect a frozen
+ * master within 0.2 s of each other, or one detects it a second before the others. The nodes' crons
+ * also stay synchronized, so a master that waits for its replicas times out a whole number of
+ * seconds after their last acknowledgement.
  */
 function startTogether({ world, below }: Trial): void {
   const nodes = [...world.shared.processes.keys()];

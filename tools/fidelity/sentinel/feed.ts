@@ -37,7 +37,7 @@ export function feedOf({ world, sink }: Trial, faultUs: number): FeedEvent[] {
 
 type Facts = TraceEvent['facts'];
 
-/** Events that are not about any master match too. */
+/** Whether an event is about this master. Events that are not about any master also match. */
 function isAbout(facts: Facts, master: string): boolean {
   return facts['master'] === master || facts['master'] === '';
 }

@@ -1,14 +1,14 @@
 /**
- * Computes when the recording's client can write again. It asks each Sentinel in turn for the
- * master and tries to write there. It affects no measurement, so it is derived from the trace
- * instead of being simulated.
+ * Computes when the recording's client can write again. That client asks each Sentinel in turn for
+ * the master's address and tries to write to it. It affects no other measurement, so its result is
+ * derived from the trace instead of being simulated.
  */
 import { isSentinel } from '../../../src/protocol/deployment.ts';
 import { stampMs, type Trial } from '../trialWorld.ts';
 
 /** The interval between attempts, inferred from the times between promotion and the first write. */
 const PAUSE_US = 20_000;
-/** A frozen master accepts the connection but does not reply. */
+/** The client's reply timeout. A frozen master accepts the connection but does not reply. */
 const TIMEOUT_US = 300_000;
 
 /** After these events, a Sentinel directs clients to the new master. */

@@ -30,7 +30,7 @@ export interface SplitOptions extends DeploymentOptions {
   /** min-replicas-to-write, and min-replicas-max-lag in seconds. */
   readonly minReplicas: number;
   readonly maxLag: number;
-  /** The first Sentinel is on the master's side. */
+  /** Whether the first Sentinel is on the master's side of the partition. */
   readonly withSentinel: boolean;
 }
 
