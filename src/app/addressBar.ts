@@ -46,7 +46,8 @@ export function keepAddressBar(): void {
   lessonStore.subscribe(({ state }, former) => {
     if (state?.at !== former.state?.at || state?.lesson !== former.state?.lesson) later();
   });
-  // Only `popstate` fires when moving between two entries that have no link.
+  // Listen for both events, because only `popstate` fires when the user moves between two history
+  // entries that have no link.
   addEventListener('popstate', () => void follow());
   addEventListener('hashchange', () => void follow());
   const { linkError, sharedNote } = runStore.getState();

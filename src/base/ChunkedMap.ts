@@ -9,7 +9,7 @@
  * gone, chunks merge again one by one.
  *
  * Values are shared between copies. Replace them instead of mutating them, unless they carry their
- * own generation and are fetched for writing through `Cow`.
+ * own generation stamp that protects them from shared writes, as `KeyRecord` does.
  *
  * A copy that is kept for later can be packed (`pack`): the values of its chunks are then stored
  * compactly and rebuilt on access.

@@ -31,7 +31,7 @@ const IN_DOCUMENTS = /^(?:\[Content_Types\]|_rels\/|docProps\/|word\/|xl\/|mimet
 const TAR_MARK_AT = 257;
 const WIDE_MARKS = ['\xFF\xFE', '\xFE\xFF'];
 
-/** Returns null if the file may be text. */
+/** Returns the kind of a binary file, or null if the file may be text. */
 export async function binaryKind(file: Blob): Promise<BinaryKind | null> {
   const bytes = new Uint8Array(await file.slice(0, SAMPLE_BYTES).arrayBuffer());
   const sample = String.fromCharCode(...bytes);

@@ -34,7 +34,7 @@ export function saveQuestionFile(question: Question): void {
   );
 }
 
-/** Returns null if the question is too long for a link. */
+/** Returns the URL of a question, or null if the question is too long for a link. */
 export function linkOfQuestion(question: Question): string | null {
   const link = writeQuestionLink(question);
   return link && `${location.origin}${location.pathname}#${link}`;

@@ -65,7 +65,7 @@ export function translatorFor(name: string): T {
   return language?.t ?? ((key) => key);
 }
 
-/** Returns null if the key does not exist. */
+/** Translates a key into the given language. Returns null if the key does not exist. */
 export function translate(name: string, key: string, params: Params): string | null {
   const text = find(name, key, params) ?? find(FALLBACK, key, params);
   return (

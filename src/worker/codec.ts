@@ -15,7 +15,10 @@ export const streamCodec: Codec = {
   },
 };
 
-/** Returns null if the stream rejects its input or produces more than `bytesMax`. */
+/**
+ * Passes bytes through a compression stream. Returns null if the stream rejects its input or
+ * produces more than `bytesMax`.
+ */
 async function pump(
   stream: {
     readonly readable: ReadableStream<Bytes>;

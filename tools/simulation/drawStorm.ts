@@ -56,7 +56,6 @@ export function drawStorm(dice: Dice, nodes: number, nodeTimeoutMs: number): Sto
   return { inputs, calmAtUs };
 }
 
-/** Returns null if the chosen fault would have no effect now. */
 /**
  * Adds disk and clock faults, which are all undone when the other faults end. They were added
  * later, so they use their own random stream and are opt-in, which keeps released seeds unchanged.
@@ -86,6 +85,7 @@ const WEIGHTED: readonly FaultType[] = FAULT_TYPES.flatMap((type) => {
     : [];
 });
 
+/** Generates a random fault. Returns null if the chosen fault would have no effect now. */
 function drawFault(dice: Dice, health: NodeState[], losesFiles: boolean): FaultInput | null {
   const node = below(dice, health.length);
   const state = health[node] as NodeState;

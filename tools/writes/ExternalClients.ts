@@ -92,7 +92,7 @@ function encode(argv: readonly string[]): string {
   return `*${argv.length}\r\n${argv.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-/** Returns null if the reply is not complete yet. */
+/** Decodes one RESP reply. Returns null if the reply is not complete yet. */
 function decode(text: string, from: number): { reply: Reply; end: number } | null {
   const lineEnd = text.indexOf('\r\n', from);
   if (lineEnd < 0) return null;

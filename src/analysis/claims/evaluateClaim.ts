@@ -29,13 +29,13 @@ export function isTrue(claim: Claim, facts: RunFacts): boolean {
   return !isTrue(claim.not, facts);
 }
 
-/** Whether an event matches the claim. */
+/** Whether an event matches a lesson's event condition. */
 export function matchesEvent(event: TraceEvent, claim: EventClaim, facts: RunFacts): boolean {
   return countMatches(event, claim, facts) > 0;
 }
 
 /**
- * Counts how many times an event matches the claim. In a large run, one trace event can represent
+ * Counts how many times an event matches a condition. In a large run, one trace event can represent
  * the events of many nodes.
  */
 function countMatches(event: TraceEvent, claim: EventClaim, facts: RunFacts): number {
@@ -49,7 +49,7 @@ function countMatches(event: TraceEvent, claim: EventClaim, facts: RunFacts): nu
     .length;
 }
 
-/** Whether an event could match the claim, ignoring conditions on node names. */
+/** Whether an event could match a condition, ignoring the parts that refer to node names. */
 export function couldMatch(event: TraceEvent, { event: kind, facts = {} }: EventClaim): boolean {
   if (event.kind !== kind) return false;
   return Object.entries(facts).every(([name, wanted]) => {
@@ -62,7 +62,7 @@ function nameOf({ summary }: RunFacts, node: number): string | undefined {
   return summary.nodes[node]?.name;
 }
 
-/** Whether the claim's value can change between trace events, so that it must be polled. */
+/** Whether a condition's value can change between trace events, in which case it must be polled. */
 export function needsSummary(claim: Claim): boolean {
   if ('figure' in claim) return true;
   if ('all' in claim) return claim.all.some(needsSummary);

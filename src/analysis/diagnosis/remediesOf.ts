@@ -237,7 +237,9 @@ function ends({ summary, states, setup }: Scene): readonly Proposal[] {
   ];
 }
 
-/** With several active faults, undoing any one of them may not be enough. */
+/**
+ * Proposes undoing all active faults at once, because undoing only one of them may not be enough.
+ */
 function undoAll(scene: Scene): readonly Proposal[] {
   const repairs = [...ends(scene), ...returns(scene).slice(0, 1)];
   if (repairs.length < 2) return [];

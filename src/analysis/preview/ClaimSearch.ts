@@ -8,22 +8,22 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { couldMatch, matchesEvent, isTrue, needsSummary } from '../claims/evaluateClaim.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 
-/** Polling interval for claims that are not triggered by an event. */
+/** Polling interval for conditions that are not triggered by an event. */
 const CHECK_US = 50_000;
 
 export class ClaimSearch {
-  /** The time at which each claim became true, for those found so far. */
+  /** The time at which each condition became true, for the conditions met so far. */
   readonly foundUs: number[] = [];
   readonly replies: ConsoleReply[] = [];
   private readonly sandbox: Sandbox;
   private readonly setup: RunSetup;
   private readonly startUs: number;
-  /** The first event and the first reply that count for the current claim. */
+  /** The first event and the first reply that count towards the current condition. */
   private fromSeq: number;
   private fromReply = 0;
   /** Events before this sequence number have been checked. */
   private seenSeq: number;
-  /** Number of checked events that could match the current claim. */
+  /** Number of checked events that could match the current condition. */
   private candidates = 0;
   private checkedUs = -Infinity;
 
@@ -34,16 +34,14 @@ export class ClaimSearch {
     this.fromSeq = this.seenSeq = sandbox.world.traceSeq;
   }
 
-  /**
-   * Waits for each claim in turn. If there are no claims, the sandbox simply runs until `endUs`.
-   */
+  /** Waits for each condition in turn. If there are none, the sandbox simply runs until `endUs`. */
   *run(claims: readonly Claim[], endUs: number): Steps<void> {
     if (claims.length === 0) yield* this.sandbox.runTo(endUs);
     for (const claim of claims) if (!(yield* this.find(claim, endUs))) break;
     this.replies.push(...this.sandbox.takeReplies());
   }
 
-  /** @returns whether the claim came true in time */
+  /** @returns whether the condition became true in time */
   private *find(claim: Claim, endUs: number): Steps<boolean> {
     const { sandbox } = this;
     for (let isOver = false; !isOver; yield) {
@@ -76,7 +74,7 @@ export class ClaimSearch {
     const fresh = sandbox.eventsFrom(this.seenSeq);
     this.seenSeq = sandbox.world.traceSeq;
     // Filter the events first, because building a summary costs more than processing a thousand
-    // events, and most claims use the summary only for node names.
+    // events, and most conditions use the summary only for node names.
     if ('event' in claim) {
       const found = fresh.filter((event) => couldMatch(event, claim)).length;
       this.candidates += found;

@@ -13,7 +13,10 @@ export interface MoveTopic {
   readonly move: SlotMove;
 }
 
-/** Returns null if no slot is open and no migration is running. */
+/**
+ * Returns the headline topic for a slot migration, or null if no slot is open and no migration is
+ * running.
+ */
 export function migrationTopic(
   operators: readonly OperatorView[],
   openSlots: readonly OpenSlot[],

@@ -21,7 +21,7 @@ export type SentinelCode =
   | 'promoted';
 
 /**
- * Returns null if the failover ended normally.
+ * Returns the headline code for a Sentinel failover, or null if the failover ended normally.
  *
  * @param isRefusing whether the master is running but rejects writes
  */

@@ -45,7 +45,7 @@ export function verdictAbout(
 }
 
 /**
- * Returns the camps, largest first.
+ * Groups the observers by their view of the cluster, and returns the groups, largest first.
  *
  * @param observers the running nodes
  * @param placeOf a location ID for each node
@@ -95,7 +95,7 @@ function viewChecksum(beliefs: Beliefs, nodeCount: number, node: number): number
   return sum;
 }
 
-/** Returns null if there are more than `max` groups. */
+/** Groups nodes by a key. Returns null if there are more than `max` groups. */
 function groupBy(
   nodes: readonly number[],
   keyOf: (node: number) => number,

@@ -41,7 +41,7 @@ export interface ShardStatus {
   /** The shard's current master, whether or not it is running. */
   readonly master: number;
   readonly standing: 'served' | 'refused' | 'waits' | 'stuck';
-  /** Null unless the shard is stuck. */
+  /** Why the shard needs manual action, or null if it does not. */
   readonly reason: StuckReason | null;
   /** Number of slots, or 0 outside Cluster. */
   readonly slots: number;

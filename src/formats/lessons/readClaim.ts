@@ -9,8 +9,8 @@ import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { LESSON_ALIASES } from './lessonAliases.ts';
 
 /**
- * @param names the nodes that the claim may refer to; null skips this check
- * @returns the claim, or an error message
+ * @param names the nodes that the condition may refer to; null skips this check
+ * @returns the condition, or an error message
  */
 export function readClaim(value: unknown, names: readonly string[] | null = null): Claim | string {
   if (!isRecord(value))
@@ -26,7 +26,7 @@ export function readClaim(value: unknown, names: readonly string[] | null = null
   return form.refuse(given, names) ?? withInternalNames(value);
 }
 
-/** Renames the fields of a valid claim, and of the claims nested in it. */
+/** Gives the fields of a valid condition, and of its nested conditions, their internal names. */
 function withInternalNames(claim: RawObject): Claim {
   const { all, any, not } = claim as { all?: RawObject[]; any?: RawObject[]; not?: RawObject };
   if (all !== undefined) return { all: all.map(withInternalNames) };
@@ -46,10 +46,10 @@ type RawObject = Readonly<Record<string, unknown>>;
 type Names = readonly string[] | null;
 
 interface Form {
-  /** The field that identifies this form of claim. */
+  /** The field that identifies this form of condition. */
   readonly key: string;
   readonly fields: readonly string[];
-  /** Returns an error message, or null if the claim is valid. */
+  /** Returns an error message, or null if the condition is valid. */
   readonly refuse: (given: RawObject, names: Names) => string | null;
 }
 

@@ -25,7 +25,9 @@ type Names = readonly string[];
 /** The context in which a step's faults are parsed. */
 interface Scope {
   readonly world: LessonWorld;
-  /** The inputs parsed so far that add a node. Later lines and claims may refer to these nodes. */
+  /**
+   * The inputs parsed so far that add a node. Later lines and conditions may refer to these nodes.
+   */
   readonly added: WorldInput[];
 }
 

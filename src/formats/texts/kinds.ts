@@ -15,7 +15,7 @@ export interface TextKind {
   readonly name: KindName;
   /** A cheap test that makes one pass over the lines. */
   readonly isLike: (text: InputText) => boolean;
-  /** Returns null if the text turns out not to be of this kind. */
+  /** Parses the text. Returns null if it turns out not to be of this kind. */
   readonly read: (text: InputText, knowledge: ServerKnowledge) => Promise<Findings | null>;
 }
 

@@ -27,7 +27,7 @@ export interface ConfDirective extends DirectiveVerdict {
 interface ConfLine {
   readonly line: number;
   readonly name: string;
-  /** Null if the line has unbalanced quotes. */
+  /** The directive's value, or null if the line has unbalanced quotes. */
   readonly value: string | null;
 }
 

@@ -51,7 +51,7 @@ export async function readUnmarked(
   return (await isTraffic(told.traffic ?? '', knowledge)) ? told : { kind: 'unknown' };
 }
 
-/** Returns null if the text is of no recognized kind. */
+/** Parses a text with the first reader that accepts it. Returns null if no reader does. */
 async function readText(text: InputText, knowledge: ServerKnowledge): Promise<TextReading | null> {
   for (const { name, isLike, read } of KINDS) {
     const found = isLike(text) ? await read(text, knowledge) : null;

@@ -87,7 +87,7 @@ function checkSentinels(check: Checker, sentinels: unknown): SentinelCounts {
   };
 }
 
-/** Only the bridge's setups, and links made from them, have a `live` field. */
+/** Validates the `live` field, which only the bridge's setups and links made from them have. */
 function checkCountedLive(check: Checker, live: unknown): { readonly live?: CountedLive } {
   if (live === undefined) return {};
   const { firstPort } = check.record(live, 'live');

@@ -90,7 +90,7 @@ function otherVersion(version: unknown): Required<RequestError> {
   };
 }
 
-/** Only the bridge's setups, and links made from them, have a `live` field. */
+/** Validates the `live` field, which only the bridge's setups and links made from them have. */
 export function checkLive(check: Checker, live: unknown): LiveSetup {
   const given = check.record(live, 'live');
   return {

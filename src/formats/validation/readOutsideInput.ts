@@ -29,7 +29,9 @@ const ANY = Number.MAX_SAFE_INTEGER;
 const CONN_MAX = 2 ** 31 - 1;
 const NAME_CHARS_MAX = 64;
 
-/** Returns null if the input is not one of these types. */
+/**
+ * Validates an input that only a live simulation accepts. Returns null for any other type of input.
+ */
 export function readOutsideInput(
   check: Checker,
   input: unknown,

@@ -1,6 +1,6 @@
 /**
- * A condition on a run, expressed as data. Lessons use claims to wait for events, to score
- * predictions and to check that a puzzle is solved. Nodes are identified by name.
+ * A claim is a condition on a run, expressed as data. Lessons use claims to wait for events, to
+ * score predictions and to check that a puzzle is solved. Nodes are identified by name.
  */
 import type { TraceKind } from '../Trace.ts';
 import type { ClaimMetricName } from './metricNames.table.ts';

@@ -1,4 +1,7 @@
-/** The state of a run at one point in time, on which claims and metrics are evaluated. */
+/**
+ * The state of a run at one point in time, from which a lesson's conditions and metrics are
+ * computed.
+ */
 import type { RunSetup } from '../RunSetup.ts';
 import type { RunSummary } from '../Summary.ts';
 import type { TraceEvent } from '../Trace.ts';

@@ -215,8 +215,8 @@ const FAULTS = {
       to: GROUP,
       ways: { is: 'choice', of: ['both', 'one'], drawn: 25 },
       /**
-       * Also partitions `from` from the workload's clients. If one-way, their requests still
-       * arrive.
+       * Also cuts off the `from` nodes from the workload's clients. In a one-way partition, the
+       * clients' requests still arrive.
        */
       clients: { is: 'flag', drawn: 40 },
       /** Partitions only the cluster bus, or only the other traffic. Defaults to both. */

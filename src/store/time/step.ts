@@ -24,7 +24,9 @@ export function useStepUnit(): StepUnit {
   return useStore(unitStore, ({ unit }) => unit);
 }
 
-/** True from a step until the run plays again. */
+/**
+ * Whether the user is stepping through the run. It stays true from a step until playback resumes.
+ */
 export function useIsStepping(): boolean {
   return useStore(unitStore, ({ isStepping }) => isStepping);
 }

@@ -143,7 +143,7 @@ function errorOf({ shard, fromUs }: Outage): string {
 
 /**
  * Returns the request row for real clients. Only their acknowledged writes are known, so an outage
- * is inferred from the fact that a master that has exited cannot acknowledge any.
+ * is shown only if the master exited, after which it cannot acknowledge any.
  */
 function externalRows({ t, episode }: LaneFacts): readonly LaneRow[] {
   if (episode?.source.kind !== 'automatic') return [];

@@ -52,8 +52,8 @@ export function Runs({ runs, isSearching }: RunsProps) {
 }
 
 /**
- * Only the first card is a tab stop, followed by the user's own runs. The arrow keys reach the
- * other cards.
+ * The card of one run. Only the first card is a tab stop, so that Tab moves on to the user's own
+ * runs. The arrow keys reach the other cards.
  */
 function RunCard({ run, isFirst }: { readonly run: BuiltInRun; readonly isFirst: boolean }) {
   const t = useT();

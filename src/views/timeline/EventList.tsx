@@ -98,7 +98,7 @@ interface EventRowProps {
   readonly isChosen: boolean;
   /** Whether the event is after the currently displayed time. */
   readonly isAhead: boolean;
-  /** Only one row is a tab stop. The arrow keys reach the others. */
+  /** Whether this row is the list's single tab stop. The arrow keys reach the other rows. */
   readonly isReachable: boolean;
   readonly time: string;
   readonly text: string;

@@ -103,7 +103,7 @@ function useRevealedLane(box: RefObject<HTMLElement | null>): void {
     const shard = model.lanes[lane]?.shard;
     const last = model.lanes.findLastIndex((one) => one.shard === shard);
     const rows = timelineRows(model, heightPx);
-    // Also show the replicas below it, as far as they fit.
+    // Also scroll the node's replicas into view, as far as they fit.
     const withShard = { ...rows, scrollPx: scrollToLane(rows, last) };
     clampScroll(scrollToLane(withShard, lane));
   }, [box, node]);

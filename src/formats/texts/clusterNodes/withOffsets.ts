@@ -14,7 +14,10 @@ export interface ReportedOffset {
   readonly port: number;
 }
 
-/** Returns an empty object if the text is not a valid starting offset for a run. */
+/**
+ * Parses a replication offset. Returns an empty object if the text is not a valid starting offset
+ * for a run.
+ */
 export function readOffset(text: unknown): { readonly offset?: number } {
   const offset = typeof text === 'string' && /^\d+$/.test(text) ? Number(text) : NaN;
   return offset <= OFFSET_MAX ? { offset } : {};

@@ -56,7 +56,10 @@ function locateStrings(
   });
 }
 
-/** Returns null if the document cannot be resolved, as can happen with a template. */
+/**
+ * Converts a YAML document to plain data. Returns null if the document cannot be resolved, as can
+ * happen with a template.
+ */
 function valueOf(document: Document): unknown {
   try {
     return document.toJS();
