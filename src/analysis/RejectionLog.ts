@@ -13,7 +13,7 @@ export interface Rejection {
   readonly input: number;
   /** The reason in English, or the server's own error. */
   readonly text: string;
-  /** The input took effect only partly. */
+  /** Set if the input took effect only partly. */
   readonly isPartial?: true;
 }
 

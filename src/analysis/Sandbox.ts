@@ -36,8 +36,8 @@ export interface SandboxStart {
   /** The trace so far. If absent, the sandbox has only its own events. */
   readonly trace?: SandboxTrace;
   /**
-   * Number of events that the simulation has processed since it was created. A scheduled crash is
-   * timed by this count.
+   * Number of events that the simulation has processed since it was created. A crash can be
+   * scheduled to occur when this count reaches a given value.
    */
   readonly handled?: number;
 }
@@ -144,7 +144,7 @@ export class Sandbox {
     return this.engine.look.summarize(this.world, this.trace.past());
   }
 
-  /** Returns the retained events from this sequence number on. */
+  /** Returns the retained events whose sequence number is `seq` or higher. */
   eventsFrom(seq: number): readonly TraceEvent[] {
     return this.trace.between(seq, this.world.traceSeq);
   }
@@ -181,8 +181,8 @@ export function listTrace(events: TraceEvent[]): SandboxTrace {
       const first = events[0]?.seq ?? 0;
       return events.slice(Math.max(0, fromSeq - first), Math.max(0, toSeq - first));
     },
-    // A `TracePast` caches its readers' progress, so it is reused. It cannot be cached until the
-    // trace has its first event.
+    // The `TracePast` is reused, because it remembers how far each query has scanned the trace. It
+    // cannot be cached until the trace has its first event.
     past: () => (events.length === 0 ? pastOf(events) : (past ??= pastOf(events))),
   };
 }

@@ -2,8 +2,9 @@ import type { Engine, EngineWorld } from '../engine/Engine.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
 /**
- * Processes at most `eventsMax` of the events that precede an input. A crash replaces one specific
- * event within its microsecond; any other input comes after all events of its microsecond.
+ * Processes at most `eventsMax` of the events that precede an input. A crash input takes the place
+ * of one specific event among those with the same timestamp; any other input is applied after all
+ * events with its timestamp.
  * @param handled the number of events that the simulation has processed since it was created
  * @returns the number of events processed by this call
  */

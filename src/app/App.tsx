@@ -107,7 +107,9 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   );
 }
 
-/** A lesson takes over the whole page. When embedded, everything is wrapped in a frame. */
+/**
+ * Renders the open run. A lesson uses the whole page. An embedded page is wrapped in `EmbedFrame`.
+ */
 function Running({ isNarrow }: { readonly isNarrow: boolean }) {
   const isInLesson = useLesson(isLessonOpen);
   if (EMBEDDING !== null)

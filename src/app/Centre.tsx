@@ -12,7 +12,10 @@ import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { useIsShown } from './shownPanels.ts';
 
-/** The tabs, the headline and the selected view, between the open docks. */
+/**
+ * The centre of the page, between the docked panels: the tabs, the status headline and the selected
+ * view.
+ */
 export function Centre() {
   const t = useT();
   const wanted = useLayout((layout) => layout.centreTab);

@@ -35,7 +35,10 @@ export function CrashNotice() {
   );
 }
 
-/** The key includes the run's generation, because another run may crash at the same point. */
+/**
+ * Returns a key that identifies a crash. It includes the run's generation counter, because another
+ * run may crash at the same point.
+ */
 function keyOf({ process, events }: ProcessCrashInput, generation: number): string {
   return `${generation} ${process} ${events}`;
 }

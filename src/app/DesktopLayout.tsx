@@ -49,7 +49,10 @@ export function DesktopLayout() {
   );
 }
 
-/** A what-if simulation is drawn on the timeline lanes, so they stay visible while one is shown. */
+/**
+ * The failover timeline pane. It stays visible while a what-if simulation is shown, because the
+ * simulation's result is drawn on it.
+ */
 function Lower() {
   const t = useT();
   const isOpen = useLayout((layout) => layout.openDocks.includes('lanes'));

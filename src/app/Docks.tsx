@@ -77,7 +77,7 @@ interface DockProps {
   readonly open: readonly DockName[];
 }
 
-/** The open panels on one side, with draggable separators between them. */
+/** The open docked panels on one side of the page, with draggable separators between them. */
 export function Dock({ id, at, open }: DockProps) {
   const t = useT();
   const sizes = useDefaultLayout({

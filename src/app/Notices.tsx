@@ -23,8 +23,8 @@ export function Notices({ isNarrow }: { readonly isNarrow: boolean }) {
   return (
     <Toaster
       theme={theme}
-      // Cover the inspector's header rather than the topology or timeline, which show what the
-      // notice is about.
+      // Place toasts over the inspector's header, so that they do not hide the topology or timeline
+      // that they refer to.
       position="top-right"
       offset={{ top: isNarrow ? UNDER_TWO_LINES_PX : UNDER_BAR_PX, right: 2 }}
       mobileOffset={{ top: UNDER_TWO_LINES_PX, left: 12, right: 12 }}

@@ -1,6 +1,6 @@
 /**
- * The start sheet, which lists lessons and scenarios. While this component is mounted, the open run
- * is saved automatically.
+ * The start dialog, which lists lessons and scenarios. While this component is mounted, the open
+ * run is saved automatically.
  */
 import { useEffect } from 'react';
 import { canOpenStart, useLayout } from '../store/layout.ts';

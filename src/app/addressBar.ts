@@ -26,7 +26,10 @@ let writtenGeneration = 0;
  * link was accepted.
  */
 let refusedAfter: string | null = null;
-/** The generation of the run for which the "too long for a link" notice was already shown. */
+/**
+ * Identifies the run (by its generation counter) for which the "too long for a link" notice was
+ * already shown.
+ */
 let longGeneration = 0;
 let timer: ReturnType<typeof setTimeout> | null = null;
 
@@ -128,7 +131,7 @@ async function keepOpened(): Promise<void> {
 async function write(): Promise<void> {
   const { phase, generation } = runStore.getState();
   if (phase !== 'running' || isOpeningAddress() || actionFingerprint() === refusedAfter) return;
-  // Keep a question's link while its results are shown.
+  // Keep an experiment's link in the address bar while its results are shown.
   if (layoutStore.getState().dialog === 'runs' && isQuestionAddress(linkInAddressBar())) return;
   if (lessonStore.getState().state !== null) return writeLesson();
   const before = entryNow();

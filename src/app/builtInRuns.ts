@@ -1,4 +1,4 @@
-/** The scenarios as the start sheet shows them, with one card for each. */
+/** Builds the scenario cards of the start dialog. */
 import type { RunThumbnail } from '../protocol/Miniature.ts';
 import { openRunFile } from '../files/sharedRuns.ts';
 import { hasSlots, isSentinel } from '../protocol/deployment.ts';
@@ -19,7 +19,10 @@ const THUMBNAILS = pictureLines
   .filter((line) => line.trim() !== '')
   .map((line) => JSON.parse(line) as RunThumbnail);
 
-/** The first rows show a variety of scenarios. The rest follow in group order. */
+/**
+ * The scenarios in the first rows of cards, chosen for variety. The other scenarios follow in group
+ * order.
+ */
 const FIRST = [
   ['three', 'noReplicas', 'watched', 'ten'],
   ['masterDies', 'minority', 'noMajority', 'powerAndFsync'],

@@ -75,8 +75,8 @@ function faultCommands(t: T): readonly Command[] {
     ...FAULT_ACTIONS.map((action) => {
       const plan = planFault(action);
       const label = t(`fault.name_${action}`);
-      // Heal applies to all links. Other commands name their target, because "Pause" alone could
-      // mean pausing the simulation.
+      // The heal command applies to all links and has no target. Other commands name their target
+      // node, because "Pause" alone could mean pausing the simulation.
       const target = action === 'heal' ? undefined : selectionName(t);
       return {
         name: target === undefined ? label : `${label}: ${target}`,
@@ -109,7 +109,7 @@ function joinCommands(t: T): readonly Command[] {
   return summary?.nodes.some(isSentinel) ? [server, sentinel] : [server];
 }
 
-/** Names the nodes that a fault would act on. */
+/** Returns a label for the selected nodes, which are the target of a fault command. */
 function selectionName(t: T): string {
   const { group } = selectionStore.getState();
   const [first = -1] = group;

@@ -1,5 +1,5 @@
 /**
- * Opens the lesson, question or run in the URL fragment. If requests overlap, the last one wins.
+ * Opens the lesson, experiment or run in the URL fragment. If requests overlap, the last one wins.
  */
 import { lessonStore } from '../store/lesson/lesson.ts';
 import { readLessonAddress, type LessonAddress } from '../store/lesson/lessonAddress.ts';

@@ -1,12 +1,16 @@
 /** Stores panel sizes. If the browser denies storage, the defaults are used. */
 import { recall, recallForeign, remember } from '../store/remembered.ts';
 
-/** The library's own key prefix, which other pages on the same host may also use. */
+/**
+ * The default storage key prefix of react-resizable-panels, which other pages on the same host may
+ * also use.
+ */
 const LIBRARY_PREFIX = 'react-resizable-panels:';
 
 export const panelStorage = {
   getItem(key: string): string | null {
-    // The first version stored sizes under the library's keys. Use those until newer sizes exist.
+    // The first release stored sizes under the default keys of react-resizable-panels. Fall back to
+    // those keys until new sizes have been saved.
     const sizes = recall(ownKey(key)) ?? recallForeign(key);
     return areSizes(sizes) ? JSON.stringify(sizes) : null;
   },

@@ -53,8 +53,8 @@ function onKeyDown(event: KeyboardEvent): void {
 }
 
 /**
- * Whether the user is typing, a dialog or menu is open, or the focused control handles the key
- * itself.
+ * Whether global shortcuts must be ignored, because the user is typing, a dialog or menu is open,
+ * or the focused control handles keys itself.
  */
 function isBusy(target: EventTarget | null): boolean {
   if (layoutStore.getState().dialog !== null) return true;

@@ -46,7 +46,8 @@ async function start(makePort: () => WorkerPort, opensEntry: boolean): Promise<v
   try {
     await connectHost(makePort());
   } catch {
-    // The site's policy forbids workers, or its Trusted Types policy rejects the worker's URL.
+    // The site's security policy forbids workers, or its Trusted Types policy rejects the worker's
+    // URL.
     runStore.setState({ phase: 'lost' });
     return;
   }

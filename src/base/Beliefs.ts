@@ -28,7 +28,10 @@ const CELL_MASK = 15;
  * Header words per observer: the low and high halves of its list's offset, and the list's length.
  */
 export const HEAD = 3;
-/** The list length that marks a process that has exited and so has no view of other nodes. */
+/**
+ * Special value of the list length. It marks a process that has exited and therefore has no view
+ * of other nodes.
+ */
 export const NO_LIST = 0xffff;
 
 /** Returns the observer's view of the subject. A node has no cell for itself. */

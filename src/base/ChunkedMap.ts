@@ -51,8 +51,8 @@ export class ChunkedMap<V> {
    */
   private stamp: object = {};
   /**
-   * Mask of the low hash bits that select a chunk: one bit more than the number of completed
-   * doublings.
+   * Mask of the low hash bits that select a chunk. It gains one bit each time the number of chunks
+   * doubles.
    */
   private mask = 1;
   /**
@@ -157,7 +157,9 @@ export class ChunkedMap<V> {
       yield* this.chunkAt(index).table.values();
   }
 
-  /** Shares every chunk; both sides clone a chunk before their next write to it. */
+  /**
+   * Returns a copy that shares every chunk. Both maps clone a chunk before their next write to it.
+   */
   copy(): ChunkedMap<V> {
     const twin = new ChunkedMap<V>();
     twin.size = this.size;

@@ -13,7 +13,7 @@
 import { assert } from './assert.ts';
 import { SLOTS, SLOT_BITS, clearSlot, isNoSlotSet, lowestSlot, setSlot } from './slotBits.ts';
 
-/** Time span of level 1, in µs. */
+/** Time span covered by level 1 of the timing wheel, in µs. */
 const SPAN = SLOTS * SLOTS;
 const NONE = -1;
 
@@ -60,9 +60,9 @@ export class EventWheel {
   private overflowHead = NONE;
   private overflowTail = NONE;
 
-  /** First µs of the 4.096 ms that level 0 covers. */
+  /** Start time, in µs, of the 4.096 ms window that level 0 covers. */
   private start0 = 0;
-  /** First µs of the 16.8 s that level 1 covers. */
+  /** Start time, in µs, of the 16.8 s window that level 1 covers. */
   private start1 = 0;
 
   constructor() {
@@ -184,8 +184,8 @@ export class EventWheel {
   }
 
   /**
-   * Refills an empty level 0 from the next lists, if they may hold an event due at or before
-   * `until`.
+   * Refills an empty level 0 from level 1 or the overflow list, if they may hold an event due at or
+   * before `until`.
    */
   private advance(until: number): boolean {
     const { cells } = this;

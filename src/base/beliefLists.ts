@@ -1,4 +1,7 @@
-/** Builds and reads the per-observer difference lists that make up the `Beliefs` of a large run. */
+/**
+ * Builds and reads the sparse form of `Beliefs` used in large runs: for each node, a list of the
+ * peers that it does not see as healthy and connected.
+ */
 import { CELL_BITS, HEAD, NO_LIST, startOf, TRUSTED, UNKNOWN, type Beliefs } from './Beliefs.ts';
 
 /**
@@ -19,7 +22,7 @@ export function differencesOf(
   return length === NO_LIST ? null : beliefs.subarray(start, start + length);
 }
 
-/** Converts one row of the matrix to a difference list. */
+/** Converts one observer's row of the full matrix to a sparse list of its non-default cells. */
 export function differencesIn(row: Uint8Array, observer: number): Uint16Array {
   const words = new Uint16Array(row.length);
   let count = 0;

@@ -1,4 +1,4 @@
-/** Clusters up to this size cope with any reasonable node timeout. */
+/** In clusters up to this size, no reasonable node timeout causes excessive gossip. */
 const NODES_MIN = 100;
 /**
  * The minimum node timeout per node in the cluster. For comparison, Redis's default of 15000 ms is

@@ -26,8 +26,8 @@ function nameOf(character: string): string {
 }
 
 /**
- * Balances the isolate marks. An unmatched end mark would let the rest of the text escape the
- * isolation.
+ * Balances the Unicode bidi isolate characters (U+2068 and U+2069). An unmatched closing character
+ * would end the isolation early.
  */
 function balance(text: string): string {
   if (!text.includes(BEGIN) && !text.includes(END)) return text;

@@ -1,10 +1,10 @@
 /**
- * A simulated process can stop because of a bug or a documented limit. This error prefix marks a
- * limit.
+ * Prefix of the error that stops a simulated process at a documented limit of the simulator. It
+ * distinguishes such errors from bugs.
  */
 const PREFIX = 'limit of the simulation: ';
 
-/** The error for a limit that real Redis does not have. */
+/** Returns the error message for a simulator limit that real Redis does not have. */
 export function limitError(limit: string): string {
   return PREFIX + limit;
 }

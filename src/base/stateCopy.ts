@@ -12,7 +12,10 @@ interface SelfCopying {
   copy(): object;
 }
 
-/** Object keys that hold no state: observers, and immutable payloads shared on purpose. */
+/**
+ * Names of fields that are not simulation state: observers, and immutable payloads that are shared
+ * on purpose.
+ */
 const SHARED_FIELDS: ReadonlySet<string> = new Set(['trace', 'shared']);
 
 /** @param moved parts that are moved instead of copied, because the original is being discarded */

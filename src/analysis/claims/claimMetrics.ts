@@ -136,7 +136,7 @@ export const CLAIM_METRICS = {
   /** Time since the lesson was opened. */
   elapsed: { unit: 'us', read: ({ summary, sinceUs }) => summary.nowUs - sinceUs },
   /**
-   * Number of writes that are at risk, or that their master has not replicated for more than a
+   * Number of writes that are at risk of being lost, or that have gone unreplicated for more than a
    * second.
    */
   unreplicated: { unit: 'count', read: ({ summary }) => summary.unreplicated },

@@ -1,4 +1,7 @@
-/** A change to a run's history that might prevent a symptom. */
+/**
+ * A candidate cause of a symptom, expressed as a change to the run's setup or inputs that might
+ * prevent the symptom.
+ */
 import type { CauseFactor } from '../../protocol/Diagnosis.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
@@ -14,7 +17,10 @@ export type CausePriority = (typeof CAUSE_PRIORITY)[number];
 export interface Candidate {
   readonly element: CauseFactor;
   readonly surprise: CausePriority;
-  /** The earliest time at which the changed run can diverge, or 0 for the start. */
+  /**
+   * The earliest time at which the changed run can differ from the original, or 0 if it can differ
+   * from the start.
+   */
   readonly fromUs: number;
   readonly change: (run: WhatIfRun) => WhatIfRun;
 }

@@ -13,8 +13,8 @@ export interface WhatIfRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
   /**
-   * A live simulation has no record of its start, so its inputs begin at this checkpoint, whose
-   * settings are in `setup`.
+   * Set for a live simulation, whose start was not recorded. Its inputs are replayed from this
+   * checkpoint, and `setup` holds the settings at that time.
    */
   readonly since?: { readonly world: EngineWorld; readonly setup: RunSetup };
 }

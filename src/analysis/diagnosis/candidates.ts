@@ -53,8 +53,8 @@ function deedCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
       group,
       isLoss(group) && !exceedsFaultTolerance(setup.processes, nodesOf(group)),
     );
-    // In a small group, each episode is a separate candidate, because only one of them may be the
-    // cause.
+    // If the group has only two or three faults, make each a separate candidate, because only one
+    // of them may be the cause.
     if (group.length === 1 || group.length > 3) return [all];
     return group.map((episode) => candidateOf([episode], isLoss([episode])));
   });
@@ -109,8 +109,8 @@ function groupAlike(episodes: readonly Episode[]): readonly (readonly Episode[])
 }
 
 /**
- * Returns the key for grouping inputs. Each MEET is a separate action, because it matters which two
- * nodes it joins.
+ * Returns the key by which similar inputs are grouped into one action. Each MEET stays separate,
+ * because it matters which two nodes it joins.
  */
 function kindOf(input: WorldInput): string {
   if (input.type !== 'console.command') return input.type;

@@ -5,7 +5,10 @@ import { holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 
-/** The user's own console, so that a tested command is exactly the one that the user will run. */
+/**
+ * The ID of the user's console. Commands are tested on it, so that they behave exactly as they will
+ * when the user runs them.
+ */
 const CONSOLE = 0;
 /** The prefix of the Sentinel directive, before the master's name. */
 export const DOWN_AFTER = 'sentinel down-after-milliseconds ';
@@ -26,8 +29,8 @@ export function configSet(name: string, value: string): string {
 }
 
 /**
- * The number of the first console used to change settings. Each node gets its own console, so that
- * a dead node does not block the others.
+ * The first of the console IDs used to change settings. Each node gets its own console, so that a
+ * dead node does not block the others.
  */
 const SETTING_CONSOLE = 10_000;
 

@@ -20,7 +20,7 @@ export interface CauseSearch {
   readonly played: Played;
   readonly measure: Impact;
   readonly harm: Symptom;
-  /** The budget of what-if simulations. */
+  /** Maximum number of what-if simulations to run. */
   readonly trials: number;
 }
 

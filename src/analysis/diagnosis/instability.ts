@@ -12,7 +12,10 @@ export interface Repetition {
   readonly times: number;
 }
 
-/** Each field is null if that kind of instability is absent. */
+/**
+ * Repeated failovers, flapping replication links and an aborted manual failover. Each field is null
+ * if that problem is absent.
+ */
 export interface Instability {
   readonly restless: Repetition | null;
   readonly flapping: Repetition | null;

@@ -12,7 +12,7 @@ import type { Snapshot } from './WhatIfRun.ts';
 
 export interface Impact extends Service, Instability {
   readonly writes: Pick<Outcome, 'acked' | 'atRisk' | 'lost'>;
-  /** Masters that were replaced unnecessarily and have not become masters again. */
+  /** Masters that were demoted by an unnecessary failover and have not become masters again. */
   readonly replaced: readonly NodeIndex[];
   readonly uncopied: readonly NodeIndex[];
   readonly orphaned: readonly NodeIndex[];

@@ -1,6 +1,6 @@
 /**
- * Lists additions to the deployment that might have prevented the symptom: more nodes and
- * protective settings.
+ * Lists additions to the deployment that might have prevented the symptom, such as extra nodes or
+ * data-safety settings.
  */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { CauseFactor } from '../../protocol/Diagnosis.ts';
@@ -45,7 +45,8 @@ function protections(setup: RunSetup, isCluster: boolean): readonly Candidate[] 
   ).map(([name, value]) =>
     lack({ kind: 'unset', name, value }, (one) => {
       const next = withSetting(one, name, value);
-      // A replica counts as good only while its lag is within this many seconds.
+      // `min-replicas-to-write` counts only the replicas whose lag is within `min-replicas-max-lag`
+      // seconds, so set that too.
       return name.startsWith('min-') ? withSetting(next, 'min-replicas-max-lag', '1') : next;
     }),
   );

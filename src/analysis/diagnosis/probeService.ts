@@ -27,7 +27,8 @@ interface Probe {
 const TIMEOUT_US = 2_500_000;
 const CHECK_US = 20_000;
 /**
- * Probes use consoles from this number on, so that their replies cannot be confused with others.
+ * The first of the console IDs reserved for probes, so that their replies cannot be confused with
+ * other replies.
  */
 export const FIRST_CONSOLE = 1_000;
 

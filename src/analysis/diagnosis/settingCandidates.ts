@@ -15,8 +15,8 @@ import { DOWN_AFTER, ALL_PERMISSIONS, USER } from './consoleCommands.ts';
 /** Directives that define a node's identity and its master. */
 const IDENTITY = new Set(['cluster-enabled', 'replicaof', 'port', 'bind']);
 /**
- * Directives that protect data or enable inspection. They are blamed only if clients get the
- * corresponding error.
+ * Directives that protect data or enable debugging commands. They are considered as causes only if
+ * clients get the corresponding error.
  */
 const PROTECTION =
   /^(?:appendonly yes|min-replicas|requirepass|masterauth|masteruser|enable-|repl-diskless-sync-delay)/;
@@ -26,8 +26,8 @@ const ANSWERED_BY: Readonly<Record<string, RegExp>> = {
   OOM: /^maxmemory/,
 };
 /**
- * The reasonable range of each timeout, and the value to try when a timeout is outside its range.
- * Redis's default would not be a better guess.
+ * The reasonable range of each timeout, and the value to try when a timeout is outside that range.
+ * The value is listed here because Redis's default is not necessarily a better choice.
  */
 const SANE: Readonly<Record<string, readonly [least: number, most: number, instead: string]>> = {
   'cluster-node-timeout': [1_000, 30_000, '5000'],
@@ -85,8 +85,8 @@ function ownValues(setup: RunSetup, { answer }: Impact, look: Observers): readon
 }
 
 /**
- * Tries each ACL user with all permissions and its original passwords. Permissions are restricted
- * on purpose, so other settings are blamed first.
+ * Returns a candidate for each ACL user that grants it all permissions and keeps its passwords.
+ * Permissions are usually restricted on purpose, so other settings rank higher as causes.
  */
 function userRights(setup: RunSetup): readonly Candidate[] {
   return [...directivesOf(setup)]
@@ -125,8 +125,8 @@ export function withSetting(setup: RunSetup, name: string, value: string): RunSe
 }
 
 /**
- * Treats the directives that only some nodes have as one candidate, because a user name is useless
- * without its password.
+ * Combines the directives that are set on only some nodes into one candidate, because they may
+ * depend on each other, as a user name and its password do.
  */
 function unlikeNodes(setup: RunSetup): readonly Candidate[] {
   const servers = setup.processes.filter(holdsData);

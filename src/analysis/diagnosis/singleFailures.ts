@@ -25,8 +25,9 @@ const SETTLING_STEP_US = 5 * SECOND_US;
 const OBSERVATION_US_MAX = 180 * SECOND_US;
 
 /**
- * Observation time for a large cluster, in node timeouts. FAIL takes two timeouts; the replicas of
- * a lost site then split the vote and retry four timeouts later.
+ * Observation time for a large cluster, in node timeouts. Marking a node FAIL takes up to two
+ * timeouts; the replicas of a failed site's masters then split the vote and retry four timeouts
+ * later.
  */
 const LARGE_CLUSTER_TIMEOUTS = 7;
 

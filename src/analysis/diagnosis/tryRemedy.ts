@@ -87,7 +87,8 @@ function isEnded(
 
 /**
  * The effort of each remedy, expressed as the seconds of downtime that an operator would accept to
- * avoid it. Operators can seldom repair a network or disk themselves.
+ * avoid it. Network and disk repairs cost the most, because operators can seldom do them
+ * themselves.
  */
 const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
   wait: -3,
@@ -117,8 +118,8 @@ function effortOf(remedy: Remedy): number {
 }
 
 /**
- * Sorts the remedies. Those that restore service and keep data come first, and the rest of the
- * order is by effort and recovery time.
+ * Sorts the remedies, best first: those that restore service and lose no data, and then by effort
+ * and recovery time.
  */
 export function rankTrials(trials: readonly RemedyResult[]): readonly RemedyResult[] {
   const costOf = ({ helps, servedAfterUs, costs, atRisk, remedy }: RemedyResult): number =>

@@ -16,7 +16,10 @@ const SECOND_US = 1_000_000;
 const RECHECK_S = 10;
 /** The tolerated error rate. Redirections and an occasional late reply are not an outage. */
 const ERRORS_MAX = 0.05;
-/** A longer trace comes from a cluster too large for its timeline lanes to be readable. */
+/**
+ * Maximum number of trace events to show. A longer trace comes from a cluster with too many nodes
+ * for a readable timeline.
+ */
 const EVENTS_MAX = 3_000;
 const LARGE_CLUSTER_EVENTS_MAX = 20_000;
 

@@ -39,11 +39,11 @@ export class ConvergenceWatch {
   private readonly first: RunSummary;
   private readonly standing: Standing;
   private readonly noticeUs: number;
-  /** How long an active fault may take to have an effect. */
+  /** Maximum time for an active fault to affect clients. */
   private readonly effectUs: number;
   /**
-   * How long a command may take to have an effect. A command can stall a replica while every node
-   * stays up.
+   * Maximum time for a console command to affect clients. For example, a command can stall a
+   * replica while every node stays up.
    */
   private readonly commandEffectUs: number;
   /**
@@ -52,7 +52,10 @@ export class ConvergenceWatch {
    */
   private readonly samplingUs: number;
   private readonly lastInputUs: number;
-  /** Time from the earliest input that the nodes may not yet have detected to the last input. */
+  /**
+   * Time between the earliest input whose effect the nodes may not have detected yet and the last
+   * input.
+   */
   private readonly spanUs: number;
   private readonly joining: number;
   private slowestUs = 0;

@@ -1,4 +1,7 @@
-/** The work needed to answer a Many runs question: its runs, followed by its worst-case search. */
+/**
+ * The work needed to answer a question of the "Many runs" panel: the simulation runs, followed by
+ * an optional worst-case search.
+ */
 import { ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { ManyRuns } from './ManyRuns.ts';
@@ -35,8 +38,8 @@ export function isAnswered({ many, search }: Experiment): boolean {
 }
 
 /**
- * Returns the overall result. `invalid` means that there is no result, because too many choices had
- * invalid runs.
+ * Returns the overall result. `invalid` means that there is no result, because too many of the
+ * compared configurations (choices) had invalid runs.
  *
  * @param isEach whether every choice must meet the requirements, rather than at least one
  */

@@ -1,6 +1,6 @@
 /**
- * Executes the runs of a question and holds the metrics of the finished runs. Execution can be
- * stopped and resumed.
+ * Executes the simulation runs of an experiment and holds the metrics of the finished runs.
+ * Execution can be stopped and resumed.
  */
 import { ok, type Result } from '../../base/Result.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
@@ -42,9 +42,15 @@ export class ManyRuns {
   readonly choices: readonly ReadChoice[];
   /** Number of finished runs. */
   done = 0;
-  /** The rejected lines and workload problems of the runs, indexed by choice and case. */
+  /**
+   * The rejected fault lines and workload problems, indexed by choice (configuration) and then by
+   * case (fault scenario).
+   */
   readonly omissions: readonly (readonly Omissions[])[];
-  /** The metrics of each case, indexed by choice and seed index. */
+  /**
+   * The metrics of each run, indexed by choice (configuration), seed index and case (fault
+   * scenario).
+   */
   private readonly results: (readonly RunMetrics[] | undefined)[][];
 
   static of(question: Question): Result<ManyRuns, RequestError> {
@@ -60,10 +66,10 @@ export class ManyRuns {
   }
 
   /**
-   * Executes the remaining runs seed by seed, so that all choices progress equally.
+   * Executes the remaining runs seed by seed, so that all compared configurations progress equally.
    *
    * @param onPlayed called whenever new metrics are available
-   * @returns null when all runs have finished, or an error, such as the workers being stopped
+   * @returns null when all runs have finished, or an error, for example if the workers were stopped
    */
   play(workers: Workers, onPlayed: () => void): Promise<RequestError | null> {
     return runJobs(workers, this.missing(), async ({ choice, place, results, omissions }) => {
@@ -80,7 +86,10 @@ export class ManyRuns {
     });
   }
 
-  /** Returns the finished runs of a choice and case, in seed order. */
+  /**
+   * Returns the finished runs of one configuration (choice) and fault scenario (case), in seed
+   * order.
+   */
   played(choice: number, inCase: number): readonly PlayedRun[] {
     return (this.results[choice] ?? []).flatMap((cases, place) => {
       const figures = cases?.[inCase];

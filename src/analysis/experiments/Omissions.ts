@@ -1,6 +1,6 @@
 /**
- * Records the problems in the runs of one choice and case: fault lines that the servers rejected,
- * and a workload that never ran.
+ * Records the problems in the runs of one configuration and fault scenario: fault lines that the
+ * servers rejected, and a workload that never ran.
  */
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';

@@ -23,7 +23,10 @@ export interface Losses {
 
 export interface Finding extends Losses {
   readonly row: FaultSequence;
-  /** The fault lines, including those that undo the faults, in the format of a case. */
+  /**
+   * The faults and the actions that undo them, as lines in the syntax of an experiment's fault
+   * scenarios.
+   */
   readonly faults: readonly string[];
   /** The run with the median number of writes that are lost or at risk. */
   readonly middle: PlayedRun;
@@ -36,8 +39,8 @@ export interface Mitigation extends Losses {
 
 export const SEARCH_SEEDS = 9;
 /**
- * How many of the worst sequences are extended by another fault, and how many of each length are
- * rerun with more seeds.
+ * `EXTENDED` is the number of worst fault sequences that are extended by another fault. `FINALISTS`
+ * is the number of sequences of each length that are rerun with more seeds.
  */
 const EXTENDED = 4;
 const FINALISTS = 4;
@@ -52,7 +55,7 @@ const MITIGATIONS = [
 
 export class WorstSearch {
   readonly deployment: Deployment;
-  /** The numbers of fault sequences tried and of runs finished. */
+  /** `tried` counts the fault sequences tested, and `done` counts the finished runs. */
   tried = 0;
   done = 0;
   /** The findings, worst first, or null until the search has finished. */
@@ -62,7 +65,9 @@ export class WorstSearch {
   /** Results cached by settings, seed and faults, so that a resumed search repeats no runs. */
   private readonly known = new Map<string, RunMetrics>();
 
-  /** Creates a search on the question's base deployment, with no choice applied. */
+  /**
+   * Creates a search on the question's base deployment, without any of the settings being compared.
+   */
   static of(question: Question): Result<WorstSearch, RequestError> {
     return reading(() => new WorstSearch(question));
   }
@@ -125,8 +130,8 @@ export class WorstSearch {
         ).slice(0, FINALISTS),
       );
       if (length === 1) shard = Math.max(0, sorted[0]?.[0]?.shard ?? 0);
-      // A harmless first fault may prepare the worst case, so extend every fault in the weakest
-      // shard and every fault that is not tied to a shard.
+      // A harmless first fault may set up the worst case, so extend every fault in the most
+      // vulnerable shard and every fault that is not tied to a shard.
       const heads =
         length === 1
           ? rows.filter(([one]) => one?.shard === shard || one?.shard === -1)

@@ -32,8 +32,8 @@ interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
   readonly hasSites?: true;
   readonly given?: string;
   /**
-   * Metrics that show the cost of each choice. They are displayed next to the main metric of each
-   * case.
+   * Metrics that show the drawbacks of each compared configuration. They are displayed next to the
+   * main metric of each fault scenario.
    */
   readonly costs?: readonly MetricName[];
   readonly cases: readonly (CaseKind | readonly ['site', number])[];
@@ -136,7 +136,10 @@ export function builtInQuestion(
   return { ...asked, ...rest, cases: topic === 'incident' ? [caseOfRun(setup, inputs)] : usual };
 }
 
-/** Builds a case from a run's inputs, or the default kill case if it has none. */
+/**
+ * Builds a fault scenario from a run's inputs. If the run has no inputs, returns the default
+ * scenario, which kills a master.
+ */
 export function caseOfRun(setup: RunSetup, inputs: readonly TimedInput[]): Case {
   if (inputs.length === 0) return defaultCase('kill', setup);
   return { name: '', faults: writeFaults(inputs, setup), figures: ['outage'] };

@@ -56,7 +56,7 @@ export function defaultCase(kind: CaseKind, setup: RunSetup, site = 1): Case {
   return { name: '', faults: filled, figures: [figure] };
 }
 
-/** Returns the default cases that apply to this deployment. */
+/** Returns the built-in fault scenarios that apply to this deployment. */
 export function defaultCases(setup: RunSetup): readonly Case[] {
   const sites = nodesBySite(setup).flatMap((nodes, site) => (nodes.length > 0 ? [site + 1] : []));
   const canHappen = (kind: CaseKind): boolean => {
@@ -71,8 +71,8 @@ export function defaultCases(setup: RunSetup): readonly Case[] {
 }
 
 /**
- * Returns the default case that a fault list matches, possibly with a different duration, or null
- * for a custom list.
+ * Returns the built-in fault scenario that a fault list matches, possibly with a different
+ * duration, or null for a custom list.
  */
 export function kindOf(
   faults: readonly string[],

@@ -38,13 +38,19 @@ function configSet([name, subcommand, ...pairs]: readonly string[]): [string, st
   );
 }
 
-/** A silent replica counts as good until its lag exceeds the limit, which the master checks once a second. */
+/**
+ * An unresponsive replica counts towards `min-replicas-to-write` until its lag exceeds
+ * `min-replicas-max-lag`, which the master checks once a second.
+ */
 function lagLimitS(config: Directives): number {
   const isRequired = Number(config['min-replicas-to-write']) > 0;
   return isRequired ? Number(config['min-replicas-max-lag']) + 2 : 0;
 }
 
-/** A full disk stops writes when the next snapshot has failed. */
+/**
+ * Returns the seconds until the next RDB snapshot. A full disk stops writes only after that
+ * snapshot has failed.
+ */
 function nextSaveS(config: Directives, writesPerSecond: number): number {
   const points = [...(config['save'] ?? '').matchAll(/(\d+)\s+(\d+)/g)];
   const due = points.map(([, seconds, changes]) =>

@@ -1,6 +1,6 @@
 /**
- * Edits to a Many runs question that must change several fields together to keep the question
- * consistent.
+ * Edits to an experiment's definition (`Question`) that must change several fields together to keep
+ * it consistent.
  */
 import { nodesBySite } from '../../formats/setup/sites.ts';
 import type { Question } from '../../formats/questions/Question.ts';
@@ -8,7 +8,10 @@ import { splitSettings, type Setting } from '../../formats/settings/Setting.ts';
 import { deployedBy } from './builtInQuestions.ts';
 import { isPlacementSetting } from '../../formats/settings/withSites.ts';
 
-/** Removes a case and its requirements, and renumbers the requirements of later cases. */
+/**
+ * Removes a fault scenario and its requirements, and updates the scenario indices in the remaining
+ * requirements.
+ */
 export function withoutCase(question: Question, index: number): Question {
   const cases = question.cases.toSpliced(index, 1);
   const must = question.must

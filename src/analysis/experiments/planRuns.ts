@@ -1,4 +1,7 @@
-/** Turns a question into runs: a setup and timed inputs for each choice, case and seed. */
+/**
+ * Turns an experiment's definition into runs: a setup and timed inputs for each combination of
+ * configuration, fault scenario and seed.
+ */
 import { createRandomStreams, nextBelow, randomStream } from '../../base/random.ts';
 import type { Result } from '../../base/Result.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
@@ -16,7 +19,7 @@ import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.
 
 /** One of a question's alternative configurations, after parsing. */
 export interface ReadChoice extends Deployment {
-  /** The faults of each case, resolved against this choice's nodes. */
+  /** The faults of each scenario, with node names resolved against this configuration's nodes. */
   readonly cases: readonly (readonly FaultLine[])[];
 }
 
@@ -69,8 +72,8 @@ export function planRuns(
   const setup = { ...deployment.setup, seed, scenario: 'custom' };
   const before = deployment.isFilled ? filling(setup) : [];
   const noticeUs = detectionMsOf(setup) * 1_000;
-  // Nodes that started together need one heartbeat round to fall out of step. The fault then occurs
-  // at a random time in the next round.
+  // Nodes that started together need one heartbeat round before their timers are no longer
+  // synchronized. The fault then occurs at a random time in the next round.
   const roundUs = Math.min(Math.max(noticeUs / 2, SECOND_US), INFO_US);
   const earliestUs = Math.max(
     settledUs(setup),

@@ -1,11 +1,11 @@
-/** Decides from the finished runs whether each choice meets the requirements. */
+/** Decides from the finished runs whether each compared configuration meets the requirements. */
 import { METRICS, distributionOf, type Distribution } from '../../formats/questions/metrics.ts';
 import type { Question, Requirement } from '../../formats/questions/Question.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { Omission } from './Omissions.ts';
 
-/** The result of one requirement in one case. */
+/** The result of one requirement in one fault scenario. */
 export interface RequirementResult extends Requirement {
   readonly case: number;
   readonly spread: Distribution;
@@ -19,24 +19,26 @@ export interface RequirementResult extends Requirement {
   readonly holds: boolean;
 }
 
-/** A rejected fault line or a workload problem in the runs of one choice and case. */
+/**
+ * A rejected fault line or a workload problem in the runs of one configuration and fault scenario.
+ */
 export interface Problem extends Omission {
   readonly choice: number;
   readonly case: number;
   readonly ofRuns: number;
   /**
-   * If true, the experiment is invalid and the choice meets no requirement. Otherwise the problem
-   * is a warning.
+   * If true, the runs are invalid and their configuration meets no requirement. Otherwise the
+   * problem is only a warning.
    */
   readonly isFatal: boolean;
 }
 
 export interface Verdict {
-  /** The result of each requirement, indexed by choice. */
+  /** The requirement results of each compared configuration. */
   readonly judged: readonly (readonly RequirementResult[])[];
-  /** The choices that meet every requirement. */
+  /** Indices of the configurations that meet every requirement. */
   readonly holding: readonly number[];
-  /** The choices that have a fatal problem. */
+  /** Indices of the configurations that have a fatal problem. */
   readonly invalid: readonly number[];
   readonly problems: readonly Problem[];
 }
@@ -96,8 +98,8 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
 }
 
 /**
- * Whether a requirement limits lost or at-risk writes in this case. If not, a read-only workload is
- * a valid experiment.
+ * Whether any requirement limits lost or at-risk writes in the given fault scenario. If none does,
+ * a read-only workload is valid.
  */
 function isAboutWrites({ must }: Question, inCase: number): boolean {
   return must.some(

@@ -41,7 +41,8 @@ function unwrittenOf({ setup }: RunPlan, { first, last }: ObservedRun): number {
   const rate = clients === 0 ? 0 : ratePerSecond || first.clients.okPerSecond;
   const due = (rate * (last.nowUs - first.nowUs)) / SECOND_US;
   const missing = due - (last.clients.ok - first.clients.ok);
-  // This many commands may be in flight or about to be sent.
+  // Up to `clients * pipeline` commands may be in flight or about to be sent, so they do not count
+  // as missing.
   if (missing <= clients * pipeline) return failed;
   const share = 1 - readPercent / 100;
   const counted = due * share - (last.ledger.acked - first.ledger.acked);

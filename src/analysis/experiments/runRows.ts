@@ -15,9 +15,9 @@ const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk');
 
 /**
  * The first row is the header. An outage that had not ended is reported with its observed length
- * and `back` 0.
+ * and with 0 in the `back` column.
  *
- * @param only the index of a single case to export; defaults to all cases
+ * @param only the index of a single fault scenario to export; defaults to all
  */
 export function runRows(many: ManyRuns, only?: number): readonly Row[] {
   const { choices, cases } = redactQuestion(many.question);

@@ -55,8 +55,8 @@ export function singleFaults(setup: RunSetup): readonly SearchFault[] {
 }
 
 /**
- * Extends a sequence by one fault on a node of this shard, another shard's master or a Sentinel,
- * either immediately or after a failover.
+ * Extends a sequence by one more fault, which occurs either immediately or after a failover. Its
+ * target is a node of the given shard, another shard's master or a Sentinel.
  */
 export function longerSequences(
   setup: RunSetup,
@@ -83,8 +83,8 @@ export function longerSequences(
 }
 
 /**
- * Returns the seconds between a sequence's last fault and the repair of its faults. The ledger can
- * determine which writes are lost only after the repair.
+ * Returns the seconds between a sequence's last fault and the repair of its faults. Writes can be
+ * classified as lost only after the repair.
  */
 export function undoneAfterS(setup: RunSetup): number {
   return Math.max(UNDONE_AFTER_S, Math.ceil(detectionMsOf(setup) / 500));

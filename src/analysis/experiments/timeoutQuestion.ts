@@ -36,7 +36,10 @@ export interface TimeoutCosts {
   readonly replaced: Distribution;
 }
 
-/** Returns the costs of the question's first choice, from the runs finished so far. */
+/**
+ * Returns the outages and unnecessary failovers of the first configuration, from the runs finished
+ * so far.
+ */
 export function costsOf(many: ManyRuns): TimeoutCosts {
   return {
     outage: distributionOf(many.values(0, 0, 'outage')),

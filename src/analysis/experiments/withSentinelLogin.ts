@@ -1,4 +1,7 @@
-/** Gives Sentinels the password that a question's settings put on the data nodes, as an operator would. */
+/**
+ * Configures the Sentinels with the password that an experiment's settings require on the data
+ * nodes, as an operator would.
+ */
 import { splitWords } from '../../base/splitWords.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
@@ -8,9 +11,9 @@ import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 type Login = Readonly<Partial<Record<'auth-pass' | 'auth-user', string>>>;
 
 /**
- * Whether the question leaves the Sentinels' credentials unspecified. Returns false if a choice
- * sets `sentinel auth-pass`, or if the base deployment already has Sentinels and a password. In
- * that case a missing `auth-pass` is part of the test.
+ * Whether the experiment leaves the Sentinels' credentials unspecified. Returns false if a compared
+ * configuration sets `sentinel auth-pass`, or if the base deployment already has Sentinels and a
+ * password. In that case a missing `auth-pass` is part of the test.
  */
 export function leavesSentinelLoginOpen(base: RunSetup, choices: readonly RunSetup[]): boolean {
   if (base.processes.some(isSentinel) && loginOf(base)['auth-pass'] !== undefined) return false;

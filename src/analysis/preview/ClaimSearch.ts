@@ -18,7 +18,7 @@ export class ClaimSearch {
   private readonly sandbox: Sandbox;
   private readonly setup: RunSetup;
   private readonly startUs: number;
-  /** The first event and the first reply that count towards the current condition. */
+  /** The first trace event and the first console reply that can satisfy the current condition. */
   private fromSeq: number;
   private fromReply = 0;
   /** Events before this sequence number have been checked. */

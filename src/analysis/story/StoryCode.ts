@@ -1,6 +1,6 @@
 /**
- * Identifies each sentence that the headline can show. `tools/sentences/judges.ts` checks that each
- * sentence is true when it is shown.
+ * Identifies each sentence that the page's status headline can show. `tools/sentences/judges.ts`
+ * checks that each sentence is true when it is shown.
  */
 import type { MoveTopic } from './moveStory.ts';
 import type { SentinelCode } from './sentinelStory.ts';
@@ -55,7 +55,7 @@ export type StoryCode =
   | 'notServed'
   | 'dissolved'
   | 'merged'
-  // nodes that are still forming a cluster
+  // Codes for nodes that are still forming a cluster.
   | 'unacquainted'
   | 'homeless'
   | 'uncopied';

@@ -2,8 +2,8 @@ import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { isMasterUp, isOut, type StoryNode } from './storyNodes.ts';
 
 /**
- * Returns the failover to describe: the last one that is still waiting or, if there is none, the
- * one that ended last.
+ * Returns the failover for the headline to describe: the most recent failover that is still pending
+ * or, if there is none, the failover that ended last.
  */
 export function currentFailover(failovers: readonly FailoverPhases[]): FailoverPhases | null {
   const waiting = failovers.findLast((one) => one.waitingFor !== null);
@@ -25,7 +25,10 @@ export function failoverToReport(
   return hasRejoined || winner === undefined || isMasterUp(winner) ? last : null;
 }
 
-/** Event sequence numbers are in time order, so the last one serves as the end time. */
+/**
+ * Returns the sequence number of a failover's last event. Sequence numbers increase with time, so
+ * the result can be used to compare end times.
+ */
 function endOf({ chain }: FailoverPhases): number {
   return chain.at(-1) ?? -1;
 }

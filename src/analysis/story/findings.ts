@@ -1,4 +1,7 @@
-/** Decides how much of the headline comes from the diagnosis. */
+/**
+ * Decides which parts of the status headline (its text and its suggested actions) come from the
+ * diagnosis.
+ */
 import type { Diagnosis, SymptomKind, RemedyResult } from '../../protocol/Diagnosis.ts';
 import type { DomainFailureResult, ResilienceReport } from '../../protocol/ResilienceReport.ts';
 import type { Suggestion } from './suggestions.ts';
@@ -40,7 +43,7 @@ export function needsRemedy(diagnosis: Diagnosis | null): boolean {
   return isLasting(diagnosis) && kind !== undefined && ACUTE.has(kind);
 }
 
-/** Whether the headline's sentence also comes from the diagnosis. */
+/** Whether the headline's text, and not only its suggested actions, comes from the diagnosis. */
 export function isHeadlineFromDiagnosis(
   diagnosis: Diagnosis | null,
   code: StoryCode | null,

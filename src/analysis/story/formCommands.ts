@@ -1,4 +1,7 @@
-/** The commands that join separate nodes into a cluster step by step, as `redis-cli --cluster create` does. */
+/**
+ * The steps that join separate nodes into a cluster, in the order that `redis-cli --cluster create`
+ * uses.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
@@ -12,7 +15,10 @@ export interface FormCommand {
   readonly line: string;
 }
 
-/** The nodes are ordered as masters, then first replicas, then second replicas. */
+/**
+ * Returns the commands for one step of forming a cluster. `cards` must list the masters first, then
+ * each master's first replica, then each master's second replica.
+ */
 export function formCommands(
   step: FormStep,
   cards: readonly Pick<NodeSummary, 'id' | 'ip' | 'port'>[],
@@ -23,7 +29,8 @@ export function formCommands(
   if (first === undefined) return [];
   switch (step) {
     case 'meet':
-      // An epoch can be set only before a node knows any others. Distinct epochs avoid collisions.
+      // A config epoch can be set only while a node knows no other nodes. Distinct epochs avoid
+      // epoch collisions.
       return [
         ...nodes.map((node) => ({ node, line: `CLUSTER SET-CONFIG-EPOCH ${node + 1}` })),
         ...nodes.slice(1).map((node) => ({ node, line: `CLUSTER MEET ${first.ip} ${first.port}` })),

@@ -20,8 +20,8 @@ export function suggestionsOf(
   const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
   if (facts.isScripted || isGoingOn) return why;
   const move = migrationTopic(facts.summary.operators, facts.summary.openSlots);
-  // Let the user watch a migration too. A slot that is stuck in migration is repaired from its
-  // panel.
+  // Suggest no fault during a slot migration, so that the user can watch it. For a slot that is
+  // stuck in migration, suggest opening the panel that repairs it.
   if (move?.code === 'moving') return why;
   if (move !== null) return [...why, { deed: 'openSlot', node: -1 }];
   if (isMisled(facts)) return why;
@@ -74,7 +74,8 @@ function repair(
 }
 
 /**
- * Suggests killing a master first, and then partitioning a master, which shows how writes are lost.
+ * Suggests the next fault to try: first killing a master, and then partitioning a master to
+ * demonstrate lost writes.
  */
 function nextFault({
   nodes,

@@ -10,8 +10,8 @@ export interface OutcomeChange {
 export type ReplayDifference = 'none' | 'differs' | 'mayDiffer';
 
 /**
- * Determines whether a replay differs from the shared run. A format 1 link stores only a state
- * hash, which changes with any change to the engine.
+ * Determines whether a replay differs from the shared run. A link in format version 1 stores only a
+ * state hash, which differs after any change to the engine.
  */
 export function replayDifferenceOf(note: SharedNote, engineVersion: number): ReplayDifference {
   if (note.isSameState) return 'none';

@@ -19,8 +19,8 @@ const NAMES = ['down-after-milliseconds', 'parallel-syncs'] as const;
 type Processes = Pick<RunSetup, 'processes'>;
 
 /**
- * Returns the first Sentinel's settings for its first master, taken as representative, or null if
- * no master is monitored.
+ * Returns the first Sentinel's settings for its first master, or null if no master is monitored.
+ * The other Sentinels and masters are assumed to have the same settings.
  */
 export function sentinelOptions({ processes }: Processes): Required<SentinelOptions> | null {
   const { config = {} } = processes.find(isSentinel) ?? {};

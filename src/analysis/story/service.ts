@@ -56,15 +56,19 @@ function blockedNodes({ causes }: Service['summary']): Set<NodeIndex> {
   return new Set(causes.filter(failsWrites).flatMap((cause) => cause.nodes));
 }
 
-/** A cause without an error, such as CLIENT PAUSE, only delays writes. */
+/**
+ * Whether a cause makes writes fail. A cause that produces no error reply, such as CLIENT PAUSE,
+ * only delays writes.
+ */
 function failsWrites({ id }: ActiveCause): boolean {
   const row = CAUSE_ROWS[id];
   return row.stops === 'redirect' || (row.stops === 'write' && row.error !== undefined);
 }
 
 /**
- * Whether any client is being rejected. That can happen with all nodes running, while a restarted
- * master waits or clients have not found the new master.
+ * Whether any client's commands are being rejected. This can happen even with all nodes running,
+ * for example while a restarted master is not serving yet or clients have not discovered the new
+ * master.
  */
 export function isAnyClientRejected({ nodes, summary, isCluster }: Service): boolean {
   const isWaiting = nodes.some((one) => isMasterUp(one) && one.slots > 0 && !one.isClusterOk);

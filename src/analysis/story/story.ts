@@ -1,7 +1,7 @@
 /**
- * Chooses the headline, which describes what is happening, and suggests next actions. The result
- * holds codes and numbers, which the page turns into text. It depends only on events, never on
- * elapsed time.
+ * Chooses the status headline, which describes what is happening, and suggests next actions. The
+ * result holds message codes and numbers, which the page turns into text. The headline depends only
+ * on events, never on elapsed time.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
@@ -104,7 +104,7 @@ export function chooseStory(facts: StoryFacts): Story {
         activeCauseTopic(facts, last) ??
         moving(facts))) ??
     aboutFailover(facts, last);
-  // A long explanation leaves no space for an extra sentence.
+  // The `neverCopied` headline is too long to be followed by the extra "cluster is down" sentence.
   const isLong = topic.code === 'neverCopied';
   const isTold = isWaiting && topic.failover === last;
   const isNobodyServing = isTold && !isLong && isClusterDown(facts.nodes);
@@ -132,8 +132,8 @@ function isClusterDown(nodes: readonly StoryNode[]): boolean {
  */
 function clusterWideTopic({ summary, nodes }: StoryFacts): Topic | null {
   const cause = summary.causes.find(({ stops }) => stops === 'trust');
-  // If replies arrive within the timeout, a Sentinel misses one only when it reconnects at the
-  // wrong moment.
+  // If the response time is below down-after-milliseconds, a Sentinel times out only occasionally,
+  // when it happens to be reconnecting.
   const isSure = cause?.id !== 'downAfterTooShort' || cause.have > cause.need;
   if (cause !== undefined) return { cause, code: isSure ? 'mistrusted' : 'impatient' };
   const isGone = summary.causes.some(({ id }) => id === 'filesGone');
@@ -231,11 +231,12 @@ function moving({ summary }: StoryFacts): Topic | null {
 }
 
 /**
- * Reports a current cause of errors. A replaced master is skipped, because its failover better
- * explains why it rejects writes.
+ * Returns a headline topic for an active cause of client errors. A replaced master is skipped,
+ * because its failover better explains why it rejects writes.
  */
 function activeCauseTopic({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
-  // Until the new configuration has reached every node, some still consider the slots uncovered.
+  // Until the failover's result has reached every node, some nodes still consider the slots
+  // uncovered.
   const isNewsUnderWay = last?.by === 'cluster' && last.outcome === 'won' && last.spreadAtUs < 0;
   const replaced = last?.outcome === 'won' ? last.master : -1;
   const cause = summary.causes.find(

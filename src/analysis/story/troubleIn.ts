@@ -1,5 +1,6 @@
 /**
- * Determines whether a run has had faults so far. The headline is different for a run without any.
+ * Determines whether a run has had any faults so far. A run without faults gets a different
+ * headline.
  */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';

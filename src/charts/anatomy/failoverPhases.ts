@@ -40,7 +40,7 @@ export function expectedTotalUs(failover: FailoverPhases): readonly [minUs: numb
 
 /**
  * Returns the duration that the full width of the phase bar represents: a round number that covers
- * all phases and the expected worst case.
+ * all phases and the maximum expected duration.
  */
 export function phaseScaleUs(phases: readonly FailoverPhase[], promisedMaxUs: number): number {
   const last = phases.reduce((max, one) => Math.max(max, one.endUs), 0);
@@ -54,7 +54,8 @@ export function summedPhases(phases: readonly FailoverPhase[]): readonly Failove
 }
 
 /**
- * Rounds a phase to whole ms in such a way that the displayed phases add up to the displayed total.
+ * Returns a phase's duration in whole ms, rounded so that the displayed phases add up to the
+ * displayed total.
  */
 export function shownMs(
   { startUs, endUs }: Pick<FailoverPhase, 'startUs' | 'endUs'>,

@@ -41,7 +41,10 @@ export interface FailoverPhase {
   readonly verdict: 'early' | 'within' | 'late' | 'unknown' | 'free';
 }
 
-/** A cluster's cron runs ten times a second, a Sentinel's timer at least as often. */
+/**
+ * The cron interval. `clusterCron` runs ten times a second, and Sentinel's timer runs at least as
+ * often.
+ */
 export const TICK_US = 100_000;
 /**
  * A phase counts as early or late only if it misses its expected range by more than this: one cron

@@ -19,8 +19,8 @@ import type { SentinelFailover } from '../../protocol/Summary.ts';
 import { firstWrite, isReachable, phase, TICK_US, type FailoverPhase } from './phase.ts';
 
 /**
- * Sentinels poll each other, and replicas for INFO, once a second. They send PING at least as
- * often.
+ * The 1 s period at which Sentinels query each other and, during a failover, poll replicas with
+ * INFO. They send PING at least as often.
  */
 const PERIOD_US = 1_000_000;
 
@@ -78,7 +78,10 @@ function agreementPhases(
   ];
 }
 
-/** A Sentinel that runs a forced failover does not wait for agreement. */
+/**
+ * Returns the end of the agreement phase. A forced failover does not wait for agreement, so its
+ * start time is used.
+ */
 function agreedAtUs({ odownAtUs, isForced, startedAtUs }: SentinelFailover): number {
   return odownAtUs < 0 && isForced ? startedAtUs : odownAtUs;
 }

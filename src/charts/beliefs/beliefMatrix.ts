@@ -1,5 +1,6 @@
 /**
- * Reads a frame's observer × subject matrix of node states, for small runs.
+ * Reads a frame's matrix of what each node (the observer) has recorded about each other node (the
+ * subject), for small runs.
  *
  * A subject is disputed if one running observer has marked it FAIL or PFAIL and another has not.
  * Unknown and handshake states do not count as disagreement.
@@ -20,7 +21,7 @@ export interface BeliefCounts {
   fail: number;
   handshake: number;
   noaddr: number;
-  /** Observers with a connected link to the subject. */
+  /** Number of observer nodes whose cluster bus link to the subject node is connected. */
   linked: number;
   observers: number;
 }

@@ -35,8 +35,9 @@ const THIN_PX = 2;
 const ROW_PX_MIN = 5;
 
 /**
- * Orders the columns from left to right. Each band holds the subject nodes of one location, and
- * within a band the nodes that are suspected as a large group come last.
+ * Orders the chart's columns, one per node, from left to right. Each band of columns holds the
+ * nodes of one location. Within a band, the nodes that are suspected as part of a large group come
+ * last.
  */
 export function orderBands(
   bands: readonly (readonly number[])[],
@@ -102,7 +103,10 @@ function divide(sizes: readonly number[], room: number, least: number): [number,
   });
 }
 
-/** Stacks the flags vertically and merges adjacent identical areas. */
+/**
+ * Returns the rectangles for one group of observers and one band of columns. The areas of different
+ * flags are stacked vertically, and adjacent identical areas are merged.
+ */
 function areasIn(camp: DescribedCamp, band: readonly number[], box: Box): Area[] {
   const named = new Set(
     camp.statements.flatMap((one) => (one.scope === 'named' ? one.subjects : [])),

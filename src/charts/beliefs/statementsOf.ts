@@ -9,9 +9,9 @@ export interface Statement {
   readonly verdict: Verdict;
   readonly subjects: readonly number[];
   /**
-   * How the subjects are described. `named`: by name, for a few nodes of a site or of a run without
-   * sites. `rest`: as all other nodes, meaning those that are neither in this small group of
-   * observers nor named.
+   * How the flagged nodes are described. `named`: individually by name, when there are only a few.
+   * `many`: as a large group. `rest`: as "all other nodes", meaning every node that is neither one
+   * of the observers nor named individually.
    */
   readonly scope: 'named' | 'many' | 'rest';
   /** The fraction of (observer, subject) pairs that have this flag. */

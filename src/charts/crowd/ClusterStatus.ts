@@ -11,7 +11,10 @@ export const NodeMark = {
    */
   refuses: 1,
   copy: 2,
-  /** A replica that is in an election and has not lost it, or that the Sentinels have selected. */
+  /**
+   * A replica that is in an election and has not lost it, or a replica that the Sentinels have
+   * selected for promotion.
+   */
   candidate: 3,
   /** A master that is down or partitioned and will be replaced. */
   waits: 4,
@@ -30,12 +33,12 @@ export const NodeMark = {
 } as const;
 
 export type StuckReason =
-  | 'noReplica' // no replica is running
-  | 'apart' // its replicas are partitioned from the majority
-  | 'noMajority' // no node can reach enough voters
-  | 'unfit' // its replicas have no data, have stale data or may not fail over
-  | 'unwatched' // there is neither Cluster nor Sentinel
-  | 'forgotten'; // it restarted without its files, and no node claims its slots
+  | 'noReplica' // No replica is running.
+  | 'apart' // The master's replicas are partitioned from the majority.
+  | 'noMajority' // No node can reach a majority of the voters.
+  | 'unfit' // The master's replicas have no data, have stale data or are not allowed to fail over.
+  | 'unwatched' // The deployment uses neither Cluster nor Sentinel.
+  | 'forgotten'; // The master restarted without its files, and no node claims its slots.
 
 export interface ShardStatus {
   /** The shard's current master, whether or not it is running. */

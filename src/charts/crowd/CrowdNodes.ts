@@ -24,7 +24,7 @@ export class CrowdNodes {
     return this.read(node, NodeField.state) === ProcessState.up;
   }
 
-  /** Whether the node is killed, paused or without power. */
+  /** Whether the node was killed, is paused or has lost power. */
   isOut(node: number): boolean {
     const state = this.read(node, NodeField.state);
     return !this.isUp(node) && state !== ProcessState.loading && state !== ProcessState.starting;

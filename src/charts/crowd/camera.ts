@@ -16,7 +16,10 @@ export interface Camera {
 
 export const WHOLE: Camera = { zoom: 1, x: 0, y: 0 };
 
-/** The topology as seen through the camera. `places` includes nodes that are out of view. */
+/**
+ * The topology layout after zooming and panning. `places` also includes the positions of nodes that
+ * are out of view.
+ */
 export interface CrowdView extends StageLayout {
   readonly pitch: number;
   readonly columns: readonly Column[];

@@ -21,7 +21,7 @@ export interface CrowdLayout {
   readonly pitch: number;
   /** The position of each node, indexed by node. The radius is that of a full node symbol. */
   readonly places: readonly NodePosition[];
-  /** The column of each site. Together they fill the width. */
+  /** The horizontal extent of each site. Together, the sites fill the full width. */
   readonly columns: readonly Column[];
   /** The clients' position, or null if there is no space for them. */
   readonly clients: Point | null;
@@ -31,7 +31,9 @@ const PITCH_MAX = 64;
 const PITCH_MIN = 2;
 /** A disc with its rings is three times as wide as its radius. */
 const RADIUS_SHARE = 0.3;
-/** The gap between a site's blocks and between shards, as a fraction of the pitch. */
+/**
+ * The gap between shards and between groups of nodes in a site, as a fraction of the node spacing.
+ */
 const GAP = 0.6;
 const EDGE_PX = 8;
 /** The gap between sites, which leaves space for a partition line. */
@@ -60,8 +62,8 @@ function sentinelsOf({ cards }: LargeCluster): readonly number[] {
 }
 
 /**
- * The shard detail row takes height from the topology, so rows are moved closer together if that
- * lets the discs keep their size.
+ * Lays out each shard as a tree. The shard detail row reduces the available height, so rows are
+ * moved closer together if that avoids shrinking the nodes.
  */
 function layoutTrees(crowd: LargeCluster, width: number, height: number) {
   const shards = crowd.shards.map(({ index, nodes }) => ({ shard: index, nodes }));

@@ -25,7 +25,8 @@ export interface MassFailure {
   readonly masters: number;
   readonly replaced: number;
   /**
-   * Number of nodes outside these sites that are also down or partitioned, excluding stuck masters.
+   * Number of nodes outside the failed sites that are also down or partitioned, excluding masters
+   * that need manual action.
    */
   readonly others: number;
   /**
@@ -46,7 +47,7 @@ export interface MassFailureAftermath {
   readonly kind: 'back';
   /** Number of shards whose master is not the original one. */
   readonly moved: number;
-  /** Number of masters that have not yet learned that they were replaced. */
+  /** Number of old masters that have not yet learned that a replica was promoted in their place. */
   readonly unaware: number;
 }
 

@@ -16,7 +16,10 @@ export interface ShardFacts {
   readonly majority: Majority;
   readonly isWatched: boolean;
   readonly followers: ReadonlyMap<number, readonly number[]>;
-  /** The last failover of each master, for the failovers that are included in the summary. */
+  /**
+   * The most recent failover of each master, keyed by node index. Only failovers in the run summary
+   * are included.
+   */
   readonly failovers: ReadonlyMap<number, FailoverPhases>;
 }
 
@@ -76,8 +79,8 @@ function whyStuck(
 }
 
 /**
- * Attributes unclaimed slots to the shards that started with slots and now have only an empty
- * master.
+ * Attributes unclaimed slots to the shards that started with slots but whose master has since
+ * restarted without its files.
  */
 function forgotten({ crowd, nodes }: ShardFacts, known: readonly ShardStatus[]): ShardStatus[] {
   const unclaimed = SLOT_COUNT - known.reduce((sum, { slots }) => sum + slots, 0);

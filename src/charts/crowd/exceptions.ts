@@ -59,9 +59,10 @@ export function nearestNode(
 }
 
 /**
- * A tap covers about a dozen dots, so this picks the worst node among them.
+ * Returns the node that a tap selects. A finger covers about a dozen dots, so the node in the worst
+ * state is chosen.
  *
- * @param places indexed by node
+ * @param places positions, indexed by node
  */
 export function tappedNode(
   places: readonly NodePosition[],

@@ -32,7 +32,7 @@ export interface LargeCluster {
   readonly cards: readonly NodeSummary[];
   readonly shards: readonly ShardSummary[];
   readonly isCluster: boolean;
-  /** Shards below this number had slots at the start. */
+  /** Number of shards that had slots at the start. These shards have the lowest indices. */
   readonly shardsWithSlots: number;
 }
 
@@ -76,8 +76,9 @@ function firstOf({ shard, index }: NodeSummary, shards: readonly ShardSummary[])
 }
 
 /**
- * Returns each node's subnet if there are a few subnets that look like zones, each with masters and
- * replicas. Sequential addresses put all masters in the first subnets, so they do not qualify.
+ * Returns each node's subnet if the subnets look like availability zones: there are only a few, and
+ * each has both masters and replicas. Sequentially assigned addresses do not qualify, because they
+ * put all masters in the first subnets.
  */
 function subnetsOf(
   cards: readonly NodeSummary[],

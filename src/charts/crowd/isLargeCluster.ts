@@ -1,8 +1,9 @@
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 
 /**
- * Whether a run is large enough to be shown by sites and abnormal nodes. This is a separate file so
- * that the initial bundle can check it and load the rest on demand.
+ * Whether a run uses the large-cluster display, which groups nodes by site and highlights abnormal
+ * nodes. This is a separate file so that the initial bundle can check it and load that display on
+ * demand.
  */
 export function isLargeCluster(nodeCount: number): boolean {
   return nodeCount > FEW_NODES_MAX;

@@ -13,8 +13,8 @@ import type { LargeCluster } from './groupCrowd.ts';
 type Ends = Pick<LinkFault, 'from' | 'to'>;
 
 /**
- * Minimum pitch for an outline around a single node. In a denser layout it would cover the
- * neighbours.
+ * Minimum node spacing, in px, for drawing an outline around a single node. In a denser layout the
+ * outline would cover the neighbours.
  */
 const FENCE_PITCH_MIN = 24;
 const HANDLE_SHARE = 0.5;

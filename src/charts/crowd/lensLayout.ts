@@ -7,7 +7,7 @@ import type { LargeCluster } from './groupCrowd.ts';
 import type { ShardStatus, ClusterStatus } from './ClusterStatus.ts';
 
 export interface LensLayout extends StageLayout {
-  /** The position of a partition that splits the shard, or null if there is none. */
+  /** The x coordinate of the partition line that splits the shard, or null if there is none. */
   readonly wallX: number | null;
 }
 
@@ -18,8 +18,8 @@ const STRIDE_MIN_PX = 68;
 const STRIDE_MAX_PX = 170;
 
 /**
- * Returns the shard in which a node is currently the master or a replica. Falls back to the shard
- * in which the node started, or null.
+ * Returns the shard in which a node is currently the master or a replica. If there is no such
+ * shard, returns the node's original shard, or null.
  */
 export function shardOfNode(
   crowd: LargeCluster,

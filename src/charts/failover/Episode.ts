@@ -31,14 +31,14 @@ export type EpisodeSource =
 export interface Episode {
   readonly source: EpisodeSource;
   readonly master: number;
-  /** The new master or, until there is one, the most likely candidate; -1 if there is neither. */
+  /** The new master or, before the promotion, the most likely candidate; -1 if there is neither. */
   readonly successor: number;
   readonly isReplaced: boolean;
   /** Time of the fault, or of the command that started a manual failover. */
   readonly startUs: number;
   /**
-   * The end of the episode, which is the first successful write if there is a workload; -1 while it
-   * is ongoing.
+   * The end of the failover, which is the first successful write if there is a workload, or -1
+   * while it is ongoing.
    */
   readonly endUs: number;
   /** The maximum expected duration under the current settings. */
@@ -51,7 +51,7 @@ export function episodeKey({ master, startUs }: Episode): string {
 }
 
 /**
- * Builds a phase from its start and end times (each -1 if not reached), within an episode that ends
+ * Builds a phase from its start and end times (each -1 if not reached), within a failover that ends
  * at `untilUs`.
  */
 export function phaseBetween(

@@ -1,4 +1,4 @@
-/** Converts a Cluster or Sentinel failover to an episode. */
+/** Converts a Cluster or Sentinel failover to an `Episode` for the failover timeline. */
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { failoverPhases, expectedTotalUs, summedPhases } from '../anatomy/failoverPhases.ts';
 import type { PhaseName } from '../anatomy/phase.ts';

@@ -1,8 +1,8 @@
-/** Chooses the episode that the failover timeline shows, and the time range around it. */
+/** Chooses which failover the timeline shows, and the time range around it. */
 import type { TimeView } from '../time/TimeView.ts';
 import type { Episode } from './Episode.ts';
 
-/** The margins before and after an episode, as fractions of its length. */
+/** The margins before and after a failover on the timeline, as fractions of its duration. */
 const BEFORE = 0.1;
 const AFTER = 0.26;
 /**

@@ -1,4 +1,7 @@
-/** Converts a manual failover (CLUSTER FAILOVER or FAILOVER) to an episode. */
+/**
+ * Converts a manual failover (CLUSTER FAILOVER or FAILOVER) to an `Episode` for the failover
+ * timeline.
+ */
 import type { ManualFailover } from '../../protocol/Summary.ts';
 import { handoverSpans, type HandoverSpan } from '../anatomy/handoverPhases.ts';
 import { phaseBetween, type Episode } from './Episode.ts';

@@ -18,7 +18,8 @@ import { TracedNodes, type Present, type TracedSetup } from './TracedNodes.ts';
 const TOGETHER_US = 100_000;
 
 /**
- * Counts of the masters in one site over time. A track has spans only while its count is non-zero.
+ * Time series of the master counts in one site. A series has spans only while its count is
+ * non-zero.
  */
 export interface SiteTracks {
   /** Serving masters, by the site in which their shard started. */
@@ -45,14 +46,17 @@ export class CrowdHistory {
   readonly sites: readonly SiteTracks[];
   /** Shards that are waiting for an election, by the site in which they started. */
   readonly waiting: readonly SpanTrack[];
-  /** Shards whose master cannot be replaced. The values are indices into `stuckOnes`. */
+  /**
+   * Time series of the shards whose master cannot fail over automatically. The values are indices
+   * into `stuckOnes`.
+   */
   readonly stuck = new SpanTrack();
   readonly stuckCount = new SpanTrack();
   readonly stuckOnes: Stuck[] = [];
   readonly losses = new Losses();
   /** The peak number of shards in one site, and the peak number without a master. */
   readonly most = { inSite: 1, masterless: 1 };
-  /** Incremented on each evaluation. */
+  /** Incremented each time the cluster status is recomputed, so that readers can detect changes. */
   version = 0;
   private readonly traced: TracedNodes;
   /** Time of the first change in the current batch. */
@@ -96,7 +100,9 @@ export class CrowdHistory {
     if (isLater) this.sinceUs = event.atUs;
   }
 
-  /** Updates the tracks to include the last consumed event. */
+  /**
+   * Recomputes the cluster status after the last consumed event, and appends it to the time series.
+   */
   judge(): void {
     if (!this.isStale) return;
     this.isStale = false;
@@ -120,7 +126,8 @@ export class CrowdHistory {
       const served = here.filter(({ standing }) => standing === 'served');
       this.countByHome(tracks.served, served);
       this.count(tracks.refusing, here.filter(({ standing }) => standing === 'refused').length);
-      // This includes masters that have been replaced but have not learned of it yet.
+      // The partitioned masters include those that have been replaced but have not learned of the
+      // failover yet.
       const behind = (this.crowd.sites[site]?.nodes ?? []).filter(
         (node) => cutOff[node] === 1 && nodes.isUp(node) && nodes.isMaster(node),
       );
@@ -155,7 +162,7 @@ export class CrowdHistory {
   }
 }
 
-/** Returns the value of a count track at a given time. */
+/** Returns the value of a count time series at a given time. */
 export function countAt(track: SpanTrack, atUs: number): number {
   return track.values[track.indexAt(atUs)] ?? 0;
 }

@@ -1,7 +1,7 @@
 /**
- * Aggregates the events of a large cluster. Events of one kind that concern one site and occur
- * without a long gap form one row. Events about another site, or with another reason, get their own
- * row.
+ * Aggregates the trace events of a large cluster into log rows. Events of one kind that concern one
+ * site and occur without a long gap form one row. Events about another site, or with another
+ * reason, get their own row.
  */
 import { nodesOf } from '../../base/nodesOf.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -23,7 +23,9 @@ const PAUSE_US = 3_000_000;
 /** The event fields that can name an event's subject, in order of priority. */
 const ABOUT = ['subject', 'candidate', 'to'] as const;
 
-/** Returns the subject of an event, or -1 if the event is about its own node. */
+/**
+ * Returns the node that an event is about, or -1 if the event is about the node that emitted it.
+ */
 export function subjectOf({ facts }: TraceEvent): number {
   const subject = ABOUT.map((name) => facts[name]).find((fact) => typeof fact === 'number');
   return subject ?? -1;

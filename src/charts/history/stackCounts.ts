@@ -1,6 +1,6 @@
 /**
- * Stacks count tracks as a step chart over a time range. The cost depends on the pixel width, not
- * on the length of the run.
+ * Stacks time series of counts as a step chart over a time range. The cost depends on the pixel
+ * width, not on the length of the run.
  */
 import { timeToPx, type TimeView } from '../time/TimeView.ts';
 import type { SpanTrack } from '../timeline/SpanTrack.ts';
@@ -8,7 +8,7 @@ import type { SpanTrack } from '../timeline/SpanTrack.ts';
 export interface CountStep {
   readonly x0: number;
   readonly x1: number;
-  /** One count per track. */
+  /** One count per time series. */
   readonly counts: readonly number[];
 }
 
@@ -19,8 +19,8 @@ export interface StackSpace {
 }
 
 /**
- * Steps narrower than a pixel are merged using each track's maximum, so that a short outage stays
- * visible.
+ * Steps narrower than a pixel are merged using the maximum of each series, so that a short outage
+ * stays visible.
  */
 export function stackCounts(tracks: readonly SpanTrack[], space: StackSpace): CountStep[] {
   const { view, widthPx, headUs } = space;
