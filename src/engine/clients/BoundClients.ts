@@ -1,7 +1,7 @@
 /**
  * Clients that stay connected to one node regardless of its replies. They reproduce the
  * stale-master and minority-master experiments on real Redis: one client writes every 5 ms without
- * waiting for replies, and the others are closed-loop.
+ * waiting for replies, and the others wait for each reply before the next write.
  *
  * Every write has its own key, so surviving writes can be counted from the data alone.
  */
@@ -33,7 +33,10 @@ export interface BoundClient {
   readonly isPipelining: boolean;
   conn: number;
   step: number;
-  /** Pending writes, oldest first, as alternating write number and key. */
+  /**
+   * Pending writes, oldest first. Each write takes two elements: its sequence number and its key
+   * number.
+   */
   sent: number[];
 }
 
@@ -45,7 +48,7 @@ export interface BoundGroup {
   readonly toSlot: number;
   nextKey: number;
   isStopped: boolean;
-  /** Acknowledged writes as parallel arrays: key number, write number and time. */
+  /** Acknowledged writes as parallel arrays: key number, write sequence number and time. */
   ackedKeys: number[];
   ackedWrites: number[];
   ackedUs: number[];
@@ -66,7 +69,7 @@ export interface BoundOptions {
   readonly toSlot: number;
   readonly closedLoop: number;
   readonly pipelining: number;
-  /** The first key number. Groups must not share keys. */
+  /** The n of the group's first key, `key:<n>`. Groups must not share keys. */
   readonly firstKey: number;
 }
 

@@ -39,7 +39,10 @@ export interface ClientPolicy {
   readonly replyMs: number;
   /** The retry policy for connection failures. */
   readonly lost: Retry & {
-    /** Number of refused connection attempts that count as one failed try. */
+    /**
+     * Number of refused connection attempts that together count as one failed attempt of the
+     * command.
+     */
     readonly dials?: number;
     readonly dialPause?: Pause;
     /** Overall time limit in ms, regardless of the number of tries. */
@@ -100,8 +103,8 @@ export interface DiscoveryPolicy {
   /** The retry policy for a Sentinel that does not reply. */
   readonly again: Retry;
   /**
-   * The retry policy for rounds in which no Sentinel reported a master. With a single round, the
-   * command fails as if the connection had been refused.
+   * The retry policy for when a full pass over the Sentinels finds no master. If only one pass is
+   * allowed, the command fails as if the connection had been refused.
    */
   readonly rounds: Retry;
   /**
@@ -112,8 +115,8 @@ export interface DiscoveryPolicy {
   /** The policy for querying and reconnecting while the role check fails. */
   readonly unproven: Retry;
   /**
-   * The events that the client subscribes to, on the Sentinel that reported the master. After an
-   * event, the client repeats its query and disconnects from the old master if it has changed.
+   * The Sentinel events that the client subscribes to. After an event, the client asks for the
+   * master's address again and disconnects from the old master if the address has changed.
    */
   readonly hears: 'nothing' | 'switch' | 'changes';
   /** Whether all commands wait during discovery, even if their client still has a connection. */

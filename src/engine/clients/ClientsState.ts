@@ -1,10 +1,10 @@
 /**
  * The state of all simulated clients: the workload, the writers that reproduce real experiments,
- * and the consoles. They share one process on a separate host, which runs immediately and has no
- * CPU cost.
+ * and the consoles. They share one process on a separate host, and that process uses no simulated
+ * CPU time.
  *
- * This is plain data. Each kind of client (`ConnUse`) has its own slice, and `connections.ts`
- * manages the connections of all of them.
+ * The state is plain data. Each kind of client (`ConnUse`) adds its own fields, and
+ * `connections.ts` manages the connections of all of them.
  */
 import { nextBelow } from '../../base/random.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
@@ -15,7 +15,7 @@ import { nodeAt } from '../connections/endpoints.ts';
 export interface ClientsState extends ConnectionTable {
   /** Random stream for routing and slot map refreshes. Workloads have their own streams. */
   readonly stream: number;
-  /** Number of the next write, which is embedded in the written value. */
+  /** Sequence number of the next write, which is embedded in the written value. */
   nextWrite: number;
   /** The shard that each slot belongs to in the initial layout. Used only for display. */
   readonly slotShard: Uint16Array;
@@ -28,8 +28,8 @@ declare module '../kernel/World.ts' {
 }
 
 /**
- * Picks a random endpoint, other than `avoid` if possible. The list may include a Sentinel that a
- * console connected to. A Sentinel has no data, so the next endpoint is chosen instead.
+ * Picks a random known endpoint, other than `avoid` if possible. If the pick is a Sentinel that a
+ * console connected to, the next endpoint is used instead, because a Sentinel has no data.
  */
 export function anyEndpoint(world: World, avoid: number): number {
   const { endpoints, stream } = world.clients;

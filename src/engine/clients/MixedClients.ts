@@ -35,7 +35,7 @@ export interface MixedOptions {
 interface MixedClient {
   /** This client's slot map: the endpoint of each slot. */
   readonly map: Int16Array;
-  /** Index in the connection table for each connected endpoint. */
+  /** Maps each connected endpoint to its connection's index in the connection table. */
   readonly conns: Map<number, number>;
   argv: readonly string[];
   slot: number;
@@ -202,7 +202,7 @@ function learnMap({ clients }: World, { map }: MixedClient, reply: Reply): void 
   }
 }
 
-/** Retries the operation on the node in the slot map. */
+/** Handles a lost connection by retrying the operation on the node that the slot map lists. */
 function onDown(world: World, conn: Connection, _reason: unknown, lost: readonly number[]): void {
   const { conns } = stateOf(world).clients[conn.owner] as MixedClient;
   if (conns.get(conn.endpoint) === conn.index) conns.delete(conn.endpoint);

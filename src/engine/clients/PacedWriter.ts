@@ -45,8 +45,8 @@ export type PacedOutcome =
 export interface PacedWriter {
   readonly stream: number;
   /**
-   * The numbers of the keys that are written in turn. `owners` holds the endpoint that is assumed
-   * to serve each key.
+   * The keys that are written round-robin, each as the n of `key:<n>`. `owners` holds the endpoint
+   * that is assumed to serve each key.
    */
   readonly keys: readonly number[];
   /** Interval between the starts of two writes, provided that the first has been answered. */
@@ -59,7 +59,10 @@ export interface PacedWriter {
   target: number;
   startedUs: number;
   isWaiting: boolean;
-  /** Step counter. Timers from an earlier step are ignored. */
+  /**
+   * Counter that identifies the writer's current timer. Timers that carry an earlier value are
+   * stale and are ignored.
+   */
   step: number;
   conn: number;
   /** The end time and outcome of every attempt. */
@@ -219,7 +222,8 @@ function onPacedTimer(world: World, index: number, step: number): void {
 }
 
 onTimer(TimerKind.paced, onPacedTimer);
-// The writer uses its own timer, which is more precise than the connection tick.
+// The writer uses its own timer, which is more precise than the periodic timeout check of the
+// connections.
 serveConnections(ConnUse.paced, { onReply, onDown, timeoutUs: 0 });
 
 /** Returns the outcome and end time of each of a writer's attempts. */

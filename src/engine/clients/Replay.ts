@@ -93,8 +93,8 @@ export function createReplay(): Replay {
 }
 
 /**
- * Starts a recording from the beginning: now if clients have been served before, otherwise as soon
- * as the cluster serves requests. An empty recording stops the replay.
+ * Starts replaying a recording from the beginning: immediately if the cluster has served clients
+ * before, otherwise as soon as it serves requests. An empty recording stops the replay.
  */
 export function startReplay(world: World, commands: readonly ReplayCommand[]): void {
   const { replay, conns, metrics } = world.clients;
@@ -270,7 +270,10 @@ onTimer(TimerKind.replay, (world, index, stamp) => {
 });
 serveConnections(ConnUse.replay, { onReply, onDown, timeoutUs: TIMEOUT_US });
 
-/** Replayed commands are not classified as reads or writes, so any success ends an interruption. */
+/**
+ * Replayed commands are not classified as reads or writes, so any successful command ends a service
+ * interruption.
+ */
 function failedCommand({
   slot,
   startedUs,

@@ -1,8 +1,8 @@
 /**
  * The state of the configured workload, and functions to start, change and stop it.
  *
- * An operation is an index into parallel arrays, `client * pipeline + position`, which every batch
- * reuses.
+ * An operation is an index into parallel arrays, `client * pipeline + position`, and every batch
+ * reuses the same indexes.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
@@ -42,7 +42,10 @@ export interface Workload {
   key: Int32Array;
   isWrite: Uint8Array;
   tries: Uint8Array;
-  /** For a write, its number. For a read, the number of the write that it expects to see. */
+  /**
+   * For a write, its sequence number. For a read, the sequence number of the write that it expects
+   * to see.
+   */
   write: Int32Array;
   /** Start time, or -1 if the operation is not in progress. */
   startedUs: Float64Array;

@@ -59,9 +59,10 @@ function drawOperation(world: World, load: Workload, op: number): void {
 }
 
 /**
- * Picks a key. Independent masters divide the keys by slot, as a Cluster would, so each key is used
- * only by the clients of one master. If the key space has no key for a shard, the first key beyond
- * the key space that belongs to that shard is used.
+ * Picks a random key for an operation. If there are several independent masters, the keys are
+ * divided among them by slot, as in a Cluster, so each key is used only by the clients of one
+ * master. If no key in the configured range belongs to the client's master, the first matching key
+ * after that range is used.
  */
 function drawKey(world: World, load: Workload, op: number): number {
   const { searches, slotShard } = world.clients;

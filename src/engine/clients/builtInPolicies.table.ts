@@ -4,8 +4,8 @@ import type { ClientPolicy, Library, Pause } from './ClientPolicy.ts';
 const SHORTLY: Pause = { fixed: 100 };
 
 /**
- * The built-in client. It times out after a second, refreshes the slot map after every problem and
- * never resends a write.
+ * The built-in client's policy. The client times out after a second, refreshes the slot map after
+ * every failure and never resends a write.
  */
 const BUILT_IN_POLICY: ClientPolicy = {
   dialMs: 1000,

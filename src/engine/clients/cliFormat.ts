@@ -81,7 +81,10 @@ function isArray(reply: Reply): reply is readonly Reply[] {
   return Array.isArray(reply);
 }
 
-/** The elements of an aggregate as received. In RESP2, maps and sets are arrays. */
+/**
+ * The elements of an aggregate reply as the client receives them. In RESP2, maps and sets are
+ * arrays.
+ */
 function itemsOf(reply: Exclude<Reply, string | number | null>, resp: 2 | 3): Items | null {
   if (isArray(reply)) return { shape: 'array', list: reply };
   if ('map' in reply) return { shape: resp === 3 ? 'hash' : 'array', list: reply.map };

@@ -2,9 +2,10 @@
  * Interactive redis-cli sessions. Each has one connection and runs one command at a time. With `-c`
  * it follows MOVED and ASK and stays on the new node.
  *
- * A session's output goes to the trace sink, outside the hashed state. A command that blocks
- * forever blocks its session until Ctrl-C, and later commands wait. A listening session (SUBSCRIBE,
- * MONITOR) prints messages until Ctrl-C or the next command, which is sent on a new connection.
+ * A session's output goes to the trace sink and is not part of the simulation state. A command that
+ * blocks forever blocks its session until Ctrl-C, and later commands wait. A listening session
+ * (SUBSCRIBE, MONITOR) prints messages until Ctrl-C or the next command, which is sent on a new
+ * connection.
  *
  * Source: redis 7.0.15, redis-cli.c, issueCommandRepeat, cliConnect, cliReadReply.
  */
@@ -197,8 +198,8 @@ function followRedirection(
 }
 
 /**
- * The error for a failed connection: either the kernel's retries timed out, or the connection was
- * refused immediately.
+ * The error message for a failed connection attempt: a timeout if the kernel gave up retrying,
+ * otherwise a refusal.
  */
 export function connectError({ nowUs }: World, { openedUs }: Connection): string {
   return nowUs - openedUs >= 60_000_000 ? 'Connection timed out' : 'Connection refused';

@@ -1,6 +1,6 @@
 /**
- * Runs commands on one node without a connection, for benchmarks of execution alone. There are no
- * events or replies, and no time passes.
+ * Runs commands on one node without a connection, for benchmarks that measure only command
+ * execution. There are no events or replies, and no time passes.
  */
 import { must } from '../../base/assert.ts';
 import { usedMemory } from '../database/snapshot.ts';

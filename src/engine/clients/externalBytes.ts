@@ -1,10 +1,10 @@
 /**
  * Serializes a server's messages for an external client.
  *
- * Replies to clients are already bytes. To replicas, simulated servers send structured values:
- * lines, parts of a dataset and commands of the replication stream. These are serialized only here,
- * at the boundary. Source: redis 7.0.15, replication.c, rdbPipeReadHandler, sendBulkToSlave; rdb.c,
- * rdbSaveRioWithEOFMark.
+ * Replies to clients are already bytes. Messages to replicas are structured values: lines, parts of
+ * a dataset and commands of the replication stream. These are serialized only here, where they
+ * leave the simulation. Source: redis 7.0.15, replication.c, rdbPipeReadHandler, sendBulkToSlave;
+ * rdb.c, rdbSaveRioWithEOFMark.
  */
 import { digestHex, sha1 } from '../../base/sha1.ts';
 import type { RdbContent, RdbImage } from '../persistence/PersistenceState.ts';
@@ -19,9 +19,9 @@ import type { Reply } from '../server/Reply.ts';
 type ExternalPayload = PiecesPayload | ReplyPayload | StreamPayload | BulkPayload | NewlinePayload;
 
 /**
- * Serializes a payload into pieces whose total length equals its size on the simulated wire.
+ * Serializes a payload into strings whose total length equals its size on the simulated network.
  *
- * @param connection identifies the connection; the parts of a file are sent on it in order
+ * @param connection identifies the connection, which receives the parts of an RDB file in order
  */
 export function externalBytes(sent: unknown, connection: object): readonly string[] {
   const payload = sent as ExternalPayload;

@@ -1,11 +1,12 @@
 /**
- * External clients. Each real connection has a simulated counterpart that comes from a separate
- * host. That host has zero network latency, because the real network has already added latency.
+ * External clients, which are real programs connected to the simulation. Each real connection has a
+ * simulated counterpart that comes from a separate host. That host has zero network latency,
+ * because the real network has already added latency.
  *
  * The clients' actions arrive as inputs, so that the simulation can be replayed. Replies go to the
- * trace sink, outside the hashed state. Both directions have backpressure: if a client does not
- * read, its replies stay in the simulated socket, and if a server does not read, the requests stay
- * with the client.
+ * trace sink and are not part of the simulation state. Both directions have backpressure: if a
+ * client does not read, its replies stay in the simulated socket, and if a server does not read,
+ * the requests stay with the client.
  */
 import { UNTAKEN_BYTES_MAX, type ForcedError, type OutsideEvent } from '../../protocol/Outside.ts';
 import type { OutsideInput } from '../../protocol/WorldInput.ts';
@@ -49,10 +50,10 @@ interface ExternalConnection {
 }
 
 export interface ExternalClientsState {
-  /** Process that holds the connections. */
+  /** The simulated process that owns the external clients' connections. */
   readonly process: number;
   conns: Map<number, ExternalConnection>;
-  /** Errors to inject, oldest first. */
+  /** Error replies to inject for external clients' commands, oldest first. */
   forced: ForcedError[];
 }
 

@@ -46,11 +46,14 @@ interface OpenInterruption {
 const STALL_US = 100_000;
 const STALL_FACTOR = 4;
 /**
- * At startup, clients may connect to a replica first. If their first write succeeds within this
- * time, the earlier errors do not count as an outage.
+ * Grace period at startup, when clients may connect to a replica first. If their first write
+ * succeeds within this period, the earlier errors do not count as an outage.
  */
 const STARTUP_US = 1_000_000;
-/** Maximum number of finished interruptions. Beyond it, the shortest are dropped. */
+/**
+ * Maximum number of finished interruptions that are stored. Above this limit, the shortest are
+ * dropped.
+ */
 const ENDED_MAX = 256;
 
 export function createInterruptions(shards: number): Interruptions {

@@ -1,5 +1,5 @@
 /**
- * The workload's commands, with keys `key:<n>` and values that contain the write's number.
+ * The workload's commands, with keys `key:<n>` and values that contain the write's sequence number.
  *
  * Keys and slots are memoized by number in a bounded cache, because building and hashing a key
  * costs more than the rest of an operation.
@@ -14,7 +14,10 @@ const CACHED_KEYS = 131_072;
 
 const texts: string[] = [];
 const slots: number[] = [];
-/** The most recently built value of each key, and the number of its write. */
+/**
+ * The most recently built value of each key, and the sequence number of the write that it belongs
+ * to.
+ */
 const values: string[] = [];
 const makers: number[] = [];
 
@@ -42,25 +45,25 @@ function remember(key: number): void {
 }
 
 /**
- * The index that servers may use to cache `key:<n>`, or undefined if the key is outside the cached
- * range.
+ * The index of `key:<n>` in the servers' key lookup caches, which is n itself; undefined if n is
+ * too large to be cached.
  */
 function numberOfKey(key: number): number | undefined {
   return key < CACHED_KEYS ? key : undefined;
 }
 
-/** Placeholder for the write number in read commands. */
+/** Placeholder for the write sequence number in read commands. */
 const NO_WRITE = -1;
 
 /**
- * `GET key:<n>`, or `SET key:<n>` with the value of a write. The arguments are built on demand,
- * because a replication backlog retains a megabyte of commands and this form needs a third of the
- * memory.
+ * A workload command: `GET key:<n>` or `SET key:<n> <value>`. The arguments are built on demand,
+ * because a replication backlog retains a megabyte of commands and this compact form needs only a
+ * third of the memory.
  */
 export class KeyCommand implements Command {
   readonly bytes: number;
   readonly key: number;
-  /** Number of the write, or `NO_WRITE` for a read. */
+  /** Sequence number of the write, or `NO_WRITE` for a read. */
   readonly write: number;
   readonly stamp: number;
   private readonly valueBytes: number;
@@ -136,7 +139,10 @@ function keyLength(key: number): number {
   return 4 + digits(key);
 }
 
-/** The value for a write to a key. Reuses the key's most recently built value if it matches. */
+/**
+ * Returns the value that a write stores in a key. Reuses the key's most recently built value if it
+ * belongs to the same write.
+ */
 function valueAt(key: number, write: number, valueBytes: number): string {
   if (key >= CACHED_KEYS || valueBytes < IDENTITY) return valueOf(write, valueBytes);
   const known = values[key] as string;
@@ -148,15 +154,15 @@ function valueAt(key: number, write: number, valueBytes: number): string {
   return value;
 }
 
-/** Number of characters that encode a write's number. Values repeat after 36^6 writes. */
+/** Number of characters that encode a write's sequence number. Values repeat after 36^6 writes. */
 const IDENTITY = 6;
 const IDENTITIES = 36 ** IDENTITY;
 const HALF = 36 ** 3;
 const halves: string[] = [];
 
 /**
- * Builds a value of exactly `bytes` bytes that begins with the write's number. Shorter values keep
- * the number's last digits.
+ * Builds a value of exactly `bytes` bytes that begins with the write's sequence number. Shorter
+ * values keep the number's last digits.
  */
 export function valueOf(write: number, bytes: number): string {
   const high = half(Math.floor(write / HALF) % HALF);
@@ -175,15 +181,16 @@ function half(number: number): string {
 }
 
 /**
- * Cached suffixes for values of one length. `texts` has an entry for each possible low half of a
- * write number, followed by the filler; an entry is '' until it is first needed.
+ * Cached suffixes for workload values of one length. A suffix is the last three base-36 digits of
+ * the write's sequence number, followed by the padding (`filler`). Each entry of `texts` is ''
+ * until it is first needed.
  */
 interface Tails {
   readonly filler: string;
   readonly texts: string[];
 }
 
-/** Keyed by filler length. */
+/** The cached value suffixes, keyed by padding length. */
 const tails = new Map<number, Tails>();
 let lastFiller = -1;
 let lastTails: Tails = { filler: '', texts: [] };
@@ -217,16 +224,16 @@ function chooseTails(filler: number): void {
 }
 
 /**
- * Like `writeOf` for a value found at `key:<key>`, with a fast path for the key's most recently
- * built value.
+ * Returns the sequence number of the write that produced the value of `key:<key>`. Same as
+ * `writeOf`, but with a fast path for the key's most recently built value.
  */
 export function writeIn(key: number, value: string): number {
   return key < makers.length && values[key] === value ? (makers[key] as number) : writeOf(value);
 }
 
 /**
- * Number of the write that produced this value, modulo what its length can encode; -1 if it is not
- * a workload value.
+ * Sequence number of the write that produced this value, or -1 if it is not a workload value. A
+ * short value holds only the last digits of the number.
  */
 export function writeOf(value: string): number {
   const digits = Math.min(IDENTITY, value.length);
@@ -244,7 +251,7 @@ recallTextsWith({
   textOf: valueOf,
 });
 
-/** The most recently requested filler. */
+/** Cache of the most recently requested padding string. */
 let filler = '';
 
 function fillerOf(length: number): string {

@@ -27,8 +27,8 @@ declare module './ClientsState.ts' {
 }
 
 /**
- * Chooses the credentials for a setup. If the nodes' configurations differ, the first node that
- * requires a login is used.
+ * Chooses the credentials for a setup. If the nodes' configurations differ, the credentials come
+ * from the first node that requires a login.
  */
 export function loginsOf({ config, processes }: RunSetup): Logins {
   let servers: Credentials | null = null;

@@ -46,7 +46,7 @@ export interface Metrics {
   failingSinceUs: Float64Array;
   /**
    * For each endpoint and kind of redirection, the last second in which such a redirection was
-   * traced.
+   * added to the trace.
    */
   redirectsSeen: Map<number, number>;
   readonly interruptions: Interruptions;
@@ -58,7 +58,7 @@ declare module './ClientsState.ts' {
   }
 }
 
-/** Number of latency buckets: eight for each doubling from 8 µs to 2^27 µs. */
+/** Number of latency buckets: eight per power of two, from 8 µs to 2^27 µs. */
 const CLASSES = 26 * 8;
 
 export function createMetrics(shards: number): Metrics {
@@ -144,7 +144,10 @@ export function noteError(
   noteFailed(world, shard, startedUs, isWrite);
 }
 
-/** Counts a MOVED or ASK. Only the first of each kind from each endpoint in a second is traced. */
+/**
+ * Counts a MOVED or ASK redirection. At most one of each kind per endpoint per second is added to
+ * the trace.
+ */
 export function noteRedirect(world: World, kind: 'moved' | 'ask', slot: number, at: number): void {
   const { metrics } = world.clients;
   currentSecond(world).redirects++;
@@ -156,8 +159,8 @@ export function noteRedirect(world: World, kind: 'moved' | 'ask', slot: number, 
 }
 
 /**
- * The histogram bucket of a latency. There are eight for each doubling, so a bucket's relative
- * width is at most one eighth.
+ * The histogram bucket of a latency. There are eight buckets per power of two, so a bucket's
+ * relative width is at most one eighth.
  */
 function latencyClass(us: number): number {
   const value = us < 8 ? 8 : us > 0x7ffffff ? 0x7ffffff : us | 0;

@@ -199,7 +199,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
     const op = waiting[at] as number;
     if (tag >= 0) onLost(world, tag, endpoint, reason);
     else if (op >= 0) {
-      // The write was accepted, but it is unknown whether a replica has it.
+      // The master accepted the write, but the client does not know whether a replica has it.
       noteError(world, failedCommand(world, op), reason === 'timeout');
       giveUp(world, op);
     }

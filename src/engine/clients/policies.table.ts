@@ -122,8 +122,8 @@ const NODE_REDIS: Library = {
 };
 
 /**
- * Sentinel discovery in both versions of redis-py: sentinel.py, discover_master,
- * get_master_address.
+ * The Sentinel discovery policy of both simulated versions of redis-py. Source: sentinel.py,
+ * discover_master, get_master_address.
  */
 const REDIS_PY_DISCOVERY = {
   order: 'good',

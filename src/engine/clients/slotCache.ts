@@ -20,8 +20,8 @@ import type { MasterSearch } from './sentinel/MasterSearch.ts';
 import { connectClient } from './logins.ts';
 
 /**
- * The minimum interval before the first refresh. The client policy sets the interval between later
- * refreshes.
+ * The minimum delay before the first slot map refresh. The client policy sets the interval between
+ * later refreshes.
  */
 const REFRESH_GAP_US = 100_000;
 /** Retry delay after a reply that listed no slot owner, in µs. */
@@ -122,7 +122,7 @@ function startRefresh(world: World, avoid: number): void {
   queueOn(conn, CLUSTER_SLOTS, 0);
 }
 
-/** The next configured address after `avoid`. */
+/** The master endpoint that follows `avoid` in the application's configuration. */
 function nextConfiguredEndpoint({ clients: { searches } }: World, avoid: number): number {
   const next = searches.findIndex(({ written }) => written === avoid) + 1;
   return (searches[next % searches.length] as MasterSearch).written;
@@ -176,7 +176,7 @@ function learnSlots(world: World, ranges: readonly Reply[], askedAt: number): bo
     if (known === undefined) byMaster.set(master, groups.push({ master, replicas }) - 1);
     slots.fill(byMaster.get(master) as number, start, end + 1);
   }
-  // Ignore a node that knows no owner at all, such as a newly started, isolated one.
+  // Ignore the reply of a node that knows no slot owners, such as a newly started, isolated node.
   if (groups.length === 0) return false;
   cache.slots = slots;
   cache.groups = groups;
@@ -235,7 +235,7 @@ function learnGroups(world: World, groups: SlotGroup[]): void {
   for (const run of listeners) run(world);
 }
 
-/** Updates only the replicas of a group. */
+/** Updates the list of replicas of one master in the slot cache. */
 export function learnReplicas(world: World, place: number, replicas: readonly number[]): void {
   const { groups } = world.clients.cache;
   const group = groups[place];
@@ -287,7 +287,7 @@ export function noteLostNode(world: World, endpoint: number): void {
   requestRefresh(world, endpoint);
 }
 
-/** The group that serves a slot according to the slot cache. */
+/** The master and replicas that serve a slot according to the slot cache. */
 export function slotGroup(world: World, slot: number): SlotGroup | undefined {
   const { cache } = world.clients;
   const group = cache.groups[cache.slots[slot] as number];

@@ -2,8 +2,8 @@
  * The hook through which clients report their writes and reads to the ledger of acknowledged writes
  * (`engine/ledger`).
  *
- * A write is identified by its number, which its value contains. The observer does not affect the
- * clients.
+ * A write is identified by its sequence number, which its value contains. The observer does not
+ * affect the clients.
  */
 import type { World } from '../kernel/World.ts';
 
@@ -11,13 +11,15 @@ import type { World } from '../kernel/World.ts';
 export type ReplayEnd = 'acked' | 'refused' | 'unheard';
 
 export interface WriteObserver {
-  /** The client received +OK for write number `write` to `key:<key>`. */
+  /**
+   * Reports that the client received +OK for the write with sequence number `write` to `key:<key>`.
+   */
   readonly acked: (world: World, write: number, key: number) => void;
-  /** The write will never be acknowledged, although it may have been executed. */
+  /** Reports that a write will never be acknowledged, although it may have been executed. */
   readonly abandoned: (world: World, write: number) => void;
   /**
-   * Number of the oldest write whose value a read of this key may return if the read starts now; 0
-   * allows any value.
+   * Sequence number of the oldest write whose value a read of this key may return if the read
+   * starts now; 0 allows any value.
    */
   readonly expected: (world: World, key: number) => number;
   /** Reports the outcome of the current command of recorded connection `client`. */
@@ -29,7 +31,7 @@ export interface WriteObserver {
    * connection.
    */
   readonly heard: (world: World, conn: number, before: number, pieces: readonly string[]) => void;
-  /** An external client's connection was closed. */
+  /** Reports that an external client's connection was closed. */
   readonly hungUp: (world: World, conn: number) => void;
   /**
    * Reports the value that a read returned. `expected` is the oldest write that the read was
@@ -38,7 +40,7 @@ export interface WriteObserver {
   readonly read: (world: World, key: number, expected: number, value: string | null) => void;
 }
 
-/** The active observer. `observeWrites` replaces it once, when the engine is assembled. */
+/** The active observer. `observeWrites` replaces it once, during initialization. */
 export const writeObserver: { current: WriteObserver } = {
   current: {
     acked: () => undefined,

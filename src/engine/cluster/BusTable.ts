@@ -52,7 +52,10 @@ export const NodeFlag = {
 /** The flag bits that are sent in headers and gossip entries. */
 export const WIRE_FLAGS = 0x3ff;
 
-/** Flags of nodes that gossip sampling skips without reducing the number of candidates. */
+/**
+ * Flags that make gossip sampling skip a node without decrementing its count of remaining
+ * candidates (Redis's `freshnodes`).
+ */
 export const GOSSIP_SKIPPED = NodeFlag.myself | NodeFlag.pfail;
 /** Flags that exclude a node from gossip sections. */
 const GOSSIP_EXCLUDED = NodeFlag.handshake | NodeFlag.noaddr | NodeFlag.untold;
@@ -66,7 +69,10 @@ export function gossipExcludedFlags({ cronRanUs, loopStartUs }: ServerState): nu
 
 /** Added to `gossipSec` while a ping is pending, so that gossip cannot update the pong time. */
 export const PENDING = 0x40000000;
-/** The lowest `gossipSec` of a cell with a pending ping. All other cells are below it. */
+/**
+ * The lowest `gossipSec` value of a peer with a pending ping. The values of all other peers are
+ * lower.
+ */
 export const PENDING_MIN = 0x20000000;
 /** The `gossipSec` value of an unknown node. It is lower than any gossiped time. */
 export const UNKNOWN_NODE_SEC = -0x40000000;
@@ -75,13 +81,14 @@ export const UNKNOWN_NODE_SEC = -0x40000000;
 export const NO_PONG = 1 - PENDING_MIN;
 
 /**
- * Number of peers in a chunk. Each chunk stores one lower bound for the next deadline of its peers.
+ * Number of peers in a chunk of the node table. Each chunk stores a lower bound on the next timeout
+ * of its peers.
  */
 export const CHUNK = 32;
 
 export const NONE = -1;
 
-/** Offsets of a cell's fields in `near`. */
+/** Offsets of the per-peer fields in the `BusTable.near` array. */
 export const Near = {
   /**
    * Wall-clock ms of the last directly received pong, or the pong time from before a pending ping;
@@ -93,8 +100,8 @@ export const Near = {
   /** Time of the last packet received from the node. */
   dataMs: 2,
   /**
-   * ID of the node's latest header, if processing that header again would change nothing; see
-   * `knownHeaders.ts`.
+   * ID of the latest packet header received from the node, if processing the same header again
+   * would change nothing; see `knownHeaders.ts`.
    */
   heard: 3,
 } as const;
@@ -108,7 +115,7 @@ const TRAFFIC = 24;
 export interface Identity {
   /** 40 lower-case hex digits. */
   readonly id: string;
-  /** The process that has, or had, this ID. */
+  /** The process that has, or had, this node ID. */
   readonly process: number;
   /**
    * The address on which the node listened when it got its ID. It is immutable, so gossip entries
@@ -119,13 +126,16 @@ export interface Identity {
 
 export interface BusTable {
   rows: number;
-  /** Column capacity of a row; a multiple of `CHUNK`. */
+  /** Maximum number of node IDs in each row of the table; a multiple of `CHUNK`. */
   stride: number;
   identities: Identity[];
   columnOfId: Map<string, number>;
   sets: SlotSets;
   addresses: AddressBook;
-  /** The Unix second that gossip times are relative to, which keeps their values small. */
+  /**
+   * The base Unix time in seconds. Gossip times are stored relative to it, which keeps their values
+   * small.
+   */
   readonly baseSec: number;
   /**
    * Number of distinct headers so far, used to assign header IDs. Two messages with the same header
@@ -142,8 +152,8 @@ export interface BusTable {
    */
   gossipSec: Int32Array;
   /**
-   * The fields that every message touches, stored contiguously: `NEAR` numbers for each cell; see
-   * `Near`.
+   * The per-peer fields that every message updates, stored contiguously as `NEAR` numbers per peer;
+   * see `Near`.
    */
   near: Float64Array;
   configEpoch: Float64Array;
@@ -152,24 +162,30 @@ export interface BusTable {
   /** Column of the node's master, or `NONE` if it is a master or its master is unknown. */
   slaveOf: Int32Array;
   /**
-   * Socket of our outbound link to the node, or `NONE`. Lower values encode a link without
-   * sockets; see `resting/Link.ts`.
+   * Socket of our outbound link to the node, or `NONE`. Values below `NONE` encode an idle link
+   * whose sockets are not simulated; see `resting/Link.ts`.
    */
   outLink: Int32Array;
   /** Socket of the node's inbound link to us. */
   inLink: Int32Array;
-  /** Creation time of our outbound link while it has no sockets, in virtual µs. */
+  /**
+   * Creation time of our outbound link in virtual µs. Used only while the link is idle and its
+   * sockets are not simulated.
+   */
   linkedUs: Float64Array;
   /**
-   * The node's interned address in this observer's view; `NO_ADDRESS` if it has none or the node is
-   * unknown.
+   * The node's interned address in the observing node's view; `NO_ADDRESS` if it has none or the
+   * node is unknown.
    */
   address: Int32Array;
   /**
-   * Interned set of the node's slots in this observer's view; `NONE` if it must be recomputed.
+   * Interned set of the node's slots in the observing node's view; `NONE` if it must be recomputed.
    */
   slotSet: Int32Array;
-  /** Lower bound (ms) of the next deadline in each chunk of each row. */
+  /**
+   * For each chunk of 32 peers in each node's table, a lower bound on the time (ms) at which the
+   * cron must next check them.
+   */
   dueMs: Float64Array;
 }
 
@@ -218,8 +234,8 @@ export function columnFor(world: World, id: string, process: number): number {
   const home = internAddress(bus.addresses, listenAddressOf(world, process));
   bus.identities.push({ id, process, home });
   bus.columnOfId.set(id, column);
-  // The other nodes do not know the new node yet, so they can no longer use the fast path for quiet
-  // nodes.
+  // The other nodes do not know the new node yet, so they can no longer use the heartbeat fast path
+  // (`QUIET`).
   for (const server of world.servers) if (server !== null) server.idle &= ~QUIET;
   return column;
 }
@@ -234,24 +250,24 @@ export function addressOf(bus: BusTable, process: number, column: number): Addre
 }
 
 /**
- * The process that has the node ID in this column. Use it only for the trace and for display,
- * because nodes reach each other by address.
+ * The process that has the node ID at this node-table index. Use it only for the trace and for
+ * display, because nodes reach each other by address.
  */
 export function processOf(world: World, column: number): number {
   return world.bus.identities[column]?.process ?? NONE;
 }
 
-/** Index of the cell that holds a process's record of a node ID. */
+/** Index into the `BusTable` arrays of a process's record of one node. */
 export function cellOf(bus: BusTable, process: number, column: number): number {
   return process * bus.stride + column;
 }
 
-/** Index of the first cell in a process's row. */
+/** Index into the `BusTable` arrays at which a process's node table starts. */
 export function firstCellOf(bus: BusTable, process: number): number {
   return process * bus.stride;
 }
 
-/** Clears a row, because the process has restarted and knows no nodes. */
+/** Clears a process's node table, because the process has restarted and knows no nodes. */
 export function clearRow(bus: BusTable, row: number): void {
   const from = row * bus.stride;
   for (let cell = from; cell < from + bus.stride; cell++) clearCell(bus, cell);
@@ -317,26 +333,29 @@ export function notePacketReceived(bus: BusTable, cell: number, ms: number, offs
 /** Records the reply to our ping at the given wall-clock ms. */
 export function notePong(bus: BusTable, cell: number, ms: number): void {
   const near = cell * NEAR;
-  // The stored time came from gossip of a node whose clock is ahead, so the next ping is scheduled
-  // too late.
+  // The stored pong time was gossiped by a node whose clock is ahead, so the next ping is scheduled
+  // too late and must be rescheduled.
   if (ms < (bus.near[near + Near.pongMs] as number)) touchDue(bus, cell);
   bus.near[near + Near.pongMs] = ms;
   bus.near[near + Near.pingSentMs] = 0;
   bus.gossipSec[cell] = Math.floor(ms / 1000) - bus.baseSec;
 }
 
-/** The pong time in `pongMs`, as whole seconds since the table's base. */
+/** The pong time in `pongMs`, converted to whole seconds since `BusTable.baseSec`. */
 export function pongSecondOf(bus: BusTable, cell: number): number {
   const pong = bus.near[cell * NEAR + Near.pongMs] as number;
   return pong === 0 ? NO_PONG : Math.floor(pong / 1000) - bus.baseSec;
 }
 
-/** Makes the next cron tick visit this cell's chunk, because a deadline may have moved earlier. */
+/**
+ * Makes the next cron tick check this peer and the others in its chunk, because a timeout may now
+ * be due earlier.
+ */
 export function touchDue(bus: BusTable, cell: number): void {
   bus.dueMs[Math.floor(cell / CHUNK)] = 0;
 }
 
-/** Adds an empty row for a new process. */
+/** Adds an empty node table for a new process. */
 export function addRow(bus: BusTable): void {
   const table = bus as unknown as Record<string, unknown>;
   const { rows } = bus;

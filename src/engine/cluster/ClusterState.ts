@@ -49,9 +49,15 @@ export interface Election {
   authEpoch: number;
   /** The last recorded reason why a failover cannot proceed. */
   blockedReason: string;
-  /** When a reason for a blocked failover was last logged, or 0 if none has been logged. */
+  /**
+   * The time at which the reason for a blocked failover was last logged, or 0 if none has been
+   * logged.
+   */
   blockedLogMs: number;
-  /** Trace events that later events cite as their cause. */
+  /**
+   * Sequence numbers of the trace events for scheduling and starting the election. Later events
+   * cite them as their cause.
+   */
   scheduledCause: number;
   startedCause: number;
 }
@@ -108,7 +114,7 @@ export interface Census {
 }
 
 export interface ClusterState {
-  /** The `BusTable` column of this node's own ID. */
+  /** This node's own index in the node table (`BusTable`). */
   myself: number;
   /** Cached value of `cluster-node-timeout`, for hot paths. */
   nodeTimeoutMs: number;
@@ -144,9 +150,12 @@ export interface ClusterState {
   savedEpoch: number;
   /** Number of disk blocks that nodes.conf had when the disk became full. */
   fileBlocks: number;
-  /** Maps a node ID to the wall-clock second until which gossip may not re-add it. */
+  /** Maps a node ID to the time (wall-clock seconds) until which gossip may not re-add it. */
   blacklist: Map<string, number>;
-  /** Failure reports: reported column → reporter column → wall-clock ms of the last report. */
+  /**
+   * Failure reports: reported node → reporting node → wall-clock ms of the last report. Both keys
+   * are node-table indexes.
+   */
   failReports: Map<number, Map<number, number>>;
   /** Failure reports in large clusters; null if the cluster is small or there are no reports. */
   reportLog: ReportLog | null;
@@ -174,7 +183,10 @@ export interface ClusterState {
    */
   refused: number;
   ticks: number;
-  /** When this process first evaluated the cluster state, or 0 if it has not yet. */
+  /**
+   * The time at which this process first evaluated the cluster state, or 0 if it has not done so
+   * yet.
+   */
   firstUpdateMs: number;
   minorityMs: number;
   /**
@@ -193,27 +205,31 @@ export interface ClusterState {
   /** The fields of our latest header that describe this node. */
   heading: Heading;
   /**
-   * Version counter of the state that received headers are compared with; see `knownHeaders.ts`.
+   * Version counter of this node's view of the cluster. A change invalidates the cache of already
+   * processed packet headers; see `knownHeaders.ts`.
    */
   beliefs: number;
-  /** The shared content of our latest heartbeat that was sent on a link without sockets. */
+  /**
+   * The cached content of our latest heartbeat, reused for heartbeats on idle links whose sockets
+   * are not simulated.
+   */
   voice: { shared: HeartbeatTemplate | null };
   /**
-   * Messages queued in this loop iteration, by link. A numeric entry is the `HeartbeatRows` row of
-   * a heartbeat on a link without sockets.
+   * Messages queued in this event loop iteration, by link. A numeric entry is an index into
+   * `HeartbeatRows`, used for a heartbeat on an idle link whose sockets are not simulated.
    */
   outbox: (QueuedMessages | number)[];
   /** Messages that did not fit into the socket buffers, by link. */
   sendBuffers: SendBuffer[];
   linksBufferLimitExceeded: number;
   /**
-   * For each column, the trace event of its last PFAIL or FAIL, which later events cite as their
+   * For each peer, the trace event of its last PFAIL or FAIL, which later events cite as their
    * cause.
    */
   beliefCause: Map<number, number>;
 }
 
-/** The observer's dictionary of nodes, in bucket order (see `dict.ts`). */
+/** A node's dictionary of known nodes, in hash bucket order (see `dict.ts`). */
 export interface NodeDict {
   isStale: boolean;
   readonly seed: number;
@@ -235,8 +251,8 @@ export interface DictLayout {
    */
   readonly chains: Uint32Array;
   /**
-   * For large clusters, the columns in the order used by `gossipSample.ts`; null until first
-   * needed.
+   * For large clusters, the known nodes in the order in which gossip samples them
+   * (`gossipSample.ts`); null until first needed.
    */
   sample: Uint16Array | null;
 }

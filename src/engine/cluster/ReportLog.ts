@@ -17,13 +17,13 @@ const RETAINED_CAPACITY = 16;
 const taken = new Int32Array(0x1_0000 / 32);
 
 export class ReportLog {
-  /** Number of reports about each column. */
+  /** Number of failure reports about each node, by node-table index. */
   counts: Uint16Array;
   /** Total number of reports. */
   total = 0;
   /** Number of nodes with at least one report. */
   subjects = 0;
-  /** Length of a node set, in 32-bit words. */
+  /** Length of a bit set of nodes, in 32-bit words. */
   private words: number;
   /** The sequence number of each reporter's latest record. */
   private latest: Int32Array;
@@ -100,7 +100,7 @@ export class ReportLog {
     for (let reporter = 0; this.counts[column] !== 0; reporter++) this.withdraw(reporter, set);
   }
 
-  /** Grows the log to hold at least this many columns. */
+  /** Grows the log to hold at least this many nodes. */
   widen(columns: number): void {
     if (columns > this.counts.length) this.layOut(columns, 1);
   }
@@ -122,7 +122,9 @@ export class ReportLog {
     return Math.imul(this.ringOf(record), this.words + 1);
   }
 
-  /** Moves a reporter's reports about these nodes from its records to `taken`. */
+  /**
+   * Moves a reporter's reports about these nodes from its records to the scratch buffer `taken`.
+   */
   private takeOut(reporter: number, subjects: Int32Array): void {
     const { records, words, first } = this;
     for (let word = 0; word < words; word++) taken[word] = 0;
@@ -137,7 +139,7 @@ export class ReportLog {
     }
   }
 
-  /** Adds `by` to the count of each node in the set that starts at index `place`. */
+  /** Adds `by` to the report count of each node in the set that starts at index `place`. */
   private count(sets: Int32Array, place: number, by: number): void {
     const { counts, words } = this;
     let changed = 0;

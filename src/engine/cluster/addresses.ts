@@ -25,7 +25,7 @@ export interface AddressBook {
   numbers: Map<string, number>;
 }
 
-/** The interned number that stands for no address. */
+/** The interned address ID that means that there is no address. */
 export const NO_ADDRESS = 0;
 
 /** The cluster bus port is the client port plus this offset, unless `cluster-port` is set. */

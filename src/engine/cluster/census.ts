@@ -10,7 +10,8 @@ import { firstCellOf, NONE, NodeFlag, type BusTable } from './BusTable.ts';
 import { clusterOf, type Census, type ClusterState } from './ClusterState.ts';
 
 /**
- * Invalidates the counts and the cached heartbeat content after roles, slots or membership change.
+ * Invalidates the cached node counts and the cached heartbeat content after roles, slots or
+ * membership change.
  */
 export function invalidateCensus(server: ServerState): void {
   const cluster = clusterOf(server);
@@ -24,7 +25,7 @@ export function censusOf(world: World, server: ServerState): Census {
   return cluster.census;
 }
 
-/** Computes the counts without side effects. */
+/** Counts the masters, slots and failed nodes in this node's table. Has no side effects. */
 export function takeCensus({ bus }: World, server: ServerState): Census {
   const { known, myself } = clusterOf(server);
   const { flags, numSlots, slaveOf } = bus;
@@ -55,8 +56,8 @@ function isFailed(flags: number): number {
 }
 
 /**
- * Sets a cell's flags and adjusts the counts. Only PFAIL and FAIL may differ from the current
- * flags.
+ * Sets a peer's flags and adjusts the cached node counts. Only PFAIL and FAIL may differ from the
+ * current flags.
  */
 export function setHealth(bus: BusTable, cluster: ClusterState, cell: number, flags: number): void {
   const before = bus.flags[cell] as number;

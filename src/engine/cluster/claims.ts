@@ -1,6 +1,6 @@
 /**
- * Handles heartbeats and UPDATE messages that claim slots for which this node has a different
- * owner.
+ * Handles heartbeats and UPDATE messages that claim slots that this node has assigned to a
+ * different owner.
  *
  * Source: redis 7.0.15, cluster.c, clusterUpdateSlotsConfigWith. Rules SL2-SL8.
  */

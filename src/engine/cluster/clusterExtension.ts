@@ -1,6 +1,6 @@
 /**
- * The server extension for Cluster: commands, directives, bus sockets, cron, redirection and
- * end-of-loop steps.
+ * The server extension for Cluster: commands, directives, bus sockets, cron, redirection and the
+ * tasks that run before the event loop sleeps.
  */
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { nextUint32 } from '../../base/random.ts';
@@ -203,7 +203,7 @@ function clusterBeforeSleep(world: World, server: ServerState): void {
 
 function continueElection(world: World, server: ServerState, cluster: ClusterState): void {
   const { manual } = cluster.todo;
-  // A step may request another step, which runs in the next iteration.
+  // A task may set one of these flags again. That work then runs in the next event loop iteration.
   cluster.todo.manual = cluster.todo.failover = false;
   if (isMaster(world, server, cluster.myself)) return;
   if (manual) handleManualFailover(world, server);
@@ -211,9 +211,9 @@ function continueElection(world: World, server: ServerState, cluster: ClusterSta
 }
 
 /**
- * Flushes the queued messages. In Redis the next iteration starts immediately, does this first, and
- * ends by running the steps that the previous one requested. A manual failover therefore starts its
- * election without waiting for the next packet.
+ * Flushes the queued bus messages. In Redis, the next event loop iteration starts immediately,
+ * writes the messages, and then runs the tasks that the previous iteration deferred. A manual
+ * failover therefore starts its election without waiting for the next packet.
  */
 function writeOut(world: World, server: ServerState): void {
   const { cluster } = server;

@@ -158,8 +158,8 @@ const SDS_BYTES = 6;
 
 /**
  * An empty send buffer keeps its last allocation, twice a heartbeat's size, until the next cron.
- * Differs from Redis: this is not modelled for a link without sockets. Source: redis 7.0.15,
- * cluster.c, clusterNodeCronResizeBuffers; sds.c, sdsMakeRoomFor.
+ * Differs from Redis: this is not modelled for an idle link whose sockets are not simulated.
+ * Source: redis 7.0.15, cluster.c, clusterNodeCronResizeBuffers; sds.c, sdsMakeRoomFor.
  */
 function spareBytes(world: World, server: ServerState, socket: number): number {
   if (socket < 0) return 0;

@@ -132,7 +132,10 @@ function pingRandomPeer(world: World, server: ServerState, cluster: ClusterState
   if (oldest !== NONE) sendPing(world, server, oldest);
 }
 
-/** Visits the chunks whose deadline bound has passed. Returns true if a node was marked PFAIL. */
+/**
+ * Checks the peers in every chunk of the node table that may have a timeout due. Returns true if a
+ * node was marked PFAIL.
+ */
 function watchPeers(world: World, server: ServerState, cluster: ClusterState): boolean {
   const { dueMs, identities, stride } = world.bus;
   const now = serverMs(world, server);
@@ -157,8 +160,8 @@ function watchChunk(
   const { gossipSec, baseSec } = bus;
   const timeout = cluster.nodeTimeoutMs;
   const half = Math.floor(timeout / 2);
-  // A node whose last pong is from this second or later needs no ping yet. This check skips most
-  // nodes.
+  // A node whose last pong arrived at or after this time (in seconds) needs no ping yet. This check
+  // skips most nodes.
   const recent = Math.ceil((now - half) / 1000) - baseSec;
   const first = chunk * CHUNK;
   const base = firstCellOf(bus, server.process);
@@ -182,7 +185,10 @@ function watchChunk(
   return suspected;
 }
 
-/** Runs the checks of cron step 4 for one peer. Returns true if the peer was just marked PFAIL. */
+/**
+ * Runs clusterCron's ping and timeout checks for one peer. Returns true if the peer was just marked
+ * PFAIL.
+ */
 function watchPeer(
   world: World,
   server: ServerState,
@@ -220,7 +226,7 @@ function linkAgeMs(world: World, cell: number): number {
   return Math.floor((world.nowUs - linkedUsOf(world, cell)) / 1000);
 }
 
-/** The earliest time (ms) after which `watchPeer` could have work to do for this cell. */
+/** The earliest time (ms) after which `watchPeer` could have work to do for this peer. */
 function nextDeadline(world: World, server: ServerState, cell: number, now: number): number {
   const { bus } = world;
   const timeout = clusterOf(server).nodeTimeoutMs;
@@ -252,7 +258,10 @@ function followMasterIfIdle(world: World, server: ServerState, cluster: ClusterS
   attachMaster(world, server, master);
 }
 
-/** Resets every deadline bound, because the node timeout changed or the wall clock jumped. */
+/**
+ * Makes the next cron tick check every peer, because the node timeout changed or the wall clock
+ * jumped.
+ */
 export function touchAllPeers(world: World, server: ServerState): void {
   const { bus } = world;
   for (const column of clusterOf(server).known) touchDue(bus, cellOf(bus, server.process, column));

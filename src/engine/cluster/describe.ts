@@ -113,8 +113,8 @@ export function genNodeDescription(
 type SlotRanges = ReadonlyMap<number, readonly (readonly [number, number])[]>;
 
 /**
- * Each column's slots in this node's view, as inclusive ranges in ascending order. Source:
- * cluster.c, clusterGenNodesSlotsInfo.
+ * Each node's slots in this node's view, as inclusive ranges in ascending order. Source: cluster.c,
+ * clusterGenNodesSlotsInfo.
  */
 export function slotRanges({ owner }: ClusterState): SlotRanges {
   const ranges = new Map<number, [number, number][]>();

@@ -9,7 +9,7 @@
  *
  * Differs from Redis: in a large cluster, processes use one of 32 seeds so that they can share
  * layouts. The layout during an incremental rehash (a few operations long) is not modelled. The
- * cron visits due peers in column order, which produces the same messages in the same loop
+ * cron visits due peers in node-table order, which produces the same messages in the same loop
  * iteration.
  */
 import { fnv1a, mix32 } from '../../base/fnv.ts';
@@ -24,7 +24,7 @@ import { isLarge, type ClusterState, type DictLayout } from './ClusterState.ts';
  */
 const SEEDS = 32;
 
-/** Picks a random known column. The dictionary is never empty, because a node knows itself. */
+/** Picks a random known node. The dictionary is never empty, because a node knows itself. */
 export function drawNode(world: World, cluster: ClusterState, stream: number): number {
   const { order, chains } = freshDict(world, cluster);
   const draw = nextUint32(world.random, stream);
@@ -32,7 +32,7 @@ export function drawNode(world: World, cluster: ClusterState, stream: number): n
   return order[(chain & 0xffff) + (Math.imul(draw & 0xffff, chain >>> 16) >>> 16)] as number;
 }
 
-/** Known columns in bucket order. */
+/** The node-table indexes of the known nodes, in hash bucket order. */
 export function nodesInOrder(world: World, cluster: ClusterState): Uint16Array {
   return freshDict(world, cluster).order;
 }
@@ -57,7 +57,7 @@ export function freshDict(world: World, cluster: ClusterState): DictLayout {
 }
 
 interface MadeLayout {
-  /** The simulation's list of node identities. The ID of a column never changes. */
+  /** The simulation's list of node identities. The node ID at a given index never changes. */
   readonly identities: readonly Identity[];
   readonly seed: number;
   readonly buckets: number;

@@ -38,8 +38,8 @@ import { isQuiet } from './quietNode.ts';
 import { buildHeartbeat } from './send.ts';
 
 /**
- * A timer that is due within this time may run in the same loop iteration. The value exceeds the
- * CPU cost of any heartbeat.
+ * If a server's timer is due within this many µs, it may fire in the same event loop iteration as a
+ * heartbeat. The value exceeds the CPU time of any heartbeat.
  */
 export const TIMER_US = 1_500;
 
@@ -122,9 +122,9 @@ function isExpected(
 }
 
 /**
- * The loop iteration for one heartbeat. Its costs and bookkeeping are duplicated here, with a
- * single clock read, because calling the functions of `packets.ts`, `send.ts` and `server/loop.ts`
- * made idle clusters of 6 and 30 nodes 7 % slower.
+ * Simulates the event loop iteration that handles one heartbeat. The CPU accounting and bookkeeping
+ * of `packets.ts`, `send.ts` and `server/loop.ts` are duplicated here, because calling those
+ * modules made idle clusters of 6 and 30 nodes 7 % slower to simulate.
  */
 function receiveHeartbeat(
   world: World,

@@ -16,8 +16,8 @@ import { endQuiet } from './quietNode.ts';
 import { sendFail } from './send.ts';
 
 /**
- * Validity period, in node timeouts, of failure reports, a slot owner's FAIL flag, and a vote about
- * a master.
+ * The number of node timeouts for which a failure report stays valid, a slot owner keeps its FAIL
+ * flag, and a master refuses to vote again for a replica of the same master.
  */
 export const VALIDITY_TIMEOUTS = 2;
 

@@ -33,9 +33,9 @@ export const SMALL_NODES_MAX = 20;
 const FAILURE_FLAGS = NodeFlag.pfail | NodeFlag.fail;
 
 /**
- * Marks the columns already in the packet being built: `stamps[column] === stamp`. A scratch
- * buffer, not part of the state. Columns have 16 bits, so the array has a fixed size, which makes
- * access faster.
+ * Marks the nodes that are already in the packet being built: `stamps[column] === stamp`. A scratch
+ * buffer, not part of the state. Node-table indexes have 16 bits, so the array has a fixed size,
+ * which makes access faster.
  */
 const stamps = new Int32Array(0x1_0001);
 const STAMP = 0x1_0000;
@@ -159,7 +159,7 @@ function drawFresh(
   const unfit = gossipExcludedFlags(server);
   const end = most * 2;
   // Nodes in handshake are in the dictionary too. Sampling such a node adds no entry, but uses up
-  // an attempt and decrements `fresh`.
+  // an attempt and decrements `fresh`, the number of remaining candidates.
   const nameless = cluster.handshakes.length;
   const nodes = cluster.known.length + nameless;
   let fresh = nodes - 2;
@@ -176,7 +176,8 @@ function drawFresh(
     const column = order[at] as number;
     const cell = (base + column) | 0;
     const its = flags[cell] as number;
-    // Skip this node and PFAIL nodes. A node that is excluded from gossip also decrements `fresh`.
+    // Skip this node and PFAIL nodes. A node that is excluded from gossip also reduces the number
+    // of remaining candidates (`fresh`).
     const isSpoken = +((its & GOSSIP_SKIPPED) === 0);
     if ((its & unfit & -isSpoken) !== 0) {
       fresh--;

@@ -10,17 +10,17 @@
 import type { DictLayout } from './ClusterState.ts';
 
 /**
- * Number of ring positions for each bucket. It is divisible by the chain lengths 1, 2, 3, 4 and 6;
- * longer chains get nearly equal shares.
+ * Number of positions that each hash bucket occupies on the sampling ring. It is divisible by the
+ * chain lengths 1, 2, 3, 4 and 6; the nodes of other chains get nearly equal shares.
  */
 const BUCKET_PLACES = 12;
 
 /**
- * Lays out the sample.
+ * Builds the array from which heartbeats read their gossip nodes.
  *
  * @param wanted the number of entries in a heartbeat; less than the number of buckets
- * @returns columns, with the first `wanted` - 1 repeated at the end so that a read can start
- *   anywhere
+ * @returns node-table indexes, with the first `wanted` - 1 repeated at the end so that a read can
+ *   start anywhere
  */
 export function layOutSample({ order, chains }: DictLayout, wanted: number): Uint16Array {
   const places = chains.length * BUCKET_PLACES;
@@ -34,7 +34,9 @@ export function layOutSample({ order, chains }: DictLayout, wanted: number): Uin
   return sample;
 }
 
-/** The index at which a heartbeat starts reading, derived from 32 random bits. */
+/**
+ * The index in the gossip sample at which a heartbeat starts reading, derived from 32 random bits.
+ */
 export function firstOfSample(sample: Uint16Array, wanted: number, draw: number): number {
   return (draw * ((sample.length - wanted + 1) / 0x1_0000_0000)) | 0;
 }

@@ -28,7 +28,10 @@ export function releaseHeartbeat(write: readonly BusMessage[]): void {
   if (spare.length < SPARE_MAX) spare.push(write as unknown as Heartbeat);
 }
 
-/** The current slab, and how many of its elements have been allocated to messages. */
+/**
+ * The shared buffer (slab) from which gossip entry arrays are allocated, and the number of its
+ * elements that are in use.
+ */
 let slab = new Int32Array(0);
 let given = 0;
 const SLAB = 65_536;

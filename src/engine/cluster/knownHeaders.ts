@@ -1,6 +1,7 @@
 /**
- * Skips repeated headers. Most heartbeats repeat what their sender announced before and cannot
- * change the receiver's state, so epochs, roles and slots need not be compared again.
+ * Lets a node skip the processing of repeated bus packet headers. Most heartbeats repeat what their
+ * sender announced before and cannot change the receiver's state, so epochs, roles and slots need
+ * not be compared again.
  *
  * A sender gives each header an ID (`headingOf`), and equal IDs mean equal content. The exception
  * is the replication offset, which changes constantly, affects nothing else and is read from every
@@ -18,8 +19,8 @@ import { isMaster } from './roles.ts';
 import { slotSetOf } from './slots.ts';
 
 /**
- * Maximum number of distinct headers in a simulation. Beyond it, cache keys from different versions
- * could collide.
+ * Maximum number of distinct packet headers in a simulation. Above this limit, the keys of the
+ * header cache could collide.
  */
 const HEADINGS = 2 ** 32;
 
@@ -107,7 +108,10 @@ export function noteKnownHeader(world: World, server: ServerState, message: Head
     world.bus.near[cell * NEAR + Near.heard] = headerNote(cluster, message);
 }
 
-/** The cache key of a header: its ID combined with our version counter. */
+/**
+ * The cache key of a packet header: the header's ID combined with the version counter of our
+ * cluster view.
+ */
 export function headerNote(cluster: ClusterState, message: Header): number {
   return message.heading.number + cluster.beliefs * HEADINGS;
 }

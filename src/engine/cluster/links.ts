@@ -49,7 +49,10 @@ export function connectToNode(world: World, server: ServerState, column: number)
   touchDue(bus, cell);
 }
 
-/** Starts a connect to a handshake's address. The link refers to the handshake as `-2 - number`. */
+/**
+ * Starts connecting to a node in handshake. The link identifies the handshake by the value `-2 -
+ * handshake.number`.
+ */
 export function connectToHandshake(world: World, server: ServerState, handshake: Handshake): void {
   const address = world.bus.addresses.rows[handshake.address] as Address;
   server.cpuUs += machineProfile(server.machine).connectUs;

@@ -80,7 +80,7 @@ export function handleManualFailover(world: World, server: ServerState): void {
 }
 
 /**
- * Cron step that aborts a manual failover after its timeout. Source: cluster.c,
+ * Cron task that aborts a manual failover after its timeout. Source: cluster.c,
  * manualFailoverCheckTimeout.
  */
 export function manualFailoverCheckTimeout(world: World, server: ServerState): void {

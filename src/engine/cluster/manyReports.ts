@@ -1,11 +1,11 @@
 /**
  * Processes gossip in a large cluster that has failing nodes. It is equivalent to
  * `processGossipSection.ts`, but withdraws and adds a heartbeat's failure reports in bulk
- * (`ReportLog.ts`). A caller sorts the heartbeat's nodes into `gossipSets`, calls `withdrawReports`,
- * applies the pong times of nodes without reports, and calls `addReports`.
+ * (`ReportLog.ts`). A caller classifies the heartbeat's nodes as healthy or failing (`gossipSets`),
+ * calls `withdrawReports`, applies the pong times of nodes without reports, and calls `addReports`.
  *
  * Differs from Redis: individual reports are not logged at level verbose. They are not traced
- * either, because a site failure produces a hundred million.
+ * either, because a site failure produces a hundred million of them.
  */
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
@@ -16,7 +16,7 @@ import { markNodeAsFailingIfNeeded, oldestReportMs, quorum } from './failure.ts'
 import { lowestColumn, type GossipEntries, type GossipSection } from './message.ts';
 import { ReportLog } from './ReportLog.ts';
 
-/** Length of a node set in 32-bit words. Columns have 16 bits. */
+/** Length of a bit set of nodes, in 32-bit words. Node-table indexes have 16 bits. */
 export const SET_WORDS = 0x1_0000 / 32;
 
 /**
@@ -29,8 +29,8 @@ const failing = gossipSets.subarray(SET_WORDS, 2 * SET_WORDS);
 const NO_REPORTS = new Uint16Array(0x1_0000);
 
 /**
- * Whether a node stores its reports in a `ReportLog`. It switches representation only when it has
- * no reports.
+ * Whether a node stores its failure reports in the compact `ReportLog` instead of a map. It
+ * switches between the two only when it has no reports.
  */
 export function keepsLog(cluster: ClusterState): boolean {
   return cluster.reportLog !== null || (isLarge(cluster) && cluster.failReports.size === 0);
@@ -106,10 +106,10 @@ function hasFailureFlag(packed: number): number {
 }
 
 /**
- * Applies a message's gossip about known nodes. The kind of each entry is random, so the loops use
- * arithmetic instead of branches.
+ * Applies a message's gossip about known nodes. Healthy and failing entries come in random order,
+ * so the loops use arithmetic instead of branches.
  *
- * @param latest pong times after this second are too far in the future
+ * @param latest the latest acceptable pong time, in seconds; later times are too far in the future
  */
 export function applyGossipInBulk(
   world: World,

@@ -1,5 +1,5 @@
 /**
- * Bus messages: structured payloads that know their exact size on the wire.
+ * Cluster bus messages. They are structured objects that record their exact size on the wire.
  *
  * Source: redis 7.0.15, cluster.h, clusterMsg and clusterMsgData. Rules GO5, PK1.
  */
@@ -48,7 +48,10 @@ export const PUBLISH_BODY_BYTES = 8;
 /** The bits in the first byte of a message's flags. */
 export const MessageFlag = { paused: 1, forceAck: 2, extData: 4 } as const;
 
-/** Gossip entries pack column and flags into one number: `column * ENTRY_COLUMN + flags`. */
+/**
+ * The multiplier that packs a gossip entry into one number: `node-table index * ENTRY_COLUMN +
+ * flags`.
+ */
 export const ENTRY_COLUMN = 1_024;
 
 /** A published message for the subscribers on other nodes. */
@@ -78,15 +81,15 @@ export interface Heading {
 }
 
 /**
- * An immutable bit set of the nodes that a sender has marked PFAIL: column c is bit c & 31 of word
- * c >> 5.
+ * An immutable bit set of the nodes that a sender has marked PFAIL: the node with index i is bit i
+ * & 31 of word i >> 5.
  */
 export interface Suspects {
   readonly bits: Int32Array;
   readonly count: number;
 }
 
-/** The lowest column in a non-zero word of a set. */
+/** The lowest node-table index in a non-zero 32-bit word of a bit set of nodes. */
 export function lowestColumn(word: number, bits: number): number {
   return word * 32 + 31 - Math.clz32(bits & -bits);
 }
@@ -103,7 +106,7 @@ export type GossipSection = Pick<
 export interface BusMessage {
   readonly type: number;
   readonly bytes: number;
-  /** Column of the sender's ID. */
+  /** Node-table index of the sender. */
   readonly sender: number;
   readonly heading: Heading;
   /** The sender's replication offset. */
@@ -112,8 +115,8 @@ export interface BusMessage {
   readonly stateOk: boolean;
   readonly messageFlags: number;
   /**
-   * Gossip entries as pairs: packed column and flags, then the last pong in seconds since the
-   * table's base (or `NO_PONG`).
+   * Gossip entries, two numbers each: the packed node-table index and flags, then the last pong
+   * time in seconds since `BusTable.baseSec` (or `NO_PONG`).
    */
   readonly entries: GossipEntries | null;
   /** How many elements of `entries` are in use. The rest are 0. */
@@ -124,7 +127,7 @@ export interface BusMessage {
   readonly addresses: readonly number[] | null;
   /** For FAIL and UPDATE: the node that the message is about. */
   readonly subject: number;
-  /** For UPDATE: the subject's epoch and slots. */
+  /** For UPDATE: the config epoch and slots of the node that the message is about. */
   readonly subjectEpoch: number;
   readonly subjectSet: number;
   /** For PUBLISH and PUBLISHSHARD: the channel and the message. */

@@ -47,7 +47,8 @@ export function recordAddress(
 }
 
 /**
- * Whether an address differs from the node's original one. Packets can omit the original address.
+ * Whether an address differs from the address that the node had when it got its ID. Packets can
+ * omit that original address.
  */
 function isElsewhere({ bus }: World, column: number, address: number): boolean {
   const { rows } = bus.addresses;

@@ -134,7 +134,7 @@ function orderFailover(
   const cluster = clusterOf(server);
   const facts = { master: processOf(world, master), how };
   world.cause = emit(world, server.process, 'failover.ordered', facts);
-  // The trace cites this command as the cause of the next tick's events.
+  // Record this command as the cause of the trace events of the next cron tick.
   cluster.beliefCause.set(master, world.cause);
   if (how === 'takeover') {
     log(world, server, 'warning', 'Taking over the master (user request).');

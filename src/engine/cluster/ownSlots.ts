@@ -1,6 +1,6 @@
 /**
- * Traces the slots that a node acquires, and their previous owner. Other nodes learn of the change
- * later and trace it as `slots.taken`.
+ * Emits trace events for the slots that a node acquires, with their previous owner. Other nodes
+ * emit `slots.taken` when they learn of the change.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';

@@ -143,9 +143,9 @@ export function processPacket(
 
 /**
  * Finds the sender of a packet. The sender is the node that the link belongs to, regardless of the
- * ID in the packet; that ID is used only on unassigned and handshake links. As a result, the epochs
- * of an unknown node at a known address are accepted (rule HS6). Source: redis 7.0.15, cluster.c,
- * getNodeFromLinkAndMsg.
+ * ID in the packet; that ID is used only on handshake links and on links that are not yet
+ * associated with a node. As a result, the epochs of an unknown node at a known address are
+ * accepted (rule HS6). Source: redis 7.0.15, cluster.c, getNodeFromLinkAndMsg.
  */
 function getNodeFromLinkAndMsg({ net }: World, socket: number, message: BusMessage): number {
   const ref = net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;
@@ -228,8 +228,8 @@ export function learnOfSender(world: World, server: ServerState, header: Header)
 }
 
 /**
- * A MEET is sent to our public address, so we adopt its destination IP. If we do not know our IP
- * yet, we also adopt it from a PING.
+ * Learns this node's own IP from the destination address of a MEET. If the IP is still unknown, a
+ * PING is used in the same way.
  */
 function learnOwnIp(world: World, server: ServerState, type: number): void {
   const cluster = clusterOf(server);

@@ -48,7 +48,8 @@ export function processGossipSection(
   if (entries === null) return;
   const cluster = clusterOf(server);
   const { bus } = world;
-  // Addresses can differ only if the sender or the receiver has recorded a node as moved.
+  // Addresses can differ only if the sender or the receiver has recorded an address change for some
+  // node.
   const isPlain = message.addresses === null && cluster.elsewhere === 0;
   if (holdsReports(cluster) || message.flagged || !isPlain) {
     if (keepsLog(cluster)) return applyManyEntries(world, server, message, isPlain);
@@ -92,7 +93,9 @@ export function applyPongTimes(
   return isKnown;
 }
 
-/** Applies gossip in bulk. New and moved nodes are rare, so a second pass handles them. */
+/**
+ * Applies gossip in bulk. New nodes and address changes are rare, so a second pass handles them.
+ */
 function applyManyEntries(
   world: World,
   server: ServerState,

@@ -2,10 +2,11 @@
  * A node is quiet if it knows every node, has a link to each, has flagged none as failing and has
  * no deferred work.
  *
- * On a quiet node a heartbeat changes only timestamps, and a tick only has to check for
+ * On a quiet node, a heartbeat changes only timestamps, and a cron tick only has to check for
  * unresponsive peers. The result is cached in `ServerState.idle`. Anything that could change the
  * result clears the cache: any packet except an unchanged heartbeat, any socket event except data,
- * any client activity, each full tick, an unresponsive peer, or a new node ID.
+ * any client activity, each cron tick that does not take the fast path, an unresponsive peer, or a
+ * new node ID.
  */
 import type { World } from '../kernel/World.ts';
 import { QUIET } from '../server/loop.ts';

@@ -13,9 +13,9 @@ import type { ServerState } from '../server/ServerState.ts';
 import { CHUNK, NEAR, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 
-/** Minimum row width for prefetching. Narrower rows stay in the CPU caches. */
+/** Minimum node table size for prefetching. Smaller tables stay in the CPU caches. */
 export const WIDE = 128;
-/** Number of deadlines in a 64-byte cache line. */
+/** Number of `dueMs` values in a 64-byte cache line. */
 const DEADLINES_LINE = 8;
 
 /**
@@ -83,13 +83,16 @@ function readServer({ processes, servers }: World, index: number): void {
     (cluster.dict.shared.order[0] as number);
 }
 
-/** Handles `serverTimer` and prefetches for the tick, which follows within a millisecond. */
+/**
+ * Handles the `serverTimer` event and prefetches the data for the cron tick, which follows within a
+ * millisecond.
+ */
 export function onTimer(world: World, index: number, incarnation: number): void {
   if (world.bus.stride >= WIDE) readTick(world, index);
   onServerTimer(world, index, incarnation);
 }
 
-/** Prefetches what a tick uses first: the row's deadlines and its server. */
+/** Prefetches the data that a cron tick reads first: the peer timeouts and the server object. */
 export function readTick(world: World, index: number): void {
   const { dueMs, stride } = world.bus;
   const end = ((index + 1) * stride) / CHUNK;

@@ -27,7 +27,7 @@ import { masterOf } from './roles.ts';
  */
 const CLIENTS_CHECKED_MIN = 5;
 
-/** Cron step that checks a fraction of the blocked clients. */
+/** Cron task that checks a fraction of the blocked clients. */
 export function redirectBlockedClients(world: World, server: ServerState): void {
   if (server.cluster === null || server.waitingKeys.clients.size === 0) return;
   const { size } = server.clients;

@@ -21,7 +21,7 @@ import { clusterSetMaster, isMaster } from './roles.ts';
 const DELAY_MS = 5_000;
 
 /**
- * Counts the replicas that are not marked FAIL, by their master's column. Source: cluster.c,
+ * Counts the replicas that are not marked FAIL, for each master. Source: cluster.c,
  * clusterCountNonFailingSlaves.
  */
 function countNonFailingReplicas(world: World, server: ServerState): Map<number, number> {
@@ -61,7 +61,8 @@ function isOrphan(
 export function noteOrphans(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   if (!isLarge(cluster)) return findOrphans(world, server);
-  // Large clusters get thousands of such changes, so the check is deferred to the next tick.
+  // A large cluster has thousands of replica changes, so the check for orphaned masters is deferred
+  // to the next cron tick.
   cluster.mayMigrate = censusOf(world, server).siblings >= 2;
   cluster.areOrphansKnown = !cluster.mayMigrate;
 }
@@ -111,13 +112,16 @@ function isWanted(world: World, server: ServerState, master: number): boolean {
   );
 }
 
-/** Whether the cron counts the replicas of this master. */
+/**
+ * Whether these flags describe a master that is not FAIL and has an address. The cron counts only
+ * the replicas of such masters.
+ */
 function isUp(flags = 0): boolean {
   return (flags & (NodeFlag.master | NodeFlag.fail | NodeFlag.noaddr)) === NodeFlag.master;
 }
 
 /**
- * Cron step of a replica while an orphaned master exists. Source: cluster.c,
+ * Cron task that runs on a replica while an orphaned master exists. Source: cluster.c,
  * clusterHandleSlaveMigration.
  */
 export function handleReplicaMigration(world: World, server: ServerState): void {

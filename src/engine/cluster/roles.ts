@@ -22,8 +22,8 @@ export function isMaster(world: World, server: ServerState, column: number): boo
 }
 
 /**
- * Column of the master of `column` in this node's view, or `NONE` if it is a master or its master
- * is unknown.
+ * Node-table index of the given node's master in our view, or `NONE` if the node is a master or its
+ * master is unknown.
  */
 export function masterOf(world: World, server: ServerState, column: number): number {
   return world.bus.slaveOf[cellOf(world.bus, server.process, column)] as number;
@@ -37,8 +37,8 @@ export function replicasOf(world: World, server: ServerState, master: number): n
 }
 
 /**
- * Records that `column` is a replica of `master`. A master with replicas becomes a possible target
- * of replica migration. Source: cluster.c, clusterNodeAddSlave.
+ * Records that a node is a replica of `master`. A master with replicas becomes a possible target of
+ * replica migration. Source: cluster.c, clusterNodeAddSlave.
  */
 export function nodeAddReplica(
   world: World,
@@ -107,7 +107,7 @@ export function clusterSetMaster(world: World, server: ServerState, master: numb
   attachMaster(world, server, master);
 }
 
-/** Points replication at a known node's recorded address. */
+/** Starts replicating from a known node, at its recorded address. */
 export function attachMaster(world: World, server: ServerState, master: number): void {
   markActive(server);
   const { ip, port } = addressOf(world.bus, server.process, master);

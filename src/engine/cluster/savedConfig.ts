@@ -108,8 +108,8 @@ export function captureConfig(world: World, server: ServerState): SavedConfig {
 }
 
 /**
- * End-of-iteration step that saves the configuration before any packet that depends on it is sent.
- * Source: cluster.c, clusterSaveConfigOrDie.
+ * Saves the configuration at the end of an event loop iteration, before any packet that depends on
+ * it is sent. Source: cluster.c, clusterSaveConfigOrDie.
  */
 export function saveConfigOrDie(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
@@ -202,8 +202,8 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
 }
 
 /**
- * Cache of slot owners for each list of nodes. The nodes of a formed cluster share one list, so it
- * is computed once.
+ * Cache of the slot owner table for each saved list of nodes. All nodes of a formed cluster share
+ * one list, so the table is computed only once.
  */
 const ownersByNodes = new WeakMap<readonly SavedNode[], Int16Array>();
 

@@ -1,5 +1,5 @@
 /**
- * Builds and queues bus messages. They are sent when the loop goes to sleep, after the
+ * Builds and queues bus messages. They are sent just before the event loop sleeps, after the
  * configuration is saved, so that a vote or epoch is on disk before the packet that announces it
  * (write barrier, rule LK5).
  *
@@ -117,7 +117,7 @@ function queueWrite(
   const bits = socket * SOCKET_FIELDS + SocketField.bits;
   const before = net.words[bits] as number;
   if ((before & SocketBit.owed) !== 0) {
-    // The entry's index has shifted if an earlier link was freed.
+    // The link's index in the outbox has shifted if an earlier link was freed.
     const noted = outbox[net.words[socket * SOCKET_FIELDS + SocketField.owedAt] as number] ?? NONE;
     const owed = isFor(noted, socket) ? noted : outbox.find((waiting) => isFor(waiting, socket));
     if (owed !== undefined) return void owed.messages.push(message);

@@ -17,18 +17,18 @@ import { outSocket } from './resting/createSockets.ts';
 
 /** The header that a member has announced to all others. */
 interface AnnouncedHeader extends Header {
-  /** Index among the members. */
+  /** Index in the list of cluster members. */
   readonly place: number;
   readonly process: number;
   /**
    * The member's address with its hostname, or `NONE` if the member announces an address that
-   * differs from the one in the other nodes' files.
+   * differs from the one in the other nodes' nodes.conf.
    */
   readonly address: number;
 }
 
 /**
- * @param members newly started servers whose files list all members
+ * @param members newly started servers whose nodes.conf files list all members
  * @param sinceUs when their links were established, before the start of the run
  * @param stream the random stream to use
  */

@@ -14,14 +14,15 @@ import { gossipEntriesWanted } from './gossip.ts';
 const SUBJECTS_MAX = 32;
 const TICKS = 1_000 / PERIOD_MS;
 /**
- * Length of the warm-up and of the sampling period, in seconds. The sampling period has more
- * seconds than the number of nodes that each subject represents.
+ * Length of the warm-up and of the sampling period, in seconds. Each node whose gossip is simulated
+ * supplies the pong ages of several other nodes, one per second, so the sampling period must be
+ * long enough to cover all of them.
  */
 const WARM_SECONDS = 40;
 const TAKEN_SECONDS = 40;
 /**
- * The heartbeat rate is averaged over this many seconds, because a few subjects produce much larger
- * waves of PINGs than all nodes would.
+ * The heartbeat rate is averaged over this many seconds, because simulating the gossip about only a
+ * few nodes exaggerates the bursts of PINGs.
  */
 const MEAN_OF = 8;
 /**
@@ -40,7 +41,10 @@ export interface PongAgeOptions {
   readonly stream: number;
 }
 
-/** Every node's pong times for the subjects, in ms since a whole second of the wall clock. */
+/**
+ * Each node's last pong times for the few nodes whose gossip is simulated (`subjects`), in ms since
+ * a whole second of the wall clock.
+ */
 interface Tables extends PongAgeOptions {
   readonly random: World['random'];
   readonly subjects: number;
@@ -95,8 +99,8 @@ function playTick(tables: Tables, fromMs: number, pings: number): number {
 }
 
 /**
- * Simulates the random PING that a node sends once a second, with one of the subjects as its
- * target.
+ * Simulates the random PING that a node sends once a second. The target is one of the nodes whose
+ * gossip is simulated.
  */
 function pingOldest({ subjects, pongMs, random, stream }: Tables, node: number, ms: number): void {
   const draw = (): number => node * subjects + nextBelow(random, stream, subjects);
@@ -109,8 +113,8 @@ function pingOldest({ subjects, pongMs, random, stream }: Tables, node: number, 
 }
 
 /**
- * Simulates one heartbeat. Each subject is as likely to be included as any node, with its time in
- * whole seconds.
+ * Simulates one heartbeat. Each tracked node (`subjects`) is included with the same probability as
+ * in real gossip, with its pong time in whole seconds.
  */
 function simulateHeartbeat(
   { nodes, subjects, pongMs, random, stream }: Tables,
@@ -126,7 +130,10 @@ function simulateHeartbeat(
   }
 }
 
-/** Copies the subjects' current pong ages to the group of nodes that is sampled in this second. */
+/**
+ * Copies the current pong ages of the tracked nodes (`subjects`) to the group of nodes whose ages
+ * are sampled in this second.
+ */
 function takeAges(tables: Tables, nowMs: number, ages: Int32Array, second: number): void {
   const { nodes, subjects, pongMs } = tables;
   const firstOf = (part: number): number => Math.floor((part * nodes) / TAKEN_SECONDS);

@@ -1,5 +1,5 @@
 /**
- * Interned slot sets. Equal sets have the same number, so comparing a header's 2048-byte bitmap
+ * Interned slot sets. Equal sets have the same numeric ID, so comparing a header's 2048-byte bitmap
  * with a record is one integer comparison. Sets are immutable and never freed, because a run has
  * few.
  */
@@ -12,12 +12,12 @@ export interface SlotSets {
   /** The immutable bitmap of each set. Slot s is bit s&7 of byte s>>3. */
   bitmaps: Uint8Array[];
   counts: number[];
-  /** The first and the end byte index of each set; see `spanOf`. */
+  /** The start and end byte indexes of the non-empty part of each set's bitmap; see `spanOf`. */
   spans: number[];
   byHash: Map<number, number[]>;
 }
 
-/** The interned number of the empty slot set. */
+/** The interned ID of the empty slot set. */
 export const EMPTY_SET = 0;
 
 export function createSlotSets(): SlotSets {
@@ -27,7 +27,7 @@ export function createSlotSets(): SlotSets {
 }
 
 /**
- * Returns the number of the set with these bits. If the set is new, `bitmap` is stored without
+ * Returns the interned ID of the set with these bits. If the set is new, `bitmap` is stored without
  * copying.
  */
 export function internSet(sets: SlotSets, bitmap: Uint8Array): number {
@@ -55,7 +55,7 @@ export function hasSlot(sets: SlotSets, set: number, slot: number): boolean {
   return (((sets.bitmaps[set] as Uint8Array)[slot >> 3] as number) & (1 << (slot & 7))) !== 0;
 }
 
-/** The set of slots that `owners` assigns to `column`. */
+/** The interned set of the slots that `owners` assigns to one node. */
 export function setOfOwner(sets: SlotSets, owners: Int16Array, column: number): number {
   return internSet(sets, bitmapOfOwner(owners, column));
 }

@@ -12,7 +12,7 @@ import { removeChannelsInSlot } from '../pubsub/shardChannels.ts';
 import { masterOf } from './roles.ts';
 import { EMPTY_SET, internSet, setOfOwner } from './slotSets.ts';
 
-/** The interned set of a column's slots in this node's view. */
+/** The interned set of a node's slots in our view. */
 export function slotSetOf(world: World, server: ServerState, column: number): number {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
@@ -70,7 +70,7 @@ export function delSlot(world: World, server: ServerState, slot: number): boolea
   return true;
 }
 
-/** Whether the column is this node, or its master. */
+/** Whether the given node is this node or its master. */
 function isOurShard(world: World, server: ServerState, column: number): boolean {
   const { myself } = clusterOf(server);
   return column === myself || masterOf(world, server, myself) === column;

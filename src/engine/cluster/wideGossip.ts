@@ -52,14 +52,14 @@ export function writeSampledGossip(
   const { flags, gossipSec, stride } = world.bus;
   const entries = message.entries as Int32Array;
   const mine = Math.imul(server.process, stride);
-  // No entry may be omitted in three cases. If nodes have moved, a receiver needs their addresses
-  // even from old entries. A failure flag is also a report, which the receiver needs even while it
-  // waits for that node's pong. And if the packet may be delayed, the receiver's state may change
-  // meanwhile, so that an old healthy entry withdraws a newer report.
+  // In three cases, all entries must be kept. If addresses have changed, a receiver needs their
+  // addresses even from old entries. A failure flag is also a report, which the receiver needs even
+  // while it waits for that node's pong. And if the packet may be delayed, the receiver's state may
+  // change meanwhile, so that an old healthy entry withdraws a newer report.
   const { faults, stalls, options } = world.net;
   const mayBeLate = faults.length > 0 || stalls.size > 0 || options.sites !== undefined;
-  // In a cluster that starts converged, most heartbeats are stored as rows
-  // (`resting/writeHeartbeatRow.ts`), which omit no entries.
+  // In a cluster that starts converged, most heartbeats are stored in the compact heartbeat table
+  // (`resting/writeHeartbeatRow.ts`), which keeps all entries.
   const isSettled = world.shared.setup.settled === true;
   const tellsAll = cluster.elsewhere > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
   const theirs = Math.imul(rowOf(world, tellsAll ? NONE : to), stride);
@@ -95,8 +95,8 @@ export function writeSampledGossip(
 }
 
 /**
- * Candidate columns for a heartbeat, sized for a 16-bit dictionary. A scratch buffer, not part of
- * the state.
+ * The candidate nodes for a heartbeat's gossip, sized for a tenth of 65,536 nodes. A scratch
+ * buffer, not part of the state.
  */
 const kept = new Int32Array(0x1_0000 / 10);
 
@@ -125,9 +125,9 @@ function keepNewerEntries(
 }
 
 /**
- * The `BusTable` row against which gossip entries are compared. Normally this is the receiver's
- * row. If the receiver has failure reports or moved nodes, it is the empty extra row, so that every
- * entry counts as newer.
+ * The row of `BusTable` whose pong times the gossip entries are compared with. Normally this is the
+ * receiver's node table. If the receiver has failure reports or has recorded address changes, an
+ * extra empty row is used, so that every entry counts as newer.
  */
 function rowOf(world: World, to: number): number {
   const stranger = world.bus.rows;

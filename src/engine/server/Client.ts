@@ -2,7 +2,7 @@
  * One connection as the server sees it: an ordinary client, a replica, or the link from our master.
  *
  * This is plain data. Commands wait in `queue` while the client is blocked or postponed, and
- * replies wait in `output` until the loop sleeps.
+ * replies wait in `output` until just before the event loop sleeps.
  */
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { Command, CommandFlag } from './Command.ts';
@@ -20,7 +20,7 @@ export interface WaitingCall {
   /** Name in the command table. */
   readonly name: string;
   readonly argv: readonly string[];
-  /** Its execution time before it blocked, in µs. */
+  /** The command's execution time before it blocked, in µs. */
   readonly us: number;
 }
 
@@ -31,7 +31,7 @@ export interface Blocked {
   readonly kind: string;
   /** The deadline in virtual µs, or Infinity for no timeout. */
   deadlineUs: number;
-  /** Data that belongs to the blocking subsystem. */
+  /** Extra data for the code that blocked the client. */
   readonly facts: Readonly<Record<string, unknown>>;
   /** Null for a postponed client, whose command has not run yet. */
   call: WaitingCall | null;
@@ -39,7 +39,7 @@ export interface Blocked {
 
 export interface Transaction {
   commands: Command[];
-  /** The combined flags of all queued commands, with which the gates check EXEC. */
+  /** The combined flags of all queued commands. The pre-command checks apply them to EXEC. */
   flags: CommandFlag[];
   /** The permissive flags (`loading`, `stale`) that some queued command lacks. */
   lacking: CommandFlag[];

@@ -10,32 +10,41 @@ export interface Command {
   readonly bytes: number;
   /** Hash slot of the command's only key, if the sender knew it. */
   readonly slot?: number;
-  /** A stable number for the command's only key, from senders that number their keys. */
+  /**
+   * A stable numeric ID of the command's only key, such as the n of the workload's `key:<n>`, which
+   * speeds up lookups.
+   */
   readonly keyNumber?: number | undefined;
-  /** The write log position of the data set that propagated the command; see `provenance.ts`. */
+  /**
+   * The position in the write log (the ledger's history of changes) of the dataset that propagated
+   * the command; see `provenance.ts`.
+   */
   readonly stamp?: number;
-  /** Returns this command with a stamp. If absent, `withStamp` builds a generic copy. */
+  /**
+   * Returns this command with its write log position (`stamp`) set. If absent, `withStamp` builds a
+   * generic copy.
+   */
   readonly stamped?: (stamp: number) => Command;
   /**
-   * Writes the `STORED` numbers from which `recallCommand` can rebuild the command. Absent if that
-   * is not possible.
+   * Serializes the command as `STORED` integers, from which `recallCommand` can rebuild it. Absent
+   * if the command has no such compact form.
    */
   readonly store?: (into: Int32Array, at: number) => void;
 }
 
-/** Number of integers in a stored command. The first is never 0. */
+/** Number of integers in the compact form of a command. The first integer is never 0. */
 export const STORED = 5;
 
 type Recall = (from: Int32Array, at: number) => Command;
 
 const maker: { recall: Recall | null } = { recall: null };
 
-/** Registers the function that rebuilds stored commands. */
+/** Registers the function that rebuilds commands from their compact form as integers. */
 export function recallCommandsWith(recall: Recall): void {
   maker.recall = recall;
 }
 
-/** Rebuilds a command from its stored numbers. */
+/** Rebuilds a command from its compact form as integers. */
 export function recallCommand(from: Int32Array, at: number): Command {
   return must(maker.recall, 'a stored command has a function that restores it')(from, at);
 }

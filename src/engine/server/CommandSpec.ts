@@ -45,7 +45,10 @@ export interface CommandSpec {
   readonly isPlain?: boolean;
   /** Help texts for a command that is not in `commandTexts.table.ts`. */
   readonly texts?: CommandTexts;
-  /** Returns the spec with which the gates check this call. A script has its own flags. */
+  /**
+   * Returns the command spec that the pre-command checks use for this call. This is needed for
+   * scripts, which declare their own flags.
+   */
   readonly rowFor?: (call: Call) => CommandSpec;
   readonly run: (call: Call) => Reply | NoReply;
 }

@@ -12,7 +12,7 @@ export interface DataListener {
   /**
    * Called when MIGRATE sends a key.
    *
-   * @returns the stamp for its RESTORE
+   * @returns the write log position to attach to the RESTORE command
    */
   readonly onKeySent: (world: World, server: ServerState, db: number, key: string) => number;
   /** Called when MIGRATE has deleted a key that the target accepted. */

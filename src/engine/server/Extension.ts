@@ -1,9 +1,9 @@
 /**
- * The interface through which a subsystem extends a server: table rows, and hooks for a fixed list
- * of phases.
+ * The interface through which a subsystem extends a server: commands, directives and hooks for a
+ * fixed list of phases.
  *
  * `server` calls the phases and imports no subsystem. `assemble.ts` lists the extensions, and the
- * hooks of one phase run in the order of that list (pinned by a test).
+ * hooks of one phase run in the order of that list (a test checks the order).
  */
 import type { World } from '../kernel/World.ts';
 import type { Client } from './Client.ts';
@@ -30,15 +30,15 @@ export interface InfoSection {
 }
 
 /**
- * Returned by a gate that has postponed the command or closed the connection. The remaining gates
- * are skipped, and no reply is sent.
+ * Returned by a pre-command check that has postponed the command or closed the connection. The
+ * remaining checks are skipped, and no reply is sent.
  */
 export const HELD = { held: true } as const;
 export type Held = typeof HELD;
 
 /**
  * A check that runs before a command, in Redis's order (processCommand). The first result that is
- * not null wins.
+ * not null is used, and the command does not run.
  */
 export type Gate = (call: Call, spec: CommandSpec) => ErrorReply | Held | null;
 
@@ -46,14 +46,14 @@ export interface OrderedGate {
   readonly at: number;
   readonly gate: Gate;
   /**
-   * Returns true if the gate would accept every plain command of an ordinary client (see
-   * `activity.ts`) until the server is next marked active. If omitted, the gate runs for every
-   * command.
+   * Returns true if this pre-command check would accept every simple key-value command from an
+   * ordinary client until the next `markActive` (see `activity.ts`). If omitted, the check runs for
+   * every command.
    */
   readonly isIdle?: (server: ServerState) => boolean;
 }
 
-/** The positions of the gates, in Redis's order. Lower runs first. */
+/** The order of the pre-command checks, as in Redis's processCommand. Lower values run first. */
 export const GateOrder = {
   protectedCommand: 10,
   auth: 20,
@@ -72,7 +72,10 @@ export const GateOrder = {
   clientPause: 170,
 } as const;
 
-/** Steps before the loop sleeps, in Redis's order (beforeSleep); lower runs first. */
+/**
+ * The order of the tasks that run before the event loop sleeps, as in Redis's beforeSleep. Lower
+ * values run first.
+ */
 export const SleepOrder = {
   blockedDeadlines: 5,
   clusterTodo: 10,
@@ -88,7 +91,7 @@ export const SleepOrder = {
   trimBacklog: 90,
 } as const;
 
-/** Steps of serverCron, in Redis's order; lower runs first. */
+/** The order of serverCron's tasks, as in Redis. Lower values run first. */
 export const CronOrder = {
   clients: 10,
   databases: 20,
@@ -108,20 +111,20 @@ export interface OrderedStep {
   readonly at: number;
   readonly step: ServerStep;
   /**
-   * Returns true if the step would do nothing now, and will do nothing until the server handles
-   * something other than heartbeats and ticks (`markActive`). Idle steps are skipped until then. If
-   * omitted, the step is never idle.
+   * Returns true if the task has no work now and will have none until the server handles something
+   * other than heartbeats and cron ticks (`markActive`). The task is skipped until then. If
+   * omitted, the task always runs.
    */
   readonly isIdle?: (server: ServerState) => boolean;
   /**
-   * Whether plain commands create work for this step. If so, it runs before sleep even when those
-   * commands skipped the gates.
+   * Whether simple key-value commands create work for this task. If so, it runs before the event
+   * loop sleeps even when those commands took the fast path.
    */
   readonly mindsCommands?: true;
 }
 
 export interface CronStep extends OrderedStep {
-  /** The step only has work in ticks of this period (`isPeriod`) and is idle in between. */
+  /** The task's period in ms (see `isPeriod`). The task is idle in the cron ticks in between. */
   readonly everyMs?: number;
 }
 
@@ -148,11 +151,13 @@ export interface ServerExtension {
   readonly debug?: readonly DebugCommand[];
   readonly configs?: readonly ConfigSpec[];
   readonly info?: readonly InfoSection[];
-  /** Creates the extension's slice. Runs before any other hook of any extension. */
+  /**
+   * Creates the extension's part of the server state. Runs before any other hook of any extension.
+   */
   readonly create?: ServerStep;
   /**
-   * Called when the process starts, to load files and listen. Runs in assembly order, before the
-   * first loop iteration.
+   * Called when the process starts, to load files and listen. Runs before the first event loop
+   * iteration, in the order in which `assemble.ts` lists the extensions.
    */
   readonly boot?: ServerStep;
   /** Called when the data file has been loaded at startup, before any client is served. */
@@ -163,26 +168,34 @@ export interface ServerExtension {
   /** `onSocket` is called when a socket with one of these roles has events (`SocketBit`s). */
   readonly roles?: readonly number[];
   readonly onSocket?: (world: World, server: ServerState, socket: number, bits: number) => void;
-  /** Handles a message that was delivered without a socket (see `SOCKETLESS_MESSAGE`). */
+  /**
+   * Handles a heartbeat from an idle bus link whose sockets are not simulated (see
+   * `SOCKETLESS_MESSAGE`).
+   */
   readonly onParcel?: (world: World, server: ServerState, parcel: number) => void;
   /** Called when a connection is accepted on `port`. Returns true if this extension takes it. */
   readonly onAccept?: (world: World, server: ServerState, socket: number, port: number) => boolean;
   /**
-   * Called when a unit of writes has been executed, for each command in order, with its database.
+   * Called for each write command to propagate, in order and with its database, after a top-level
+   * command, transaction or script has finished.
    */
   readonly onPropagate?: (world: World, server: ServerState, db: number, command: Command) => void;
   /** Called after a command was executed, also inside EXEC, with its duration in virtual µs. */
   readonly onCall?: (call: Call, spec: CommandSpec, durationUs: number) => void;
   /**
-   * Called instead of `onCall`, `onCommandDone` and `afterReply` after a plain command for which
-   * gates were skipped (see `activity.ts`). Omit it if those hooks would do nothing in that case.
+   * Called instead of `onCall`, `onCommandDone` and `afterReply` after a simple key-value command
+   * that skipped the pre-command checks (see `activity.ts`). Omit it if those hooks would do
+   * nothing in that case.
    */
   readonly onPlainCommand?: (call: Call, spec: CommandSpec, durationUs: number) => void;
   /** Called when a blocked command has been answered. `durationUs` excludes the wait. */
   readonly onServed?: (call: Call, spec: CommandSpec, durationUs: number) => void;
   /** Notified of every change to the dataset. Only one extension has a listener. */
   readonly dataListener?: DataListener;
-  /** Called when a gate has rejected a command with this error, or the command does not exist. */
+  /**
+   * Called when a pre-command check has rejected a command with this error, or the command does not
+   * exist.
+   */
   readonly onRefusal?: (call: Call, error: string) => void;
   /** Called after every top-level command of any client. */
   readonly onCommandDone?: (call: Call, spec: CommandSpec) => void;

@@ -2,9 +2,9 @@
  * The cost of work on one machine, in virtual µs. Fractions accumulate, and a loop iteration ends
  * on a whole µs.
  *
- * These are properties of the machine, never protocol constants. The profile `recorded` is the
- * 2-core VM on which the real runs were recorded, and the source of each value is given next to it.
- * `typical` is a lightly loaded server. With `free`, work takes no time.
+ * These values are properties of the machine, never protocol constants. The profile `recorded` is
+ * the 2-core VM on which the real runs were recorded, and the source of each value is given next to
+ * it. `typical` is a lightly loaded server. With `free`, work takes no time.
  */
 import type { MachineName } from '../../protocol/RunSetup.ts';
 
@@ -25,7 +25,7 @@ export interface MachineProfile {
    * It gets no scheduling priority.
    */
   readonly resumeJitterUs: number;
-  /** How much later than its whole milliseconds an epoll timeout fires (timer slack). */
+  /** The extra delay with which an epoll timeout fires (timer slack). */
   readonly timerSlackUs: number;
   /** The cost of one read(2) that returns data. */
   readonly readUs: number;
@@ -67,7 +67,7 @@ export interface MachineProfile {
 }
 
 /**
- * Where the figures come from:
+ * Sources of the values:
  *
  * A bus packet costs 27-30 µs for both ends together, and a peer costs 0.36 µs per cron, according
  * to schedstat on idle clusters (6, 30 and 60 nodes). The base load of 0.92 ms/s equals ten crons

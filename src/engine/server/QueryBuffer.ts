@@ -21,7 +21,7 @@ export interface QueryBuffer {
   /** Number of bytes of the current command that have been parsed so far. */
   commandBytes: number;
   /**
-   * A long argument that is being collected. Its content is `pieces` followed by `crumbs`, the
+   * A long argument that is still arriving. It consists of `pieces` followed by `crumbs`, which are
    * small fragments that have not been joined into a piece yet.
    */
   pieces: string[];

@@ -1,7 +1,8 @@
 /**
  * The in-memory state of one redis-server process. A restart creates a new one.
  *
- * Subsystems add their slices by declaration merging and create them in their extension's `create`.
+ * Subsystems add their own fields by declaration merging and create them in their extension's
+ * `create`.
  */
 import type { NodeKind } from '../../protocol/deployment.ts';
 import { clockErrorUs } from '../kernel/Host.ts';
@@ -12,7 +13,10 @@ import type { Client } from './Client.ts';
 import type { Renamed } from './renamed.ts';
 import type { ServerProvenance } from './provenance.ts';
 
-/** The state slices of the subsystems. Each subsystem adds its own field by declaration merging. */
+/**
+ * The subsystems' parts of the server state. Each subsystem adds its own field by declaration
+ * merging.
+ */
 // oxlint-disable-next-line typescript/no-empty-interface, typescript/no-empty-object-type
 export interface ServerSlices {}
 
@@ -87,7 +91,10 @@ export interface ServerState extends ServerSlices {
   readonly numbers: Record<string, number>;
   clients: Map<number, Client>;
   nextClientId: number;
-  /** Clients with output, in the order in which the loop will write them (newest first). */
+  /**
+   * Clients with pending output, in the order in which the event loop will write to them (newest
+   * first).
+   */
   pendingWrites: Client[];
   /** Clients to be closed before the loop sleeps because they have too much unread output. */
   closingClients: Client[];
@@ -95,23 +102,29 @@ export interface ServerState extends ServerSlices {
   cpuUs: number;
   /** Virtual µs at which the current iteration began. */
   loopStartUs: number;
-  /** When the loop last went to sleep. */
+  /** The time at which the event loop last went to sleep. */
   sleptUs: number;
   /** Deadline of serverCron on the monotonic clock. */
   cronAtUs: number;
   cronLoops: number;
   /** The next cron tick that has periodic work. Earlier ticks have none. */
   idleUntilLoop: number;
-  /** When the latest serverCron and the previous one started their steps. */
+  /** The start times of the latest serverCron run and of the one before it. */
   cronRanUs: number;
   cronBeforeUs: number;
   /** Time between two ticks of serverCron, in ms: 1000 / hz as of the latest tick. */
   tickMs: number;
-  /** Bits for the phases that have no work until the server is marked active; see `loop.ts`. */
+  /**
+   * A bit mask of the event loop phases that have no work and are skipped until the next
+   * `markActive`; see `loop.ts`.
+   */
   idle: number;
   /** The `loopStartUs` of the iteration in which the server was last marked active. */
   activeUs: number;
-  /** True while nothing is in progress that could affect a plain command, see `activity.ts`. */
+  /**
+   * True while simple key-value commands can skip the pre-command checks, because nothing is in
+   * progress that could affect them; see `activity.ts`.
+   */
   canSkipGates: boolean;
   /** The cached wall clock in whole seconds. The cron and each command refresh it. */
   unixtime: number;

@@ -3,8 +3,8 @@
  *
  * A command that can be derived from a few numbers (`Command.store`) is stored as those numbers and
  * rebuilt on demand. A backlog holds ten thousand commands. As objects they would survive their
- * first garbage collection, and the collector would spend as long moving them as it takes to
- * execute them.
+ * first garbage collection, and the collector would spend as much time moving them as the server
+ * spends executing them.
  *
  * Entries are stored in blocks of 256. A copy shares the full blocks and clones the block that is
  * being filled.

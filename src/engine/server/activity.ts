@@ -2,15 +2,18 @@
  * Finds work that a server can skip. A *plain* command only reads or modifies key values. A server
  * can skip the pre-execution checks (gates) for plain commands while nothing is in progress that
  * could affect them: no client is paused or blocked, memory is not short and no data is loading.
- * Each gate and step reports this through its `isIdle` function. It is then skipped until something
- * other than a plain command happens, which `markActive` signals. Every full tick of serverCron
- * checks again.
+ * Each check and periodic task reports this through its `isIdle` function. It is then skipped until
+ * something other than a plain command happens, which `markActive` signals. Every full tick of
+ * serverCron checks again.
  */
 import type { Client } from './Client.ts';
 import { kit, kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Signals an event that may create work for any step or make any gate reject a command. */
+/**
+ * Signals an event that may create work for a periodic task or make a pre-command check reject a
+ * command.
+ */
 export function markActive(server: ServerState): void {
   server.canSkipGates = false;
   touch(server);
@@ -22,7 +25,10 @@ export function touch(server: ServerState): void {
   server.activeUs = server.loopStartUs;
 }
 
-/** The fields that `markActive` changes, so they can be restored if nothing happened after all. */
+/**
+ * The fields that `markActive` changes, saved so that a caller can restore them if the event turns
+ * out to have no effect.
+ */
 export function activityOf({
   canSkipGates,
   idle,
@@ -32,8 +38,8 @@ export function activityOf({
 }
 
 /**
- * Checks whether the server can skip its gates. Sentinels never do, because they handle too few
- * commands for this to pay off.
+ * Determines whether the server can skip its pre-command checks. Sentinels never skip them, because
+ * they handle too few commands to benefit.
  */
 export function noteSkippableGates(server: ServerState): void {
   const canSkip = kitOf(server) === kit && server.renamed === null;
@@ -49,7 +55,7 @@ export function allHold(
 }
 
 /**
- * Whether the client has no special state, so that gates and hooks for special clients do not
+ * Whether the client has no special state, so that the checks and hooks for special clients do not
  * apply.
  *
  * The fields are compared with true and false explicitly. The JavaScript engine must assume that a

@@ -1,5 +1,5 @@
 /**
- * The cron step for the buffers of external clients. It frees unused space and records the largest
+ * The cron task for the buffers of external clients. It frees unused space and records the largest
  * buffers of the last few seconds.
  *
  * Differs from Redis: clients whose buffers cannot change are skipped. Source: redis 7.0.15,
@@ -24,7 +24,7 @@ export function idleSeconds(server: ServerState, client: Client): number {
   return Math.floor(serverNowUs(server) / 1e6) - Math.floor(client.lastInteractionUs / 1e6);
 }
 
-/** Cron step that resizes the buffers of a fraction of the clients. */
+/** Cron task that resizes the buffers of a fraction of the clients. */
 export function resizeBuffers(world: World, server: ServerState): void {
   const { unsettled } = server.buffers;
   const looks = Math.max(

@@ -104,13 +104,16 @@ export interface BufferCounts {
   /** The part of `all` that does not count toward eviction. */
   readonly uncounted: (server: ServerState) => number;
   /**
-   * The part that is still to be sent to a client: the number of blocks and the bytes they retain.
+   * The part of the subsystem's memory that is still to be sent to a client: the number of blocks
+   * and the bytes that they retain.
    */
   readonly unsent: (server: ServerState, client: Client) => { nodes: number; bytes: number };
 }
 
 const counts = new Map<string, BufferCounts>();
-/** The same counters as an array, because every tick of a busy server iterates over them. */
+/**
+ * The registered counters as an array, because every cron tick of a busy server iterates over them.
+ */
 const counted: BufferCounts[] = [];
 
 /** Registers a subsystem that holds memory. */

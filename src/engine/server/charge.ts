@@ -14,7 +14,10 @@ import { Stream } from '../keyspace/stream/Stream.ts';
 import { machineProfile } from './MachineProfile.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** Charges for bytes that are read or written once, at the same rate as the bytes of a command. */
+/**
+ * Charges CPU time for bytes that are read or written once, at the same rate as the bytes of a
+ * command.
+ */
 export function chargeBytes(server: ServerState, bytes: number): void {
   server.cpuUs += (bytes * machineProfile(server.machine).perKilobyteUs) / 1024;
 }
@@ -25,19 +28,24 @@ export function chargeBytes(server: ServerState, bytes: number): void {
  */
 const ELEMENT_COST = 0.015;
 
-/** Charges for the elements, fields or members that a command visits beyond the first few. */
+/**
+ * Charges CPU time for the elements, fields or members that a command visits beyond the first few.
+ */
 export function chargeElements(server: ServerState, count: number): void {
   server.cpuUs += count * ELEMENT_COST * machineProfile(server.machine).commandUs;
 }
 
-/** Charges the cost of this many small commands. */
+/** Charges the CPU time of the given number of small commands. */
 export function charge(server: ServerState, commands: number): void {
   server.cpuUs += commands * machineProfile(server.machine).commandUs;
 }
 
 const FREED_ELEMENT_COST = 0.17;
 
-/** Charges for freeing a value in the main thread. A hash table is freed element by element. */
+/**
+ * Charges CPU time for freeing a value in the main thread. A hash table is freed element by
+ * element.
+ */
 export function chargeFreeing(server: ServerState, value: Value): void {
   const isTable =
     (value instanceof Hash || value instanceof SetValue || value instanceof SortedSet) &&

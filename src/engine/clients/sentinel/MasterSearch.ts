@@ -8,7 +8,7 @@
 import type { ClientsState } from '../ClientsState.ts';
 
 export interface MasterSearch {
-  /** Index in `searches` and in the clients' slot map. */
+  /** Index of this master in `ClientsState.searches` and in the groups of the slot cache. */
   readonly place: number;
   /** The master's name in Sentinel, or empty if no master is monitored. */
   name: string;
@@ -17,21 +17,24 @@ export interface MasterSearch {
    * no server has the master's address.
    */
   shard: number;
-  /** The endpoint in the application's configuration; 0 is the first server. */
+  /**
+   * The master endpoint that is hard-coded in the application's configuration; 0 is the first
+   * server.
+   */
   written: number;
   /** Endpoints of the Sentinels, in query order. */
   sentinels: number[];
   phase: 'none' | 'asking' | 'proving' | 'resting';
   /**
-   * True if the search is paused because no Sentinel reported a master, rather than because the
+   * True if discovery is backing off because no Sentinel reported a master, rather than because the
    * master did not reply.
    */
   isNameless: boolean;
-  /** Start time of the latest search. */
+  /** Start time of the latest master discovery. */
   beganUs: number;
   /**
-   * The current step, unique across all searches. Timers and replies from an earlier step are
-   * ignored.
+   * ID of the current discovery step, unique across all monitored masters. Timers and replies from
+   * an earlier step are ignored.
    */
   step: number;
   /** Index in `sentinels` of the next Sentinel to query, and the number of pending queries. */
@@ -44,7 +47,10 @@ export interface MasterSearch {
   tries: number;
   rounds: number;
   failures: number;
-  /** True if a change was reported during the search. The search then restarts when it finishes. */
+  /**
+   * True if a Sentinel event arrived during master discovery. Discovery is then repeated as soon as
+   * it finishes.
+   */
   isCalled: boolean;
   /** Endpoint of the Sentinel that reported the master, or -1 if there is none yet. */
   toldBy: number;
@@ -59,16 +65,19 @@ export interface MasterSearch {
 
 declare module '../ClientsState.ts' {
   interface ClientsState {
-    /** One search for each monitored master, or a single unnamed one if there are no Sentinels. */
+    /**
+     * The discovery state of each monitored master, or a single unnamed entry if there are no
+     * Sentinels.
+     */
     searches: MasterSearch[];
-    /** Total number of steps of all searches. */
+    /** Counter that provides a unique ID for each step of Sentinel discovery. */
     searchSteps: number;
     /** Whether the current clients discover their master through Sentinel. */
     asksSentinels: boolean;
   }
 }
 
-/** The search that a client uses. Clients are assigned to the masters round-robin. */
+/** The discovery state of a client's master. Clients are assigned to the masters round-robin. */
 export function searchOf({ searches }: ClientsState, client: number): MasterSearch {
   return searches[client % searches.length] as MasterSearch;
 }

@@ -46,7 +46,7 @@ export function replicasIn(reply: Reply): readonly Address[] {
   return instancesIn(reply).flatMap((instance) => addressUnless(instance, GONE) ?? []);
 }
 
-/** Fields by name. */
+/** One instance in a Sentinel's reply, as a map from field name to value. */
 type Instance = ReadonlyMap<string, string>;
 
 function instancesIn(reply: Reply): readonly Instance[] {

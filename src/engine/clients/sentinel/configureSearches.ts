@@ -21,7 +21,8 @@ export function configureSearches(clients: ClientsState, setup: RunSetup): void 
 }
 
 /**
- * Returns the search for a master, creating it from the first Sentinel that monitors that master.
+ * Returns the discovery state for a master, creating it from the configuration of the first
+ * Sentinel that monitors that master.
  */
 function searchFor(
   clients: ClientsState,

@@ -11,7 +11,7 @@ export interface ParkedOperations {
   readonly giveUp: (world: World, op: number) => void;
 }
 
-/** Replaced once, when the clients are assembled. */
+/** The active callbacks. The defaults do nothing and are replaced once, during initialization. */
 export const parkedOperations: { current: ParkedOperations } = {
   current: { send: () => undefined, lose: () => undefined, giveUp: () => undefined },
 };

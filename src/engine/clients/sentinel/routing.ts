@@ -16,7 +16,7 @@ import { dropSearch, endSearchesWith, searchMaster } from './search.ts';
 /** How often a client that lost its Sentinel subscription looks for another Sentinel, in µs. */
 const RESUBSCRIBE_US = 1_000_000;
 
-/** Sends an operation, or parks it until the master is known. */
+/** Sends an operation, or queues it until the master is known. */
 export function routeViaSentinel(world: World, op: number): void {
   const search = searchFor(world, op);
   const isHeld = search.phase !== 'none' && discoveryPolicyOf(world).holds;
@@ -71,8 +71,8 @@ function resume(world: World, op: number, master: number): void {
 }
 
 /**
- * Handles a failed search. For clients that make only one round of queries, this counts as a failed
- * connection attempt. Clients that make several rounds fail their waiting commands.
+ * Handles a failed master discovery. For clients that make only one round of queries, this counts
+ * as a failed connection attempt. Clients that make several rounds fail their waiting commands.
  */
 function onFailed(world: World, search: MasterSearch): void {
   const { lose, giveUp } = parkedOperations.current;
@@ -102,8 +102,8 @@ function leavePreviousMasters(world: World, search: MasterSearch, master: number
 }
 
 /**
- * Handles a server's report that it is a replica. Most clients query Sentinel before their next
- * write.
+ * Handles a reply that shows that the client's server is now a replica. Most client libraries then
+ * query Sentinel before their next write.
  */
 export function leaveReplica(world: World, client: number): void {
   if (discoveryPolicyOf(world).leavesReplicas)

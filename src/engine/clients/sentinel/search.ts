@@ -52,7 +52,7 @@ export function searchMaster(world: World, search: MasterSearch): void {
 }
 
 /**
- * Restarts the search after a change was reported. The change makes the current back-off
+ * Restarts master discovery after a Sentinel event. The event makes the current back-off
  * unnecessary and may make a pending reply stale.
  */
 export function searchAgain(world: World, search: MasterSearch): void {
@@ -62,7 +62,7 @@ export function searchAgain(world: World, search: MasterSearch): void {
   else begin(world, search);
 }
 
-/** Cancels the search. */
+/** Cancels master discovery. */
 export function dropSearch(world: World, search: MasterSearch): void {
   const { clients } = world;
   const owners = [search.step, backgroundOwnerOf(search)];
@@ -75,12 +75,14 @@ export function dropSearch(world: World, search: MasterSearch): void {
   }
 }
 
-/** The owner ID for a query that is not part of any search step. */
+/** The connection owner ID for a background query to a Sentinel, made outside master discovery. */
 function backgroundOwnerOf({ place }: MasterSearch): number {
   return -1 - place;
 }
 
-/** The search that a connection's query belongs to, or undefined if that step has ended. */
+/**
+ * The master discovery that a connection's query belongs to, or undefined if the query is obsolete.
+ */
 function askedBy(
   { clients: { searches } }: World,
   { owner }: Connection,
@@ -117,7 +119,7 @@ function ask(world: World, search: MasterSearch, sentinels: readonly number[]): 
   }
 }
 
-/** Ends a round in which no Sentinel reported a master. */
+/** Ends a pass over the Sentinels in which none reported a master. */
 function endRound(world: World, search: MasterSearch): void {
   const { rounds } = discoveryPolicyOf(world);
   search.cursor = 0;
@@ -176,7 +178,8 @@ function onAnswer(world: World, conn: Connection, tag: number, reply: Reply): vo
   const master = masterIn(asking, search.name, reply);
   if (master !== null)
     return verifyMaster(world, search, endpoint, endpointAt(clients, master.ip, master.port));
-  // With the order `first`, the first reply is final, even if it reports no master.
+  // If the policy's `order` is `first`, the first Sentinel's reply is final, even if it reports no
+  // master.
   if (asking.order === 'first') search.cursor = search.sentinels.length;
   continueSearch(world, search);
 }

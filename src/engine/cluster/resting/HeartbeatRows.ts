@@ -1,9 +1,11 @@
 /**
- * Compact storage for heartbeats on links without sockets: one row of numbers for each heartbeat.
+ * Compact storage for heartbeats on idle bus links whose sockets are not simulated. Each heartbeat
+ * is one row of numbers in a table.
  *
- * The header is stored in the sender's `HeartbeatTemplate`. The gossip is an index into the sender's sample
- * (`gossipSample.ts`) plus one byte for each node from that index on. Size matters because half a
- * million heartbeats await retransmission when a site is partitioned.
+ * The header is stored in the sender's `HeartbeatTemplate`. The gossip section is a start index
+ * into the sender's precomputed list of nodes (`gossipSample.ts`), plus one byte for each gossiped
+ * node. Size matters because half a million heartbeats await retransmission when a site is
+ * partitioned.
  */
 import type { BusMessage } from '../message.ts';
 
@@ -25,22 +27,27 @@ export const HeartbeatStage = {
   /** Queued in the sender's outbox. */
   owed: 1,
   flying: 2,
-  /** In the ready list of a receiver that is busy or paused. */
+  /** Delivered, but not yet processed because the receiver is busy or paused. */
   waiting: 3,
   /** A PING that was dropped. The kernel would keep retransmitting it. */
   lost: 4,
   /** A dropped PING whose sender has since closed the link. */
   abandoned: 5,
-  /** The link has since been given sockets, and the heartbeat is now a segment on them. */
+  /**
+   * Sockets have since been created for the link, and the heartbeat is now an ordinary TCP segment.
+   */
   woken: 6,
 } as const;
 
-/** Offsets of a heartbeat row's integer fields. */
+/** Offsets of the integer fields of an entry in the heartbeat table. */
 export const HeartbeatField = {
   stage: 0,
-  /** PING, or the PONG that answers one on the same link. */
+  /** The message type: PING, or the PONG that answers it on the same link. */
   type: 1,
-  /** The link's ends: the initiating process, and the accepting process and its column. */
+  /**
+   * The link's two ends: the process that opened it, the process that accepted it, and the latter's
+   * node-table index.
+   */
   initiator: 2,
   acceptor: 3,
   column: 4,
@@ -48,14 +55,17 @@ export const HeartbeatField = {
   link: 5,
   /** The trace event that caused this heartbeat. */
   cause: 6,
-  /** The gossip's start index in the sample, and the second that `ages` are relative to. */
+  /**
+   * The index of the first gossiped node in the sender's gossip sample, and the time in seconds
+   * that the pong `ages` are relative to.
+   */
   first: 7,
   second: 8,
-  /** 1 if `ages` contains only ages and no special markers. */
+  /** 1 if `ages` contains only pong ages, with no markers for failed or excluded nodes. */
   isPlain: 9,
   /**
-   * In stage `woken`: the sending socket, its generation and the segment. These reuse the gossip
-   * fields.
+   * Once the link has sockets (stage `woken`): the sending socket, its generation and the TCP
+   * segment. These reuse the offsets of the gossip fields.
    */
   socket: 7,
   generation: 8,
@@ -63,29 +73,35 @@ export const HeartbeatField = {
 } as const;
 export const HEARTBEAT_FIELDS = 10;
 
-/** Offsets of a heartbeat row's floating-point fields. */
+/** Offsets of the floating-point fields of an entry in the heartbeat table. */
 export const HeartbeatTime = {
   /** The sender's replication offset. */
   offset: 0,
   sentUs: 1,
-  /** In stage `abandoned`: when the link was closed. This reuses `sentUs`. */
+  /**
+   * For a dropped PING whose link was closed (stage `abandoned`): the time of the close. This
+   * reuses the offset of `sentUs`.
+   */
   closedUs: 1,
   arrivalUs: 2,
   /**
-   * When the initiator receives the TCP ACK of its PING. In stage `lost`: when its first
-   * retransmission timeout expires.
+   * The time at which the sender receives the TCP ACK of its PING or, if the PING was dropped, at
+   * which its first retransmission timeout expires.
    */
   ackUs: 3,
 } as const;
 export const HEARTBEAT_TIMES = 4;
 
 /**
- * Maximum number of gossip entries in a row: a tenth of the largest supported cluster, with a
- * margin for obsolete node IDs.
+ * Maximum number of gossip entries in a stored heartbeat: a tenth of the largest supported cluster,
+ * with a margin for obsolete node IDs.
  */
 export const AGES = 104;
 
-/** Special values in `ages`. Markers have the highest bit set and differ in the lowest bit. */
+/**
+ * Special values of a gossiped pong age: the maximum age, and markers for a failed node and for a
+ * node that is excluded from gossip. Markers have the highest bit set.
+ */
 export const Age = { most: 127, failed: 254, untold: 255 } as const;
 
 const NONE = -1;
@@ -123,7 +139,10 @@ export class HeartbeatRows {
       Object.assign(this, new HeartbeatRows());
   }
 
-  /** The row's stage, or `undefined` if the row no longer exists. */
+  /**
+   * The delivery stage of the heartbeat at this index, or `undefined` if the table has since
+   * shrunk.
+   */
   stageOf(beat: number): number | undefined {
     return this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage];
   }

@@ -1,17 +1,17 @@
 /**
- * Links without sockets. A thousand nodes have a million links, and nearly all are idle at any
- * time. In a cluster that starts already converged, an idle link is stored only as a number below
- * `NONE` in `outLink` and `inLink`, which encodes the state of its sockets. Code that needs
- * real sockets creates them first (`createSockets.ts`), and they are released again after an idle
- * period (`releaseSockets.ts`).
+ * States of bus links whose sockets are not simulated. A thousand nodes have a million links, and
+ * nearly all are idle at any time. In a cluster that starts already converged, an idle link is
+ * stored only as a number below `NONE` in `outLink` and `inLink`, which encodes the state of its
+ * sockets. Code that needs the sockets creates them first (`createSockets.ts`), and they are
+ * released again after an idle period (`releaseSockets.ts`).
  */
 import type { World } from '../../kernel/World.ts';
 import { ConnState, SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 
 export const Link = {
   /**
-   * The link is established and idle, and the acceptor delays its ACKs. In `inLink`, this value
-   * means that the state is stored in the peer's `outLink`.
+   * The link is established and idle, and the accepting end delays its TCP ACKs. In `inLink`, this
+   * value means that the state is stored in the peer's `outLink`.
    */
   resting: -2,
   /**
@@ -19,7 +19,7 @@ export const Link = {
    * acknowledged immediately (rule NT4).
    */
   cool: -3,
-  /** The link is established and idle at our end, but the acceptor's process has exited. */
+  /** The link is established and idle at our end, but the process that accepted it has exited. */
   alone: -4,
   /** The link is connecting, but the SYN packets are being dropped. */
   dialing: -5,
@@ -29,15 +29,15 @@ export const Link = {
    */
   refused: -6,
   /**
-   * Used in `inLink`: the link is established and idle at our end, but the initiator's process has
-   * exited.
+   * Used in `inLink`: the link is established and idle at our end, but the process that opened it
+   * has exited.
    */
   gone: -7,
 } as const;
 
 /**
- * Values from this one downwards mean that a heartbeat is in flight on the link, and encode its row
- * (`HeartbeatRows.ts`).
+ * Link states at or below this value mean that a heartbeat is in flight on the link. They encode
+ * its index in the heartbeat table (`HeartbeatRows.ts`).
  */
 const FIRST_HEARTBEAT_LINK = -16;
 
@@ -53,7 +53,7 @@ export function heartbeatOfLink(link: number): number {
   return FIRST_HEARTBEAT_LINK - link;
 }
 
-/** Whether a socketless link is established and has nothing in flight. */
+/** Whether a link whose sockets are not simulated is established and has nothing in flight. */
 export function isIdleSocketless(link: number): boolean {
   return link <= Link.resting && link >= Link.alone;
 }
@@ -69,7 +69,7 @@ export function isEstablished({ net }: World, link: number): boolean {
   return net.words[(link & ~1) * SOCKET_FIELDS + SocketField.state] === ConnState.established;
 }
 
-/** Creation time of the link in this cell of `outLink`, in virtual µs. */
+/** Creation time of our outbound link to a peer, in virtual µs. */
 export function linkedUsOf({ bus, net }: World, cell: number): number {
   const link = bus.outLink[cell] as number;
   return (link < 0 ? bus.linkedUs[cell] : net.createdUs[link >> 1]) as number;

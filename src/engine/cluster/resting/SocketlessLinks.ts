@@ -1,9 +1,13 @@
-/** The simulation state for links without sockets, in addition to their cells in `BusTable`. */
+/**
+ * The state of idle bus links whose sockets are not simulated, apart from the per-peer fields in
+ * `BusTable`.
+ */
 import type { World } from '../../kernel/World.ts';
 import { HeartbeatRows } from './HeartbeatRows.ts';
 
 /**
- * Counts the segments that were sent without sockets in one virtual second. Used only for display.
+ * Counts the TCP segments sent in one virtual second on bus links whose sockets are not simulated.
+ * Used only for display.
  */
 export interface SentSecond {
   second: number;

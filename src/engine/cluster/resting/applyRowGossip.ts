@@ -1,4 +1,7 @@
-/** Applies the gossip of a heartbeat that is stored as a row (`writeHeartbeatRow.ts`). */
+/**
+ * Applies the gossip section of a heartbeat that is stored in the compact heartbeat table
+ * (`writeHeartbeatRow.ts`).
+ */
 import type { World } from '../../kernel/World.ts';
 import { serverWallUs } from '../../server/clock.ts';
 import type { ServerState } from '../../server/ServerState.ts';
@@ -34,8 +37,8 @@ const section = {
 };
 
 /**
- * The equivalent of `processGossipSection` for a heartbeat row. Rare cases are delegated to that
- * function.
+ * The equivalent of `processGossipSection` for a heartbeat that is stored in the compact heartbeat
+ * table. Rare cases are delegated to that function.
  */
 export function applyRowGossip(
   world: World,
@@ -58,7 +61,10 @@ export function applyRowGossip(
   processGossipSection(world, server, section);
 }
 
-/** The equivalent of `applyGossipInBulk` for a heartbeat row. */
+/**
+ * The equivalent of `applyGossipInBulk` for a heartbeat that is stored in the compact heartbeat
+ * table.
+ */
 function applyWithReports(
   world: World,
   server: ServerState,
@@ -99,7 +105,8 @@ function applyWithReports(
 }
 
 /**
- * Sorts a row's nodes into the sets of `manyReports.ts`.
+ * Classifies the nodes in a stored heartbeat's gossip as healthy, failing or omitted (the sets of
+ * `manyReports.ts`).
  *
  * @returns whether any node is flagged FAIL
  */
@@ -123,10 +130,11 @@ function sortNodes(world: World, beat: number): boolean {
 }
 
 /**
- * The equivalent of `applyPongTimes` for a row without markers, on a node that knows all nodes and
+ * Fast path that applies only the pong times of a stored heartbeat, like `applyPongTimes`. It
+ * requires that no gossiped node is failed or excluded, and that the receiver knows all nodes and
  * has no failure reports.
  *
- * @param latest pong times after this second are too far in the future
+ * @param latest the latest acceptable pong time, in seconds; later times are too far in the future
  */
 export function applyAges(world: World, row: number, beat: number, latest: number): void {
   const { gossipSec, stride } = world.bus;

@@ -1,4 +1,7 @@
-/** Closes links without creating their sockets, where the result is the same. */
+/**
+ * Closes bus links whose sockets are not simulated. Sockets are created for the close only if they
+ * would affect the result.
+ */
 import { EventKind } from '../../kernel/EventKind.ts';
 import { SOCKETLESS_MESSAGE, type Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -58,8 +61,8 @@ export function releaseInLink(world: World, server: ServerState, column: number)
 }
 
 /**
- * Releases all links when the process exits. Idle socketless links remain only at the peer; the
- * others get sockets for the kernel to close.
+ * Releases all links when the process exits. An idle link whose sockets are not simulated remains
+ * only in the peer's table. For other links, sockets are created so that the kernel can close them.
  *
  * @param isSilent true if the host lost power, so that no peer is notified
  */
@@ -88,7 +91,7 @@ export function releaseAllLinks(world: World, server: ServerState, isSilent: boo
       world.resting.beats.giveBack(ready - SOCKETLESS_MESSAGE);
 }
 
-/** @param side the end that receives the FIN; 0 is the initiator */
+/** @param side the end that receives the FIN; 0 is the end that opened the link */
 function sendFin(world: World, server: ServerState, column: number, side: number): void {
   const peer = world.processes[processOf(world, column)] as Process;
   const { host } = world.processes[server.process] as Process;

@@ -61,9 +61,10 @@ export function inSocket(world: World, server: ServerState, column: number): num
 }
 
 /**
- * @param from the initiator's column; `to` is the acceptor's
- * @param isClosed whether the initiator's end is closed
- * @returns the initiator's socket
+ * @param from node-table index of the node that opened the link; `to` is that of the node that
+ *   accepted it
+ * @param isClosed whether the opening end is closed
+ * @returns the socket of the opening end
  */
 function makeSockets(
   world: World,
@@ -108,9 +109,9 @@ function wakeDial(world: World, server: ServerState, column: number): number {
 }
 
 /**
- * Creates the sockets of a heartbeat's link.
+ * Creates the sockets of the link on which a stored heartbeat is in flight.
  *
- * @returns the initiator's socket
+ * @returns the socket of the end that opened the link
  */
 export function createSocketsForHeartbeat(world: World, beat: number): number {
   const { beats } = world.resting;
@@ -200,7 +201,8 @@ function putOnWire(world: World, beat: number, socket: number, write: Heartbeat)
     appendSegment(net, socket ^ 1, SocketField.recvHead, segment);
     net.words[bits] = (net.words[bits] as number) | SocketBit.listed;
   }
-  // From now on, the row forwards its pending event or ready-list entry to the socket.
+  // From now on, any event or ready-list entry that still refers to the stored heartbeat is
+  // forwarded to the socket.
   beats.words[row + HeartbeatField.stage] = HeartbeatStage.woken;
   beats.words[row + HeartbeatField.socket] = socket;
   beats.words[row + HeartbeatField.generation] = generationOf(net, socket);

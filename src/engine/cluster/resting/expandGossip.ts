@@ -1,5 +1,6 @@
 /**
- * Converts a row's gossip to the message format. Used for links that get sockets, for rare cases,
+ * Converts the gossip of a heartbeat from the compact heartbeat table to the ordinary message
+ * format. Used when a link's sockets are created, in rare cases that the fast path does not handle,
  * and for display.
  */
 import type { World } from '../../kernel/World.ts';
@@ -16,10 +17,10 @@ import {
 } from './HeartbeatRows.ts';
 
 /**
- * Expands a row's gossip into a message that has enough capacity.
+ * Expands a stored heartbeat's gossip into a message, which must have enough capacity.
  *
- * @param withRoles whether to include the sender's current role flags, which a receiver reads only
- *   for unknown nodes
+ * @param withRoles whether to include the role flags from the sender's current view, which a
+ *   receiver reads only for unknown nodes
  */
 export function expandGossip(
   world: World,
@@ -53,7 +54,8 @@ export function expandGossip(
 const ROLE_FLAGS = WIRE_FLAGS & ~(NodeFlag.pfail | NodeFlag.fail | NodeFlag.noaddr);
 
 /**
- * For display: the column of the first node that a row flags as FAIL, or `NONE` if there is none.
+ * The node-table index of the first node that a stored heartbeat flags as FAIL, or `NONE` if there
+ * is none. Used for display.
  */
 export function firstFailedIn({ words, ages, voices }: HeartbeatRows, beat: number): number {
   if (words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1) return NONE;

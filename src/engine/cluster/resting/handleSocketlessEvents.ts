@@ -1,4 +1,4 @@
-/** Registers the event handlers for links without sockets. */
+/** Registers the event handlers for idle bus links whose sockets are not simulated. */
 import { handleEvents } from '../../kernel/dispatch.ts';
 import { EventKind } from '../../kernel/EventKind.ts';
 import { onLinkFin } from './close.ts';

@@ -1,6 +1,7 @@
 /**
- * Handles a heartbeat that arrives on a link without sockets, as `processPacket` would. In any
- * unusual case the link gets sockets, and the heartbeat takes the general path as a segment.
+ * Handles a heartbeat that arrives on an idle bus link whose sockets are not simulated, as
+ * `processPacket` would. In any unusual case, the sockets are created and the heartbeat is handled
+ * as an ordinary TCP segment.
  */
 import { SOCKETLESS_MESSAGE, notifyProcess, type Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -37,7 +38,10 @@ import { pongSocketless, linkCellOf } from './sendHeartbeatRow.ts';
 import { mayStayUnanswered } from './unanswered.ts';
 import { createSocketsForHeartbeat } from './createSockets.ts';
 
-/** Handles the `beatArrive` event: a heartbeat reaches the end of a link without sockets. */
+/**
+ * Handles the `beatArrive` event: a heartbeat arrives on an idle bus link whose sockets are not
+ * simulated.
+ */
 export function onHeartbeatRowArrive(world: World, to: number, from: number, beat: number): void {
   const { words, times } = world.resting.beats;
   const row = beat * HEARTBEAT_FIELDS;
@@ -61,7 +65,7 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
   const server = world.servers[to] as ServerState;
   if ((server.idle & QUIET) !== 0 && isAsleep(world.nowUs, process, server))
     if (receiveOnQuietNode(world, server, process, beat)) return;
-  // The row arrays may have been reallocated in the meantime.
+  // The arrays of the heartbeat table may have been reallocated in the meantime.
   world.resting.beats.words[row + HeartbeatField.stage] = HeartbeatStage.waiting;
   notifyProcess(world, process, SOCKETLESS_MESSAGE + beat);
 }
@@ -107,7 +111,10 @@ export function onHeartbeatRowReady(world: World, server: ServerState, beat: num
   if (generationOf(world.net, socket) === generation) handleIfOurs(world, server, socket ^ 1);
 }
 
-/** @returns false, without changing anything, if the link needs sockets */
+/**
+ * @returns false, without changing anything, if the heartbeat can be handled only with simulated
+ *   sockets
+ */
 function receiveHeartbeatRow(
   world: World,
   server: ServerState,
@@ -123,8 +130,8 @@ function receiveHeartbeatRow(
     return false;
   const type = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] as number;
   const isPing = type === MessageType.ping;
-  // The reply must carry the epoch learned here. If the general path takes over, it applies the
-  // same update again.
+  // The reply must carry the epoch learned here. If this fast path is abandoned later, the general
+  // path harmlessly applies the same update again.
   if (!isOld) {
     endQuiet(server);
     learnEpochs(server, bus, cell, voice);
@@ -155,8 +162,8 @@ function receiveHeartbeatRow(
 }
 
 /**
- * Whether the node knows its own address and has no manual failover in progress, which would need
- * the offsets.
+ * Whether the node knows its own address and has no manual failover in progress, because a manual
+ * failover needs the replication offsets in heartbeats.
  */
 function isOrdinary({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
   if ((server.idle & QUIET) !== 0) return true;

@@ -1,6 +1,7 @@
 /**
- * The fast path of `expectedHeartbeat.ts` for a link without sockets: a full loop iteration of a
- * quiet, sleeping server.
+ * The fast path of `expectedHeartbeat.ts` for idle bus links whose sockets are not simulated. It
+ * runs a whole event loop iteration of a sleeping server that has no failure flags or deferred work
+ * (`quietNode.ts`).
  */
 import type { Host } from '../../kernel/Host.ts';
 import type { Process } from '../../kernel/Process.ts';

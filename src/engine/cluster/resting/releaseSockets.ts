@@ -18,7 +18,7 @@ import { secondOf } from '../../network/segmentCounts.ts';
 const FIRST_WAIT_US = 50_000;
 const WAIT_US_MAX = 12_800_000;
 
-/** Schedules an idle check for the link of this initiator socket. */
+/** Schedules a check of whether a bus link is idle. `socket` is the end that opened the link. */
 export function scheduleIdleCheck(world: World, socket: number, waitUs = FIRST_WAIT_US): void {
   if (!world.resting.isOn) return;
   const generation = generationOf(world.net, socket);

@@ -1,6 +1,6 @@
 /**
- * Sends a heartbeat on a link without sockets, with the same costs and random numbers as if it had
- * them.
+ * Sends a heartbeat on an idle bus link whose sockets are not simulated. It uses the same CPU time
+ * and random numbers as a send through sockets.
  */
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { Process } from '../../kernel/Process.ts';
@@ -26,9 +26,9 @@ import { noteSent, sentKey } from './SocketlessLinks.ts';
 import { secondOf } from '../../network/segmentCounts.ts';
 
 /**
- * Queues a PING on our idle, socketless link to a node.
+ * Queues a PING on our idle link to a node, without creating the link's sockets.
  *
- * @returns false if the link needs sockets
+ * @returns false if the PING can be sent only through simulated sockets
  */
 export function pingSocketless(
   world: World,
@@ -51,7 +51,10 @@ export function pingSocketless(
   return true;
 }
 
-/** Replaces the PING that is in flight on a link with its reply, the row `pong`. */
+/**
+ * Replaces the PING that is in flight on a link with its PONG. `ping` and `pong` are indexes in the
+ * heartbeat table.
+ */
 export function pongSocketless(
   world: World,
   server: ServerState,
@@ -77,7 +80,7 @@ function putOnLink(world: World, server: ServerState, beat: number, type: number
   countMessage(bus, server.process, type, Traffic.sent);
 }
 
-/** The cell of `outLink` that a heartbeat's link occupies, or used to occupy. */
+/** The index in `outLink` of the link on which a stored heartbeat was sent. */
 export function linkCellOf({ bus, resting }: World, beat: number): number {
   const { words } = resting.beats;
   const row = beat * HEARTBEAT_FIELDS;
@@ -96,7 +99,7 @@ function receiverOf({ resting }: World, beat: number): number {
   ] as number;
 }
 
-/** Transmits the heartbeat, as `send` would. */
+/** Transmits a stored heartbeat, with the same timing as the network's `send`. */
 export function transmitHeartbeatRow(world: World, from: number, beat: number, atUs: number): void {
   const { processes } = world;
   const { words, times, voices } = world.resting.beats;

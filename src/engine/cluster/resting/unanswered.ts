@@ -36,8 +36,8 @@ export function mayStayUnanswered(server: ServerState): boolean {
 }
 
 /**
- * The socketless link state that results from connecting to this node, or `NONE` if a socket is
- * needed.
+ * The `Link` state that results from connecting to this node without creating a socket, or `NONE`
+ * if a socket is needed.
  */
 export function connectWithoutSocket(world: World, server: ServerState, column: number): number {
   const answer = answerOf(world, server, column);
@@ -112,8 +112,8 @@ function reviewDials(world: World, server: ServerState): void {
 }
 
 /**
- * When a connecting link's next SYN will arrive, or Infinity if it would get no response in the
- * current network.
+ * The time at which a connecting link's next SYN will arrive, or Infinity if the SYN would get no
+ * response under current network conditions.
  */
 function answeredUs(world: World, server: ServerState, column: number): number {
   if (answerOf(world, server, column) === SynResponse.silence) return Infinity;
@@ -125,8 +125,8 @@ function answeredUs(world: World, server: ServerState, column: number): number {
 }
 
 /**
- * When a lost PING will next be retransmitted, or Infinity if the current network would not deliver
- * it.
+ * The time at which a lost PING will next be retransmitted, or Infinity if the current network
+ * would not deliver it.
  */
 function passesUs(world: World, beat: number): number {
   const { beats } = world.resting;
@@ -144,8 +144,8 @@ function passesUs(world: World, beat: number): number {
 }
 
 /**
- * Handles `linkRedial`. In the meantime the link may have been replaced or the network partitioned
- * again.
+ * Handles the `linkRedial` event, which retries a connection. Since the event was scheduled, the
+ * link may have been replaced or the network partitioned again.
  */
 export function onLinkRedial(world: World, process: number, column: number): void {
   const server = world.servers[process];
@@ -153,7 +153,7 @@ export function onLinkRedial(world: World, process: number, column: number): voi
   if (answeredUs(world, server, column) === world.nowUs) outSocket(world, server, column);
 }
 
-/** Handles `beatRetry`, after checking that the retransmission would still get through. */
+/** Handles the `beatRetry` event: retransmits a lost PING if the network would still deliver it. */
 export function onHeartbeatRetry(world: World, beat: number): void {
   if (passesUs(world, beat) === world.nowUs) createSocketsForHeartbeat(world, beat);
 }

@@ -1,6 +1,6 @@
 /**
- * Writes a heartbeat into a row. Its gossip covers the nodes that `wideGossip.ts` would choose,
- * each stored as the age of its last pong in whole seconds.
+ * Writes a heartbeat into the compact heartbeat table. Its gossip covers the nodes that
+ * `wideGossip.ts` would choose, each stored as the age of its last pong in whole seconds.
  */
 import { nextUint32, peekUint32 } from '../../../base/random.ts';
 import { wallUs } from '../../kernel/Host.ts';
@@ -28,9 +28,10 @@ import {
 } from './HeartbeatRows.ts';
 
 /**
- * Creates the row for our next heartbeat, with its header and gossip.
+ * Adds our next heartbeat, with its header and gossip, to the heartbeat table.
  *
- * @returns `NONE`, without changing anything, if the heartbeat cannot be stored as a row
+ * @returns its index, or `NONE` (without changing anything) if it does not fit the table's compact
+ *   format
  */
 export function writeHeartbeatRow(
   world: World,
@@ -64,8 +65,8 @@ export function writeHeartbeatRow(
 }
 
 /**
- * The shared content of our heartbeats, or null if a row cannot represent it. Any change to our
- * header either sets a `todo` flag or clears the cached value.
+ * The shared content of our heartbeats, or null if it does not fit the compact format of the
+ * heartbeat table. Any change to our header either sets a `todo` flag or clears the cached value.
  */
 function templateOf(
   world: World,
@@ -104,13 +105,13 @@ function areAllEligible(world: World, server: ServerState, cluster: ClusterState
   );
 }
 
-/** A server's wall-clock second, relative to the table's base. */
+/** A server's wall-clock time, in whole seconds since `BusTable.baseSec`. */
 function wallSecondOf(world: World, server: ServerState): number {
   const { host } = world.processes[server.process] as Process;
   return (Math.floor(wallUs(world, host, world.nowUs) / 1_000_000) - world.bus.baseSec) | 0;
 }
 
-/** Age in seconds relative to `second`. The shifts remove the `PENDING` bit. */
+/** The age of a pong time in seconds, relative to `second`. The shifts remove the `PENDING` bit. */
 function ageOf(second: number, gossipSec: number): number {
   return ((second - gossipSec) << 2) >> 2;
 }
