@@ -2,7 +2,9 @@
 const REGULAR_EM = 0.63;
 const BOLD_EM = 0.71;
 
-/** An upper estimate of a label's width, for deciding whether it fits before it is drawn. */
+/**
+ * Returns an upper bound on a label's width in em, for deciding whether it fits before it is drawn.
+ */
 export function textEm(text: string, isBold = false): number {
   const wide = text.match(/[\u2e80-\uffff]/g)?.length ?? 0;
   const capitals = text.match(/[A-Z]/g)?.length ?? 0;

@@ -44,8 +44,8 @@ export async function binaryKind(file: Blob): Promise<BinaryKind | null> {
 }
 
 /**
- * Control bytes are rare in text, except in UTF-16 without a byte-order mark, where every second
- * byte is zero.
+ * Whether the sampled bytes look like text. Control bytes are rare in text, except in UTF-16
+ * without a byte-order mark, where every second byte is zero.
  */
 function isText(bytes: Uint8Array): boolean {
   const zerosAt = (odd: number) => bytes.filter((byte, at) => at % 2 === odd && byte === 0).length;

@@ -1,6 +1,5 @@
 /**
- * Answers the text parsers' questions about directives and commands by querying the engine in the
- * worker.
+ * Lets the import parsers validate directives and commands by querying the engine in the worker.
  */
 import type { ServerKnowledge } from '../formats/texts/ServerKnowledge.ts';
 import { CONFIG_LINES_MAX } from '../protocol/limits.ts';

@@ -27,12 +27,13 @@ import { engineChecks } from './engineChecks.ts';
 interface ImportedTexts {
   readonly gathered: Gathered;
   /**
-   * Whether the setup form shows the texts. If not, they have been applied and are kept in case
-   * related texts follow.
+   * Whether the setup form shows the imported texts. If false, they have already been applied and
+   * are kept only to be merged with later imports.
    */
   readonly isShown: boolean;
   /**
-   * The generation of the run that was open when the texts arrived, or that was created from them.
+   * Identifies the run (by its generation counter) that was open when the texts were imported, or
+   * that was created from them.
    */
   readonly generation: number;
 }
@@ -84,8 +85,8 @@ export async function importTexts(texts: readonly ImportedText[]): Promise<void>
 }
 
 /**
- * Returns the earlier texts to merge the new texts with. Traffic that is added to an already open
- * run does not describe the deployment.
+ * Returns the previously imported texts that the new texts should be merged with. Traffic that is
+ * added to an already open run does not describe the deployment.
  */
 function gatheredBefore(texts: readonly ImportedText[]): Gathered {
   const { gathered, isShown, generation } = importedTextsStore.getState();

@@ -6,7 +6,7 @@ import { notify } from '../store/notices.ts';
 import { hasInvalidUtf8 } from '../formats/decodeText.ts';
 import { openRunFile } from './sharedRuns.ts';
 
-/** Opens a question, a lesson or a saved run. */
+/** Opens a JSON file that contains an experiment, a lesson or a saved run. */
 export async function openJson(file: File): Promise<void> {
   if (await isQuestionFile(file)) {
     const { openQuestionText } = await import('./sharedQuestions.ts');

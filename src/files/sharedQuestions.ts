@@ -1,4 +1,4 @@
-/** Exports and imports questions as links and files. */
+/** Exports and imports experiment definitions (`Question`) as links and files. */
 import type { Question } from '../formats/questions/Question.ts';
 import {
   readQuestionFile,
@@ -34,7 +34,7 @@ export function saveQuestionFile(question: Question): void {
   );
 }
 
-/** Returns the URL of a question, or null if the question is too long for a link. */
+/** Returns the URL of an experiment, or null if its definition is too long for a link. */
 export function linkOfQuestion(question: Question): string | null {
   const link = writeQuestionLink(question);
   return link && `${location.origin}${location.pathname}#${link}`;

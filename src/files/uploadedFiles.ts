@@ -1,4 +1,7 @@
-/** Reads uploaded files from a real server: plain, in a tar archive, or gzipped. */
+/**
+ * Reads uploaded RDB and AOF files from a real server. They may be uncompressed, in a tar archive,
+ * or gzipped.
+ */
 import { readTar } from '../base/tar.ts';
 import { GIVEN_BYTES_MAX } from '../protocol/limits.ts';
 import type { UploadedFile } from '../protocol/WorldInput.ts';

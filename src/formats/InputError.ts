@@ -4,8 +4,8 @@ import type { RequestError } from '../protocol/messages.ts';
 import { redact } from './redact.ts';
 
 /**
- * Thrown for user input that cannot be parsed. `reading` turns it into an error value for callers
- * outside the parsers.
+ * Thrown for user input that cannot be parsed. The `reading` function converts it to an error value
+ * for callers outside the parsers.
  */
 export class InputError extends Error {
   readonly refusal: RequestError;

@@ -18,8 +18,8 @@ export function isLessonText(json: string): boolean {
 }
 
 /**
- * Whether the JSON looks like a question. Strings in a run or lesson cannot match, because they
- * have no unescaped quotes or line breaks.
+ * Whether the JSON looks like an experiment definition. Strings in a run or lesson cannot match,
+ * because they have no unescaped quotes or line breaks.
  */
 export function isQuestionText(json: string): boolean {
   return /(?:"question"|(?:^[ \t]*|\{\s?)['“”‘’]?question['“”‘’]?)\s*[:：]\s*["'“”‘’]?\d/m.test(

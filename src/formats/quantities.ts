@@ -36,7 +36,7 @@ export const BANDWIDTH_UNITS: Units = {
   ...named(1e3, 'gbit gbit/s gbps'),
 };
 
-/** Patterns without capturing groups, for use in larger ones. */
+/** Regex fragments without capturing groups, for use in larger patterns. */
 export const NUMBER = String.raw`(?:\d{1,3}(?:[,_]\d+)+|\d*\.\d+|\d+)`;
 export const TIME_UNIT = `(?:${Object.keys(TIME_UNITS)
   .toSorted((a, b) => b.length - a.length)
@@ -56,8 +56,8 @@ export function parseQuantity(text: string, units: Units, unit = 1): number {
   const factor = name === undefined ? unit : Object.hasOwn(units, name) ? units[name] : undefined;
   if (sign === undefined || factor === undefined) return NaN;
   const isGrouped = GROUPED.test(digits);
-  // "1,500 s" is 1.5 s in German and 1500 s in English. With small units a fraction is implausible,
-  // so the comma is a thousands separator.
+  // "1,500 s" means 1.5 s in German and 1500 s in English, so it is rejected. With a small unit a
+  // fraction is implausible, so the comma is read as a thousands separator.
   const isLarge = units === TIME_UNITS ? factor > 1e3 : factor > unit;
   if (isGrouped && isLarge && digits.includes(',')) return NaN;
   const plain = isGrouped ? digits.replaceAll(/\D/g, '') : digits.replace(',', '.');
@@ -72,7 +72,7 @@ export function parseInteger(text: string, units: Units, unit = 1): number {
   const value = parseQuantity(text, units, unit);
   const isUnscaled = value === Number.parseFloat(text);
   if (isUnscaled && /^[1-9]\d{0,2}\.\d{3}(?!\d)/.test(text)) return NaN;
-  // 1.1 s is 1100.0000000000002 ms in floating point.
+  // Allow for floating-point error: 1.1 s converts to 1100.0000000000002 ms.
   return Math.abs(value - Math.round(value)) < 1e-6 ? Math.round(value) : NaN;
 }
 

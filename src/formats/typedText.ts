@@ -54,7 +54,10 @@ export function normalizeTyped(line: string): string {
   return plain.trim();
 }
 
-/** The same text with the separators inside quotes blanked out, so that a search for separators skips them. */
+/**
+ * Returns the text with the separators inside quotes masked, so that a search for separators skips
+ * them.
+ */
 export function maskQuoted(text: string): string {
   return text.replaceAll(QUOTED, (quoted) => quoted.replaceAll(/[\s;,]/g, '_'));
 }
@@ -78,7 +81,7 @@ export function beforeUnquoted(text: string, pattern: RegExp): string {
 
 /**
  * Converts text to a UTF-8 binary string. Text that is already a binary string is unchanged,
- * because stored questions contain binary strings.
+ * because saved experiments contain binary strings.
  */
 export function asBytes(text: string): string {
   return /[^\0-\xff]/.test(text) ? toBytes(text) : text;

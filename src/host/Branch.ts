@@ -11,7 +11,7 @@ import type { TraceLog } from './TraceLog.ts';
 
 export interface Branch {
   readonly id: number;
-  /** The ID of the parent branch, or -1 for the first branch. */
+  /** The ID of the parent branch, or -1 for the run's original branch. */
   readonly parent: number;
   readonly forkedAtUs: number;
   /** All inputs since the start of the run, including those inherited from the parent branch. */

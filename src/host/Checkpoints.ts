@@ -4,9 +4,9 @@
  *
  * There is always a checkpoint for the start. When the count or the memory limit is exceeded, the
  * checkpoint with the closest neighbours is dropped (the older one in a tie), so the gaps grow
- * evenly over the whole run. A very large run (`isHeavy`) recreates its start instead of storing a
- * copy. It keeps at least two other checkpoints: one at its furthest position, and one near the
- * position being viewed.
+ * evenly over the whole run. A very large run (`isHeavy`) rebuilds its initial state from the setup
+ * instead of storing a copy. It keeps at least two other checkpoints: one at its furthest position,
+ * and one near the position being viewed.
  */
 import { must } from '../base/assert.ts';
 import type { EngineWorld, Weight } from '../engine/Engine.ts';
@@ -102,7 +102,9 @@ export class Checkpoints {
     return new Checkpoints(this.list.map(change));
   }
 
-  /** Returns the checkpoints shared with a branch that forks at this position. */
+  /**
+   * Returns the checkpoints that a new branch starting at this position shares with this branch.
+   */
   upTo(moment: RunPosition): Checkpoints {
     return new Checkpoints(this.list.filter((one) => !isBefore(moment, one.moment)));
   }

@@ -5,11 +5,13 @@
  */
 import type { ClientSecond } from '../protocol/messages.ts';
 
-/** Older seconds are dropped. The limit is more than the charts show. */
+/**
+ * Maximum number of seconds to keep, which is more than the charts show. Older entries are dropped.
+ */
 const SECONDS_MAX = 3_600;
 
 export class ClientLog {
-  /** The next second to record. Earlier seconds have been recorded or were skipped. */
+  /** The next simulated second to record. Earlier seconds have been recorded or were skipped. */
   nextSecond = 1;
   private seconds: ClientSecond[] = [];
 
@@ -29,7 +31,10 @@ export class ClientLog {
     return this.seconds.slice(this.indexOf(second));
   }
 
-  /** Returns the log for a branch that forks from this one during `second`. */
+  /**
+   * Returns the log for a new branch that diverges from this branch during the given simulated
+   * second.
+   */
   forkIn(second: number): ClientLog {
     const fork = new ClientLog();
     fork.seconds = this.seconds.slice(0, this.indexOf(second + 1));

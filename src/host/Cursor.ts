@@ -45,8 +45,8 @@ export class Cursor {
   }
 
   /**
-   * Processes events up to and including `untilUs`, at most `eventsMax` of them. An input is
-   * applied after all events of its microsecond.
+   * Processes at most `eventsMax` events, up to and including `untilUs`. An input is applied after
+   * all events with the same timestamp.
    *
    * @returns whether `untilUs` was reached
    */
@@ -69,8 +69,8 @@ export class Cursor {
   }
 
   /**
-   * Replays forward to a position that this branch has already reached. Does not change the
-   * settings of the sink.
+   * Replays forward to a position that this branch has already reached. Does not change whether the
+   * event sink is recording.
    */
   catchUp({ nowUs, events, inputs }: RunPosition): void {
     while (this.inputs < inputs) {

@@ -23,7 +23,7 @@ export class FramePool {
     return new ArrayBuffer(2 ** Math.ceil(Math.log2(byteLength + 4_096)));
   }
 
-  /** Takes a buffer back from the page. Returning an invalid buffer is harmless to the host. */
+  /** Accepts a buffer returned by the page. An invalid buffer is ignored. */
   giveBack(buffer: unknown): void {
     this.away = Math.max(0, this.away - 1);
     if (buffer instanceof ArrayBuffer && buffer.byteLength > 0 && this.home.length < BUFFERS)

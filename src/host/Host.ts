@@ -1,11 +1,11 @@
 /**
  * The entry point of the host: receives messages from the page, replies to each request, and
- * schedules time slices (turns).
+ * schedules the simulation's time slices.
  *
  * No exception crosses the worker boundary. An exception in a simulated process crashes only that
- * process (`Run.ts`), and an exception in an observer loses only that observer's output. Any other
- * failed assertion ends the run with a `crashed` event that contains the data to reproduce it. The
- * host itself survives and can open another run.
+ * process (`Run.ts`), and an exception in an observer (a function that reads the state for display)
+ * loses only that observer's output. Any other failed assertion ends the run with a `crashed` event
+ * that contains the data to reproduce it. The host itself survives and can open another run.
  */
 import { AssertionFailure } from '../base/assert.ts';
 import { fail } from '../base/Result.ts';
@@ -38,7 +38,10 @@ const AFTER_FAILURE_MS = 15;
 
 export class Host implements HostContext {
   session: Session | null = null;
-  /** The page's subscription. It is kept across runs, because the visible panels do not change. */
+  /**
+   * The data that the page has subscribed to. The subscription is kept across runs, because the
+   * visible panels do not change.
+   */
   wants: ViewSubscription = EMPTY_SUBSCRIPTION;
   readonly port: HostPort;
   readonly engine: Engine;
@@ -148,8 +151,8 @@ export class Host implements HostContext {
   }
 
   /**
-   * Runs `work` and catches internal errors. An error in an observer leaves the run intact; any
-   * other crashes the run.
+   * Runs `work` and catches internal errors. An error while reading the state for display
+   * (`ObserverError`) leaves the run intact; any other error crashes the run.
    */
   private guard(work: () => void, onLookFailure: (failure: ObserverError) => void): void {
     try {

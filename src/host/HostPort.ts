@@ -18,7 +18,7 @@ export interface HostPort {
    * delivered.
    */
   schedule(delayMs: number, turn: () => void): void;
-  /** Sends a message to the page. Ownership of the buffers in `transfer` is transferred. */
+  /** Sends a message to the page. The buffers in `transfer` are moved rather than copied. */
   post(message: ToPage, transfer: readonly ArrayBuffer[]): void;
   readonly codec: Codec;
   /** Loads Lua into the engine. Absent if Lua is already loaded. */

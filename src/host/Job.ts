@@ -19,5 +19,5 @@ export function chainJobs(first: Job, then: () => Job): Job {
   };
 }
 
-/** Number of events processed between two checks of the clock. */
+/** Number of events to process between two reads of the wall clock. */
 export const EVENTS_PER_CLOCK_CHECK = 256;

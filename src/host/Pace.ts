@@ -2,10 +2,10 @@
  * Paces simulated time against wall-clock time: computes the time that the run should have reached,
  * and measures its actual speed.
  *
- * A run that cannot keep up does not accumulate a backlog. Its clock runs slower, and `behind`
- * reports that. A very large run (`isHeavy`) has bursty load: it does most of each second's work in
- * a tenth of that second, and far more when a site fails. It may therefore fall a few seconds
- * behind, and then runs faster until it has caught up.
+ * A run that cannot keep up does not try to make up the lost time. Its clock runs slower, and
+ * `behind` reports that. A very large run (`isHeavy`) has bursty load: it does most of each
+ * second's work in a tenth of that second, and far more when a site fails. It may therefore fall a
+ * few seconds behind, and then runs faster until it has caught up.
  */
 const WINDOW_MS = 1_000;
 /** Minimum measurement period for deciding whether the run is behind. */
@@ -16,12 +16,15 @@ const WINDOW_MIN_MS = 400;
  */
 const BACKLOG_MS_MAX = 150;
 const HEAVY_BACKLOG_MS_MAX = 5_000;
-/** Speed multiplier at which a run catches up on a larger backlog. */
+/** Speed multiplier that a run uses to catch up when it is more than `BACKLOG_MS_MAX` behind. */
 const CATCH_UP_FACTOR = 3;
 const BEHIND_BELOW = 0.93;
 const AHEAD_ABOVE = 0.98;
 
-/** A target clock for the run to follow. It is set back when the run falls too far behind. */
+/**
+ * Computes the simulated time that the run should have reached. The target is moved back when the
+ * run falls too far behind.
+ */
 class TargetClock {
   private speed = 1;
   private anchorMs = 0;

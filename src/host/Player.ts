@@ -13,7 +13,10 @@ import type { Run } from './Run.ts';
 
 /** Interval between time slices while the run is keeping up. */
 const TURN_MS = 8;
-/** Maximum simulated time between two checks of the clock, for runs with very few events. */
+/**
+ * Maximum simulated time between two reads of the wall clock. It matters for runs with very few
+ * events.
+ */
 const LEAP_US = 1_000_000;
 
 export class Player {

@@ -49,7 +49,10 @@ export class Publisher {
   private readonly port: Pick<HostPort, 'post' | 'nowMs'>;
   private readonly engine: Engine;
   private readonly run: PublishedRun;
-  /** The trace of the current branch, with the state of the summary's incremental readers. */
+  /**
+   * The trace of the current branch, with the state of the incremental trace scans that build the
+   * summary.
+   */
   private past: { readonly log: TraceLog; readonly read: TracePast } | null = null;
   private readonly frames = new UpdateThrottle();
   private readonly summaries = new UpdateThrottle();
@@ -92,10 +95,13 @@ export class Publisher {
     this.sentTransport = '';
   }
 
-  /** Samples the replication lag at a time for which the page receives no frame. */
+  /**
+   * Samples the replication lag at a simulated time for which the page receives no frame, such as
+   * during a seek.
+   */
   sampleLag(transport: TransportState): void {
     const { world } = this.run.cursor;
-    // Setting `playing` selects the cheaper way to read a large cluster.
+    // Set `playing`, because frames of a large cluster are cheaper to build in that mode.
     const clock = { ...transport, playing: true };
     try {
       const buffer = this.engine.look.fillFrame(
@@ -123,13 +129,14 @@ export class Publisher {
     this.wasPlaying = transport.playing;
     this.publishTransport(nowMs, transport);
     this.publishBranches();
-    // Updates for a small run are too cheap to be worth timing.
+    // Measure the cost of updates only for large runs. For a small run the cost is negligible.
     const clock = (): number => (this.run.branch.trace.isLarge ? this.port.nowMs() : nowMs);
     const isSummaryDue = nowMs >= this.summaryDueMs;
     try {
       if (nowMs >= this.frameDueMs) this.sendFrame(clock, transport);
     } finally {
-      // An observer that throws in every frame must not stop the summaries too.
+      // Publish the summary even if building the frame threw, so that a recurring frame error does
+      // not block summaries too.
       if (isSummaryDue) this.publishSummary(clock, transport);
     }
   }
@@ -217,7 +224,7 @@ export class Publisher {
 
   /**
    * The time up to which this branch is identical to the previously published branch, or -1 if it
-   * did not fork from that branch.
+   * is not a child of that branch.
    */
   private get sharedUntilUs(): number {
     const own = this.run.branches.find(({ id }) => id === this.run.branch.id);
@@ -256,8 +263,8 @@ function areSame(cards: readonly NodeSummary[], former: readonly NodeSummary[]):
 }
 
 /**
- * Merges consecutive output chunks from the same program, which can print thousands of short chunks
- * per second.
+ * Merges consecutive output chunks from the same redis-cli job, which can print thousands of short
+ * chunks per second.
  */
 function joinOutput(replies: readonly NumberedReply[]): readonly ConsoleReply[] {
   const joined: ConsoleReply[] = [];

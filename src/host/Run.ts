@@ -22,8 +22,8 @@ import { isBefore, START, type RunPosition } from './RunPosition.ts';
 import { TraceLog } from './TraceLog.ts';
 
 /**
- * More events than this within one microsecond indicate a bug: a loop that consumes no simulated
- * time.
+ * Maximum number of events with the same timestamp. Exceeding it indicates a bug: a loop that
+ * consumes no simulated time.
  */
 const EVENTS_PER_US_MAX = 1_000_000;
 
@@ -154,8 +154,8 @@ export class Run {
     const here = this.cursor.moment;
     const { moment } = this.branch.checkpoints.lastWhere(isUsable);
     if (isUsable(here) && !isBefore(here, moment)) return;
-    // The state that is being left can serve as a checkpoint without being copied, which makes
-    // returning to the present fast.
+    // The current state is about to be replaced, so it can be kept as a checkpoint without copying.
+    // That makes it fast to return to the latest position.
     const isFurthest =
       !this.cursor.isLookingBack && this.branch.checkpoints.eventsSinceLast(here) > 0;
     if (this.isHeavy && isFurthest) this.keep(this.cursor.world);
@@ -169,11 +169,11 @@ export class Run {
   }
 
   /**
-   * Applies an input at the current position. If that is in the past, forks a new branch and leaves
-   * the old one unchanged.
+   * Applies an input at the current position. If that position is in the past, creates a new branch
+   * and leaves the old branch unchanged.
    *
-   * @returns whether a branch was created; a rejected input has no effect except to finish the
-   *   current microsecond
+   * @returns whether a branch was created; if the input is rejected, the only effect is that the
+   *   remaining events at the current timestamp are processed
    */
   give(input: WorldInput): Result<boolean, RequestError> {
     const { cursor, engine } = this;
@@ -202,8 +202,9 @@ export class Run {
   }
 
   /**
-   * Forks a branch just before the inputs at `atUs`, with `inputs` as its only inputs from then on.
-   * Leaves the cursor somewhere before that time, so the caller must seek afterwards.
+   * Creates a branch that diverges just before the inputs at `atUs`, with `inputs` as its only
+   * inputs from then on. Leaves the cursor somewhere before that time, so the caller must seek
+   * afterwards.
    */
   leaveAt(atUs: number, inputs: readonly TimedInput[]): void {
     const earlier = this.branch.inputs.filter((input) => input.atUs < atUs);
@@ -213,8 +214,8 @@ export class Run {
 
   /**
    * Cancels all scheduled inputs that have not been reached yet, on every branch. If the current
-   * branch would replay recorded inputs from here on, forks a branch without them and leaves the
-   * recorded history unchanged.
+   * branch would replay recorded inputs from here on, creates a new branch without them and leaves
+   * the recorded history unchanged.
    */
   dropPlans(): void {
     this.finishMicrosecond();
@@ -249,8 +250,8 @@ export class Run {
   }
 
   /**
-   * Processes the remaining events of the current microsecond, because inputs and links refer to
-   * whole microseconds.
+   * Processes the remaining events at the current timestamp, because inputs and links cannot refer
+   * to a position between such events.
    */
   finishMicrosecond(): void {
     const { nowUs } = this;
@@ -298,8 +299,8 @@ export class Run {
     cursor.catchUp(place);
     sink.replies = replies.filter(({ seq }) => seq < cursor.world.replySeq);
     const { head } = cursor.branch;
-    // If a replay fails where the original run did not, fork so that the recorded history is
-    // preserved.
+    // If a replay fails where the original run did not, create a new branch so that the recorded
+    // history is preserved.
     if (place.events < head.events || inputs < head.inputs) this.enter(this.fork(), cursor.moment);
     const replaced = failure.handled === null ? stored : 0;
     this.branch.inputs.splice(inputs, replaced, crash);

@@ -142,7 +142,7 @@ export class Session {
     this.publisher.noteChange();
   }
 
-  /** Seeks to a time on this branch, which may be beyond its head, and pauses there. */
+  /** Seeks to a time on this branch, which may not have been simulated yet, and pauses there. */
   seek(atUs: number, done: () => void): void {
     this.player.pause(this.port.nowMs());
     this.start(() => this.seekJob(atUs), done);
@@ -174,7 +174,7 @@ export class Session {
     return ok({ branched: given.value, branch: this.run.branch.id });
   }
 
-  /** Changes which sections are included in subsequent frames. */
+  /** Changes which optional data sections are included in subsequent frames. */
   show(wants: ViewSubscription): void {
     this.publisher.wants = wants;
     this.publisher.noteChange();

@@ -65,7 +65,7 @@ export class TraceLog {
     return events;
   }
 
-  /** Returns the log for a branch that forks from this one before event `seq`. */
+  /** Returns the log for a new branch that diverges from this branch before event `seq`. */
   forkBefore(seq: number): TraceLog {
     const fork = new TraceLog(0);
     fork.droppedBefore = Math.min(this.droppedBefore, seq);

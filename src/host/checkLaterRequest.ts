@@ -1,6 +1,6 @@
 /**
- * Validates the small requests that are sent only after the page has fully loaded: steps, time
- * ranges and inspection targets.
+ * Validates the payloads of the simple requests that the page sends only after it has fully loaded:
+ * steps, time ranges and inspection targets.
  */
 import { RUN_US_MAX } from '../protocol/limits.ts';
 import {

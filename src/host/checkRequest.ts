@@ -1,6 +1,6 @@
 /**
- * Validates the small requests that are needed for the first run: seek target, speed and view
- * subscription.
+ * Validates the payloads of the simple requests that the first run needs: seek target, speed and
+ * view subscription.
  */
 import type { ViewSubscription } from '../protocol/messages.ts';
 import type { Checker } from '../formats/validation/Checker.ts';

@@ -1,6 +1,7 @@
 /**
- * Isolates errors in observers. Observers do not change the simulation, so an exception loses only
- * that observer's output. The run continues, and the error is reported once.
+ * Isolates errors in observers, the functions that read the simulation state for display. They do
+ * not change the simulation, so an exception loses only that observer's output. The run continues,
+ * and the error is reported once.
  */
 import type { Observers } from '../engine/Engine.ts';
 

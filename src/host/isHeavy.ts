@@ -6,7 +6,7 @@ const LIGHT_NODES_MAX = 300;
 
 /**
  * Whether copying the simulation is so expensive that the run keeps only a few checkpoints, and no
- * copy of its start.
+ * copy of its initial state.
  */
 export function isHeavy(nodeCount: number): boolean {
   return nodeCount > LIGHT_NODES_MAX;

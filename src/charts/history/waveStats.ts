@@ -1,6 +1,6 @@
 /**
- * Statistics of a wave of failovers at a given time. Durations are ranges from fastest to slowest,
- * never means.
+ * Statistics of a group of overlapping failovers (a wave) at a given time. Durations are reported
+ * as minimum and maximum, not as averages.
  */
 import type { Loss, Wave } from './Losses.ts';
 
@@ -27,14 +27,20 @@ export interface WaveStats {
   readonly open: readonly number[];
   /** The recent rate of completed failovers per second. */
   readonly perSecond: number;
-  /** When a master was last replaced or restored, or the start of the wave if none has been. */
+  /**
+   * Time at which a master was last replaced or restored, or the time of the first failure if none
+   * has been yet.
+   */
   readonly lastEndUs: number;
 }
 
 const LATELY_US = 2_000_000;
 const SECOND_US = 1_000_000;
 
-/** @returns the statistics of the last wave that had started, or null if none had */
+/**
+ * @returns the statistics of the latest group of failovers that had started by `nowUs`, or null if
+ *   none had
+ */
 export function waveStats(waves: readonly Wave[], nowUs: number): WaveStats | null {
   const wave = waves.findLast(({ atUs }) => atUs <= nowUs);
   if (wave === undefined) return null;
@@ -42,7 +48,7 @@ export function waveStats(waves: readonly Wave[], nowUs: number): WaveStats | nu
   const ended = losses.filter(({ endAtUs }) => endAtUs <= nowUs);
   const replaced = ended.filter(({ isReplaced }) => isReplaced);
   const step = (of: readonly Loss[], from: Moment, to: Moment): Step => {
-    // A manual takeover skips a step.
+    // Clamp durations at 0, because a manual takeover skips a step.
     const tookUs = of
       .filter((loss) => loss[to] <= nowUs)
       .map((loss) => Math.max(0, loss[to] - loss[from]));

@@ -1,6 +1,6 @@
 /**
- * Decides which replicas the lag chart lists. If there are few, it lists them all. Otherwise it
- * lists the least healthy replica of each of the least healthy shards.
+ * Decides which replicas the lag chart lists. If there are only a few replicas, it lists them all.
+ * Otherwise it picks the shards in the worst state and lists the worst replica of each.
  */
 
 /** The states of a replication link, from the healthiest to the worst. */
@@ -25,7 +25,10 @@ export interface LagRow {
 }
 
 const ROWS_MAX = 4;
-/** Lag below this fluctuates with every write and must not reorder the rows. */
+/**
+ * Minimum lag that affects the row order. Smaller lag fluctuates with every write and would keep
+ * reordering the rows.
+ */
 const NOTABLE_US = 500_000;
 
 /** @param all one row for each replica and for each shard without replicas, in shard order */

@@ -20,7 +20,7 @@ export interface CostRow {
    * data from before the sync.
    */
   readonly before: { readonly height: number; readonly value: number } | null;
-  /** The value in the worst second of the sync. */
+  /** The worst one-second value during the sync. */
   readonly worst: number;
 }
 
@@ -38,7 +38,10 @@ const SECOND_US = 1_000_000;
 const BEFORE_US = 4 * SECOND_US;
 const AFTER_US = 3 * SECOND_US;
 const TICKS_MAX = 8;
-/** Ticks beyond this position have no space for their label. */
+/**
+ * Position of the last possible axis tick, as a fraction of the width. Ticks beyond it would have
+ * no space for their label.
+ */
 const LAST_TICK = 0.94;
 const STEPS_S = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_800, 3_600];
 

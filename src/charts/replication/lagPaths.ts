@@ -20,15 +20,15 @@ export interface LagPlot {
 export interface LagPaths {
   readonly line: string;
   readonly area: string;
-  /** The baseline, drawn where the lag is unknown. */
+  /** SVG path along the x axis for the periods in which the lag is unknown. */
   readonly gap: string;
-  /** A cross where a gap begins. */
+  /** SVG path with a cross at the start of each period in which the lag is unknown. */
   readonly breaks: string;
-  /** A band over each full sync. */
+  /** SVG path of a shaded band over each full sync. */
   readonly fullSync: string;
 }
 
-/** Keeps strokes and crosses within the plot. */
+/** Padding that keeps lines and markers inside the plot. */
 const INSET_PX = 4;
 
 export function lagPaths(samples: readonly LagSample[], plot: LagPlot): LagPaths {

@@ -1,12 +1,12 @@
 /**
- * Lays out the replication backlog as a ring. One turn is the backlog's size, the newest byte is at
- * the top, and older bytes run counter-clockwise. Overwritten bytes lie on an outer tail that
- * continues in the same direction.
+ * Lays out the replication backlog as a ring. One full circle represents the backlog's size, the
+ * newest byte is at the top, and older bytes run counter-clockwise. Offsets that have been
+ * overwritten lie on an outer arc that continues in the same direction.
  */
 export interface RingPosition {
   readonly x: number;
   readonly y: number;
-  /** Distance from the newest byte in turns, from 0 to `TURNS_MAX`. */
+  /** Distance from the newest byte, in multiples of the backlog size, from 0 to `TURNS_MAX`. */
   readonly turns: number;
   readonly isGone: boolean;
 }
@@ -14,12 +14,13 @@ export interface RingPosition {
 export interface Ring {
   readonly centre: number;
   readonly radius: number;
-  /** Radius of the tail and of the replicas placed on it. */
+  /** Radius of the outer arc, which holds the replicas whose offset is no longer in the backlog. */
   readonly outerRadius: number;
 }
 
 /**
- * Replicas that lag further are clamped to this position, so that the tail does not overlap itself.
+ * Maximum drawn lag, in multiples of the backlog size. Larger lag is clamped, so that the outer arc
+ * does not overlap itself.
  */
 const TURNS_MAX = 1.45;
 
@@ -42,7 +43,10 @@ function pointAt({ centre }: Ring, radius: number, turns: number): { x: number; 
   return { x: centre - Math.sin(angle) * radius, y: centre - Math.cos(angle) * radius };
 }
 
-/** An SVG path counter-clockwise from `fromTurns` to `toTurns`, less than a turn apart. */
+/**
+ * Returns the SVG path of a counter-clockwise arc. `fromTurns` and `toTurns` are in full circles
+ * and must differ by less than 1.
+ */
 export function ringPath(ring: Ring, radius: number, fromTurns: number, toTurns: number): string {
   const span = Math.min(0.9999, Math.max(0, toTurns - fromTurns));
   const from = pointAt(ring, radius, fromTurns);

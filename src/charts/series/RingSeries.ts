@@ -47,7 +47,10 @@ export class RingSeries {
     }
   }
 
-  /** Discards the samples after a given time, where a new branch starts. */
+  /**
+   * Discards the samples after a given time. Used when the user rewinds and starts a new branch of
+   * the run.
+   */
   forgetAfter(atUs: number): void {
     const last = Math.floor(atUs / this.stepUs);
     for (let slot = 0; slot < this.buckets; slot++) {

@@ -68,7 +68,8 @@ export function seriesMax(
 }
 
 /**
- * Returns the top of a value axis, rounded up so that the axis does not change with every sample.
+ * Returns the maximum of a value axis, rounded up so that the axis does not change with every
+ * sample.
  */
 export function niceTop(max: number, least: number): number {
   const wanted = Math.max(max, least);
@@ -81,7 +82,7 @@ export function niceByteTop(max: number, least: number): number {
   return 2 ** Math.ceil(Math.log2(Math.max(max, least, 1)));
 }
 
-/** Returns about `count` ticks from 0 to the top. */
+/** Returns about `count` tick values from 0 to the axis maximum. */
 export function valueTicks(top: number, count: number): number[] {
   return ticks(0, top, count);
 }

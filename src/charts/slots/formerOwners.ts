@@ -1,4 +1,4 @@
-/** The previous owners of a slot, according to the owners' own trace events. */
+/** The previous owners of a slot, taken from the trace events that the owning nodes emitted. */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { parseRanges } from './slotRanges.ts';
 

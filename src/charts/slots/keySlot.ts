@@ -35,7 +35,10 @@ export function keySlot(key: string): KeySlot {
   };
 }
 
-/** UTF-8 bytes as a binary string (this folder has no TextEncoder). */
+/**
+ * Returns a string's UTF-8 bytes as a binary string. TextEncoder is not available to code in this
+ * folder.
+ */
 function utf8(text: string): string {
   let bytes = '';
   for (const character of text) {

@@ -29,8 +29,8 @@ export function countTransfers(transfers: readonly SlotTransfer[]): number {
 }
 
 /**
- * Whether the transfers cover exactly the lowest slots of a single owner. `redis-cli --cluster
- * reshard` can move only those slots.
+ * Whether the transfers cover exactly the lowest-numbered slots of a single master. `redis-cli
+ * --cluster reshard` can move only those slots.
  */
 export function areLowest(
   byOwner: readonly SlotOwner[],

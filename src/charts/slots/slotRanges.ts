@@ -20,7 +20,7 @@ export interface SlotOwner {
 
 /**
  * Returns the maximal slot ranges with a single owner, in slot order. The result is empty if the
- * table is empty, as it is when no view has subscribed to it.
+ * slot table is empty, which is the case when no view has subscribed to it.
  */
 export function slotRuns(owners: ArrayLike<number>): SlotRun[] {
   const runs: SlotRun[] = [];

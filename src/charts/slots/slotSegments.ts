@@ -82,7 +82,9 @@ export function formatSlots({ first, last }: Slots): string {
   return first === last ? String(first) : `${first}–${last}`;
 }
 
-/** The slots of a migration that have not moved yet, given how many have. */
+/**
+ * Returns the slot ranges that a migration has not moved yet, given that `done` slots have moved.
+ */
 export function remainingTransfers<T extends Slots>(
   transfers: readonly T[],
   done: number,

@@ -10,7 +10,10 @@ export interface BeliefTick {
   readonly subject: number;
   readonly belief: number;
   readonly isLinked: boolean;
-  /** The tick's centre in radians, clockwise from the right. The first node is at the top. */
+  /**
+   * The angle of the tick's centre in radians, clockwise from the 3 o'clock position. The first
+   * node's tick is at the top.
+   */
   readonly angle: number;
 }
 

@@ -1,10 +1,12 @@
 /**
- * Bends the path between the clients and a node so that it does not appear to touch other nodes. A
- * dead master's replica is often drawn directly behind it.
+ * Bends the path between the clients and a node so that it does not appear to touch other nodes.
+ * For example, a dead master often lies directly between the clients and its replica.
  */
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 
-/** Above this many nodes, no detour is computed, because every path would cross a disc anyway. */
+/**
+ * Above this many nodes, no detour is computed, because every path would cross another node anyway.
+ */
 const NODES_MAX = 24;
 const STEP = 0.05;
 const STEPS = 16;
@@ -29,7 +31,7 @@ export function clientDetour(layout: StageLayout, node: number, bendShare: numbe
 function findDetour(layout: StageLayout, node: number, bendShare: number): number {
   const place = layout.places[node];
   if (!place || layout.places.length > NODES_MAX) return 0;
-  // Try upwards first, because labels are below the discs.
+  // Try bending upwards first, because labels are drawn below the nodes.
   const up = place.x < layout.clients.x ? 1 : -1;
   for (let step = 0; step <= STEPS; step++)
     for (const side of [up, -up]) {
@@ -40,7 +42,7 @@ function findDetour(layout: StageLayout, node: number, bendShare: number): numbe
   return 0;
 }
 
-/** Whether the curve stays inside the topology and clear of every disc except its target. */
+/** Whether the curve stays inside the drawing area and avoids every node except its target. */
 function isFree(layout: StageLayout, node: number, share: number): boolean {
   const { clients, places, width, height } = layout;
   const end = places[node] ?? clients;

@@ -7,7 +7,10 @@ import { ringWidth, type StageLayout } from './stageLayout.ts';
 /** Text scales for presentation mode and for lessons, where there is little else to read. */
 export const TEXT_SCALES = { room: 1.75, lesson: 1.3 } as const;
 const LABEL_PX_MAX = 20;
-/** Maximum growth of the discs. They grow only as far as their rings do not overlap. */
+/**
+ * Maximum scale factor for the node circles. They are enlarged only as far as their rings do not
+ * overlap.
+ */
 const DISCS = 1.25;
 
 export function forPresentation(
@@ -22,7 +25,7 @@ export function forPresentation(
       layout.labelPx,
       Math.min(LABEL_PX_MAX, Math.round(layout.labelPx * wordScale)),
     ),
-    // Larger text takes the space of both label lines.
+    // Show one label line, because the larger text needs the space of two.
     labelLines: 1,
     wordScale,
   };

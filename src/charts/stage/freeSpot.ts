@@ -27,8 +27,8 @@ export interface MessageLabel {
 
 const STEPS = 64;
 /**
- * A label moves to a less preferred side only if that reduces its distance from the message by this
- * factor over the whole path.
+ * A label switches to a less preferred side of its message only if that reduces its distance from
+ * the message by this factor, summed over the whole path.
  */
 const NEARER = 0.8;
 

@@ -72,7 +72,10 @@ function along(at: Point, direction: Point): number {
   return at.x * direction.x + at.y * direction.y;
 }
 
-/** A partition line extends slightly beyond the nodes that it separates. */
+/**
+ * Returns how far a partition line extends from a node's centre, which is slightly beyond the
+ * node's rings.
+ */
 function far(place: NodePosition): number {
   return place.radius + ringWidth(place.radius) + FENCE_PAD;
 }
@@ -82,8 +85,8 @@ function reach(place: NodePosition): number {
 }
 
 /**
- * Returns the line through the gap. It spans the whole topology if all nodes are involved,
- * otherwise only the two groups.
+ * Returns the partition line through the gap between two groups. It spans the whole drawing if
+ * every node is in one of the groups, and otherwise only the two groups.
  */
 function lineWall(layout: StageLayout, gap: Gap, parted: readonly NodePosition[]): PartitionLine {
   const { across, at } = gap;

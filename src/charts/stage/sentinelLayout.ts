@@ -21,7 +21,7 @@ const ROW_MAX_PX = 190;
 /** Padding above the row's rings, and space for the labels below them. */
 const TOP_PX = 10;
 const WORDS_PX = 22;
-/** Maximum distance between Sentinels, so that they still read as a group. */
+/** Maximum distance between Sentinels, so that they still look like a group. */
 const STRIDE_MAX_PX = 250;
 /** Outer radius of a disc's ring and gauge, as a multiple of the disc's radius. */
 const REACH = 1.5;

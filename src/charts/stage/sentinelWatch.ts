@@ -6,7 +6,9 @@ import { Belief, BELIEF_LINKED } from '../../protocol/Frame.ts';
 import type { PeerView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { voteGauge, type Segment, type VoteGauge } from './voteGauge.ts';
 
-/** Whether a process has actually exited. A Sentinel detects this only later. */
+/**
+ * Whether a node's process has actually exited, whether or not a Sentinel has detected that yet.
+ */
 export type IsGone = (node: number) => boolean;
 
 /**
@@ -84,8 +86,8 @@ export interface Direction {
 }
 
 /**
- * Returns the most common answer first. Sentinels may disagree after a failover or across a
- * partition.
+ * Groups the Sentinels by the master address that they report, most common address first. Sentinels
+ * may disagree after a failover or across a partition.
  */
 export function directionsOf(views: readonly SentinelView[]): readonly Direction[] {
   const ways = new Map<string, Direction>();

@@ -33,7 +33,10 @@ export interface StageLayout {
    * instead.
    */
   readonly detail: 'full' | 'names' | 'marks';
-  /** `row`: one master between its clients and its replicas, below its Sentinels. */
+  /**
+   * How the shards are arranged. `row` places a single master between its clients and its replicas,
+   * below its Sentinels.
+   */
   readonly arrangement: 'ellipse' | 'grid' | 'row';
   /** Font size of the labels below the discs, in px. */
   readonly labelPx: number;
@@ -44,8 +47,8 @@ export interface StageLayout {
 }
 
 /**
- * Maximum disc radius on a laptop, and on a lecture hall screen, where discs must be readable from
- * the back.
+ * Maximum node radius on a laptop (`RADIUS_MAX`) and on a lecture hall screen (`RADIUS_HALL`),
+ * where nodes must be readable from a distance.
  */
 const RADIUS_MAX = 38;
 const RADIUS_HALL = 70;
@@ -53,7 +56,7 @@ const RADIUS_MIN = 3;
 /** The default label font size, and the space that labels need. */
 const LABEL_PX = 11;
 const LABEL_BOXES = { 1: { width: 62, height: 21 }, 2: { width: 116, height: 35 } } as const;
-/** From this radius on, a node's role and state get separate lines. */
+/** Minimum node radius at which the node's role and state are shown on separate lines. */
 const TWO_LINES_RADIUS = 22;
 const MARGIN = 14;
 /** Space above the top row for the close button of a partition outline. */
@@ -162,8 +165,8 @@ function bestRadius(
 }
 
 /**
- * Finds the largest radius from `floor` up that fits. Binary search works because a larger radius
- * never fits better.
+ * Finds the largest radius between `floor` and `ceiling` that fits. Binary search works because if
+ * a radius does not fit, no larger radius does.
  */
 function largestThatFits(
   floor: number,
@@ -283,8 +286,8 @@ function unitCorners(count: number): readonly { readonly x: number; readonly y: 
 }
 
 /**
- * Returns the size of one group: its master, with a line of replicas beside it (wide) or below it
- * (tall).
+ * Returns the size of one shard's group of nodes: the master, with a line of replicas beside it
+ * (wide) or below it (tall).
  */
 function groupSpan(members: number, radius: number, isWide: boolean) {
   const half = halfBox(radius);

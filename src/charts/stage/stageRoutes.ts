@@ -1,6 +1,7 @@
 /**
  * A packet's route between two endpoints. It curves slightly to the right, so that the two
- * directions of a link do not overlap and diagonals do not all cross in the centre.
+ * directions of a link do not overlap and routes between opposite nodes do not all cross in the
+ * centre.
  */
 import { CLIENT_END } from '../../protocol/Frame.ts';
 import { clientDetour } from './clientDetour.ts';
@@ -52,8 +53,8 @@ export function layoutRoute(
       x1: b.x - ux * b.reach,
       y1: b.y - uy * b.reach,
     };
-  // A wide curve must leave and arrive along its own tangent, or it would cross the rings of its
-  // endpoints.
+  // Attach the curve to each node along the curve's tangent. Otherwise a strongly bent curve would
+  // cross the rings around its endpoints.
   const start = towards(a, cx, cy);
   const stop = towards(b, cx, cy);
   return { x0: start.x, y0: start.y, cx, cy, x1: stop.x, y1: stop.y };

@@ -1,11 +1,11 @@
 /**
- * Point events of one kind on one lane (votes, faults, lost writes), stored in typed arrays, oldest
- * first.
+ * Instantaneous events of one kind (votes, faults or lost writes) in one timeline row, stored in
+ * typed arrays, oldest first.
  */
 export class MarkTrack {
   times = new Float64Array(8);
   values = new Float64Array(8);
-  /** `seq` of the trace event. */
+  /** The sequence number of each marker's trace event. */
   refs = new Int32Array(8);
   count = 0;
 

@@ -1,8 +1,10 @@
 /**
- * Spans of one property over time (a role, a process state, a count), in typed arrays.
+ * The values of one property over time (a role, a process state or a count), stored as time spans
+ * in typed arrays.
  *
- * Spans never overlap and are appended in time order, so both `starts` and `ends` rise and a visible
- * range is found by binary search. The last span may be open: its end is Infinity.
+ * Spans never overlap and are appended in time order, so both `starts` and `ends` are sorted and
+ * the visible range can be found by binary search. The last span may be open, in which case its end
+ * is Infinity.
  */
 export class SpanTrack {
   starts = new Float64Array(8);

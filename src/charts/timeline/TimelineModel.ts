@@ -1,8 +1,9 @@
 /**
- * The trace converted to tracks: each node's state and how other nodes saw it, and whether each
- * shard's clients were served. It is built incrementally and rebuilt only on a reset.
+ * The trace converted to time series (tracks): each node's state and how other nodes saw it, and
+ * whether each shard's clients were served. It is built incrementally and rebuilt only on a reset.
  *
- * Every lane holds a few sorted tracks, so drawing only needs to query the visible range.
+ * Each node has a timeline row (a lane) with a few sorted tracks, so drawing only needs to query
+ * the visible range.
  */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeSummary, RunSummary } from '../../protocol/Summary.ts';
@@ -20,7 +21,7 @@ export const VoteMark = { denied: 0, granted: 1 } as const;
 export interface NodeLane {
   readonly node: number;
   readonly name: string;
-  /** The shard that gives the lane its initial colour. */
+  /** Index of the shard that determines the lane's initial colour. */
   readonly shard: number;
   /** The node's role over time. The values come from `roleValue(shard, isMaster)`. */
   readonly role: SpanTrack;
@@ -48,8 +49,8 @@ export interface NodeLane {
   /** The periods in which this Sentinel is in TILT mode. */
   readonly tilt: SpanTrack;
   /**
-   * The times at which a Sentinel started directing clients to this node, or at which the node was
-   * promoted manually. The value is the node that acted.
+   * The times at which a Sentinel started directing clients to this node, or at which this node was
+   * promoted manually. Each value is the index of the node that emitted the event.
    */
   readonly switches: MarkTrack;
   /** The times at which slots migrated to this node. The value is the slot count. */
@@ -59,11 +60,20 @@ export interface NodeLane {
 export interface ShardLane {
   readonly shard: number;
   readonly letter: string;
-  /** Has the value 1 while the last client operation on the shard has failed. */
+  /**
+   * Time series with the value 1 for the periods in which the shard's most recent client command
+   * had failed.
+   */
   readonly failing: SpanTrack;
-  /** Has the value 1 while the master has paused writes for a manual failover. */
+  /**
+   * Time series with the value 1 for the periods in which the master paused writes for a manual
+   * failover.
+   */
   readonly waiting: SpanTrack;
-  /** The times at which acknowledged writes were found to be lost. The value is their number. */
+  /**
+   * The times at which acknowledged writes were found to be lost. Each value is the number of lost
+   * writes.
+   */
   readonly lost: MarkTrack;
   /**
    * Time of the shard's first successful client command according to the trace, or NaN if unknown.
@@ -88,7 +98,10 @@ export interface TimelineModel {
   readonly nodeCount: number;
   readonly sentinelCount: number;
   readonly shards: readonly ShardLane[];
-  /** `fault.*` events. The value is the node index, or -1 for a link fault. */
+  /**
+   * Markers for the `fault.*` events. Each value is the affected node's index, or -1 for a link
+   * fault.
+   */
   readonly faults: MarkTrack;
   readonly faultSpans: FaultSpan[];
   /** Number of shards whose clients are failing, with spans only while it is non-zero. */
@@ -96,7 +109,7 @@ export interface TimelineModel {
   /** Number of events consumed so far. */
   eventCount: number;
   /**
-   * Each running observer's view of each subject, as a `Belief` keyed by `observer * 4096 +
+   * Each running node's view of each other node, as a `Belief` keyed by `observer * 4096 +
    * subject`.
    */
   readonly beliefs: Map<number, number>;

@@ -1,5 +1,5 @@
 /**
- * Adds Sentinel events to the lanes: SDOWN and ODOWN marks, votes, the failover leader, and the
+ * Adds Sentinel events to the timeline: SDOWN and ODOWN states, votes, the failover leader, and the
  * switch to a new master.
  */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
@@ -40,7 +40,10 @@ function onOdownCleared(model: TimelineModel, event: TraceEvent): void {
   if (isOdown) believe(model, event, Belief.sdown);
 }
 
-/** After a switch, the old master is monitored from scratch as a replica. */
+/**
+ * Handles `+switch-master`. The Sentinel resets its state for the old master and monitors it as a
+ * replica.
+ */
 function onSwitch(model: TimelineModel, event: TraceEvent): void {
   const successor = numberFact(event, 'to');
   believe(model, event, Belief.fine);

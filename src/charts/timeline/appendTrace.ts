@@ -1,9 +1,9 @@
 /**
- * Feeds trace events into a `TimelineModel`, each in constant time (an observer's exit costs one
- * step per node).
+ * Feeds trace events into a `TimelineModel`. Each event takes constant time, except a process exit,
+ * which is linear in the node count.
  *
- * Flags are counted per subject, separately for PFAIL and FAIL. A killed observer's flags are
- * cleared, but a paused observer keeps them, as the frozen process does.
+ * PFAIL and FAIL flags are counted separately for each flagged node. The flags set by a killed node
+ * are cleared, but those set by a paused node remain, as they do in the paused process.
  */
 import { nodesOf } from '../../base/nodesOf.ts';
 import { FAULT_BY_TRACE, FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
@@ -84,7 +84,7 @@ function endSpans(model: TimelineModel, event: TraceEvent): void {
 function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
   switch (event.kind) {
     case 'node.started':
-      // On its first start, a node that was added later has no earlier history.
+      // A node that was added during the run has no history before its first start.
       if (lane?.process.count === 0) lane.role.beginAt(event.atUs);
       return lane?.process.close(event.atUs);
     case 'node.exited':

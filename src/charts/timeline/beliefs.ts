@@ -1,6 +1,6 @@
 /**
- * Tracks the flag that each observer has set on each node (one at a time), and the totals shown on
- * the lanes.
+ * Tracks the failure flag that each node has set on each other node (at most one per pair), and the
+ * totals shown on the timeline.
  */
 import { nodesOf } from '../../base/nodesOf.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';

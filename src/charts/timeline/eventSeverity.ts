@@ -28,7 +28,8 @@ const SENTINEL_SEVERITIES: Readonly<Partial<Record<SentinelEvent, number>>> = {
   '+selected-slave': Severity.vote,
   '+promoted-slave': Severity.vote,
   '+switch-master': Severity.vote,
-  // Steps that other events describe better, and events that every Sentinel repeats.
+  // Low-severity events: intermediate steps that other events describe better, and events that
+  // every Sentinel repeats.
   '+new-epoch': Severity.quiet,
   '+slave': Severity.quiet,
   '+sentinel': Severity.quiet,
@@ -74,7 +75,7 @@ export function eventSeverity({ kind, facts }: Judged): number {
     case 'failover.won':
       return Severity.vote;
     case 'slots.owned':
-      // Single-slot changes come in thousands during a migration.
+      // A migration produces thousands of single-slot changes, so they get the lowest severity.
       return facts['slots'] === 1 ? Severity.quiet : Severity.note;
     case 'client.redirected':
     case 'write.judged':

@@ -1,4 +1,7 @@
-/** Determines how much height each lane needs when not all lanes fit. See `layoutRows.ts`. */
+/**
+ * Determines how much height each timeline row (lane) needs when not all rows fit. See
+ * `layoutRows.ts`.
+ */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { LaneNeed } from './layoutRows.ts';
 import type { SpanTrack } from './SpanTrack.ts';

@@ -24,7 +24,7 @@ const LANES_MAX = 3;
  * The start-up period, in which nodes boot, replicas do their first sync and clients are rejected.
  */
 const BOOTED_US = 4_000_000;
-/** Marks closer together than this are merged. */
+/** Minimum distance between markers in the thumbnail. Closer markers are merged. */
 const LOSSES_APART = 80;
 const ARRIVALS_APART = 15;
 const SHOWN_US_MIN = 8_000_000;
@@ -97,8 +97,8 @@ function windowOf(events: readonly TraceEvent[], nowUs: number, isFailing: boole
 }
 
 /**
- * Chooses the most active nodes, in timeline order. Spare lanes go to the shard of the most active
- * node.
+ * Chooses the nodes with the most events, in timeline order. Any remaining rows are filled with
+ * nodes from the most active node's shard.
  */
 function chooseLanes(
   lanes: readonly NodeLane[],

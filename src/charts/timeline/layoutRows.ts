@@ -1,15 +1,18 @@
 /**
- * Lays out the timeline's rows: the fault row at the top, one lane per node, and the client strips
- * fixed at the bottom. Positions are CSS pixels from the top of the drawing.
+ * Lays out the timeline's rows: the fault row at the top, one lane per node, and the client
+ * availability rows fixed at the bottom. Positions are CSS pixels from the top of the drawing.
  *
- * If the lanes do not fit, they are first compressed. Then unlabelled lanes become slim, shards
- * with problems move to the top, and the rest scroll.
+ * If the lanes do not fit, their height is reduced first. If that is not enough, unlabelled lanes
+ * are made thinner, shards with problems move to the top, and the rest scroll.
  */
 
 export interface TimelineRows {
   readonly axis: Row;
   readonly faults: Row;
-  /** The bands of a large cluster, which has lanes only for the selected shard. */
+  /**
+   * The per-site rows of a large cluster. Such a cluster has per-node rows only for the selected
+   * shard.
+   */
   readonly crowd?: CrowdBands;
   /** The viewport in which the node lanes scroll. */
   readonly lanes: Row;
@@ -21,8 +24,8 @@ export interface TimelineRows {
   readonly clients: Row;
   readonly stripHeightPx: number;
   /**
-   * Whether all shards share one client strip, because there are too many shards to give each its
-   * own.
+   * Whether all shards share one client availability row, because there are too many shards to give
+   * each its own.
    */
   readonly isMerged: boolean;
 }
@@ -39,7 +42,7 @@ export interface LaneNeed {
    * the selected node.
    */
   readonly isNamed: boolean;
-  /** Whether the lane's shard has a problem. */
+  /** Whether the lane belongs to a shard that currently has a problem. */
   readonly isWrong: boolean;
 }
 

@@ -33,7 +33,10 @@ export interface TimelineSpace {
 const BELIEF_SHARE = 0.38;
 const NARROW_PX = 1;
 const MARK_HALF_PX = 4;
-/** Equal marks closer than this are indistinguishable, so only one is drawn. */
+/**
+ * Minimum distance between identical markers. Closer markers would be indistinguishable, so only
+ * one is drawn.
+ */
 const MARK_GAP_PX = 3;
 
 /** Refills `out` with all visible shapes. */
@@ -47,7 +50,10 @@ export function layoutTimeline(model: TimelineModel, space: TimelineSpace, out: 
   layoutClients(model, space, out);
 }
 
-/** Returns the height of the flag strip at the top of a lane. A slim lane gives it one pixel. */
+/**
+ * Returns the height of the strip at the top of a lane that shows failure flags. In the thinnest
+ * lanes it is one pixel.
+ */
 function beliefHeightPx(laneHeightPx: number): number {
   return Math.min(laneHeightPx / 2 - 1, Math.max(4, Math.round((laneHeightPx - 2) * BELIEF_SHARE)));
 }

@@ -20,7 +20,8 @@ export class NodeDirectory {
   readonly setup: RunSetup;
   readonly nodes: NodeEntry[];
   /**
-   * Whether the latency was changed and whether a link fault is active. `heal` has to undo both.
+   * Whether the latency was changed and whether a link fault is active. The `heal` action has to
+   * undo both.
    */
   isLatencyChanged = false;
   hasLinkFault = false;

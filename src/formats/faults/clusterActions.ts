@@ -22,7 +22,7 @@ export function addServer(name: string, { nodes }: NodeDirectory): ProcessAddInp
 /** Returns the command that joins the most recently added node to the cluster. */
 export function joinNewest(directory: NodeDirectory): WorldInput {
   const newest = addressOf(directory, directory.nodes.length - 1);
-  // Use consoles 3 to 15 in turn, so that several nodes can join at the same time.
+  // Rotate through console IDs 3 to 15, so that several nodes can join at the same time.
   const earlier = directory.nodes.length - directory.setup.processes.length - 1;
   return clusterManager(
     earlier === 0 ? 1 : 3 + (earlier % 13),

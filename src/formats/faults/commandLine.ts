@@ -14,7 +14,10 @@ const COMMAND_LINE = /^((?:[^\s>＞,]+, )*[^\s>＞]+)\s?[>＞]\s*(-c\s+)?(\S.*)$
  * stored scripts rely on that.
  */
 const ARGUMENT = /"((?:[^"\\]|\\.)*)"(?=\s|$)|'([^']*)'(?=\s|$)|"[^"]*"|\S+/gs;
-/** Commands after which `#` cannot be a key or a value, and so begins a comment. */
+/**
+ * Matches the commands in which a trailing `#` cannot be a key or a value, and therefore starts a
+ * comment.
+ */
 const BEFORE_COMMENT =
   /^(?:cluster|debug|failover|replicaof|slaveof|sentinel|shutdown|b?g?save|bgrewriteaof|flush(?:all|db)|client|redis-cli|(?:config )?set \S+ \S+|(?:get|incr) \S+)(?: |$)/i;
 

@@ -14,7 +14,7 @@ export interface Phrase {
   readonly text: string;
   /** The phrase as a regular expression, with a named group for each placeholder. */
   readonly pattern: RegExp;
-  /** The fields that the phrase implies. */
+  /** Input fields whose values are fixed by the phrase itself rather than by a placeholder. */
   readonly fixed: Fields;
 }
 
@@ -138,7 +138,10 @@ const EXAMPLES = [
   'A> SET k v',
 ];
 
-/** Returns the examples that start like this text, or all examples if none does. */
+/**
+ * Returns the example faults that begin with the same letters as the text, or all examples if none
+ * does.
+ */
 export function examplesLike(text: string): readonly string[] {
   const start = text.slice(0, 3).toLowerCase();
   const similar = EXAMPLES.filter((one) => one.toLowerCase().startsWith(start));

@@ -1,6 +1,7 @@
 /**
- * The parser for faults in lessons, questions and at the control port: `kill A`, `pause A for 3 s`, `CUT 7000 *,clients`,
- * `A> GET user:1`. It reads one line without its start time. docs/faults.md describes the syntax.
+ * The parser for faults in lessons, experiments and control-port commands: `kill A`, `pause A for 3
+ * s`, `CUT 7000 *,clients`, `A> GET user:1`. It reads one line without its start time.
+ * docs/faults.md describes the syntax.
  */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
@@ -68,16 +69,16 @@ export function parseFault(line: string, directory: NodeDirectory): readonly Fau
 }
 
 /**
- * Strips a trailing comment. A `#` does not start one in a directive's value or in `heal #2`, which
- * names a fault.
+ * Strips a trailing comment. A `#` does not start a comment in a directive's value or in `heal #2`,
+ * which refers to a fault by its number.
  */
 export function withoutComment(normalized: string): string {
   return beforeUnquoted(normalized, /(?:^| )(?=#|\/\/)(?<!\bheal | --.*)| #(?!\S)/i);
 }
 
 /**
- * Splits off the first step of a line. Semicolons and `#` are part of a Redis command, so only a
- * delay ends a command.
+ * Splits off the first step of a line. Within a Redis command, semicolons and `#` are ordinary
+ * characters, so only a delay such as `1 s later` ends the command.
  */
 function firstStep(line: string): { text: string; delayUs: number; next: string } {
   const isCommand = splitCommandLine(line) !== null;

@@ -1,4 +1,7 @@
-/** Turns one fault in standard wording into inputs: one for each node, or one for the two sides of a link. */
+/**
+ * Converts one normalized fault phrase to inputs: one input per node, or a single input for a link
+ * fault.
+ */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { InputError } from '../InputError.ts';

@@ -1,7 +1,7 @@
 /**
- * Parses the fault lists of questions and lessons: `0 kill A`, `2..8 DISK B FULL`, `30 heal`. The
- * number is the time in seconds from the start of the list; for a range, each seed samples its own
- * time. `parseFault.ts` parses the rest of the line.
+ * Parses the fault lists of experiments and lessons: `0 kill A`, `2..8 DISK B FULL`, `30 heal`. The
+ * number is the time in seconds from the start of the list. For a range, each run samples a time
+ * using its seed. `parseFault.ts` parses the rest of the line.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
@@ -38,7 +38,7 @@ const ABSOLUTE = new RegExp(
 );
 const RELATIVE = new RegExp(`${BULLET}(?:then )?${DELAY}`, 'i');
 
-/** Parses the faults of one case of a question. @throws InputError */
+/** Parses the fault list of one scenario in an experiment. @throws InputError */
 export function readFaults(lines: readonly string[], setup: RunSetup): readonly FaultLine[] {
   if (lines.length > FAULTS_MAX || lines.some(({ length }) => length > LINE_CHARS_MAX)) {
     const text = `A list is limited to ${FAULTS_MAX} lines of ${LINE_CHARS_MAX} characters each.`;
@@ -171,7 +171,10 @@ function checked(input: WorldInput, nodeCount: number): WorldInput {
   return input.type === 'network.latency' ? input : unwrapOrThrow(checkInput(input, nodeCount));
 }
 
-/** Makes `heal` undo `LATENCY ms` as well, as it does at the control port. Lines need not be in order of time. */
+/**
+ * Makes `heal` undo `LATENCY ms` as well, as it does on the control port. The lines need not be in
+ * time order.
+ */
 function withLatencyRestored(
   lines: readonly FaultLine[],
   directory: NodeDirectory,

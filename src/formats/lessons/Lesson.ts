@@ -71,7 +71,9 @@ export interface LessonAction {
    * resume A`.
    */
   readonly script?: readonly string[];
-  /** Marks the action that leads to the goal. "Show me" performs it. */
+  /**
+   * Marks the action that achieves the lesson's goal. The "Show me" button performs this action.
+   */
   readonly solves?: true;
 }
 
@@ -89,15 +91,15 @@ export interface Step {
    */
   readonly quickly?: true;
   /**
-   * The step shares the previous step's number, so that adding it does not change the URLs of later
-   * steps.
+   * If set, the step shares the previous step's number, so that inserting it does not change the
+   * URLs of later steps.
    */
   readonly joins?: true;
   /** The step's text. Placeholders such as `{outage}` are filled with metrics from the run. */
   readonly says: LocalizedText;
   readonly orElse?: LocalizedText;
   readonly bet?: Prediction;
-  /** This step reveals the answer to the preceding prediction. */
+  /** If set, this step reveals the answer to the preceding prediction question. */
   readonly reveals?: true;
   readonly acts?: readonly LessonAction[];
   /**
@@ -106,15 +108,15 @@ export interface Step {
    */
   readonly task?: LocalizedText;
   /**
-   * If present, the step first rewinds to the lesson's opening time, and then replays with this
-   * list as its fault script.
+   * If present, the step first rewinds to the start of the lesson (`opensAtS`), and then replays
+   * with this list as its fault script.
    */
   readonly again?: readonly string[];
   /** A different deployment to use for the replay. Applies only together with `again`. */
   readonly world?: LessonWorld;
   /**
-   * The panel to show beside the nodes. `timeout` is a slider that shows the cost of each node
-   * timeout.
+   * The panel to show beside the nodes. `timeout` is a slider that shows the trade-offs of each
+   * node timeout.
    */
   readonly look?:
     | 'console'
@@ -131,7 +133,10 @@ export interface Lesson {
   readonly name: string;
   readonly title: LocalizedText;
   readonly world: LessonWorld;
-  /** Faults that occur automatically: `15.5 restart A`. */
+  /**
+   * Faults that occur automatically, each prefixed with its time in seconds, such as `15.5 restart
+   * A`.
+   */
   readonly script?: readonly string[];
   /** The virtual time in seconds at which the lesson opens, paused. */
   readonly opensAtS: number;

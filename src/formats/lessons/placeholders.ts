@@ -1,4 +1,7 @@
-/** Placeholders in a lesson's sentence: `{lost}` stands for a metric. */
+/**
+ * Placeholders in a lesson's text. For example, `{lost}` is replaced by the value of the metric
+ * `lost`.
+ */
 
 /**
  * The name of the placeholder `{reply}`, which stands for the last console reply without its type

@@ -26,7 +26,9 @@ export function readClaim(value: unknown, names: readonly string[] | null = null
   return form.refuse(given, names) ?? withInternalNames(value);
 }
 
-/** Gives the fields of a valid condition, and of its nested conditions, their internal names. */
+/**
+ * Renames the fields of a valid condition, and of its nested conditions, to their internal names.
+ */
 function withInternalNames(claim: RawObject): Claim {
   const { all, any, not } = claim as { all?: RawObject[]; any?: RawObject[]; not?: RawObject };
   if (all !== undefined) return { all: all.map(withInternalNames) };

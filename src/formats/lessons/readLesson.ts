@@ -84,7 +84,7 @@ export function readLesson(text: string): Lesson | string {
 }
 
 /**
- * Runs a parser that lessons share with questions, and prefixes its error with the position in the
+ * Runs a parser that is shared with experiments, and prefixes its error with the position in the
  * lesson.
  */
 function parsed<T>(position: string, read: () => T): T {
@@ -331,7 +331,7 @@ function readLines(
   { world, added }: Scope,
   kind: 'timed' | 'untimed',
 ): readonly string[] {
-  // This call rejects counts that are too large before a setup is built from them.
+  // Call `namesOf` first, because it rejects node counts that are too large to build a setup from.
   namesOf(world);
   const setup = setupOf({ name: '', world });
   const lines = list(value, place).map(String);

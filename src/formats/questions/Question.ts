@@ -1,7 +1,7 @@
 /**
- * An experiment made of many runs: every choice is run against every case, once per seed. Choices
- * and cases are stored as the text that the user typed (see `readSettings.ts` and `readFaults.ts`),
- * so the page, links and files share one format.
+ * The definition of an experiment. Every configuration (choice) is run against every fault scenario
+ * (case), once per seed. Choices and cases are stored as the text that the user typed (see
+ * `readSettings.ts` and `readFaults.ts`), so the page, links and files share one format.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { MetricName } from './metrics.ts';
@@ -27,14 +27,14 @@ export interface Question {
 
 /** A fault scenario. */
 export interface Case {
-  /** The case's label. If it is empty, the case is labelled with its faults. */
+  /** The scenario's label. If it is empty, the scenario is labelled with its faults. */
   readonly name: string;
   /**
    * Timed faults such as `0 kill A` and `30 restart A`. Times are seconds from a start time sampled
    * per seed.
    */
   readonly faults: readonly string[];
-  /** The metrics to report for this case, with the primary metric first. */
+  /** The metrics to report for this fault scenario, with the primary metric first. */
   readonly figures: readonly MetricName[];
 }
 
@@ -44,7 +44,7 @@ export interface Requirement {
   readonly atMost: number;
   /** Percentage of runs that must meet the limit, from 1 to 100. */
   readonly percent: number;
-  /** Index of the case that the requirement applies to, or null for every case. */
+  /** Index of the fault scenario that the requirement applies to, or null for every scenario. */
   readonly case: number | null;
 }
 
@@ -53,11 +53,11 @@ export const CASES_MAX = 12;
 export const REQUIREMENTS_MAX = 12;
 export const FAULTS_MAX = 500;
 export const SEEDS_MAX = 10_000;
-/** The largest first seed for which a question's last seed still fits in 32 bits. */
+/** Maximum value of `firstSeed`, chosen so that an experiment's last seed still fits in 32 bits. */
 export const SEED_MAX = 2 ** 32 - 1 - SEEDS_MAX;
-/** Limit on choices × cases × seeds. */
+/** Maximum number of runs in an experiment (configurations × fault scenarios × seeds). */
 export const RUNS_MAX = 100_000;
-/** Length limit for a fault line or for the settings of a choice. */
+/** Maximum length of a fault line or of one configuration's settings string. */
 export const LINE_CHARS_MAX = 4_000;
 export const NAME_CHARS_MAX = 80;
 

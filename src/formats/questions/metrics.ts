@@ -1,4 +1,4 @@
-/** The metrics that a question can report, each in its display unit. */
+/** The metrics that an experiment can report, each in its display unit. */
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 
 interface Metric {

@@ -1,6 +1,7 @@
 /**
- * Reads and writes a question as a file or a link. Both use the same JSON, which users may write by
- * hand. As in a run's link, the setup is stored as its differences from the default setup.
+ * Reads and writes an experiment definition as a file or a link. Both use the same JSON, which
+ * users may write by hand. As in a run's link, the setup is stored as its differences from the
+ * default setup.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { fromBase64Url, toBase64Url } from '../runs/base64Url.ts';
@@ -30,8 +31,8 @@ import {
 const FORMAT = 1;
 const LINK_START = 'ask.';
 /**
- * Maximum length of a question's link. As with a run's link, chat applications truncate longer
- * links.
+ * Maximum length of an experiment's link. The limit exists because chat applications truncate
+ * longer links.
  */
 const LINK_CHARS_MAX = 64_000;
 const ALIASES = new Aliases({
@@ -67,7 +68,7 @@ export function writeQuestionFile(question: Question): string {
   return `${JSON.stringify(packQuestion(question), null, 2)}\n`;
 }
 
-/** Returns the URL fragment, or null if the question is too long for a link. */
+/** Returns the URL fragment, or null if the experiment definition is too long for a link. */
 export function writeQuestionLink(question: Question): string | null {
   const bytes = new TextEncoder().encode(JSON.stringify(packQuestion(question)));
   return bytes.length * 4 > LINK_CHARS_MAX * 3 ? null : LINK_START + toBase64Url(bytes);

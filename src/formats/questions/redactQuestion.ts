@@ -1,14 +1,14 @@
 /**
- * Redacts the passwords in a question for display. Only the question's own file and link keep them,
- * because the runs need them.
+ * Redacts the passwords in an experiment definition for display. Only the experiment's own file and
+ * link keep them, because the runs need them.
  */
 import { quoteArgument } from '../../base/splitWords.ts';
 import { isSecretDirective, passwordsIn, redact } from '../redact.ts';
 import type { Case, Question } from './Question.ts';
 
 /**
- * Cached because questions are immutable and the page needs the passwords for every chart update
- * while results arrive.
+ * Caches each experiment's passwords. Definitions are immutable, and the page needs the passwords
+ * for every chart update while results arrive.
  */
 const cache = new WeakMap<Question, readonly string[]>();
 
@@ -39,7 +39,9 @@ export function redactCase(one: Case, question: Question): Case {
   return { ...one, name: redact(one.name, passwords), faults };
 }
 
-/** Returns a copy of the question with its passwords redacted, for display and export. */
+/**
+ * Returns a copy of the experiment definition with its passwords redacted, for display and export.
+ */
 export function redactQuestion(question: Question): Question {
   return {
     ...question,

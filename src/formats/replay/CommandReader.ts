@@ -46,7 +46,8 @@ export class CommandReader implements ReplayReader {
       return read === null ? 'shell' : this.#take(read.argv, read.db);
     }
     const { typed, db, address } = PROMPT.exec(text)?.groups ?? {};
-    // A prompt without an address comes from documentation, which never shows the database number.
+    // A prompt without an address was copied from documentation, which never shows the database
+    // number.
     if (typed !== undefined)
       return this.#takeTyped(typed, address === undefined ? null : Number(db ?? 0));
     return this.#format === 'session' ? null : 'notCommand';

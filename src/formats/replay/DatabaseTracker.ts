@@ -5,7 +5,8 @@ export class DatabaseTracker {
   /** Whether any command uses a database other than 0. */
   hasOthers = false;
   /**
-   * The database that the replay will have selected on each connection. A missing entry means 0.
+   * The database that will be selected on each connection at this point in the replay. A missing
+   * entry means database 0.
    */
   readonly #known = new Map<number, number>();
 
@@ -19,7 +20,8 @@ export class DatabaseTracker {
     const [name = '', index] = argv;
     if (/^(?:select|reset)$/i.test(name)) {
       this.hasOthers ||= Number(index) > 0;
-      // The replay target may reject SELECT, so the next command must carry its own database.
+      // The server may reject SELECT during the replay, so the next command must specify its
+      // database explicitly.
       this.#known.set(client, UNKNOWN);
       return command;
     }

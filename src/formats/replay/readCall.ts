@@ -23,7 +23,7 @@ const URI = /^rediss?:\/\/(?:[^@]*@)?[^/]*\/(\d+)/i;
 
 /**
  * @param text the arguments after `redis-cli`
- * @returns null if the call would send anything other than the command
+ * @returns null if the call does anything other than send one plain command
  */
 export function readCall(text: string): CliCall | null {
   const words = splitShell(text);

@@ -2,8 +2,8 @@
  * Canonicalizes a run's JSON by sorting its keys, because tools that rewrite JSON (`jq -S`,
  * editors, databases) may reorder them.
  *
- * Key order matters only for directives, as it does for the lines of a configuration file. Their
- * order is stored separately in arrays, which such tools leave alone.
+ * Key order matters only for directives, just as line order matters in a configuration file. The
+ * directive order is stored separately in arrays, which such tools do not reorder.
  */
 import type { Fields } from './difference.ts';
 

@@ -26,11 +26,14 @@ export interface SharedRun {
   readonly engineVersion: number;
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
-  /** The run's position. All events up to and including this time have happened. */
+  /**
+   * The simulated time at which the run opens. All events up to and including this time have
+   * happened.
+   */
   readonly atUs: number;
   /** State hash at `atUs`. */
   readonly hash: string;
-  /** The run's outcome at `atUs`, or null in format 1. */
+  /** The run's outcome at `atUs`, or null for a link in format version 1. */
   readonly outcome: RunOutcome | null;
 }
 
@@ -76,14 +79,17 @@ function packOutcome(
   { acked, lost, masters }: RunOutcome,
   { settled }: RunSetup,
 ): Pick<PackedRun, 'f' | 'd'> {
-  // A run with a cold start must keep the old encoding, because files from earlier versions are
+  // A run with a cold start must not use delta encoding, because files from earlier versions are
   // verified by re-serializing them.
   if (settled === undefined) return { f: [acked, lost, ...masters.flat()] };
   const steps = masters.flatMap(([node, slots], at) => [node - (masters[at - 1]?.[0] ?? 0), slots]);
   return { f: [acked, lost, ...steps], d: 1 };
 }
 
-/** @param format format 1 stores the complete setup as counts and has no outcome */
+/**
+ * @param format the format version; version 1 stores the complete setup as node counts and has no
+ *   outcome
+ */
 export function readPackedRun(
   packed: unknown,
   format: 1 | 2,
@@ -111,7 +117,10 @@ export function readPackedRun(
   return check.error === null ? ok({ run, dropped: setup.value.dropped }) : fail(check.error);
 }
 
-/** Reads a setup given as counts or as lists. Unsupported directives are dropped. */
+/**
+ * Reads a setup that is given either as node counts or as lists of hosts and processes. Unsupported
+ * directives are dropped.
+ */
 export function readSetup(
   given: Fields,
   refuseConfig: DirectiveValidator,

@@ -1,6 +1,7 @@
 /**
  * Packs a setup for links and run files. It stores only the differences from a fixed default, and
- * uses counts instead of lists when the lists can be regenerated from counts.
+ * stores node counts instead of host and process lists when the lists can be regenerated from the
+ * counts.
  */
 import { countSetup } from '../setup/countSetup.ts';
 import { expandSetup } from '../setup/expandSetup.ts';
@@ -64,7 +65,7 @@ export function packSetup(setup: RunSetup): Fields {
   );
 }
 
-/** Whether a setup's lists equal those generated from its counts. */
+/** Whether a setup's host and process lists equal the lists generated from its node counts. */
 function isMadeOf(setup: RunSetup, expanded: RunSetup): boolean {
   const lists = ({ hosts, processes, shards, live }: RunSetup): string =>
     JSON.stringify([hosts, processes, shards, live]);

@@ -40,7 +40,7 @@ export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
  */
 const OTHER_NAMES =
   /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|masterauth|masteruser|user|rename-command)$/;
-/** Maps two of the bridge's flag names to their settings. */
+/** Maps two command-line flag names of the bridge to the corresponding setting names. */
 const FLAG_NAMES: ReadonlyMap<string, string> = new Map([
   ['node-timeout', 'cluster-node-timeout'],
   ['down-after', 'down-after-milliseconds'],
@@ -116,7 +116,7 @@ function settingOf(part: string): Setting {
 
 /**
  * Splits a setting's arguments. Unlike Redis, it accepts an unbalanced apostrophe as in `it's`,
- * because stored questions may contain one.
+ * because saved experiments may contain one.
  */
 function splitArguments(text: string): readonly string[] | null {
   return splitWords(text) ?? (/(?:^| )["'“‘]/.test(text) ? null : text.split(' '));

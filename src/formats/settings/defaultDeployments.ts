@@ -3,7 +3,7 @@ import type { Mode } from '../../protocol/deployment.ts';
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
 import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../scenarios/watched.ts';
 
-/** The default deployment of a question or lesson in each mode. */
+/** The default deployment of an experiment or lesson in each mode. */
 export const DEFAULT_DEPLOYMENTS: Readonly<Record<Mode, CountedSetup>> = {
   cluster: DEFAULT_SETUP,
   sentinel: SENTINEL_SETUP,

@@ -36,7 +36,10 @@ export function accumulateValue(name: string, former: string, value: string): st
   return ADDING.has(name) && former !== '' && value !== '' ? `${former} ${value}` : value;
 }
 
-/** The name that Redis 7 uses for a directive that was renamed. A test compares this with the engine's aliases. */
+/**
+ * Returns the Redis 7 name of a directive that was renamed. A test checks this mapping against the
+ * engine's aliases.
+ */
 export function currentName(name: string): string {
   if (name === 'lua-time-limit') return 'busy-reply-threshold';
   if (name === 'slaveof') return 'replicaof';
@@ -60,7 +63,10 @@ export function readDirectives(lines: readonly Directive[], earlier: Directives 
   return Object.fromEntries(read);
 }
 
-/** Overrides directives as CONFIG SET does: `save` is replaced, and the buffer limits of other client classes stay. */
+/**
+ * Overrides directives as CONFIG SET does: `save` is replaced entirely, and
+ * `client-output-buffer-limit` keeps the limits of client classes that are not mentioned.
+ */
 export function overlayDirectives(base: Directives, over: Directives): Directives {
   const kept = Object.entries(base).filter(
     ([name]) => name === currentName(name) || !Object.hasOwn(over, currentName(name)),

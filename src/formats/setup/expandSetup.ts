@@ -1,8 +1,10 @@
 /**
- * Expands counts into lists of hosts and processes, with one host per node. The order is: masters,
- * each master's first replica, each master's second replica and so on, empty nodes, Sentinels.
+ * Expands node counts into lists of hosts and processes, with one host per node. The order is:
+ * masters, each master's first replica, each master's second replica and so on, empty nodes,
+ * Sentinels.
  *
- * Format 1 links are opened with this function, so its output for given counts must never change.
+ * Links in format version 1 are opened with this function, so its output for given counts must
+ * never change.
  */
 import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
 import { evenSlots } from './evenSlots.ts';
@@ -12,7 +14,10 @@ import { sentinelProcesses } from './sentinelProcesses.ts';
 /** Port of node 0. Node i listens on this port plus i. */
 const FIRST_PORT = 7_000;
 
-/** A node's initial position: its shard, and 0 for the master or 1.. for a replica. */
+/**
+ * A node's initial position: its shard, and its index within the shard (0 for the master, 1 and up
+ * for replicas).
+ */
 interface ShardPosition {
   readonly shard: number;
   readonly place: number;

@@ -95,7 +95,9 @@ function outsideQuotes(line: string, change: (part: string) => string): string {
   return done + change(line.slice(from));
 }
 
-/** @returns the index of the quote that closes the one at `start`, or -1 if there is none */
+/**
+ * @returns the index of the closing quote that matches the quote at `start`, or -1 if there is none
+ */
 function endOfQuoted(line: string, start: number): number {
   for (let at = start + 1; at < line.length; at++) {
     if (line[at] === '\\') at++;

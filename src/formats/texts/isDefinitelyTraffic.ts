@@ -1,6 +1,6 @@
 /**
- * Whether a text is definitely traffic: MONITOR output, or a session with commands other than
- * diagnostic queries.
+ * Whether a text is definitely traffic to replay: MONITOR output, or a redis-cli session with
+ * commands other than diagnostic queries.
  */
 import { isMonitorLine } from '../replay/MonitorReader.ts';
 import { PROMPT } from '../replay/prompts.ts';

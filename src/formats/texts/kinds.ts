@@ -1,6 +1,6 @@
 /**
  * The table of all recognized kinds of pasted text. A text belongs to the first row whose `isLike`
- * test passes and whose reader returns a result. Readers are loaded on demand.
+ * test passes and whose parser returns a result. Parsers are loaded on demand.
  */
 import { isNodeLine } from './clusterNodes/NodeLine.ts';
 import { holdsConf } from './configAnswer.ts';

@@ -11,7 +11,8 @@ import type { ServerKnowledge } from './ServerKnowledge.ts';
  * Reads every text in the input. A pasted support ticket may contain several fenced code blocks,
  * and unrecognized text around them is skipped.
  *
- * @returns an empty list if nothing is recognized; the input may still be commands
+ * @returns an empty list if nothing is recognized, in which case the input may still be a list of
+ *   commands to replay
  */
 export async function readTexts(
   given: string,
@@ -51,7 +52,9 @@ export async function readUnmarked(
   return (await isTraffic(told.traffic ?? '', knowledge)) ? told : { kind: 'unknown' };
 }
 
-/** Parses a text with the first reader that accepts it. Returns null if no reader does. */
+/**
+ * Parses a text with the first parser in `KINDS` that accepts it. Returns null if no parser does.
+ */
 async function readText(text: InputText, knowledge: ServerKnowledge): Promise<TextReading | null> {
   for (const { name, isLike, read } of KINDS) {
     const found = isLike(text) ? await read(text, knowledge) : null;

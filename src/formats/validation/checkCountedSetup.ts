@@ -1,6 +1,6 @@
 /**
- * Validates and expands a setup given as counts, as in format 1 links. An unsupported directive
- * does not prevent the run from opening: it is dropped and reported.
+ * Validates and expands a setup given as node counts, as in links of format version 1. An
+ * unsupported directive does not prevent the run from opening: it is dropped and reported.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { CountedLive, SentinelCounts, TopologySetup } from '../../protocol/CountedSetup.ts';
@@ -76,7 +76,7 @@ function checkSentinels(check: Checker, sentinels: unknown): SentinelCounts {
     count: whole('count', SENTINELS_MAX),
     quorum: whole('quorum', SENTINELS_MAX),
     downAfterMs: whole('downAfterMs', DOWN_AFTER_MS_MAX),
-    // Fields that are missing from older links must stay absent.
+    // Do not add defaults for optional fields, which older links omit.
     ...(given['failoverTimeoutMs'] !== undefined && {
       failoverTimeoutMs: whole('failoverTimeoutMs', DOWN_AFTER_MS_MAX),
     }),
@@ -87,7 +87,10 @@ function checkSentinels(check: Checker, sentinels: unknown): SentinelCounts {
   };
 }
 
-/** Validates the `live` field, which only the bridge's setups and links made from them have. */
+/**
+ * Validates the `live` field. Only setups created by the bridge, and links exported from them, have
+ * this field.
+ */
 function checkCountedLive(check: Checker, live: unknown): { readonly live?: CountedLive } {
   if (live === undefined) return {};
   const { firstPort } = check.record(live, 'live');

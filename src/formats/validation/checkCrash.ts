@@ -4,8 +4,8 @@ import type { Checker } from './Checker.ts';
 import { COMMAND_BYTES_MAX, ERROR_CHARS_MAX } from '../../protocol/limits.ts';
 
 /**
- * The simulated clients and the external clients' connections also count as processes, with
- * negative numbers.
+ * The lowest valid process number. Negative numbers identify the simulated clients and the
+ * connections of external clients.
  */
 const FIRST_PROCESS = -3;
 const WORDS_MAX = 16;

@@ -57,7 +57,7 @@ function readField(
   }
 }
 
-/** Reads a group as distinct nodes in order. */
+/** Reads a group of nodes, sorted and without duplicates. */
 function readGroup(
   check: Checker,
   group: unknown,

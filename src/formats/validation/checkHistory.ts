@@ -1,4 +1,4 @@
-/** A run as a request describes it: its setup, its inputs and a point in time. */
+/** A run as described in a request: its setup, its inputs and a point in time. */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
 import type { RequestError } from '../../protocol/messages.ts';

@@ -8,7 +8,9 @@ import { checkHost, checkProcess } from './checkProcesses.ts';
 import { keepWithin } from './keepWithin.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 
-/** Accepts every directive here, because the engine validates them later. */
+/**
+ * A directive validator that accepts everything, because the engine validates the directives later.
+ */
 const LATER = (): null => null;
 
 export function checkProcessAdd(

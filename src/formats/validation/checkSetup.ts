@@ -50,7 +50,10 @@ type CommonSetup = Pick<
   'engineVersion' | 'seed' | 'scenario' | 'network' | 'machine' | 'workload' | 'settled'
 >;
 
-/** Validates the fields that list-based and count-based setups have in common. */
+/**
+ * Validates the fields that all setups have, whether they list their processes or give only node
+ * counts.
+ */
 export function checkCommon(check: Checker, given: Readonly<Record<string, unknown>>): CommonSetup {
   const version = given['engineVersion'];
   if (version !== ENGINE_VERSION) {
@@ -90,7 +93,10 @@ function otherVersion(version: unknown): Required<RequestError> {
   };
 }
 
-/** Validates the `live` field, which only the bridge's setups and links made from them have. */
+/**
+ * Validates the `live` field. Only setups created by the bridge, and links exported from them, have
+ * this field.
+ */
 export function checkLive(check: Checker, live: unknown): LiveSetup {
   const given = check.record(live, 'live');
   return {

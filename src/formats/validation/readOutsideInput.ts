@@ -25,7 +25,7 @@ const TYPES = [
 ] as const satisfies readonly LiveInput['type'][];
 
 const ANY = Number.MAX_SAFE_INTEGER;
-/** The network stores connection numbers in 32-bit columns. */
+/** Maximum connection ID. The simulated network stores connection IDs in 32-bit integer arrays. */
 const CONN_MAX = 2 ** 31 - 1;
 const NAME_CHARS_MAX = 64;
 

@@ -62,7 +62,10 @@ export class LiveHistory {
   private readonly pastSink: HistorySink = { events: [], isOn: false, replies: [] };
   private checkpoints: Checkpoints;
   private inputs: TimedInput[] = [];
-  /** The number of dropped inputs, which is also the absolute index of `inputs[0]`. */
+  /**
+   * The number of old inputs that have been dropped, which is also the absolute index of
+   * `inputs[0]`.
+   */
   private forgotten = 0;
   private inputBytes = 0;
   private events = 0;

@@ -1,7 +1,7 @@
 /**
- * Serves one page that is attached to a live simulation. The page sees the simulation itself while
- * it follows the present, and a replayed copy after a rewind. It uses the same protocol as with the
- * worker; requests that a live simulation cannot support are rejected with a reason.
+ * Serves one page that is attached to a live simulation. The page normally shows the live state,
+ * and shows a replayed copy after a rewind. It uses the same protocol as with the worker; requests
+ * that a live simulation cannot support are rejected with a reason.
  */
 import { assert } from '../../base/assert.ts';
 import { fail, type Result } from '../../base/Result.ts';
@@ -34,13 +34,16 @@ import { answerRequest, type InputResult, type Viewer } from './viewerRequests.t
  * delayed.
  */
 const SLICE_MS = 4;
-/** What-if simulations can run for seconds, so they yield to external clients even sooner. */
+/**
+ * Time slice for what-if simulations. They can run for seconds in total, so the slice is kept short
+ * to avoid delaying external clients.
+ */
 const WHAT_IF_SLICE_MS = 1;
 /** A job that finishes within this time shows only its result, not its progress. */
 const QUIET_JOB_MS = 250;
 /**
- * A seek to within this distance of the present resumes following the live simulation, because the
- * page's clock lags slightly.
+ * A seek to within this time of the present switches back to the live state. The tolerance is
+ * needed because the page's clock lags slightly.
  */
 const HEAD_US = 500_000;
 
@@ -104,7 +107,8 @@ export class LiveViewer implements PublishedRun, Viewer {
   }
 
   /**
-   * Catches observer errors. They leave the simulation intact and only cost this page an update.
+   * Catches errors thrown while reading the state for display. They leave the simulation intact,
+   * and this page only misses one update.
    */
   private guard(work: () => void, onFailure: (text: string) => void): void {
     try {
@@ -244,7 +248,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     };
   }
 
-  /** Returns a run over the history window that extends at least to `atUs`. */
+  /** Returns a `Run` that replays the retained history and extends at least to `atUs`. */
   private lookBack(atUs: number): Run {
     const { past, live } = this;
     if (past !== null && past.branch.head.nowUs >= atUs && this.reaches(past, atUs)) return past;

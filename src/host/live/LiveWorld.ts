@@ -26,8 +26,8 @@ import { WriteJournal } from './WriteJournal.ts';
 import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
 
 /**
- * More events than this within one microsecond indicate a bug: a loop that consumes no simulated
- * time.
+ * Maximum number of events with the same timestamp. Exceeding it indicates a bug: a loop that
+ * consumes no simulated time.
  */
 const EVENTS_PER_US_MAX = 1_000_000;
 
@@ -91,7 +91,7 @@ export class LiveWorld {
     return handled < eventsMax;
   }
 
-  /** Applies an input at the current time, after all events of the current microsecond. */
+  /** Applies an input at the current time, after all events with that timestamp. */
   give(input: WorldInput): Result<null, RequestError> {
     this.finishMicrosecond();
     const mark = markOf(this.world, this.sink);
@@ -112,7 +112,7 @@ export class LiveWorld {
     this.tape.add(timed);
   }
 
-  /** Processes the remaining events of the current microsecond. */
+  /** Processes the remaining events at the current timestamp. */
   finishMicrosecond(): void {
     const { nowUs } = this;
     // `advance` returns early when a process crashes, so retry after each crash.

@@ -44,8 +44,8 @@ export class WorkloadRecorder {
   }
 
   /**
-   * Whether the quota for the current second has room left. Recording every command would slow down
-   * a busy simulation.
+   * Whether more commands may be recorded in the current second. Recording is rate-limited because
+   * it would slow down a busy simulation.
    */
   isRecording(nowUs: number): boolean {
     const second = Math.floor(nowUs / 1_000_000);

@@ -16,7 +16,7 @@ export class WriteJournal {
       this.writes.push(write);
       this.bytes += bytesOf(write);
     }
-    // Dropping half at a time keeps the cost per write small.
+    // Trim only at twice the limit, which keeps the amortized cost per write small.
     if (this.writes.length > WRITES_MAX * 2 || this.bytes > BYTES_MAX * 2) this.dropOld();
   }
 

@@ -15,8 +15,8 @@ import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 import type { LiveHistory } from './LiveHistory.ts';
 
 /**
- * The position of a simulation before an engine call, and the amount of output that was waiting in
- * its sink.
+ * Records the state before an engine call: the simulation's position, and the amount of output that
+ * was buffered in its sink.
  */
 export interface Mark {
   readonly nowUs: number;

@@ -17,7 +17,7 @@ export interface LiveOptions {
   readonly masters: number;
   readonly replicas: number;
   readonly empty: number;
-  /** Process counts for the `sentinel` mode. */
+  /** The number of Sentinels and their settings, for the `sentinel` mode. */
   readonly sentinels?: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
   /**

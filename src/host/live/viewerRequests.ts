@@ -30,7 +30,7 @@ export interface Viewer {
   /** Returns a function that applies all inputs at the same simulated time as the first one. */
   giveAtOnce(): (input: WorldInput) => Awaitable<InputResult>;
   seek(atUs: number, done: () => void): void;
-  /** Returns to the present and follows the live simulation. */
+  /** Switches from a rewound view back to the live state. */
   follow(): void;
   step(by: StepBy, isBack: boolean, done: () => void): void;
   /** Starts what-if simulations on copies of the live simulation in its current state. */

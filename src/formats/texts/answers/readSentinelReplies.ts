@@ -23,7 +23,8 @@ export async function readSentinelReplies(
     instances.filter((one) => one.get('flags')?.split(',').includes(role));
   const masters = of('master');
   const replicas = of('slave');
-  // The REPLICAS reply alone gives the master's address but not its Sentinel name.
+  // A SENTINEL REPLICAS reply gives the master's address, but not the name under which the
+  // Sentinels monitor it.
   const [first] = replicas;
   const unnamed = masters.length === 0 && first !== undefined ? [masterOf(first)] : [];
   const watched = [...masters, ...unnamed];

@@ -66,8 +66,8 @@ const NODE_LINE = /^[0-9a-f]{40}\s+\S*:\d+\S*\s+[a-z?,]+\s+(?:[0-9a-f]{40}|-)(?:
 const AROUND = /^\s*(?:\d+\) )?"?|"?\s*$/g;
 
 /**
- * Whether a line comes from CLUSTER NODES. No command, directive or other reply starts like such a
- * line.
+ * Whether a line comes from CLUSTER NODES. No command, directive or other reply begins with the
+ * same pattern.
  */
 export function isNodeLine(line: string): boolean {
   return NODE_LINE.test(bareNodeLine(line));

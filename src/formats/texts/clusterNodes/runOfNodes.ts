@@ -19,7 +19,7 @@ export interface RunOfNodes {
 /** Redis's defaults. */
 const NODE_TIMEOUT_MS = 15_000;
 const BUS_PORT_OFFSET = 10_000;
-/** By this time all nodes are serving and the replicas are in sync. */
+/** Simulated time by which all nodes are serving and the replicas are in sync. */
 const SETTLED_US = 4_000_000;
 
 /**
@@ -95,7 +95,7 @@ function commonOf(like: RunSetup | CountedSetup): RunSetup {
   return { ...common, network };
 }
 
-/** No sync delay, so that replicas have their data before any node is killed. */
+/** Set the diskless sync delay to 0, so that replicas have their data before any node is killed. */
 const CONFIG = {
   'cluster-node-timeout': String(NODE_TIMEOUT_MS),
   'repl-diskless-sync-delay': '0',

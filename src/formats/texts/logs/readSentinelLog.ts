@@ -12,7 +12,8 @@ import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
 const EVENT = / [#*] ([+-][a-z-]+) (.*)$/;
 /**
- * Matches the instance that an event is about, followed by its master unless it is a master itself.
+ * Matches the instance that a Sentinel event is about. For a replica or Sentinel, the instance is
+ * followed by `@` and its master.
  */
 const ABOUT =
   /^(master|slave|sentinel) (\S+) (\S+) (\d+)(?: @ (\S+) (\S+) (\d+))?(?: #?(?:quorum )?(.*))?$/;

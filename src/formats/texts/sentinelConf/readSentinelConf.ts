@@ -9,7 +9,10 @@ import { splitFile, type FileLine } from './fileLines.ts';
 import type { FileMaster, SentinelFile } from './SentinelFile.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
-/** Options that give one Sentinel's own address. The run assigns each Sentinel's address itself. */
+/**
+ * Options that set a Sentinel's announced address. The simulation assigns each Sentinel's address
+ * instead.
+ */
 const ANNOUNCE_OPTIONS: ReadonlySet<string> = new Set(['announce-ip', 'announce-port']);
 
 interface CheckedLine {
@@ -129,7 +132,7 @@ function masterOf(
     quorum: Number.parseInt(quorum, 10),
     options: Object.fromEntries(options.map((line) => [line.name, line.value])),
     replicas: of('known-replica').map(([, , at, atPort]) => `${at} ${atPort}`),
-    // The old form without an ID is ignored, as in Redis.
+    // As in Redis, a `known-sentinel` line in the old format without a run ID is ignored.
     peers: of('known-sentinel').flatMap(([, , , , id]) => (id === undefined ? [] : [id])),
   };
 }

@@ -101,8 +101,8 @@ function undiscoveredReplicas(count: number): readonly string[] {
 }
 
 /**
- * Lists the file's own Sentinel first, then its known peers. If it knew no peers, new ones are
- * generated.
+ * Returns the Sentinel that wrote the file, followed by its known peers. If the file lists no
+ * peers, new Sentinels are generated.
  */
 function sentinelsOf(
   { id, own, masters }: SentinelFile,
