@@ -55,7 +55,7 @@ export function bundlePackage() {
 /**
  * @typedef {import('vite').Rolldown.OutputOptions} Output
  *
- * @param {string} name of the folder
+ * @param {string} name the name of the output folder
  * @param {Record<string, string>} entries
  * @param {Output} output
  */

@@ -4,8 +4,8 @@ import { run, runTool } from './run.mjs';
 
 /**
  * Chromium uses only the last `--disable-features` flag, so this list repeats Playwright's own. It
- * also disables the omnibox popups, which would load two extra pages for each test page and take as
- * long as that page.
+ * also disables the omnibox popups, which would load two extra pages for each test page and double
+ * its load time.
  */
 const DISABLED_FEATURES = [
   'AvoidUnnecessaryBeforeUnloadCheckSync',

@@ -2,10 +2,10 @@
  * A Vite plugin that replaces named constants with their values: `words[row + SocketField.bits]` →
  * `words[row + 1]`.
  *
- * V8 decides whether to inline a function by its bytecode size. The engine's inner loops use
- * numeric tables with named columns, and a name takes three times as much bytecode as a number.
- * With folding, a heartbeat takes 10 % fewer instructions. Only immutable tables are folded: `const
- * Name = { a: 1 } as const` at the top level of a module, with only integer values. A top-level
+ * V8 decides whether to inline a function by its bytecode size. The engine's inner loops use typed
+ * arrays with named field offsets, and a name takes three times as much bytecode as a number. With
+ * folding, a heartbeat takes 10 % fewer instructions. Only immutable tables are folded: `const Name
+ * = { a: 1 } as const` at the top level of a module, with only integer values. A top-level
  * statement that declares the same name anywhere inside itself may shadow the table, so that name
  * is not folded there.
  */
@@ -113,7 +113,7 @@ function tablesInSight(code, id, tablesIn) {
 }
 
 /**
- * Finds every `Name.column` expression in a top-level statement where `Name` is a table.
+ * Finds every `Name.key` expression in a top-level statement where `Name` is a table.
  *
  * @param {Node} statement
  * @param {Map<string, Table>} tables

@@ -30,7 +30,7 @@ export async function loadCourse() {
 
 /**
  * @param {CourseFiles} course
- * @param {readonly PlayedRun[]} played one for each of its runs
+ * @param {readonly PlayedRun[]} played the result of each run in the course
  * @returns {import('vite').Plugin}
  */
 function ownCourse({ title, lessons, runs }, played) {

@@ -23,13 +23,13 @@ import { repeatCommand } from './testPlan.mjs';
  */
 
 /**
- * The result of a stage that could not run at all. It counts as one failure, so that it is not
+ * The result of a test stage that could not run at all. It counts as one failure, so that it is not
  * mistaken for a success.
  */
 export const BROKEN = Object.freeze({ passed: 0, failed: 1, failures: [] });
 /**
- * The niceness of low-priority stages, which gives them half a CPU share. With less, they would
- * starve on a busy machine.
+ * The niceness of low-priority test stages, which gives them half a CPU share. With less, they
+ * would starve on a busy machine.
  */
 const STEP_BACK = 3;
 const STACK_LINES = 4;
@@ -113,7 +113,7 @@ export async function tallyPlaywright(chromiumPath, choice = {}) {
   const result = readReport(report);
   if (!result) return BROKEN;
   const { expected, flaky } = result.stats;
-  // The outermost group is the file.
+  // The outermost suite in Playwright's report is the test file.
   const failures = result.suites.flatMap((/** @type {Suite} */ file) => failedJourneys(file, []));
   return settle('e2e', code, expected + flaky, failures);
 }

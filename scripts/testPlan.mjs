@@ -4,11 +4,13 @@ import { parseArgs } from 'node:util';
 import { ROOT } from './run.mjs';
 
 /**
- * `stages` has the chosen files of each stage; an empty list means the whole stage. Without any stage, `suite` applies.
+ * The tests to run. `stages` maps each selected stage to its selected files, where an empty list
+ * means all files. If no stage is selected, `suite` determines the tests.
  *
  * @typedef {'unit' | 'conformance' | 'e2e'} Stage
  * @typedef {'quick' | 'slow' | 'full'} Suite
- * @typedef {{ stages: ReadonlyMap<Stage, readonly string[]>, name: string | undefined, suite: Suite }} Plan
+ * @typedef {{ stages: ReadonlyMap<Stage, readonly string[]>, name: string | undefined, suite: Suite
+ *   }} Plan
  */
 
 /** @type {readonly Stage[]} */

@@ -10,7 +10,7 @@ interface Door {
   server: Server | null;
   /**
    * Time of the last attempt to reopen the port, in ms. `told` is the last error that was reported
-   * for it.
+   * for the port.
    */
   triedMs: number;
   told: string;

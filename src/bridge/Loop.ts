@@ -26,13 +26,13 @@ const EVENTS_PER_LOOK = 512;
 /** An iteration yields to socket I/O after this time. */
 const SLICE_MS = 8;
 /**
- * The simulation normally leads the wall clock by at most `LEAD_US`, and by `LEAD_US_MAX` while
- * replies are pending.
+ * The simulation normally runs ahead of the wall clock by at most `LEAD_US`, and by at most
+ * `LEAD_US_MAX` while replies are pending.
  */
 const LEAD_US = 1_000;
 const LEAD_US_MAX = 5_000;
 /**
- * Virtual time by which an iteration may run ahead of the simulation's current time, even beyond
+ * The minimum virtual time that an iteration may run ahead to produce replies, even if that exceeds
  * `LEAD_US`.
  */
 const AHEAD_US_MIN = 300;

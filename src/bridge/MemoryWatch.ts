@@ -40,7 +40,7 @@ export class MemoryWatch {
   /** Live bytes at the last measurement. */
   private knownBytes = 0;
 
-  /** @param leavePast returns attached pages that are viewing the past to the present */
+  /** @param leavePast returns attached pages that have been rewound to the live state */
   constructor(
     world: LiveWorld,
     say: (text: string) => void,
@@ -60,8 +60,8 @@ export class MemoryWatch {
     const limitBytes = this.heap.limitBytes();
     const worthBytes = Math.max(limitBytes * CLOSE, this.knownBytes + limitBytes * GROWTH);
     if (this.heap.usedBytes() < worthBytes || !this.isFull()) return;
-    // Checkpoints retain overwritten values and the data of dead nodes. Pages that view the past
-    // hold such copies too.
+    // Checkpoints retain overwritten values and the data of dead nodes. Attached pages that have
+    // been rewound hold such copies too.
     this.leavePast();
     this.world.history.forgetPast(this.world.world);
     if (this.isFull()) this.killLargest();

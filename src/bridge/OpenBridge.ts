@@ -87,7 +87,7 @@ export class OpenBridge {
     };
   }
 
-  /** The fields of the `ready` line. */
+  /** The fields of the `ready` line that the bridge prints at startup. */
   get ready(): readonly string[] {
     const { controlPort, pageUrl } = this;
     return [

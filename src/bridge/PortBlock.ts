@@ -24,8 +24,8 @@ export interface PortBlock {
 }
 
 /**
- * Calls `open` with one block after another until all ports of a block are free. The caller must
- * close the block.
+ * Calls `open` with one block of ports after another until all ports of a block are free. The
+ * caller must close the block.
  *
  * @param open must close everything and reject with `PortRefused` if another program is using one
  *   of the ports
@@ -53,7 +53,9 @@ export async function inFreeBlock<T>(
   throw new Error(`cannot find ${ports} consecutive free ports between ${FIRST_PORT} and ${last}`);
 }
 
-/** Reserves `count` blocks, or returns null if another simulation has reserved one of them. */
+/**
+ * Reserves `count` blocks of ports, or returns null if another simulation has reserved one of them.
+ */
 async function takeBlocks(at: number, count: number): Promise<PortBlock | null> {
   const guards: Server[] = [];
   const close = (): void => guards.forEach((guard) => guard.close());

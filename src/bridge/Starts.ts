@@ -59,8 +59,8 @@ export class Starts {
     const isMoving = input.type === 'node.restart' && input.address === 'new';
     const ports = this.act((world) => world.ports());
     const wanted = isMoving ? input.port : ports[node];
-    // No port needs to be opened if the node already listens on it. If it belongs to another node,
-    // the simulation rejects the input with an error that names that node.
+    // No port needs to be opened if the node already listens on it. If the port belongs to another
+    // node, the simulation rejects the input with an error that names that node.
     const isKnown = isMoving && wanted !== undefined && ports.includes(wanted);
     if (isKnown || (wanted !== undefined && this.doors.isOpen(node, wanted)))
       return this.act((world) => world.give(input));

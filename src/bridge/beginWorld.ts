@@ -11,7 +11,7 @@ import { Clock } from './Clock.ts';
 import type { Options } from './parseOptions.ts';
 import { wallMs } from './realTime.ts';
 
-/** The state that RESET replaces. */
+/** The state that the control command RESET replaces. */
 export interface WorldSession {
   readonly world: LiveWorld;
   readonly clock: Clock;

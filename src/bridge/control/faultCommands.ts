@@ -21,7 +21,7 @@ const LINE_CHARS_MAX = 65_536;
 
 type Usage = readonly [form: string, about: string];
 
-/** The usage lines from the fault table, plus those that cover several of its rows. */
+/** The usage lines from the fault table, plus usage lines that cover several fault types. */
 const USAGES: readonly Usage[] = [
   ...FAULT_TYPES.flatMap((type) =>
     FAULT_ROWS[type].forms.flatMap(({ control, about = '' }): Usage[] =>
@@ -47,7 +47,7 @@ export const FAULT_COMMANDS: Readonly<Record<string, ControlCommand>> = Object.f
 
 function commandNamed(name: string): ControlCommand {
   const usages = USAGES.filter(([form]) => form.startsWith(`${name} `));
-  // All forms of a command begin with the same argument: `port FULL|FREE`.
+  // All forms of a command begin with the same argument, so show it only once: `port FULL|FREE`.
   const syntax = usages
     .map(([form], at) =>
       form

@@ -17,7 +17,10 @@ export interface QueryBufferUsage {
   /** Bytes returned by the allocator, including a header of `header` bytes. */
   allocated: number;
   header: number;
-  /** The number of bytes that this client currently contributes to the server-wide total. */
+  /**
+   * The number of bytes that this client currently contributes to the server's total of query
+   * buffer memory.
+   */
   counted: number;
   /** Peak usage since the cron last checked. */
   peak: number;
@@ -57,7 +60,8 @@ const REPLY_BYTES_MIN = 1024;
 const GREEDY_BYTES_MAX = 1_048_576;
 
 /**
- * One block in the list of replies that do not fit into the buffer: its capacity and its overhead.
+ * The capacity and the overhead of one block in the reply list, which holds the output that does
+ * not fit into the reply buffer.
  */
 const NODE_BYTES = 20_464;
 const NODE_RECORD_BYTES = 40;
@@ -84,12 +88,15 @@ export function createReplyRoom(): ReplyBufferUsage {
   return { room: REPLY_BYTES, peak: REPLY_BYTES, peakMs: 0 };
 }
 
-/** The header size of a string of this length that is expected to grow. */
+/** The size of the sds header for a growing string of this length. */
 function headerBytes(length: number): number {
   return length < 256 ? 3 : length < 65_536 ? 5 : 9;
 }
 
-/** Allocates a string of `bytes` bytes, which can use all the space that the allocator returns. */
+/**
+ * Allocates an sds string of `bytes` bytes. Its capacity includes any extra space that the
+ * allocator returns.
+ */
 function allocate(query: QueryBufferUsage, bytes: number, header: number): void {
   query.header = header;
   query.allocated = allocated(header + bytes + 1);
@@ -161,7 +168,7 @@ export function noteReply(replies: ReplyBufferUsage, outputBytes: number): void 
   if (used > replies.peak) replies.peak = used;
 }
 
-/** Shrinks the query buffer from the cron if it has too much unused space. */
+/** Shrinks the query buffer if it has too much unused space. Called by the cron. */
 export function resizeQuery(query: QueryBufferUsage, idleS: number, wordBytes: number): void {
   const inUse = Math.max(query.length, wordBytes);
   if (query.room - query.length > SPARE_BYTES) {
@@ -172,7 +179,7 @@ export function resizeQuery(query: QueryBufferUsage, idleS: number, wordBytes: n
   query.peak = inUse;
 }
 
-/** A large string that shrinks only a little keeps its header type. */
+/** A large sds string that shrinks only a little keeps its header type. */
 function shrink(query: QueryBufferUsage, bytes: number): void {
   const fitting = headerBytes(bytes);
   const keeps = fitting === query.header || (fitting < query.header && fitting > 3);
@@ -184,13 +191,13 @@ function shrink(query: QueryBufferUsage, bytes: number): void {
 export interface ReplyResizing {
   /** Whether the cron resizes reply buffers (DEBUG REPLYBUFFER RESIZING). */
   readonly isOn: boolean;
-  /** The peak is reset after this long, or never if -1. */
+  /** The interval in ms at which a reply buffer's peak usage is reset, or -1 for never. */
   readonly peakResetMs: number;
 }
 
 /**
- * Resizes the reply buffer from the cron: halves it if half is enough, and doubles it if it was
- * full.
+ * Halves the reply buffer if its peak usage was under half, or doubles it if it was full. Called by
+ * the cron.
  */
 export function resizeReplies(
   replies: ReplyBufferUsage,

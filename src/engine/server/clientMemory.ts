@@ -137,8 +137,8 @@ function subscriptionBytes({ subscriptions }: Client): number {
 }
 
 /**
- * The slots of a hash table that has grown to this many entries. During rehashing, both tables
- * count.
+ * The number of buckets of a hash table that has grown to this many entries. During rehashing, both
+ * tables count.
  */
 function tableSlots(entries: number): number {
   if (entries <= SLOTS_MIN) return entries === 0 ? 0 : SLOTS_MIN;

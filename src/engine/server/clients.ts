@@ -1,9 +1,9 @@
 /**
  * The clients of a server: accepting, reading commands, writing replies and closing.
  *
- * One read takes at most 16 KB. Replies are written before the loop sleeps, starting with the most
- * recently queued client (rule TB6). As a result, a write is sent to a replica before its reply
- * goes to the client that issued it.
+ * One read takes at most 16 KB. Replies are written before the event loop sleeps, starting with the
+ * most recently queued client (rule TB6). As a result, a write is sent to a replica before its
+ * reply goes to the client that issued it.
  */
 import { afterFailure } from '../kernel/failure.ts';
 import type { World } from '../kernel/World.ts';
@@ -186,7 +186,10 @@ afterFailure(() => {
   spare = [];
 });
 
-/** Before-sleep step: writes the replies of all clients, most recently queued client first. */
+/**
+ * Writes the replies of all clients before the event loop sleeps, starting with the most recently
+ * queued client.
+ */
 export function writePending(world: World, server: ServerState): void {
   const pending = server.pendingWrites;
   if (pending.length === 0) return;

@@ -12,8 +12,8 @@ import { REPLY_BUFFER_BYTES_MIN } from './outputLimits.ts';
 import { log, type ServerState } from './ServerState.ts';
 
 /**
- * Before-sleep step: closes the clients flagged for closing, mostly for having too much unread
- * output.
+ * Closes the clients that are flagged for closing, usually because they have too much unread
+ * output. Runs before the event loop sleeps.
  */
 function closeOverdue(world: World, server: ServerState): void {
   if (server.closingClients.length === 0) return;

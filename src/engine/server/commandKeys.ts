@@ -1,4 +1,4 @@
-/** Finds the positions of a command's keys from its row in the command table. */
+/** Finds the positions of a command's keys from its entry in the command table. */
 import type { CommandSpec } from './CommandSpec.ts';
 
 const NO_KEYS: readonly number[] = [];
@@ -18,7 +18,7 @@ export function channelPositions(spec: CommandSpec, argv: readonly string[]): re
 }
 
 function tripled(triple: readonly [number, number, number], words: number): readonly number[] {
-  // Read by index, because array destructuring allocates an iterator.
+  // Access the elements by index, because array destructuring allocates an iterator.
   const first = triple[0];
   const last = triple[1];
   const step = triple[2];

@@ -43,11 +43,13 @@ export interface ConfigSpec {
    * zero bytes, or that are split into words first.
    */
   readonly isBinary?: boolean;
-  /** If true, CONFIG GET shows it only when given its exact name. */
+  /** If true, CONFIG GET shows the directive only when it is requested by its exact name. */
   readonly isHidden?: boolean;
-  /** If true, it cannot be set while a dataset is being loaded. */
+  /** If true, the directive cannot be set while a dataset is being loaded. */
   readonly isFixedWhileLoading?: boolean;
-  /** If true, CONFIG SET rejects it unless enable-protected-configs allows it. */
+  /**
+   * If true, CONFIG SET rejects the directive unless enable-protected-configs allows the change.
+   */
   readonly isProtected?: boolean;
   /**
    * Validates and normalizes a text value, given the current one. An error result rejects the

@@ -14,7 +14,7 @@ import { parseMemory } from './memoryValue.ts';
 const INT64_MAX = 2n ** 63n - 1n;
 
 /**
- * @param current the directive's current value, for directives that can be set in part
+ * @param current the directive's current value, for directives whose value can be partially updated
  * @returns the value as CONFIG GET prints it, or Redis's error text without its prefix
  */
 export function parseConfig(

@@ -27,7 +27,10 @@ function callStatsOf(server: ServerState, spec: CommandSpec): CallStats {
   return calls[index] ?? (calls[index] = freshStats(calls, index, spec.name));
 }
 
-/** The statistics index for commands that are not in the command table, which only tests define. */
+/**
+ * The statistics index shared by commands that are not in the command table. Only tests define such
+ * commands.
+ */
 const NOT_IN_TABLE = 0;
 
 /** Fills the array up to `index`, so that it has no holes. */

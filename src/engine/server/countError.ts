@@ -15,8 +15,8 @@ const PREDEFINED_ERRORS: ReadonlySet<ErrorReply> = new Set(Object.values(Errors)
 const counted = new WeakSet<ErrorReply>();
 
 /**
- * Marks a script's reply as already counted, because it only passes on the error of one of its
- * commands.
+ * Marks a script's reply as already counted in the error statistics, because it only passes on the
+ * error of one of its commands.
  */
 export function asCounted(reply: ErrorReply): ErrorReply {
   counted.add(reply);

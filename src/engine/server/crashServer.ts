@@ -15,7 +15,7 @@ import { log } from './ServerState.ts';
 
 const ASSERTION = 'assertion failed: ';
 
-/** @param words the arguments of the command that it was executing */
+/** @param words the arguments of the command that the server was executing */
 export function crashServer(
   world: World,
   process: Process,
@@ -26,7 +26,8 @@ export function crashServer(
   if (server) for (const line of report(facts.error, words)) log(world, server, 'warning', line);
   world.cause = emit(world, process.index, 'node.crashed', facts);
   killServer(world, process, false);
-  // Advancing the incarnation also cancels any pending event that was about to start the process.
+  // Incrementing the process's incarnation number also cancels any pending event that was about to
+  // start it.
   process.incarnation++;
 }
 

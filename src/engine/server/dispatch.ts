@@ -1,6 +1,6 @@
 /**
- * Takes a received command through lookup, the arity check, the gates in Redis's order, transaction
- * queueing or execution, and the propagation of its changes.
+ * Dispatches a received command: looks it up, checks its arity, runs the pre-command checks in
+ * Redis's order, queues or executes it, and propagates its changes.
  *
  * Source: redis 7.0.15, server.c, processCommand, call, propagatePendingCommands. Rules DI1-DI4.
  */
@@ -51,8 +51,8 @@ function lookupIndex(word: string): number {
 }
 
 /**
- * Finds the command table row for `argv`, which is the subcommand's row if the command has
- * subcommands.
+ * Finds the command table entry for `argv`. For a command with subcommands, it is the subcommand's
+ * entry.
  *
  * @param table the table to search, by default that of a redis-server
  */
@@ -82,7 +82,7 @@ export function commandOf(server: ServerState, argv: readonly string[]): Command
 
 function lookUp({ commands, lookups }: ServerKit, word: string): Lookup | undefined {
   const spec = commands.get(word.toLowerCase());
-  // Subcommands have their own rows, but `config|get` is not a valid command name.
+  // Subcommands have their own table entries, but `config|get` is not a valid command name.
   if (spec === undefined || spec.name.includes('|')) return undefined;
   const prefix = `${spec.name}|`;
   const subcommands = new Map<string, CommandSpec>();
@@ -143,8 +143,8 @@ function chargeCommand(server: ServerState, command: Command): void {
 }
 
 /**
- * Handles a plain command on a server that can skip its gates (see `activity.ts`), without calling
- * the gates and hooks that do not apply. It always replies immediately.
+ * Fast path that runs a simple key-value command without the pre-command checks and hooks that
+ * cannot affect it (see `activity.ts`). It always replies immediately.
  *
  * @returns false if the fast path does not apply, in which case nothing has been done
  */
@@ -217,7 +217,7 @@ function rejectCommand(call: Call, refusal: ErrorReply, spec?: CommandSpec): voi
  */
 const NAMED = 2;
 
-/** Runs a top-level command and propagates its effects as one unit. */
+/** Runs a top-level command and propagates all its effects together. */
 function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
   const { world, server, client } = call;
   updateClock(world, server);
@@ -238,7 +238,7 @@ function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
 
 /**
  * Runs a command's handler and records what it changed. EXEC and scripts use it for each inner
- * command, inside the unit of the outer one.
+ * command, whose effects are propagated with those of the outer command.
  *
  * @param startCpuUs the server's `cpuUs` before any cost of the command was charged
  */

@@ -4,7 +4,10 @@
  */
 import type { BigNumberReply, BoolReply, DoubleReply, Reply, VerbatimReply } from './Reply.ts';
 
-/** Bytes to be written, in order: the finished pieces, then the text that is being appended to. */
+/**
+ * Encoded output that is waiting to be written: the completed chunks (`pieces`), followed by the
+ * chunk that is being built (`text`).
+ */
 export interface Wire {
   pieces: string[];
   text: string;
@@ -13,10 +16,11 @@ export interface Wire {
 }
 
 const CRLF = '\r\n';
-/** `text` is moved to `pieces` when it reaches this length. */
+/** The length at which the chunk being built (`text`) is completed and moved to `pieces`. */
 const PIECE_BYTES = 65_536;
 /**
- * The maximum size of a piece. A long value is sent in slices of this size that share its memory.
+ * The maximum size of an output chunk. A long value is sent in slices of this size, which share the
+ * value's memory.
  */
 const SLICE_BYTES = 262_144;
 
@@ -134,7 +138,8 @@ function endPiece(wire: Wire): void {
 }
 
 /**
- * Takes about 64 KB of pieces, or a single long piece. Returns an empty array if nothing is left.
+ * Removes and returns about 64 KB of output chunks, or a single long chunk. Returns an empty array
+ * if nothing is left.
  */
 export function takePieces(wire: Wire): string[] {
   const { pieces } = wire;

@@ -16,9 +16,11 @@ import { clientMemory } from './clientMemory.ts';
 
 interface Usage {
   bytes: number;
-  /** The bucket: the bit length of `bytes`, clamped. */
+  /**
+   * The client's memory usage bucket: the bit length of `bytes`, clamped to the range of buckets.
+   */
   bucket: number;
-  /** The order in which the client entered its bucket. */
+  /** Sequence number that records when the client entered its bucket. */
   joined: number;
 }
 
@@ -83,7 +85,7 @@ export function evictClients(world: World, server: ServerState): void {
   while (clients.bytes >= limit) if (!evictLargest(world, server, clients)) return;
 }
 
-/** Cron step that measures the memory usage of all clients. */
+/** Cron task that measures the memory usage of all clients. */
 export function measureAllClients(server: ServerState): void {
   const { clients } = server.eviction;
   if (clients === null) return;

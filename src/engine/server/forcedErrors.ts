@@ -1,6 +1,6 @@
 /**
  * Errors that a test injects for the commands of external clients. The command is not executed, and
- * the client gets the error as if a gate had rejected it. Redis has no such feature.
+ * the client gets the error as if a pre-command check had rejected it. Redis has no such feature.
  */
 import type { ForcedError } from '../../protocol/Outside.ts';
 import { NODE_KINDS } from '../../protocol/deployment.ts';
@@ -15,7 +15,10 @@ import { addReply } from './output.ts';
 import type { ServerState } from './ServerState.ts';
 import { discardTransaction } from './transaction.ts';
 
-/** Whether some kind of node has this command, named as in `ForcedError`. */
+/**
+ * Whether an error can be injected for this command name: it must be `*` or a command of
+ * redis-server or Sentinel.
+ */
 export function canBeForced(command: string): boolean {
   return command === '*' || NODE_KINDS.some((kind) => kitOf({ kind }).commands.has(command));
 }

@@ -1,5 +1,5 @@
 /**
- * The sequence of gates that every command passes through.
+ * The sequence of pre-command checks (gates) that every command passes through.
  *
  * The calls are unrolled so that each call site always calls the same function, which lets the
  * compiler inline it. A loop would be one call site with twenty different targets, and would take
@@ -12,7 +12,10 @@ import type { ErrorReply } from './Reply.ts';
 
 const pass: Gate = () => null;
 
-/** A tuple with exactly as many gates as `passGates` calls. */
+/**
+ * A fixed-length tuple of pre-command checks, with one element for each unrolled call in
+ * `passGates`.
+ */
 export type GateRow = readonly [
   ...[Gate, Gate, Gate, Gate, Gate],
   ...[Gate, Gate, Gate, Gate, Gate],
@@ -21,14 +24,19 @@ export type GateRow = readonly [
 ];
 const GATE_COUNT = 20;
 
-/** Builds a `GateRow` from these gates, padded with gates that accept every command. */
+/**
+ * Builds a `GateRow` from these pre-command checks, padded with checks that accept every command.
+ */
 export function gateRow(gates: readonly Gate[]): GateRow {
   assert(gates.length <= GATE_COUNT, 'every gate has a place in passGates');
   const free = Array.from({ length: GATE_COUNT - gates.length }, () => pass);
   return [...gates, ...free] as unknown as GateRow;
 }
 
-/** The result of the first gate that stops the command, or null if all let it pass. */
+/**
+ * Runs the pre-command checks. Returns the result of the first check that stops the command, or
+ * null if all accept it.
+ */
 export function passGates(row: GateRow, call: Call, spec: CommandSpec): ErrorReply | Held | null {
   return (
     row[0](call, spec) ??
@@ -54,7 +62,10 @@ export function passGates(row: GateRow, call: Call, spec: CommandSpec): ErrorRep
   );
 }
 
-/** The few gates that must run even on the fast path for plain commands (see `activity.ts`). */
+/**
+ * The few pre-command checks that must run even on the fast path for simple key-value commands (see
+ * `activity.ts`).
+ */
 export type FewGates = readonly [Gate, Gate, Gate, Gate];
 const FEW = 4;
 

@@ -13,8 +13,8 @@ const CLIENTS_PER_TICK_MAX = 200;
 const HZ_MAX = 500;
 
 export function hzOf(server: ServerState): number {
-  // Read with a literal key: idle servers call this every second, and a lookup with a variable key
-  // takes as long as all their steps.
+  // Access the property with a literal key. Idle servers call this every second, and a lookup with
+  // a variable key would take as long as the rest of their cron tick.
   let hz = server.numbers['hz'] ?? 0;
   const clients = server.clients.size;
   // Redis uses integer division here.

@@ -1,8 +1,8 @@
 /**
- * The kit of each kind of server: its command table, directives and hooks, collected once from its
- * extensions. A Sentinel is a redis-server with a different kit.
+ * Builds the `ServerKit` of each kind of server: its command table, directives and hooks, collected
+ * once from its extensions. A Sentinel is a redis-server with a different set of extensions.
  *
- * Functions are stored in this module, never in the state.
+ * Functions are stored in this module, never in the simulation state.
  */
 import { assert } from '../../base/assert.ts';
 import type { NodeKind } from '../../protocol/deployment.ts';
@@ -38,18 +38,24 @@ export interface Lookup {
   readonly subcommands: ReadonlyMap<string, CommandSpec> | null;
 }
 
-/** The steps of one phase, in order, grouped by when they are idle. */
+/**
+ * The tasks of one event loop phase (before sleep, or cron), in order and grouped by when they can
+ * be skipped.
+ */
 export interface Phase<Step extends OrderedStep> {
   placed: Step[];
-  /** The functions that the loop calls to run every step. One function may run several steps. */
+  /**
+   * The functions that the event loop calls to run all tasks of the phase. One function may run
+   * several tasks.
+   */
   all: ServerStep[];
-  /** Steps that are never idle. These are the only ones called on an idle server. */
+  /** The tasks that can never be skipped. Only these run on an idle server. */
   neverIdle: ServerStep[];
-  /** The steps of `neverIdle`, in the form that `tickIdle` uses. */
+  /** The tasks of `neverIdle`, as the fixed-length tuple that `tickIdle` calls. */
   lastSteps: LastSteps;
-  /** The steps that are never idle, plus the periodic ones. */
+  /** The tasks that can never be skipped, plus the periodic tasks. */
   awake: ServerStep[];
-  /** The tests that must all return true for the server to be idle in this phase. */
+  /** The predicates that must all return true for the server to be idle in this phase. */
   idleTests: ((server: ServerState) => boolean)[];
 }
 
@@ -66,22 +72,22 @@ export interface ServerKit {
   debug: Map<string, DebugCommand>;
   configs: ConfigTable;
   gates: OrderedGate[];
-  /** The contents of `gates`, in the form that `passGates` uses. */
+  /** The pre-command checks, as the fixed-length tuple that `passGates` calls. */
   gateRow: GateRow;
-  /** The gates that must run even on the fast path for plain commands. */
+  /** The pre-command checks that must run even on the fast path for simple key-value commands. */
   constantGates: FewGates;
   /**
-   * The idle tests of the gates and before-sleep steps. All must return true for gates to be
-   * skipped.
+   * The `isIdle` predicates of the pre-command checks and before-sleep tasks. The checks are
+   * skipped only if all predicates return true.
    */
   skipTests: ((server: ServerState) => boolean)[];
   beforeSleep: Phase<OrderedStep>;
-  /** All before-sleep steps, in the form that `runStepRow` uses. */
+  /** All before-sleep tasks, as the fixed-length tuple that `runStepRow` calls. */
   sleepRow: StepRow;
-  /** Steps that run after plain commands when gates are skipped. */
+  /** The before-sleep tasks that still run after simple key-value commands took the fast path. */
   constantSteps: FewSteps;
   cron: Phase<CronStep>;
-  /** The periods of the steps that only run in some ticks, in ms. */
+  /** The periods of the cron tasks that do not run in every tick, in ms. */
   cronPeriods: number[];
   info: InfoSection[];
   /** Hot-path hooks, collected from the extensions that define them. */
@@ -98,11 +104,14 @@ export interface ServerKit {
   dataListener: DataListener;
 }
 
-/** The kit of a redis-server. It is a constant so that compiled code can refer to it directly. */
+/**
+ * The command table, directives and hooks of a redis-server. This is a constant so that compiled
+ * code can refer to it directly.
+ */
 export const kit: ServerKit = emptyKit();
 const kits: Readonly<Record<NodeKind, ServerKit>> = { server: kit, sentinel: emptyKit() };
 
-/** The kit (command table, directives and hooks) for this kind of server. */
+/** The command table, directives and hooks of this kind of server. */
 export function kitOf({ kind }: Pick<ServerState, 'kind'>): ServerKit {
   return kind === 'server' ? kit : kits[kind];
 }
@@ -142,8 +151,8 @@ function emptyPhase<Step extends OrderedStep>(): Phase<Step> {
 }
 
 /**
- * Fills the kit of a server kind from a list of extensions. A later call replaces it (tests
- * assemble their own).
+ * Builds the command table, directives and hooks of a kind of server from a list of extensions. A
+ * later call replaces them, which lets tests use their own lists.
  */
 export function assembleServer(
   extensions: readonly ServerExtension[],
@@ -164,7 +173,8 @@ export function assembleServer(
 }
 
 /**
- * Separates the gates and before-sleep steps that plain commands can skip from those they cannot.
+ * Separates the pre-command checks and before-sleep tasks that simple key-value commands can skip
+ * from those that must always run.
  */
 function sortSkippable(kit: ServerKit): void {
   const { gates, beforeSleep } = kit;
@@ -183,7 +193,8 @@ function orderPhase(phase: Phase<OrderedStep>): void {
   for (const placed of phase.placed) {
     phase.all.push(placed.step);
     if (placed.isIdle !== undefined) {
-      // Steps that depend on the same condition share a test.
+      // Tasks with the same `isIdle` predicate share one entry, so that the predicate runs only
+      // once.
       if (!phase.idleTests.includes(placed.isIdle)) phase.idleTests.push(placed.isIdle);
       continue;
     }

@@ -8,7 +8,7 @@ import type { LogLine, ServerState } from './ServerState.ts';
 declare module '../kernel/World.ts' {
   interface World {
     /**
-     * The log lines of earlier incarnations, by process. They are immutable and shared between
+     * The log lines from before each process's latest start. They are immutable and shared between
      * copies of the simulation.
      */
     logFiles: ({ shared: readonly LogLine[] } | undefined)[];

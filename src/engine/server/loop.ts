@@ -1,10 +1,10 @@
 /**
  * One iteration of a redis-server's event loop: the ready sockets in the order they became ready,
- * then the timer if it is due, then the before-sleep steps.
+ * then the timer if it is due, then the before-sleep tasks.
  *
- * A server is *idle* in a phase while the steps of that phase have nothing to do
+ * A server is *idle* in a phase while the tasks of that phase have nothing to do
  * (`Extension.isIdle`). Without client traffic, most iterations only do bus work. `markActive` ends
- * the idle state, and so does every full tick.
+ * the idle state, and so does every cron tick that runs all tasks (a full tick).
  *
  * Work advances `cpuUs`, and data is sent at the iteration's start time plus `cpuUs`. Nothing else
  * in the process runs while it is busy. Source: redis 7.0.15, ae.c, aeProcessEvents; server.c,
@@ -33,7 +33,7 @@ import { takeFewSteps } from './stepRow.ts';
  */
 const EVENTS_PER_LOOP = 10_000;
 
-/** The driver of server processes. Runs one iteration now. */
+/** Runs one event loop iteration of a server process. */
 export function runServerLoop(world: World, process: Process, socket: number): void {
   const server = world.servers[process.index];
   if (server === null || server === undefined) return;
@@ -58,9 +58,9 @@ export function runServerLoop(world: World, process: Process, socket: number): v
 }
 
 /**
- * Serves sockets in the middle of a long operation. No timer runs, and the only before-sleep steps
- * that run are those that write. Source: redis 7.0.15, networking.c, processEventsWhileBlocked;
- * server.c, beforeSleep.
+ * Serves sockets in the middle of a long operation. No timer runs, and the only before-sleep tasks
+ * that run are those that write output. Source: redis 7.0.15, networking.c,
+ * processEventsWhileBlocked; server.c, beforeSleep.
  *
  * @param mustWait whether a socket must be left for the next full iteration
  */
@@ -81,7 +81,10 @@ export function processEventsWhileBlocked(
   }
 }
 
-/** Whether only the timer is due, and the tick only has to run the steps that are never idle. */
+/**
+ * Whether only the timer is due, and the cron tick has to run only the tasks that can never be
+ * skipped.
+ */
 function isIdleTick(world: World, server: ServerState): boolean {
   return (
     (server.idle & IDLE) === IDLE &&
@@ -92,7 +95,7 @@ function isIdleTick(world: World, server: ServerState): boolean {
 
 /**
  * The fast path for an iteration in which only the timer of an idle server is due. It skips the
- * checks for other work. Each step has its own call site, so that the compiler can inline it (see
+ * checks for other work. Each task has its own call site, so that the compiler can inline it (see
  * `gateRow.ts`).
  */
 function tickIdle(world: World, server: ServerState, process: Process): void {
@@ -117,8 +120,9 @@ const IDLE = IdlePhase.beforeSleep | IdlePhase.cron;
  */
 export const IDLE_BEFORE_SLEEP = IdlePhase.beforeSleep;
 /**
- * A bit of `ServerState.idle` that marks a quiet cluster node (`quietNode.ts`). Full ticks and
- * socket events other than data clear it.
+ * A bit of `ServerState.idle` that marks a cluster node with no failure flags or deferred work
+ * (`quietNode.ts`). It is cleared by cron ticks that run all tasks and by socket events other than
+ * data.
  */
 export const QUIET = 4;
 /**
@@ -140,8 +144,8 @@ function updateIdleState(server: ServerState): void {
 }
 
 /**
- * Whether the cron steps are idle. They are not if `hz` has changed, because only a full tick
- * applies that change.
+ * Whether the cron tasks can be skipped. They cannot be skipped after `hz` has changed, because
+ * only a tick that runs all tasks applies that change.
  */
 function isIdleInCron(server: ServerState): boolean {
   return allHold(server, kit.cron.idleTests) && server.tickMs === wantedTickMs(server);
@@ -174,7 +178,10 @@ function handleReady(world: World, server: ServerState, process: Process, socket
   dropFirst(ready, count);
 }
 
-/** Charges the time from the arrival of a segment until the process runs. */
+/**
+ * Charges the wake-up latency, which is the time from the arrival of a segment until the process
+ * runs.
+ */
 function chargeWake(world: World, server: ServerState, profile: MachineProfile): void {
   server.cpuUs += profile.wakeUs;
   if (profile.wakeJitterUs > 0)
@@ -244,10 +251,11 @@ function runCron(world: World, server: ServerState, process: Process): void {
   const { cron } = kitOf(server);
   const steps = stepsOfTick(server);
   runSteps(world, server, steps);
-  // Periodic steps handle clients and the master link, and may have created work for other steps.
+  // Periodic tasks handle clients and the master link, and may have created work for other tasks.
   const mayHaveWork = steps === cron.awake && (server.clients.size > 0 || server.isReplica);
   if (mayHaveWork && (server.idle & IDLE) !== 0) updateIdleState(server);
-  // An idle server has not been active since its last full check, so only a full tick checks again.
+  // An idle server's state has not changed since the last check, so check again only in a tick that
+  // ran all tasks.
   if (steps === cron.all) noteSkippableGates(server);
   if (isPeriod(server, SECOND_MS)) countCpu(server.stats);
   endTick(world, server, process);
@@ -279,7 +287,7 @@ function endTick(world: World, server: ServerState, process: Process): void {
 }
 
 /**
- * The cron steps to run in this tick: all of them, unless the server is idle. An idle server checks
+ * The cron tasks to run in this tick: all of them, unless the server is idle. An idle server checks
  * once per period whether `hz` has changed.
  */
 function stepsOfTick(server: ServerState): readonly ServerStep[] {
@@ -301,7 +309,7 @@ function runSteps(world: World, server: ServerState, steps: readonly ServerStep[
   for (let i = 0; i < steps.length; i++) steps[i]?.(world, server);
 }
 
-/** The next tick in which a periodic step is due. */
+/** The next cron tick in which a periodic task is due. */
 function nextPeriodicLoop({ cronLoops, tickMs }: ServerState): number {
   let next = Infinity;
   for (const periodMs of kit.cronPeriods) {

@@ -1,4 +1,4 @@
-/** Output for clients: queued here, written when the loop sleeps (`clients.ts`). */
+/** Queues output for clients. `clients.ts` writes it just before the event loop sleeps. */
 import { setOutput } from './buffers.ts';
 import { NO_COMMAND, type Client } from './Client.ts';
 import { noteReply } from './clientBuffers.ts';
@@ -17,7 +17,7 @@ export function addReply(server: ServerState, client: Client, reply: Reply): voi
 
 /**
  * Like `addReply`, but ignores the current CLIENT REPLY mode, because the caller has already
- * checked it for each part.
+ * checked it for each part of the reply.
  */
 export function addUnsilenced(server: ServerState, client: Client, reply: Reply): void {
   // Replies to the master are discarded.
@@ -39,8 +39,8 @@ function putOutput(server: ServerState, client: Client, reply: Reply): void {
   if (client.kind === 'replica') return closeReplyingReplica(server, client);
   const { outside } = client;
   if (outside === null) {
-    // A one-element literal is the smallest array. Pushing onto an empty one allocates seventeen
-    // slots.
+    // A one-element literal allocates the smallest array. Pushing onto an empty array would
+    // allocate space for seventeen elements.
     if (client.output.length === 0) client.output = [reply];
     else client.output.push(reply);
     setOutput(server, client, client.outputBytes + replyBytes(reply, client.resp));
@@ -66,7 +66,10 @@ function closeReplyingReplica(server: ServerState, client: Client): void {
   closeSoon(server, client);
 }
 
-/** Adds the client to the clients with pending output, where it will be written first. */
+/**
+ * Adds the client to the list of clients with pending output. The client added last is written to
+ * first.
+ */
 export function queueWrite(server: ServerState, client: Client): void {
   if (client.pendingWrite) return;
   client.pendingWrite = true;

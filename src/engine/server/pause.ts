@@ -61,8 +61,8 @@ export function isPaused(server: ServerState): boolean {
 }
 
 /**
- * Recomputes the pause that applies. If it has become weaker, all clients are released and may then
- * be paused again. Source: networking.c, updateClientPauseTypeAndEndTime.
+ * Recomputes the pause that applies. If it has become less strict, all postponed clients are
+ * unblocked and may then be postponed again. Source: networking.c, updateClientPauseTypeAndEndTime.
  */
 function updateClientPauseTypeAndEndTime(world: World, server: ServerState): void {
   const before = server.pauseKind;

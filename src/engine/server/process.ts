@@ -1,6 +1,6 @@
 /**
- * The lifecycle of a redis-server process: start, kill and pause. A restart is a new incarnation
- * with a new run ID.
+ * The lifecycle of a redis-server process: start, kill and pause. A restart increments the
+ * incarnation number and generates a new run ID.
  */
 import { withCopyLayout, layOutFields } from '../../base/stateCopy.ts';
 import { nextHex, nextBelow, randomStream } from '../../base/random.ts';
@@ -57,7 +57,7 @@ export function startServer(world: World, process: Process, options: StartOption
     if (world.servers[process.index] !== server) return server;
   }
   // The first cron runs at the end of the first iteration, 1 ms after startup, so the start time
-  // sets its phase.
+  // determines when later ticks occur.
   server.cronAtUs = world.nowUs + 1000;
   world.wheel.push(server.cronAtUs, EventKind.serverTimer, process.index, process.incarnation);
   return server;
@@ -67,7 +67,8 @@ function createServer(world: World, process: Process, options: StartOptions): Se
   const random = randomStream(world.random, `node:${process.index}`);
   const kind = process.kind as NodeKind;
   const server: ServerState = withCopyLayout({
-    // The fields that every iteration needs are kept together, see `createClusterState`.
+    // The fields that every event loop iteration needs are adjacent, for CPU cache locality (as in
+    // `createClusterState`).
     process: process.index,
     kind,
     machine: machineNumber(options.machine),

@@ -13,23 +13,28 @@ import type { Call, CommandSpec } from './CommandSpec.ts';
 import { kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** A script can exclude an effect from replication or from the append-only file. */
+/**
+ * A command to propagate. A script can exclude it from replication or from the append-only file.
+ */
 interface Effect extends Command {
   readonly only?: 'file' | 'replicas';
 }
 
-/** Effects in order, with the database of each. */
+/** The commands to propagate, in order, with the database of each. */
 export interface Effects {
   readonly dbs: number[];
   readonly effects: Effect[];
 }
 
-/** The current unit. It never outlives an event, so it is not part of the state. */
+/**
+ * The propagation state of the running top-level command, transaction or script (a unit). It never
+ * outlives an event, so it is not part of the simulation state.
+ */
 const unit = {
   depth: 0,
-  /** The arguments of the command that started the unit, or empty if no command did. */
+  /** The arguments of the top-level command, or empty if the server itself started the work. */
   argv: [] as readonly string[],
-  /** The effects in order, with the database of each. */
+  /** The commands to propagate, in order, with the database of each. */
   dbs: [] as number[],
   effects: [] as Command[],
   /**
@@ -60,8 +65,8 @@ export function currentCommand(): readonly string[] {
 const TOUCHES_ARBITRARY_KEYS: ReadonlySet<string> = new Set(['scan', 'randomkey']);
 
 /**
- * Ends the unit of a command. The outermost unit sends its effects. Almost always the only effect
- * is the command itself, which is then sent directly.
+ * Finishes propagation for a command. The collected effects are sent when the outermost command
+ * ends. Almost always the only effect is the command itself, which is then sent directly.
  */
 export function endCommand(call: Call, spec: CommandSpec): void {
   if (unit.depth > 1 || unit.effects.length > 0) {
@@ -74,7 +79,7 @@ export function endCommand(call: Call, spec: CommandSpec): void {
   feed(call.world, call.server, call.client.db, call.command);
 }
 
-/** Adds the most recent command to the unit's effects, if it must be propagated. */
+/** Adds the most recent command to the list of commands to propagate, if it must be propagated. */
 export function keepEffect({ client, command }: Call): void {
   if (unit.isAsSent) addEffect(client.db, command);
   unit.isAsSent = false;
@@ -98,10 +103,10 @@ export function keepEffectFor<T>(only: Effect['only'] | null, call: Call, execut
 }
 
 /**
- * Swaps the unit's effects, so that a unit that spans several events can store them in the
- * simulation state.
+ * Swaps the list of commands to propagate, so that a script that spans several events can store the
+ * list in the simulation state.
  *
- * @returns the effects that the unit had so far
+ * @returns the commands collected so far
  */
 export function swapEffects(next: Effects | null): Effects {
   const { dbs, effects } = unit;
@@ -111,7 +116,8 @@ export function swapEffects(next: Effects | null): Effects {
 }
 
 /**
- * Ends a unit of the server's own work, or of a command with several effects.
+ * Ends a unit of work (a server task, or a command with several effects) and propagates its
+ * effects.
  *
  * @param isWhole whether to wrap several effects in MULTI and EXEC
  */
@@ -124,7 +130,7 @@ export function endUnit(world: World, server: ServerState, isWhole = true): void
   if (isWrapped) feedAsIs(world, server, dbs[0] as number, asCommand(['MULTI']));
   for (let i = 0; i < effects.length; i++) {
     const effect = effects[i] as Effect;
-    // Only EXEC completes a transaction, so only EXEC carries its stamp.
+    // A transaction takes effect only at EXEC, so only EXEC carries the write log position.
     const sent = isWrapped ? effect : withStamp(effect, server.provenance.position);
     if (effect.only !== 'replicas') append(world, server, dbs[i] as number, sent);
     if (effect.only !== 'file') replicate(world, server, dbs[i] as number, sent);
@@ -210,8 +216,8 @@ export function propagateNow(
 }
 
 /**
- * Adds the effects of a finished command to the unit. Commands from the master are forwarded to
- * replicas elsewhere, so they are added only for the append-only file.
+ * Adds the effects of a finished command to the list of commands to propagate. Commands from the
+ * master are forwarded to replicas elsewhere, so they are added only for the append-only file.
  */
 export function recordEffects(call: Call, changed: boolean): void {
   const { rewritten, isForced, isPrevented } = unit;
@@ -229,12 +235,15 @@ function takeStamp({ server, command: { stamp = 0 } }: Call): void {
   if (stamp !== 0) server.provenance.position = stamp;
 }
 
-/** The number of effects in the current unit so far. */
+/** The number of commands collected for propagation so far. */
 export function effectCount(): number {
   return unit.effects.length;
 }
 
-/** Discards a unit that was interrupted by an assertion, so that a new simulation starts clean. */
+/**
+ * Discards the propagation state after a failed assertion, so that it does not leak into a new
+ * simulation.
+ */
 function resetPropagation(): void {
   unit.depth = 0;
   unit.dbs = [];

@@ -2,19 +2,22 @@
  * Tracks which writes a dataset contains, as positions in the ledger's write log
  * (`ledger/WriteLog.ts`).
  *
- * A server stamps each unit that it propagates with its position. A replica that executes the unit,
- * or a server that loads it from a file, adopts that position. A snapshot carries the position at
- * which it was taken. Redis has none of this: stamps take no bytes and never affect a server's
- * behaviour.
+ * A server tags each command or transaction that it propagates with its position. A replica that
+ * executes it, or a server that loads it from a file, adopts that position. A snapshot carries the
+ * position at which it was taken. Redis has none of this: the tags take no bytes and never affect a
+ * server's behaviour.
  */
 
 export interface Provenance {
   /**
-   * The newest log entry of the replicated history, or 0 if there is none. The dataset also
-   * contains all its ancestors.
+   * The newest write log entry that the dataset contains, or 0 if there is none. The dataset also
+   * contains all ancestors of that entry.
    */
   readonly position: number;
-  /** Entries that were not propagated: the writes of a writable replica, and keys dropped with their slot. */
+  /**
+   * Write log entries that were not propagated: the writes of a writable replica, and the deletion
+   * of keys in lost slots.
+   */
   readonly localPositions: readonly number[];
 }
 
@@ -23,7 +26,10 @@ export const NO_PROVENANCE: Provenance = { position: 0, localPositions: [] };
 export interface ServerProvenance {
   position: number;
   localPositions: readonly number[];
-  /** The history that this server's next write continues, or 0 if that write starts a new one. */
+  /**
+   * The branch of the write log that this server's next write extends, or 0 if that write starts a
+   * new branch.
+   */
   history: number;
   /** How many times the whole dataset was replaced. */
   replacements: number;

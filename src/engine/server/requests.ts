@@ -1,7 +1,7 @@
 /**
- * The fast path for an ordinary request: a single write of plain commands from a simulated client
- * to a server that can skip its gates (see `activity.ts`). The commands run as they are read,
- * bypassing the client's queue.
+ * The fast path for an ordinary request: one socket write of simple key-value commands, from a
+ * simulated client to a server that can skip its pre-command checks (see `activity.ts`). The
+ * commands run as they are read, bypassing the client's queue.
  */
 import type { World } from '../kernel/World.ts';
 import { NONE, SOCKET_FIELDS, SocketField } from '../network/Network.ts';

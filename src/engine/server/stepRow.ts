@@ -1,5 +1,5 @@
 /**
- * The sequence of before-sleep steps that a busy server runs in every iteration. Most have nothing
+ * The sequence of before-sleep tasks that a busy server runs in every iteration. Most have nothing
  * to do. The calls are unrolled for the reason given in `gateRow.ts`.
  */
 import { assert } from '../../base/assert.ts';
@@ -9,7 +9,10 @@ import type { ServerState } from './ServerState.ts';
 
 const noopStep: ServerStep = () => undefined;
 
-/** A tuple with exactly as many steps as `runStepRow` calls. */
+/**
+ * A fixed-length tuple of before-sleep tasks, with one element for each unrolled call in
+ * `runStepRow`.
+ */
 export type StepRow = readonly [
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
   ...[ServerStep, ServerStep, ServerStep, ServerStep, ServerStep],
@@ -19,7 +22,7 @@ export type StepRow = readonly [
 ];
 const STEP_COUNT = 22;
 
-/** Builds a `StepRow` from these steps, padded with steps that do nothing. */
+/** Builds a `StepRow` from these before-sleep tasks, padded with tasks that do nothing. */
 export function stepRow(steps: readonly ServerStep[]): StepRow {
   assert(steps.length <= STEP_COUNT, 'every step has a place in runStepRow');
   const free = Array.from({ length: STEP_COUNT - steps.length }, () => noopStep);
@@ -52,7 +55,7 @@ export function runStepRow(row: StepRow, world: World, server: ServerState): voi
 }
 
 /**
- * The few steps that run after plain commands on a server that can skip its gates (see
+ * The few before-sleep tasks that still run after simple key-value commands took the fast path (see
  * `activity.ts`).
  */
 export type FewSteps = readonly [
@@ -78,7 +81,9 @@ export function takeFewSteps(row: FewSteps, world: World, server: ServerState): 
   row[7](world, server);
 }
 
-/** The steps of a phase that still run while a server is idle. `tickIdle` calls them. */
+/**
+ * The tasks of an event loop phase that still run while a server is idle. `tickIdle` calls them.
+ */
 export type LastSteps = readonly [ServerStep, ServerStep];
 const LAST = 2;
 

@@ -20,12 +20,17 @@ declare module './ServerState.ts' {
   }
 }
 
-/** Continues after a wait. `isOver` is true if the wait timed out. */
+/**
+ * A continuation that runs after a blocking system call. `isOver` is true if the call timed out.
+ */
 export type AfterCall = (world: World, server: ServerState, isOver: boolean) => void;
 
 const after = new Map<number, AfterCall>();
 
-/** Registers the function that continues when a server's wait for a socket of this role ends. */
+/**
+ * Registers the continuation that runs when a blocking system call on a socket with this role
+ * returns.
+ */
 export function registerContinuation(role: number, run: AfterCall): void {
   after.set(role, run);
 }

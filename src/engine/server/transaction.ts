@@ -34,7 +34,10 @@ export function queueMultiCommand(client: Client, spec: CommandSpec, command: Co
 
 const PERMITTING: readonly CommandFlag[] = ['loading', 'stale'];
 
-/** Whether the command, or for EXEC any queued command, has the flag. Used by gates. */
+/**
+ * Whether the command, or for EXEC any queued command, has the flag. Used by the pre-command
+ * checks.
+ */
 export function callHasFlag(call: Call, spec: CommandSpec, flag: CommandFlag): boolean {
   if (hasFlag(spec, flag)) return true;
   return (
@@ -44,7 +47,7 @@ export function callHasFlag(call: Call, spec: CommandSpec, flag: CommandFlag): b
 
 /**
  * Whether the command, or for EXEC any queued command, lacks a flag that would allow it. Used by
- * gates.
+ * the pre-command checks.
  */
 export function callLacksFlag(call: Call, spec: CommandSpec, flag: 'loading' | 'stale'): boolean {
   if (!hasFlag(spec, flag)) return true;

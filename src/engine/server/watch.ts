@@ -87,9 +87,9 @@ export function touchWatchedKey(
 export type WatchedKeyState = 'missing' | 'live' | 'expired';
 
 /**
- * Called when a whole database is flushed or swapped. Transactions that watch a key that looks
- * different afterwards will fail. A key that was already expired at WATCH and is now missing or
- * still expired looks the same. Source: redis 7.0.15, multi.c, touchAllWatchedKeysInDb.
+ * Called when a whole database is flushed or swapped. Transactions fail if they watch a key that
+ * the operation changes. A key that was already expired at WATCH, and is now missing or still
+ * expired, counts as unchanged. Source: redis 7.0.15, multi.c, touchAllWatchedKeysInDb.
  *
  * @param before returns the state of a key in the database now
  * @param after returns its state afterwards

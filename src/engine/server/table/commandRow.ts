@@ -1,6 +1,6 @@
 /**
- * Builds a command table row from the command metadata captured from Redis and a handler. To add a
- * command family, add a file of handlers and list its rows in an extension.
+ * Builds a command table entry from a handler and the command metadata captured from Redis. To add
+ * a command family, add a file of handlers and list its entries in an extension.
  */
 import { must } from '../../../base/assert.ts';
 import type { CommandFlag } from '../Command.ts';
@@ -49,12 +49,15 @@ export function commandRow(name: string, run: CommandSpec['run']): CommandSpec {
   return isMovable ? { ...row, movableKeys: (argv) => movableKeys(name, facts, argv) } : row;
 }
 
-/** The row of a container command. It requires a subcommand, which has its own row. */
+/**
+ * The command table entry of a container command such as CONFIG. Each of its subcommands has its
+ * own entry.
+ */
 export function containerRow(name: string): CommandSpec {
   return commandRow(name, () => error(`ERR unknown command '${name}'`));
 }
 
-/** Builds the command table row for `<command> HELP`. */
+/** Builds the command table entry for `<command> HELP`. */
 export function helpRow(name: string): CommandSpec {
   return commandRow(`${name}|help`, () => helpReply(name));
 }

@@ -406,8 +406,8 @@ function textsOf([, acl, tips, group, since, summary, syntax]: Row): CommandText
 const NONE = textsOf(['', '', '', '', '', '', '']);
 
 /**
- * Returns the command's own texts if it has any, and otherwise its row of the table. The name is in
- * lower case, with `parent|sub` for a subcommand.
+ * Returns the command's own texts if it has any, and otherwise its entry in this table. The name is
+ * in lower case, with `parent|sub` for a subcommand.
  */
 export function commandTexts({ name, texts }: Described): CommandTexts {
   return texts ?? byName.get(name) ?? NONE;

@@ -1,7 +1,7 @@
 /**
  * Finds the keys of commands whose key positions depend on their arguments. Redis has two ways to
- * find them and uses both: routing uses the command's legacy function, and COMMAND GETKEYS tries
- * the key specs first.
+ * find them and uses both: routing uses the command's legacy getkeys function, and COMMAND GETKEYS
+ * tries the key specs first.
  *
  * If the key count is not a number or runs past the last argument, the key spec does not match and
  * most legacy functions find no keys. A cluster node then runs the command and returns its error
@@ -16,8 +16,8 @@ import { optionOf } from './arguments.ts';
 type Argv = readonly string[];
 
 /**
- * The key positions in `argv` for routing. The command's legacy function takes precedence over its
- * key specs.
+ * The key positions in `argv` for routing. The command's legacy getkeys function takes precedence
+ * over its key specs.
  */
 export function movableKeys(name: string, facts: CommandFacts, argv: Argv): number[] {
   return LEGACY_KEY_FINDERS[name]?.(argv) ?? keysBySpecs(facts, argv)?.map(({ at }) => at) ?? [];

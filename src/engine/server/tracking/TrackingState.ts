@@ -2,8 +2,8 @@
  * Client tracking: records which clients may have cached which keys, so that they can be notified
  * of changes.
  *
- * The slice is null until the first CLIENT TRACKING ON, so until then a key change costs one
- * comparison. Source: redis 7.0.15, tracking.c. Rules in SPEC.md.
+ * This state is null until the first CLIENT TRACKING ON, so until then a key change costs one
+ * comparison. Source: redis 7.0.15, tracking.c. SPEC.md lists the rules.
  */
 import type { ChunkedMap } from '../../../base/ChunkedMap.ts';
 
@@ -40,7 +40,7 @@ export interface Broadcast {
   readonly keys: Map<string, number>;
 }
 
-/** The contents of a message: keys, or null for all keys. */
+/** The contents of an invalidation message: a list of keys, or null for all keys. */
 export type Invalidated = readonly string[] | null;
 
 export interface TrackingSlice {
@@ -51,7 +51,7 @@ export interface TrackingSlice {
    * Some of them may have disconnected.
    */
   readonly table: ChunkedMap<readonly number[]>;
-  /** The total number of ids in `table`. */
+  /** The total number of client IDs in `table`. */
   items: number;
   readonly prefixes: Map<string, Broadcast>;
   /** Number of consecutive calls of `trackingLimitUsedSlots` that left the table too large. */
@@ -59,8 +59,8 @@ export interface TrackingSlice {
   /** The client whose command is being handled, or NO_CLIENT. */
   current: number;
   /**
-   * The client to which a broadcast attributes changes: the current client while its command runs,
-   * but NO_CLIENT in a script.
+   * The client to which key changes are attributed in BCAST mode: the current client while its
+   * command runs, but NO_CLIENT in a script.
    */
   changer: number;
   /** Messages for the current client, kept until its reply is complete. */

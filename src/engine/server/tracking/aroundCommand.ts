@@ -30,7 +30,8 @@ export function noteChanger({ tracking }: ServerState, client: Client): void {
 }
 
 /**
- * Serves a blocked client as the current client, in place of the client whose command unblocked it.
+ * Runs `serve` with the blocked client as the current client for tracking, in place of the client
+ * whose command unblocked it.
  */
 export function serveAsCurrent(server: ServerState, client: Client, serve: () => void): void {
   const { tracking } = server;

@@ -69,8 +69,8 @@ export function trackingInvalidateKeysOnFlush(server: ServerState): void {
 }
 
 /**
- * Before-sleep step: sends one message per prefix and client, with all keys that changed in this
- * iteration.
+ * Sends one invalidation message per prefix and client, with all keys that changed in this event
+ * loop iteration. Runs before the loop sleeps.
  */
 export function trackingBroadcastInvalidationMessages(_world: World, server: ServerState): void {
   const { tracking } = server;
