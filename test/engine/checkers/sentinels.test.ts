@@ -21,7 +21,7 @@ test('a replica without a master is detected', () => {
   if (replica) replica.replication.masterHost = null;
 
   expect(checkSentinels(world)).toMatchObject([
-    { exception: null, detail: 'A/1 follows nobody, not A' },
+    { exception: null, detail: 'A/1 follows no node, not A' },
   ]);
 });
 
