@@ -9,8 +9,8 @@ import type { Loop } from './Loop.ts';
 const STEP_US_MIN = 1_000;
 const STEP_US_MAX = 1_000_000;
 /**
- * Each step is 1/20 of the time skipped so far, so the simulation overshoots the awaited event by
- * at most 5 %.
+ * Each fast-forward step is 1/20 of the time skipped so far, so the simulation overshoots the
+ * awaited event by at most 5 %.
  */
 const STEP_SHARE = 20;
 

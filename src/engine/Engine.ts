@@ -77,14 +77,14 @@ export interface FrameClock {
 
 export interface Engine {
   /**
-   * The engine version (`ENGINE_VERSION`), which identifies the behaviour that a history was
-   * computed with.
+   * The engine version (`ENGINE_VERSION`), which identifies the simulated behaviour with which a
+   * run was recorded.
    */
   readonly version: number;
   createWorld(setup: RunSetup, sink: HistorySink): EngineWorld;
   /**
-   * Handles events up to and including `untilUs`. A result below `maxEvents` means that `untilUs`
-   * was reached.
+   * Handles events up to and including `untilUs`, and returns how many it handled. A result below
+   * `maxEvents` means that `untilUs` was reached.
    */
   runEvents(world: EngineWorld, untilUs: number, maxEvents: number): number;
   /**
@@ -124,29 +124,35 @@ export interface Observers {
   /** Metrics of the workload's clients for the last full second. */
   clientSecond(world: EngineWorld): ClientSecond;
   /**
-   * Builds the run's summary. `trace` holds all retained events of this branch; a plain list is
-   * assumed to end at the current time. For `streamsOf`, see `ViewSubscription`.
+   * Builds the run's summary. `trace` holds all retained events of this branch of the run; a plain
+   * list is assumed to end at the current time. For `streamsOf`, see `ViewSubscription`.
    */
   summarize(
     world: EngineWorld,
     trace: TracePast | readonly TraceEvent[],
     streamsOf?: number,
   ): RunSummary;
-  /** The run's outcome as stored in a shared link, for comparison. */
+  /**
+   * A summary of the run's outcome, which a shared link stores so that a replay can be compared
+   * with it.
+   */
   outcome(world: EngineWorld): RunOutcome;
   /** The number of nodes, which are indexed from 0. More may join later. */
   nodeCount(world: EngineWorld): number;
   inspectNode(world: EngineWorld, node: NodeIndex, topic: InspectTopic): InspectAnswer;
   inspectSlot(world: EngineWorld, key: string, seenBy: NodeIndex): SlotAnswer;
-  /** The outcome of an operator program in a dry run, and the current owners of these slots. */
+  /**
+   * The result of a dry run of an operator tool such as `redis-cli --cluster`, and the current
+   * owners of these slots.
+   */
   operatorFate(
     world: EngineWorld,
     console: number,
     slots: readonly number[],
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
   /**
-   * Groups slots by the owner that each node has on record. Each group has a key to write and a
-   * node to send it to.
+   * Groups slots by the owner that each node has on record. For each group, it gives a sample key
+   * and a node, with which the caller can test a write.
    */
   slotFates(world: EngineWorld): readonly SlotFate[];
   countWrites(world: EngineWorld): LedgerSummary;

@@ -1,7 +1,7 @@
 /**
  * Assembles the engine: the extensions of a server and the handler of each kind of event.
  *
- * Steps in the same phase run in the order of this list; a test pins that order.
+ * Hooks of the same phase run in the order of the extension list, which a test checks.
  */
 import {
   NODE_KINDS,
@@ -63,7 +63,7 @@ import { pauseExtension } from './server/pause.ts';
 import { onAwaited, onCallOver } from './server/systemCall.ts';
 import { transactionsExtension } from './transactions/transactionsExtension.ts';
 
-/** Extensions of every redis-server, in assembly order. */
+/** The extensions of every redis-server, in the order in which their hooks run. */
 export const SERVER_EXTENSIONS: readonly ServerExtension[] = [
   clientsExtension,
   blockingExtension,
@@ -109,8 +109,8 @@ const DRIVERS: Readonly<Record<ProcessKind, ProcessDriver>> = {
 };
 
 /**
- * Fills the function tables. One call serves all simulations of this thread, unless a test has
- * since assembled its own server.
+ * Registers the engine's extensions and event handlers. One call is enough for all simulations in
+ * this thread, unless a test has since registered its own extensions.
  */
 export function assembleEngine(): void {
   const { extensions } = kit;

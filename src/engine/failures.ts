@@ -75,8 +75,8 @@ const OF_PROCESSES: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * The process that owns an event that was handled outside any event loop: a fast path, a timer or a
- * process start.
+ * The process responsible for an event that was handled outside any event loop: by a fast path, or
+ * as a timer or a process start.
  */
 function ownerOfEvent({ wheel, net }: World): number | null {
   if (OF_PROCESSES.has(wheel.kind)) return wheel.a;

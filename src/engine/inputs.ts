@@ -44,7 +44,8 @@ export function giveInput(world: World, input: WorldInput): Outcome {
   for (const server of world.servers) if (server !== null) markActive(server);
   const outcome = tryTo(world, input);
   if (outcome.ok) return outcome;
-  // A rejected input is not part of the history, so undo its side effects on the simulation state.
+  // A rejected input is not recorded in the run's input log, so undo its side effects on the
+  // simulation state.
   world.cause = cause;
   noted.forEach((before, index) => Object.assign(world.servers[index] ?? {}, before));
   return outcome;

@@ -91,7 +91,7 @@ export function runControlCommand(
 
 /**
  * Runs a control command and returns its result as plain data, or a promise of it. Throws a
- * `Refusal`.
+ * `Refusal` if the command is rejected.
  */
 export function controlCommandData(context: ControlContext, argv: readonly string[]): unknown {
   if (argv.length === 0) throw new Refusal(`usage: ${JSON_FORM}`);

@@ -5,8 +5,8 @@ import { OK, type ControlCommand } from './ControlCommand.ts';
 
 const DAY_MS = 86_400_000;
 /**
- * Default limit for SETTLED. After a split vote, Sentinels retry six minutes later, and the vote
- * may split again.
+ * Default time limit of the SETTLED control command. After a split vote, Sentinels retry six
+ * minutes later, and the vote may split again.
  */
 const SETTLED_MS = 30 * 60_000;
 
@@ -17,7 +17,7 @@ function leapUs(text = ''): number {
   throw new Refusal(`ms must be a number from 0 to ${DAY_MS} (a day), not '${text}'${hint}`);
 }
 
-/** @returns the simulated time that settling took, in ms */
+/** @returns the simulated time that the deployment took to converge, in ms */
 async function settle(context: ControlContext, ms = String(SETTLED_MS)): Promise<number> {
   let reason: string | null = null;
   const us = await context.leap(leapUs(ms), (world) => (reason = world.whyUnsettled()) === null);

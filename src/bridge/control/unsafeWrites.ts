@@ -1,4 +1,7 @@
-/** The output of LOST and ATRISK: the acknowledged writes that are not safe, each with its reason. */
+/**
+ * The output of LOST and ATRISK: the acknowledged writes that are lost or at risk, each with the
+ * reason.
+ */
 import { quoteWord } from '../../engine/RespReader.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import type { WriteLossReason } from '../../protocol/Writes.ts';

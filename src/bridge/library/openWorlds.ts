@@ -13,7 +13,7 @@ const openWorlds = new Set<{ readonly port: number }>();
 let keepAlive: NodeJS.Timeout | undefined;
 
 /**
- * @param port of the simulation's first node
+ * @param port the port of the simulation's first node
  * @returns the function to call when the simulation is closed
  */
 export function trackOpenWorld(port: number): () => void {

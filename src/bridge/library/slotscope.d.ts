@@ -1,6 +1,4 @@
-/**
- * Simulated Redis 7.0.15 nodes on real TCP ports, for tests. See docs/testing.md for the manual.
- */
+/** Simulated Redis 7.0.15 nodes on real TCP ports, for tests. The manual is docs/testing.md. */
 /// <reference lib="esnext.disposable" />
 
 /**
@@ -280,7 +278,7 @@ export interface World extends AsyncDisposable {
   lost(): Promise<LostWrite[]>;
   /**
    * Returns the acknowledged writes that exist only on disk, or on a node that is down, paused or
-   * replaced, oldest first.
+   * has been failed over, oldest first.
    */
   atRisk(): Promise<LostWrite[]>;
 
@@ -319,8 +317,8 @@ export interface World extends AsyncDisposable {
   /** Injects a disk fault on the node, or restores its disk. */
   disk(node: NodeRef, fault: DiskFault): Promise<void>;
   /**
-   * Shifts the node's wall clock by `ms`, backwards if negative. `right` resets it to the correct
-   * simulated time.
+   * Shifts the node's wall clock by `ms`, backwards if negative. The value `'right'` resets it to
+   * the correct simulated time.
    */
   clock(node: NodeRef, ms: number | 'right'): Promise<void>;
   /**

@@ -10,7 +10,7 @@ import { checkOptions } from './checkOptions.ts';
 import type { UntilOptions } from './slotscope.d.ts';
 
 const STEP_MS_MIN = 100;
-/** Each step is 1/20 of the time skipped so far. */
+/** Each fast-forward step is 1/20 of the time skipped so far. */
 const STEP_SHARE = 20;
 /**
  * Real time to wait for a pending condition before advancing again. Also the polling interval in

@@ -23,11 +23,12 @@ export interface PageAccess {
   readonly token: string | null;
 }
 
-/** Returns the current simulation, which changes on RESET. */
+/** Returns the current simulation, which the RESET control command replaces. */
 type Shown = () => Pick<WorldSession, 'world' | 'recorder'>;
 
 /**
- * These errors are in both languages, because they appear before the page can select a language.
+ * These errors are in both English and Chinese, because they appear before the page can select a
+ * language.
  */
 const ONLY_HERE =
   'Access is allowed only from this machine, through localhost or a loopback address. Start the bridge with --token to allow remote access.\n' +
@@ -85,7 +86,7 @@ export class PageServer {
     for (const page of this.pages) page.turn();
   }
 
-  /** Returns every page that is viewing the past to the present. */
+  /** Returns every attached page that has been rewound to the live state. */
   follow(): void {
     for (const page of this.pages) page.follow();
   }

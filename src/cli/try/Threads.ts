@@ -48,7 +48,10 @@ export class Threads implements Workers {
   }
 }
 
-/** The entry point of a worker thread, which replies to each plan with the measured metrics. */
+/**
+ * The entry point of a worker thread, which simulates each batch of runs that it receives and
+ * replies with the measured metrics.
+ */
 export function servePlans(): void {
   parentPort?.on('message', (plan: unknown) =>
     parentPort?.postMessage(measureRuns(engineApi, plan)),

@@ -14,9 +14,9 @@ export interface KeyPattern {
 /** A set of ACL rules. A command may run only if a single selector allows everything it does. */
 export interface Selector {
   /**
-   * The allowed commands, as one digit for each command in table order; `1` means allowed. The last
-   * digit also applies to all later commands, so `1` alone allows every command, including future
-   * ones.
+   * The allowed commands, as one digit for each entry of the command table; `1` means allowed. The
+   * last digit also applies to all later commands, so `1` alone allows every command, including
+   * future ones.
    */
   readonly commands: string;
   /** Maps a disallowed command to the first arguments with which it is allowed. */

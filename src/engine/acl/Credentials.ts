@@ -84,8 +84,8 @@ function passwordOf(user: AclUser, passwords: readonly string[]): string | null 
 }
 
 /**
- * Ranks a user with one bit for each needed command; higher is better. A default user that needs no
- * password and may run the first command is always preferred.
+ * Ranks a user by which of the commands in `NEEDED` it may run; higher is better. A default user
+ * that needs no password and may run the first of them is always preferred.
  */
 function rankOf(kind: NodeKind, user: AclUser): number {
   const allowed = NEEDED[kind].map((line) => mayRun(kind, user, line.split(' ')));

@@ -15,8 +15,8 @@ import { checkAllUserCommandPerm, type Denial } from './permissions.ts';
 
 /**
  * Whether a client is exempt from permission checks, which is true of the link to our master.
- * Commands loaded from an AOF bypass the gates, but the commands inside their transactions are
- * checked.
+ * Commands loaded from an AOF bypass the pre-command checks, but the commands inside their
+ * transactions are checked.
  */
 function isFree({ kind, id }: Client): boolean {
   return kind === 'master' && id !== AOF_CLIENT_ID;
@@ -75,7 +75,7 @@ export function refusalInExec(call: Call, spec: CommandSpec): ErrorReply | null 
 
 /**
  * True if no connected client needs permission checks. A new user, or a new client of a restricted
- * user, marks the server active.
+ * user, calls `markActive`, so that this is evaluated again.
  */
 function isIdle(server: ServerState): boolean {
   if (server.acl.isFree) return true;

@@ -1,6 +1,6 @@
 /**
- * A mutable form of the commands that a selector allows: one digit for each command in the table,
- * and a final digit for future commands, which only `+@all` and `-@all` change.
+ * A mutable form of the commands that an ACL selector allows: one flag for each entry of the
+ * command table, and a final flag for future commands, which only `+@all` and `-@all` change.
  *
  * Source: redis 7.0.15, acl.c, ACLSetSelectorCommandBit, ACLChangeSelectorPerm,
  * ACLSetSelectorCommandBitsForCategoryLogic.
@@ -13,7 +13,7 @@ export function readDigits({ commands }: AclTable, text: string): Digits {
   return Array.from({ length: commands.length + 1 }, (_, place) => isAllowedAt(text, place));
 }
 
-/** Encodes the digits as the shortest equivalent string. */
+/** Encodes the per-command permission flags as the shortest equivalent string of 0s and 1s. */
 export function writeDigits(digits: Digits): string {
   const text = digits.map((isAllowed) => (isAllowed ? '1' : '0')).join('');
   return /^(\d)\1*$/.test(text) ? (text[0] as string) : text;

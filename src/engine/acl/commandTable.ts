@@ -13,7 +13,7 @@ import { commandNames } from '../server/table/commandFacts.table.ts';
 export interface AclCommand {
   /** The command's name. A subcommand is written as `parent|sub`. */
   readonly name: string;
-  /** Index of the command's digit in `Selector.commands`. */
+  /** Index of the command's permission flag in `Selector.commands`. */
   readonly place: number;
   readonly categories: readonly string[];
   readonly subcommands: readonly AclCommand[];

@@ -78,7 +78,7 @@ function mayRun(kind: NodeKind, selector: Selector, spec: CommandSpec, words: Wo
   return allowed.some((word) => word.toLowerCase() === first);
 }
 
-/** @param uses flags of the key's spec */
+/** @param uses the access flags from the command's key spec */
 function mayUse({ keys }: Selector, key: string, uses: readonly string[]): boolean {
   return keys === null || patternsFor(keys, uses).some(({ pattern }) => matchGlob(pattern, key));
 }

@@ -1,6 +1,6 @@
 /**
- * A checker's finding: either a violated invariant, or a named state that real Redis cannot recover
- * from either.
+ * A checker's finding: either a violated invariant, or a known state from which real Redis cannot
+ * recover either.
  */
 
 export interface Finding {
@@ -50,13 +50,13 @@ export type ExceptionName =
    */
   | 'astrayReplica'
   /**
-   * A slot stays open because a master is unreachable. In that case redis-cli repairs nothing
-   * unless it is forced to.
+   * A slot stays open (migrating or importing) because a master is unreachable. In that case
+   * redis-cli repairs nothing unless it is forced to.
    */
   | 'goneMaster'
   /**
-   * A slot stays open because two masters have different values for a key, and redis-cli does not
-   * choose between them.
+   * A slot stays open (migrating or importing) because two masters have different values for a key,
+   * and redis-cli does not choose between them.
    */
   | 'twoValues'
   /**

@@ -1,7 +1,7 @@
 /**
  * Checks the durability guarantee of an fsync policy: writes acknowledged long enough before a
  * crash must survive the restart. The caller determines that interval and ensures that only one
- * client wrote, so newer writes have higher numbers.
+ * client wrote, so newer writes have higher sequence numbers.
  */
 import type { World } from '../kernel/World.ts';
 import { broken, type Finding } from './Finding.ts';
@@ -9,7 +9,8 @@ import { KeyField } from '../ledger/LedgerKeys.ts';
 import { storedWrite } from '../ledger/staleReads.ts';
 
 /**
- * The newest acknowledged write of each key, if it came after `since`.
+ * For each key, the sequence number of its newest acknowledged write, if that write came after
+ * `since`.
  *
  * @param held the writes that the server held at `since`; an earlier write may already have been
  *   lost
@@ -26,8 +27,8 @@ export function ackedWrites(
 }
 
 /**
- * For each key below `keySpace`, the number of the write whose value the server holds, or 0 if the
- * key is missing.
+ * For each key below `keySpace`, the sequence number of the write whose value the server holds, or
+ * 0 if the key is missing.
  */
 export function heldWrites(world: World, node: number, keySpace: number): readonly number[] {
   const server = world.servers[node];

@@ -9,7 +9,8 @@ import { broken, excepted, type Finding } from './Finding.ts';
 
 /**
  * @param sentinels the number of Sentinels
- * @param losesFiles whether some restarted without their files and therefore forgot their votes
+ * @param losesFiles whether some Sentinels restarted without their files and therefore forgot their
+ *   votes
  */
 export function checkElections(
   events: readonly TraceEvent[],

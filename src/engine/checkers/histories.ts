@@ -1,7 +1,7 @@
 /**
- * Checks that a replica's history is a prefix of its master's. It must have the same replication ID
- * and not be ahead, or have the master's second ID and not exceed that ID's offset limit. Where the
- * two backlogs overlap, they must hold the same commands.
+ * Checks that a replica's replication history is a prefix of its master's. It must have the same
+ * replication ID and not be ahead, or have the master's second ID and not exceed that ID's offset
+ * limit. Where the two backlogs overlap, they must hold the same commands.
  */
 import { nameOf } from '../kernel/Process.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';

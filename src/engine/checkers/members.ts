@@ -8,9 +8,9 @@ export interface Member {
   readonly server: ServerState;
   readonly cluster: ClusterState;
   readonly process: number;
-  /** The `BusTable` column of the member's own node ID. */
+  /** The member's own index in the node table (`BusTable`). */
   readonly column: number;
-  /** The `BusTable` column of the member's master, or `NONE` if the member is a master. */
+  /** The node-table index of the member's master, or `NONE` if the member is a master. */
   readonly master: number;
   readonly configEpoch: number;
   /** True if the member knows no other node. */

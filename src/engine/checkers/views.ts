@@ -188,8 +188,9 @@ function checkStates(world: World, known: readonly Member[]): Finding[] {
   for (const member of known) {
     const { server, cluster, column } = member;
     const owners = [...ownersIn(member)];
-    // Redis decides by node flags: FAIL for slot coverage, and FAIL or PFAIL for the quorum.
-    // `checkNodeFlags` checks the flags of running nodes.
+    // Redis computes the cluster state from node flags: a FAIL owner leaves its slots uncovered,
+    // and a FAIL or PFAIL master does not count towards the quorum. `checkNodeFlags` checks the
+    // flags of running nodes.
     const lacks = (owner: number, flags: number): boolean =>
       !isAlive(world, owner) && hasFlag(world, member, owner, flags);
     const isFull = configBool(server, 'cluster-require-full-coverage');

@@ -30,7 +30,10 @@ export interface Connection {
   /** The process that opened the connection. */
   readonly process: number;
   use: number;
-  /** The owner's index within its kind, such as a client or console number. */
+  /**
+   * The index of the object that owns the connection, such as a client or console number. `use`
+   * determines the kind of object.
+   */
   owner: number;
   endpoint: number;
   /** The network socket, or -1 if closed. */
@@ -39,11 +42,17 @@ export interface Connection {
   isUp: boolean;
   /** Whether READONLY was sent. */
   isReadOnly: boolean;
-  /** Number of pending replies to AUTH and to a ready check. They have no tags. */
+  /**
+   * Number of pending replies to AUTH and to a ready check. These replies have no entry in
+   * `expect`.
+   */
   setupReplies: number;
   /** Whether queued commands are waiting for a ready check. */
   isHeld: boolean;
-  /** Tags of the commands that await a reply. `expect[head]` is the next. */
+  /**
+   * The caller-supplied tags that identify the commands awaiting a reply. `expect[head]` belongs to
+   * the next reply.
+   */
   expect: number[];
   head: number;
   /** Commands for the next write, with their size. */

@@ -19,7 +19,7 @@ export interface ConnectionTable {
   addresses: Map<string, number>;
   conns: Connection[];
   freeConns: number[];
-  /** Whether the tick that checks for timeouts is scheduled. */
+  /** Whether the periodic check for connection timeouts is scheduled. */
   isTicking: boolean;
 }
 

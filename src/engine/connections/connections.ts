@@ -43,11 +43,14 @@ const UNSENT: Readonly<Record<DownReason, DownReason>> = {
 export interface ConnectionUser {
   readonly onUp?: (world: World, conn: Connection) => void;
   readonly onReply: (world: World, conn: Connection, tag: number, reply: Reply) => void;
-  /** Receives the reply to `sendAhead`. */
+  /** Receives the reply to a ready check that was sent with `sendAhead`. */
   readonly onCheckReply?: (world: World, conn: Connection, reply: Reply) => void;
   /** Receives data that no command is waiting for: a pub/sub message or a MONITOR line. */
   readonly onMessage?: (world: World, conn: Connection, message: Reply) => void;
-  /** Called when the connection has closed. `tags` were sent or queued and will get no reply. */
+  /**
+   * Called when the connection has closed. `tags` identifies the commands that were sent or queued
+   * and will get no reply.
+   */
   readonly onDown: (
     world: World,
     conn: Connection,
@@ -75,7 +78,8 @@ export function serveConnections(use: number, user: ConnectionUser): void {
 }
 
 /**
- * Functions that run on every tick. Returning true requests another tick even without connections.
+ * Functions that run with every periodic timeout check. Returning true keeps the check scheduled
+ * even if no connections are open.
  */
 const tickers: ((world: World) => boolean)[] = [];
 
@@ -95,7 +99,7 @@ afterFailure(() => {
  * Starts connecting. Commands may be queued immediately.
  *
  * @param from the table of the connecting process
- * @param owner the owner's index within `use`
+ * @param owner the index of the client, console or other object that owns the connection
  * @param atUs the process's current time
  */
 export function openConnection(
@@ -151,8 +155,8 @@ function takeRow({ process, conns, freeConns }: ConnectionTable): Connection {
 export function queueOn(conn: Connection, command: Command, tag: number): void {
   if (conn.batch.length === 0) {
     touched.push(conn);
-    // A one-element literal is the smallest array. Pushing onto an empty one would allocate
-    // seventeen slots.
+    // A one-element literal allocates the smallest array. Pushing onto an empty array would
+    // allocate space for seventeen elements.
     conn.batch = [command];
   } else {
     conn.batch.push(command);
@@ -171,7 +175,10 @@ export function queueLogin(conn: Connection, auth: Command): void {
   conn.setupReplies++;
 }
 
-/** Sends a check whose reply goes to `onCheckReply`. Commands that are queued from now on wait for `releaseCommands`. */
+/**
+ * Sends a ready check whose reply goes to `onCheckReply`. Commands that are queued from now on wait
+ * for `releaseCommands`.
+ */
 export function sendAhead(world: World, conn: Connection, check: Command): void {
   flush(world, conn, world.nowUs);
   conn.isHeld = true;
@@ -345,7 +352,7 @@ export function releaseConnection(
   from.freeConns.push(conn.index);
 }
 
-/** Schedules the tick unless it is already scheduled. */
+/** Schedules the periodic timeout check, unless it is already scheduled. */
 export function armTick(world: World, from: ConnectionTable): void {
   if (from.isTicking) return;
   from.isTicking = true;
@@ -354,8 +361,8 @@ export function armTick(world: World, from: ConnectionTable): void {
 }
 
 /**
- * Handles the tick by closing connections that have timed out. The tick stops when no connections
- * remain.
+ * Runs the periodic timeout check, which closes connections that have timed out. It is not
+ * rescheduled when no connections remain.
  */
 export function onTick(world: World, from: ConnectionTable): void {
   from.isTicking = false;

@@ -1,40 +1,50 @@
 /**
- * Timers of the clients' process. The event's `slot` encodes a kind and an index, and a stamp
- * identifies stale timers.
+ * Timers of the clients' process. The event's `slot` operand encodes the timer's kind and an index.
+ * Its `stamp` operand is a version number that is used to detect stale timers.
  */
 import type { World } from '../kernel/World.ts';
 
 export const TimerKind = {
   tick: 0,
   /**
-   * A client's next batch is due. The index is the client, and the stamp is the workload's
-   * generation.
+   * A client's next batch of commands is due. The timer's index is the client, and its stamp is the
+   * workload's generation.
    */
   batch: 1,
-  /** Retries a client's operations after back-off. Index and stamp are as for `batch`. */
+  /**
+   * Retries a client's operations after back-off. The timer's index is the client, and its stamp is
+   * the workload's generation.
+   */
   retry: 2,
   refresh: 3,
   replay: 4,
-  /** A paced writer's next step. The index is the writer, and the stamp is its step. */
+  /**
+   * The pause or timeout of a fixed-rate writer (`PacedWriter.ts`) ends. The timer's index is the
+   * writer, and its stamp is the writer's step counter.
+   */
   paced: 5,
   bound: 6,
   console: 7,
-  /** Repeats the cluster ready check. The stamp is the replay's generation. */
+  /** Repeats the cluster ready check. The timer's stamp is the replay's generation. */
   readyCheck: 8,
   /**
-   * Resumes the master search, either with the same Sentinel (index 0) or from the first Sentinel
-   * (index 1). The stamp is the search's step.
+   * Resumes master discovery, either with the same Sentinel (index 0) or from the first Sentinel
+   * (index 1). The timer's stamp is the ID of the discovery step.
    */
   search: 9,
   /**
-   * Wakes a sleeping `redis-cli --cluster` job. The index is its console, and the stamp is its
-   * reply count.
+   * Wakes a sleeping `redis-cli --cluster` job. The timer's index is the job's console, and its
+   * stamp is the job's reply count.
    */
   operator: 10,
-  /** A mixed client's next operation or retry. The index is the client. */
+  /**
+   * The next operation or retry of a client in the resharding experiments (`MixedClients.ts`) is
+   * due. The timer's index is the client.
+   */
   mixed: 11,
   /**
-   * Rechecks a node that was loading. The index is the connection, and the stamp is its open time.
+   * Rechecks a node that was loading. The timer's index is the connection, and its stamp is the
+   * time at which the connection was opened.
    */
   loadingCheck: 12,
 } as const;

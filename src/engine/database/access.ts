@@ -14,17 +14,20 @@ import {
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** Access bits of a newly created value. */
+/** The LRU or LFU field of a newly created value. */
 export function freshAccess(server: ServerState): number {
   return server.keyspace.isLfu ? newFrequency(server.unixtime) : lruClock(server.unixtime);
 }
 
-/** Access bits of an overwritten key. An LFU counter is kept, and an LRU time is set to now. */
+/**
+ * The LRU or LFU field of an overwritten key. An LFU counter is kept, and an LRU time is set to
+ * now.
+ */
 export function keptAccess(server: ServerState, lru: number): number {
   return server.keyspace.isLfu ? lru : lruClock(server.unixtime);
 }
 
-/** Access bits of a key after one more access. */
+/** The LRU or LFU field of a key after one more access. */
 export function nextAccess(world: World, server: ServerState, lru: number): number {
   const { unixtime, numbers, keyspace } = server;
   if (!keyspace.isLfu) return lruClock(unixtime);

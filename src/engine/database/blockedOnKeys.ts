@@ -2,8 +2,8 @@
  * Clients that block on keys: BLPOP, BZPOPMIN, XREAD and their variants.
  *
  * A client waits for one type of value at some keys of its database. After the command (or EXEC)
- * that added such a key has been answered, the blocked clients are served in order of arrival, each
- * as a separate unit of propagation. Source: redis 7.0.15, blocked.c, blockForKeys,
+ * that added such a key has been answered, the blocked clients are served in order of arrival, and
+ * the effects of each are propagated separately. Source: redis 7.0.15, blocked.c, blockForKeys,
  * handleClientsBlockedOnKeys; timeout.c, getTimeoutFromObjectOrReply.
  */
 import { whenWallShows } from '../kernel/Host.ts';

@@ -1,6 +1,6 @@
 /**
  * Key eviction when maxmemory is reached. The policy chooses keys until enough memory is free or
- * the time limit expires, in which case the next iteration continues.
+ * the time limit expires, in which case eviction continues in the next event loop iteration.
  *
  * Source: redis 7.0.15, evict.c, performEvictions, isSafeToPerformEvictions, evictionTimeLimitUs.
  */
@@ -195,7 +195,10 @@ function evictionScore(server: ServerState, db: Database, key: string, policy: s
   return 255 - frequencyOf(entry.lru, server.unixtime, configNumber(server, 'lfu-decay-time'));
 }
 
-/** Takes the best candidate that still exists, and discards better ones that do not. */
+/**
+ * Takes the best eviction candidate whose key still exists. Better candidates whose keys are gone
+ * are discarded.
+ */
 function takeBest(server: ServerState, isOfAll: boolean): Choice | null {
   const { pool } = server.eviction;
   for (let best = pool.pop(); best !== undefined; best = pool.pop()) {

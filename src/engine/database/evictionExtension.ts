@@ -119,7 +119,8 @@ export const evictionExtension: ServerExtension = {
       isIdle: ({ eviction }) => eviction.limitBytes === 0,
     },
   ],
-  // In Redis this is a timer that fires in every iteration, so it precedes the before-sleep steps.
+  // In Redis this is a timer that fires in every event loop iteration, so it runs before the
+  // before-sleep tasks.
   beforeSleep: [
     {
       at: SleepOrder.blockedDeadlines - 1,

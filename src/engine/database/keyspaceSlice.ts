@@ -1,5 +1,5 @@
 /**
- * The state slice `server.keyspace`: a server's databases and their expiry and notification state.
+ * The `server.keyspace` state: a server's databases and their expiry and notification state.
  *
  * Source: redis 7.0.15, server.h, redisDb and the stat_* fields about expiry.
  */

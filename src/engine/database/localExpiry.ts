@@ -38,7 +38,10 @@ export function rememberReplicaKeyWithExpire(
   if (!known.includes(index)) localExpires.set(key, [...known, index]);
 }
 
-/** A replica's cron step for locally set TTLs. Source: expire.c, expireSlaveKeys. */
+/**
+ * Cron task that expires the keys whose TTL was set directly on a replica. Source: expire.c,
+ * expireSlaveKeys.
+ */
 export function expireReplicaKeys(world: World, server: ServerState): void {
   const { expiry, localExpires } = server.keyspace;
   if (!expiry.isOn) return;

@@ -202,8 +202,8 @@ export function setExpire(call: Call, key: string, entry: Entry, expireMs: numbe
 }
 
 /**
- * Signals that a key's value or TTL changed. Transactions that watch it will fail, and tracking
- * clients are invalidated. Source: db.c, signalModifiedKey.
+ * Signals that a key's value or TTL changed. Transactions that watch it will fail, and clients that
+ * track it receive an invalidation. Source: db.c, signalModifiedKey.
  */
 export function signalModifiedKey(server: ServerState, db: Database, key: string): void {
   if (server.watched.size > 0) touchWatchedKey(server, db.index, key, db.keys.has(key));

@@ -2,15 +2,15 @@
 import type { World } from '../kernel/World.ts';
 
 /**
- * Compacts the data that earlier copies no longer share with a later one. The copies keep their
- * content, so they can still be inspected, copied and run.
+ * Compacts the data that checkpoints no longer share with the present state. The checkpoints keep
+ * their content, so they can still be inspected, copied and run.
  *
  * @param past the checkpoints that lead to `present`, latest first
  */
 export function packPast(past: Iterable<World>, present: World): void {
   const twins = new Map<object, object>();
-  // Stop at the first checkpoint with nothing to pack. Earlier checkpoints either share the same
-  // data with `present` or have already packed it.
+  // Stop at the first checkpoint with nothing to compact. Earlier checkpoints either share the same
+  // data with `present` or have already been compacted.
   for (const world of past) if (!packOne(world, present, twins)) return;
 }
 

@@ -20,8 +20,9 @@ export function keysInSlot(server: ServerState, slot: number, count: number): st
 
 /**
  * Deletes the keys of a slot that this node no longer owns. The deletion is local: 7.0.15 sends no
- * DEL to replicas or the AOF, so a replica keeps the keys. Tracking clients are not invalidated.
- * Differs from Redis: transactions that watch the keys fail. Source: cluster.c, delKeysInSlot.
+ * DEL to replicas or the AOF, so a replica keeps the keys. Clients that track the keys receive no
+ * invalidation. Differs from Redis: transactions that watch the keys fail. Source: cluster.c,
+ * delKeysInSlot.
  *
  * @returns the number of deleted keys
  */

@@ -76,7 +76,7 @@ function createDisk(): Disk {
   };
 }
 
-/** A host's disk, which is created on demand if the simulation was assembled without disks. */
+/** A host's disk, which is created on demand if the simulation was created without disks. */
 export function diskOf(world: World, host: number): Disk {
   world.disks ??= [];
   return (world.disks[host] ??= createDisk());

@@ -4,7 +4,7 @@
 export interface Extent {
   count: number;
   bytes: number;
-  /** The extent covers everything written up to this time, in µs. */
+  /** The prefix includes everything written up to this time, in µs. */
   atUs: number;
 }
 

@@ -39,7 +39,7 @@ function newFile(world: World, host: number, path: string): Inode {
   return inode;
 }
 
-/** One write(2) at the end of an open file. Returns false if the disk is full. */
+/** Performs one write(2) at the end of an open file. Returns false if the disk is full. */
 export function appendToFile(
   world: World,
   host: number,

@@ -1,6 +1,6 @@
 /**
- * The handlers that apply faults to the simulation. Each fault is defined by a row in
- * `protocol/faults/faults.table.ts`, and the compiler requires a handler for every row.
+ * The handlers that apply faults to the simulation. Each fault is defined by an entry in
+ * `protocol/faults/faults.table.ts`, and the compiler requires a handler for every entry.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { FAULT_ROWS, type FaultInput } from '../../protocol/faults/faults.table.ts';

@@ -7,7 +7,9 @@ export const EventKind = {
   processWake: 1,
   /** A server's timer (serverCron) is due. Operands: process, incarnation. */
   serverTimer: 2,
-  /** A segment reaches the other end of a connection. Operands: direction, generation, segment. */
+  /**
+   * A segment reaches the other end of a connection. Operands: sending socket, generation, segment.
+   */
   netArrive: 3,
   /** A SYN reaches the listening host. Operands: connection, generation, attempt. */
   netSyn: 4,
@@ -20,40 +22,57 @@ export const EventKind = {
   netConnected: 6,
   /** A connection is ready to be accepted. Operands: connection, generation. */
   netAccept: 7,
-  /** A FIN reaches the other end of a connection. Operands: direction, generation. */
+  /** A FIN reaches the other end of a connection. Operands: sending socket, generation. */
   netFin: 8,
-  /** An RST reaches the other end of a connection. Operands: direction, generation. */
+  /** An RST reaches the other end of a connection. Operands: sending socket, generation. */
   netReset: 9,
-  /** The retransmission timer of a stalled sender expires. Operands: direction, generation. */
+  /** The retransmission timer of a stalled sender expires. Operands: sending socket, generation. */
   netRetransmit: 10,
-  /** Data held back by Nagle's algorithm may be sent. Operands: direction, generation. */
+  /** Data held back by Nagle's algorithm may be sent. Operands: sending socket, generation. */
   netUnhold: 11,
-  /** A socket becomes writable again. Operands: direction, generation. */
+  /** A socket becomes writable again. Operands: socket, generation. */
   netWritable: 12,
-  /** A client or workload timer is due. Operands: process, slot, stamp. */
+  /**
+   * A client or workload timer is due. Operands: process, timer kind and index, and a version
+   * number that detects stale timers.
+   */
   clientTimer: 13,
-  /** A disk operation completes. Operands: process, incarnation, ticket. */
+  /** A disk operation completes. Operands: process, incarnation, request ID. */
   diskDone: 14,
-  /** A forked child exits. Operands: process, incarnation, ticket. */
+  /** A forked child exits. Operands: process, incarnation, child ID. */
   childDone: 15,
   /** A user input is due. The payload is a `WorldInput`. */
   input: 16,
   /** A supervisor starts a process. Operands: process, incarnation. */
   processStart: 17,
-  /** A blocking system call times out. Operands: process, incarnation, stamp. */
+  /**
+   * A blocking system call times out. Operands: process, incarnation, sequence number of the call.
+   */
   callOver: 18,
-  /** A heartbeat arrives on a link without sockets. Operands: receiver, sender, heartbeat row. */
+  /**
+   * A heartbeat arrives on an idle bus link whose sockets are not simulated. Operands: receiver,
+   * sender, index in the heartbeat table.
+   */
   beatArrive: 19,
-  /** A lost heartbeat is retransmitted and can now be delivered. Operand: heartbeat row. */
+  /**
+   * A lost heartbeat is retransmitted and can now be delivered. Operand: index in the heartbeat
+   * table.
+   */
   beatRetry: 20,
   /**
    * A bus link's idle check is due, which may release its sockets. Operands: socket, generation, µs
    * waited.
    */
   linkRest: 21,
-  /** A retransmitted SYN arrives for a link without sockets. Operands: process, column. */
+  /**
+   * A retransmitted SYN arrives for a bus link whose sockets are not simulated. Operands: process,
+   * node-table index of the peer.
+   */
   linkRedial: 22,
-  /** A FIN arrives on a link without sockets. Operands: process, column, side. */
+  /**
+   * A FIN arrives on a bus link whose sockets are not simulated. Operands: process, node-table
+   * index of the peer, and the end of the link (0 is the end that opened it).
+   */
   linkFin: 23,
   /** The network has changed, so the links to unreachable peers are checked again. */
   netChanged: 24,

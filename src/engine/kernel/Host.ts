@@ -29,7 +29,7 @@ export function hostOf(world: World, process: Pick<Process, 'host'>): Host {
 
 /**
  * The process configured at an address, running or not; -1 if there is none. For display and the
- * trace only, because the network decides what a connection reaches.
+ * trace only, because only the network layer determines which process a connection reaches.
  */
 export function listenerAt(world: World, ip: string, port: number): number {
   return world.processes.findIndex(

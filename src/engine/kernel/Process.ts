@@ -2,9 +2,9 @@
  * An operating system process: a single thread that sleeps until a socket is ready or a timer is
  * due, works for some virtual CPU time, and sleeps again.
  *
- * The driver for its kind does the work. The process does not run again before `busyUntilUs`.
- * Anything that arrives meanwhile waits in `ready`, in the order in which it became ready, as epoll
- * reports it.
+ * Each kind of process has a driver function that does the work. The process does not run again
+ * before `busyUntilUs`. Anything that arrives meanwhile waits in `ready`, in the order in which it
+ * became ready, as epoll reports it.
  */
 import { must } from '../../base/assert.ts';
 import { nameAt, type ProcessKind } from '../../protocol/deployment.ts';
@@ -25,8 +25,8 @@ export interface Process {
   /** Time of the scheduled wake-up, or -1 if there is none. */
   wakeAtUs: number;
   /**
-   * Sockets (`connection * 2 + side`) with pending events, and messages from links without sockets
-   * (see `SOCKETLESS_MESSAGE`).
+   * Sockets (`connection * 2 + side`) with pending events, and heartbeats from idle bus links whose
+   * sockets are not simulated (see `SOCKETLESS_MESSAGE`).
    */
   ready: number[];
   /** The socket that a blocking system call is waiting for (see `IN_CALL`), or `NOT_WAITING`. */
@@ -34,8 +34,8 @@ export interface Process {
 }
 
 /**
- * Values in `ready` from this one upwards are not sockets. They identify a message on a link
- * without sockets.
+ * Values in `ready` at or above this one are not sockets. They identify a heartbeat on an idle bus
+ * link whose sockets are not simulated.
  */
 export const SOCKETLESS_MESSAGE = 0x2000_0000;
 

@@ -1,7 +1,7 @@
 /**
  * Receives a run's events.
  *
- * It lives outside the hashed state: writing to it never changes the run.
+ * It is not part of the simulation state, so writing to it never changes the run.
  */
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { OutsideEvent, SentCommand } from '../../protocol/Outside.ts';

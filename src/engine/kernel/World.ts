@@ -1,5 +1,5 @@
 /**
- * The root of the simulation state. Each layer adds its own slice by declaration merging (`declare
+ * The root of the simulation state. Each layer adds its own fields by declaration merging (`declare
  * module '../kernel/World.ts' { interface World { … } }`); `createWorld.ts` creates them all.
  *
  * Everything reachable from here, except `trace`, is plain data that is copied for checkpoints and
@@ -58,8 +58,8 @@ function randomStartTime(random: RandomStreams): number {
 }
 
 /**
- * Creates the kernel's slice of the simulation state. The caller must add the other slices before
- * the first event.
+ * Creates the kernel's part of the simulation state. The caller must add the other layers' parts
+ * before the first event.
  */
 export function createKernel(seed: number, trace: TraceSink, startWallUs?: number): World {
   const random = createRandomStreams(seed);

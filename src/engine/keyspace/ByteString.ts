@@ -1,19 +1,19 @@
 /**
  * A long string that is modified in place, such as a bitmap or a target of SETRANGE.
  *
- * It is stored in copy-on-write pieces of 4096 bytes, and trailing zeros of a piece need not be
- * allocated. Changing a bit therefore costs the same at any length, and a bitmap with one very high
- * bit uses almost no memory. Other code treats it like any string (`isString`, `textOf`).
+ * It is stored in copy-on-write chunks (pieces) of 4096 bytes, and trailing zeros of a piece need
+ * not be allocated. Changing a bit therefore costs the same at any length, and a bitmap with one
+ * very high bit uses almost no memory. Other code treats it like any string (`isString`, `textOf`).
  */
 import type { Collection } from './Collection.ts';
 import { stringBytes } from './memory.ts';
 import { byteStringRdbBytes } from './rdbByteString.ts';
 import { rdbBlobBytes } from './rdbString.ts';
 
-/** Size of a piece, in bytes. */
+/** Size of one chunk (piece) of a `ByteString`, in bytes. */
 export const PIECE_BYTES = 4096;
 
-/** Strings longer than this are stored in pieces when their bits are modified. */
+/** Strings longer than this are stored in chunks when their bits are modified. */
 const WORTHWHILE_BYTES = 256;
 
 /**
@@ -26,10 +26,12 @@ export class ByteString implements Collection {
   readonly type = 'string';
   readonly encoding = 'raw';
   size: number;
-  /** A null piece is all zeros. The missing bytes of a short piece are zeros too. */
+  /**
+   * The string's chunks. A null chunk is all zeros, and so are the missing bytes of a short chunk.
+   */
   private pieces: (Uint8Array | null)[] = [];
   /**
-   * For each piece, 1 if this copy owns it exclusively and may modify it. Not part of the state.
+   * For each chunk, 1 if this copy owns it exclusively and may modify it. Not part of the state.
    */
   #owned: Uint8Array = new Uint8Array(0);
   /** Cached size in an RDB file, or -1 if it must be recomputed. Not part of the state. */
@@ -59,17 +61,19 @@ export class ByteString implements Collection {
     return rdbBlobBytes(this.size);
   }
 
-  /** Number of pieces that the string spans. */
+  /** Number of chunks that the string spans. */
   get pieceCount(): number {
     return Math.ceil(this.size / PIECE_BYTES);
   }
 
-  /** A read-only piece, which may omit trailing zeros; null if it is all zeros. */
+  /**
+   * Returns a read-only chunk, which may omit trailing zeros, or null if the chunk is all zeros.
+   */
   piece(index: number): Uint8Array | null {
     return this.pieces[index] ?? null;
   }
 
-  /** Number of the string's bytes in this piece. */
+  /** Number of the string's bytes in this chunk. */
   pieceLength(index: number): number {
     return Math.min(PIECE_BYTES, this.size - index * PIECE_BYTES);
   }
@@ -143,12 +147,12 @@ export class ByteString implements Collection {
     return twin;
   }
 
-  /** Returns a writable piece of at least `length` bytes. */
+  /** Returns a writable chunk of at least `length` bytes. */
   private writable(index: number, length: number): Uint8Array {
     this.#savedBytes = -1;
     const held = this.pieces[index] ?? null;
     if (held !== null && held.length >= length && this.#owned[index] === 1) return held;
-    // The capacity doubles, so that growing a piece byte by byte needs few copies.
+    // The capacity doubles, so that growing a chunk byte by byte needs few copies.
     const grown = Math.min(PIECE_BYTES, 2 ** (32 - Math.clz32(length - 1)));
     const own = new Uint8Array(held !== null && held.length >= length ? held.length : grown);
     if (held !== null) own.set(held);
@@ -171,7 +175,10 @@ function textOfBytes(piece: Uint8Array): string {
   return String.fromCharCode.apply(null, piece as unknown as number[]);
 }
 
-/** The stored form of the bytes: pieces for a long string, otherwise an ordinary string. */
+/**
+ * The stored form of the bytes: a chunked `ByteString` for a long string, otherwise an ordinary
+ * string.
+ */
 export function storedBytes(bytes: ByteString): string | ByteString {
   return bytes.size > WORTHWHILE_BYTES ? bytes : bytes.text();
 }

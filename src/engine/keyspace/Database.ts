@@ -38,10 +38,13 @@ export class Database {
   keys = new ChunkedMap<KeyRecord>();
   /** Expiry times in wall-clock ms of the keys that have a TTL, for sampling. */
   expires = new ChunkedMap<number>();
-  /** Bucket counts of the two tables (see mainTable). */
+  /** Bucket counts of the hash tables for keys and for expiry times (see `mainTable.ts`). */
   keyBuckets = 0;
   expireBuckets = 0;
-  /** Limits on the tables' growth, as last set by the server. */
+  /**
+   * Conditions that limit the growth of the hash tables: whether a child process is running, and
+   * the memory left below maxmemory.
+   */
   hasChild = false;
   roomBytes = Infinity;
   /** Number of keys in each slot; null outside cluster mode. */
@@ -54,8 +57,8 @@ export class Database {
   /** Memory used by keys and values, excluding the hash tables. */
   private contentBytes = 0;
   /**
-   * Ownership stamp of the records that this copy may modify. Other records are shared. Not part of
-   * the state.
+   * A token that marks the key records that this copy owns and may modify. Other records are
+   * shared. Not part of the state.
    */
   #stamp: object = {};
   /**
@@ -75,7 +78,7 @@ export class Database {
    * whereas `keys` hashes it character by character, which takes longer than the rest of a SET.
    */
   #found = new Map<string, KeyRecord>();
-  /** Lookup cache by key number, for clients whose commands number their keys. */
+  /** Lookup cache indexed by a key's numeric ID, such as the n of the workload's `key:<n>`. */
   #numbered: (KeyRecord | undefined)[] = [];
 
   constructor(index: number, isCluster: boolean) {
@@ -98,8 +101,8 @@ export class Database {
   }
 
   /**
-   * Like `get`, for a key that the caller also identifies by a fixed number. A cache hit avoids
-   * reading the key's name.
+   * Like `get`, for a key that the caller also identifies by a stable numeric ID. A cache hit
+   * avoids reading the key's name.
    */
   getNumbered(key: string, number: number): Entry | undefined {
     return number < this.#numbered.length

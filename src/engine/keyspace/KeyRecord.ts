@@ -7,9 +7,12 @@
 import { valueBytes, type Entry, type Value } from './Entry.ts';
 import { stringBytes } from './memory.ts';
 
-/** The cached length of a value that is not a JavaScript string. */
+/** The placeholder for the cached length of a value that is not a JavaScript string. */
 const NO_TEXT = -1;
-/** Marks a record without a number. It is greater than every valid number. */
+/**
+ * Marks a record that is not in the lookup cache by key number. The value is greater than every
+ * valid cache index.
+ */
 const NO_NUMBER = 0x3fff_ffff;
 
 export class KeyRecord implements Entry {
@@ -20,8 +23,8 @@ export class KeyRecord implements Entry {
   readonly slot: number;
   isRaw: boolean;
   /**
-   * Stamp of the database that may modify the record. Not part of the state, because it differs
-   * between copies.
+   * Ownership token of the database that may modify the record. Not part of the state, because it
+   * differs between copies.
    */
   #owner: object | null;
   /**
@@ -29,7 +32,7 @@ export class KeyRecord implements Entry {
    * accounting. Not part of the state.
    */
   #length: number;
-  /** The record's index in a database's numbered cache. Not part of the state. */
+  /** The record's index in its database's lookup cache by key number. Not part of the state. */
   #number = NO_NUMBER;
 
   constructor(
@@ -65,7 +68,7 @@ export class KeyRecord implements Entry {
     return valueBytes(this.value, this.isRaw);
   }
 
-  /** Whether the database with this stamp may modify the record. */
+  /** Whether the database with this ownership token may modify the record. */
   isOf(owner: object): boolean {
     return this.#owner === owner;
   }

@@ -1,6 +1,6 @@
-/** Collects RDB output in pieces, so that a file of any size never has to be a single string. */
+/** Collects RDB output in chunks, so that a file of any size never has to be a single string. */
 
-/** Buffered output becomes a piece when it reaches this length. */
+/** Buffered output is moved to a completed chunk when it reaches this length. */
 const PIECE_BYTES = 65_536;
 
 export class RdbWriter {
@@ -18,7 +18,7 @@ export class RdbWriter {
       this.#pieces.push(text.slice(at, at + PIECE_BYTES));
   }
 
-  /** Returns the pieces completed since the last call. */
+  /** Returns the output chunks completed since the last call. */
   take(): string[] {
     if (this.#pieces.length === 0) return NONE;
     const pieces = this.#pieces;
@@ -26,7 +26,7 @@ export class RdbWriter {
     return pieces;
   }
 
-  /** Like `take`, but includes the incomplete last piece. */
+  /** Like `take`, but includes the incomplete last chunk. */
   takeAll(): string[] {
     this.#endPiece();
     return this.take();

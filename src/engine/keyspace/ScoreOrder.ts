@@ -44,7 +44,7 @@ export class ScoreOrder {
   /** Prefix sums of the chunk sizes, or null if they must be rebuilt. */
   private sums: PrefixSums | null = null;
 
-  /** Builds the order from sorted members. */
+  /** Builds the index from members that are already sorted. */
   static of(members: readonly string[], scores: readonly number[]): ScoreOrder {
     const order = new ScoreOrder();
     const { stamp: owner } = order;

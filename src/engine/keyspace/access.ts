@@ -1,10 +1,10 @@
 /**
- * The 24 access bits of a key's record, which the eviction policy reads.
+ * The 24-bit LRU or LFU field of a key, which the eviction policy reads.
  *
- * With LRU they hold the second of the last access. With LFU they hold its minute (16 bits) and a
- * logarithmic counter (8 bits) that decays over time. The bits are not converted when the policy
- * changes. Source: redis 7.0.15, evict.c, getLRUClock, estimateObjectIdleTime, LFULogIncr,
- * LFUDecrAndReturn.
+ * With LRU it holds the time of the last access in seconds. With LFU it holds that time in minutes
+ * (16 bits) and a logarithmic counter (8 bits) that decays over time. The field is not converted
+ * when the policy changes. Source: redis 7.0.15, evict.c, getLRUClock, estimateObjectIdleTime,
+ * LFULogIncr, LFUDecrAndReturn.
  */
 
 /** The largest value of the 24-bit LRU clock (LRU_CLOCK_MAX in Redis). */

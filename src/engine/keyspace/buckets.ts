@@ -1,7 +1,7 @@
 /**
- * The virtual hash table that SCAN iterates. Its size is a power of two, and buckets are visited in
- * reverse-binary order, so a key that exists throughout a scan is returned even if the table is
- * resized.
+ * The simulated Redis hash table that SCAN iterates. Its size is a power of two, and buckets are
+ * visited in reverse-binary order, so a key that exists throughout a scan is returned even if the
+ * table is resized.
  *
  * The buckets are overlaid on a ChunkedMap, which distributes keys by the low bits of the same
  * hash, so each bucket lies within one chunk. Differs from Redis: every server uses the same hash
@@ -46,7 +46,10 @@ export function nextCursor(buckets: number, cursor: number): number {
   return 0;
 }
 
-/** The keys of the current chunk and their buckets. Valid only during one iteration. */
+/**
+ * Scratch space for the keys of the current chunk and their buckets. Valid only during one call of
+ * `walkBuckets`.
+ */
 const walked = { keys: [] as string[], buckets: new Int32Array(512) };
 
 /**

@@ -25,7 +25,7 @@ export function recallTextsWith(texts: NumberedTexts): void {
 
 /**
  * Offsets of a packed record's fields. `slot` has `isRaw` as its lowest bit, and `seq` has 32 bits
- * (0 marks a gap).
+ * (0 means that there is no record).
  */
 const RecordField = { lru: 0, seq: 1, slot: 2, text: 3, length: 4 } as const;
 const RECORD_FIELDS = 5;
@@ -95,8 +95,8 @@ class PackedRecords implements Packed<KeyRecord> {
 }
 
 /**
- * The owner of unpacked records. No database matches it, so each copies a record before modifying
- * it.
+ * The owner of records that were restored from columnar storage. It matches no database, so every
+ * database copies such a record before modifying it.
  */
 const NO_OWNER = {};
 

@@ -8,7 +8,7 @@ import { assert } from '../../base/assert.ts';
 import type { ChunkedMap } from '../../base/ChunkedMap.ts';
 import type { Entries } from '../../base/SmallTable.ts';
 
-/** Returns a random integer in 0..bound-1 from a named stream. */
+/** Returns a random integer in 0..bound-1 from one of the simulation's random streams. */
 export type Below = (bound: number) => number;
 
 /**

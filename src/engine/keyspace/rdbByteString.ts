@@ -1,7 +1,7 @@
 /**
  * RDB encoding of a string that is modified in place.
  *
- * Differs from Redis: above 16 MB each piece is compressed separately. The result is a valid,
+ * Differs from Redis: above 16 MB each chunk is compressed separately. The result is a valid,
  * slightly longer compressed string, and a sparse bitmap needs little memory while it is written.
  */
 import { lzfCompress } from './lzf.ts';
@@ -20,12 +20,12 @@ const SAVED_BYTES_MIN = 4;
 /** Maximum length of an LZF literal run, which is preceded by a control byte. */
 const LITERALS_MAX = 32;
 
-/** A string stored in pieces, as in `ByteString`. Some pieces may be unallocated. */
+/** A string stored in chunks, as in `ByteString`. Chunks that are all zeros may be unallocated. */
 export interface Pieced {
   readonly size: number;
   readonly pieceCount: number;
   text(): string;
-  /** A piece, or null if it is all zeros. */
+  /** Returns a chunk, or null if it is all zeros. */
   piece(index: number): Uint8Array | null;
   pieceLength(index: number): number;
   pieceText(index: number): string;
@@ -64,7 +64,7 @@ function packedBytes(value: Pieced): number {
 const zeros = { length: 0, packed: '' };
 
 /**
- * Compresses one piece. Its references stay within the piece, so compressed pieces can be
+ * Compresses one chunk. Its back references stay within the chunk, so compressed chunks can be
  * concatenated.
  */
 function packedPiece(value: Pieced, index: number): string {

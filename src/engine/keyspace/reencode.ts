@@ -51,7 +51,10 @@ function reencodedZset(set: SortedSet, { zsetEntries, zsetValue }: RdbLimits): S
   return own.encoding === set.encoding ? set : own;
 }
 
-/** Existing nodes stay as they were written. Only later nodes follow the new limit. */
+/**
+ * Existing quicklist nodes keep the size that they were saved with. Only new nodes follow the new
+ * limit.
+ */
 function reencodedList(list: List, { listNode }: RdbLimits): List {
   if (list.fill === effectiveFill(listNode)) return list;
   const made = new List(listNode);

@@ -58,7 +58,7 @@ function onesInPiece(piece: Uint8Array, from: number, to: number): number {
   let at = from;
   for (; at < to && at % 4 !== 0; at++) ones += ONES[piece[at] as number] as number;
   if (to - at >= 4) {
-    // Each piece has its own buffer, so its 32-bit words are aligned.
+    // Each chunk of the string has its own buffer, so its 32-bit words are aligned.
     const words = new Uint32Array(piece.buffer, at, (to - at) >> 2);
     for (let i = 0; i < words.length; i++) ones += onesInWord(words[i] as number);
     at += words.length * 4;
@@ -91,7 +91,7 @@ export function findBit(bits: Bits, wanted: number, from: number, to: number): n
   return -1;
 }
 
-/** The next byte to examine after a zero byte. Unallocated pieces are skipped. */
+/** The next byte to examine after a zero byte. Unallocated chunks of the string are skipped. */
 function skipZeros(bits: Bits, byte: number): number {
   const next = byte + 1;
   if (!(bits instanceof ByteString)) return next;

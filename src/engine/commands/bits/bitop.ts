@@ -46,8 +46,8 @@ function readSources(call: Call): ByteString[] | ErrorReply {
 }
 
 /**
- * Combines the sources piece by piece. Except with NOT, a piece that is unallocated in all sources
- * stays unallocated.
+ * Combines the source strings chunk by chunk. Except with NOT, a chunk that is unallocated (all
+ * zeros) in every source stays unallocated.
  */
 function combine(operation: Operation, sources: readonly ByteString[], size: number): ByteString {
   const result = new ByteString(size);

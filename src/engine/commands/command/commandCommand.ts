@@ -22,7 +22,7 @@ function isTopLevel(name: string): boolean {
   return !name.includes('|');
 }
 
-/** The commands of this kind of server, with `rename-command` applied. */
+/** The command table of this kind of server, with `rename-command` applied. */
 function tableOf({ server }: Call): CommandTable {
   const { commands } = kitOf(server);
   const { renamed } = server;
@@ -69,7 +69,7 @@ function describe(table: CommandTable, spec: CommandSpec): Reply {
   ];
 }
 
-/** Converts a captured key spec to the map that COMMAND INFO prints. */
+/** Converts a key spec, as recorded from Redis, to the map that COMMAND INFO prints. */
 function describeKeySpec(spec: string): Reply {
   const [flags = '', begin = '', find = '', ...notes] = spec.split('; ');
   const map: Reply[] = notes.length > 0 ? ['notes', notes.join('; ')] : [];

@@ -23,7 +23,10 @@ function remarked(remark: string, ...rows: readonly ConfigSpec[]): ConfigSpec[] 
   return rows.map((row) => ({ ...row, remark }));
 }
 
-/** Validates three integers in a small range. Source: setConfigOOMScoreAdjValuesOption. */
+/**
+ * Validates oom-score-adj-values, which is three integers in a limited range. Source:
+ * setConfigOOMScoreAdjValuesOption.
+ */
 function checkOomScores(value: string): Result<string> {
   const words = splitAtSpaces(value);
   if (words.length !== 3) return fail('wrong number of arguments');

@@ -71,7 +71,8 @@ function info(call: Call): Reply {
 }
 
 /**
- * 2^63. A later end time overflows a signed 64-bit integer in Redis, so the pause ends immediately.
+ * 2^63, the limit for the end time of CLIENT PAUSE. A later time overflows a signed 64-bit integer
+ * in Redis, so the pause ends immediately.
  */
 const END_MS_MAX = 2 ** 63;
 

@@ -1,5 +1,5 @@
 /**
- * The server extension for connections: connection commands, the first pre-execution checks, client
+ * The server extension for connections: connection commands, the first pre-command checks, client
  * tracking, and closing idle or slow clients.
  */
 import type { World } from '../../kernel/World.ts';

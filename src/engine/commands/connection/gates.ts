@@ -46,8 +46,8 @@ function noMultiGate(call: Call, spec: CommandSpec): ErrorReply | null {
 }
 
 /**
- * During an async load the old data is still served, so only commands that would interfere are
- * rejected.
+ * During an async load (repl-diskless-load swapdb), the old data is still served, so only commands
+ * that would interfere are rejected.
  */
 function loadingGate(call: Call, spec: CommandSpec): ErrorReply | null {
   const { isLoading, persistence } = call.server;
@@ -59,7 +59,10 @@ function loadingGate(call: Call, spec: CommandSpec): ErrorReply | null {
   return isRefused ? Errors.loading : null;
 }
 
-/** The `isIdle` function of checks that never reject simple commands from ordinary clients. */
+/**
+ * The `isIdle` predicate of the pre-command checks that never reject simple key-value commands from
+ * ordinary clients.
+ */
 const always = (): boolean => true;
 
 export const basicGates: readonly OrderedGate[] = [

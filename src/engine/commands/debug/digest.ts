@@ -77,7 +77,7 @@ function addValue(digest: Digest, entry: Entry): void {
     for (let i = 0; i < flat.length; i += 2)
       addPair(digest, flat[i] as string, flat[i + 1] as string);
   } else if (value instanceof Stream) {
-    // Only the stream's entries count, not its groups or counters.
+    // Only the stream's entries are included in the digest, not its groups or counters.
     addType(TypeNumber.stream);
     for (const { id, pairs } of value.range(ID_MIN, ID_MAX))
       for (const text of [`${msOf(id)}.${seqOf(id)}`, ...pairs]) addOrdered(digest, text);

@@ -1,6 +1,6 @@
 /**
- * The circle or box of a search: tests which points lie in it and finds the nine cells that cover
- * it.
+ * The circle or box of a search: tests which points lie in it and finds the nine geohash cells that
+ * cover it.
  *
  * Source: redis 7.0.15, geohash_helper.c, geohashCalculateAreasByShapeWGS84, geohashBoundingBox,
  * geohashEstimateStepsByRadius, geohashGetDistanceIfInRectangle; geo.c, membersOfAllNeighbors.
@@ -35,7 +35,7 @@ export function distanceWithin({ centre, box, radiusM }: Shape, point: Point): n
   return across > box.widthM / 2 || up > box.heightM / 2 ? null : distance;
 }
 
-/** The cells that cover a shape, in the order in which Redis searches them. */
+/** The geohash cells that cover a shape, in the order in which Redis searches them. */
 export function cellsFor(shape: Shape): Cell[] {
   const { longitude, latitude } = shape.centre;
   const bounds = boundingBox(shape);
@@ -43,7 +43,7 @@ export function cellsFor(shape: Shape): Cell[] {
   let cell = cellOf(longitude, latitude, step);
   if (step > 1 && !coversWithNeighbours(cell, bounds)) cell = cellOf(longitude, latitude, --step);
   const own = boundsOf(cell);
-  // In a coarse grid all neighbours are searched.
+  // If the geohash grid is coarse, all neighbouring cells are searched.
   const isCoarse = step < 2;
   const wanted = AROUND.filter(
     ([east, north]) =>
@@ -70,7 +70,7 @@ const AROUND: readonly (readonly [east: number, north: number])[] = [
   [-1, -1],
 ];
 
-/** Half of the equator on a Mercator map. */
+/** Half the length of the equator in the Mercator projection, in metres. */
 const MERCATOR_MAX_M = 20037726.37;
 
 /** The geohash precision at which the nine cells around most points still cover the radius. */

@@ -88,7 +88,7 @@ const RUN_BITS = 50;
 export interface Pattern {
   /** The register index, from 0 to 16383. */
   readonly index: number;
-  /** One plus the length of the run of zeros in the remaining bits: 1..51. */
+  /** One plus the length of the run of zeros in the remaining hash bits: 1..51. */
   readonly run: number;
 }
 

@@ -95,7 +95,7 @@ export function setSparse(
   const grown = split.length - opcode.bytes;
   if (grown > 0 && text.length + grown > bytesMax) return 'tooBig';
   const changed = text.slice(0, at) + split + text.slice(at + opcode.bytes);
-  // If the last opcode is missing its second byte, the result must not gain one.
+  // If the last opcode is truncated (missing its second byte), the result must stay truncated.
   return { text: merged(changed.slice(0, text.length + grown), previous) };
 }
 

@@ -27,7 +27,7 @@ export interface Metrics {
   counted: number[];
   /** Time of the latest sample, in µs. */
   sampledUs: number;
-  /** The serverCron tick of the latest sample. Ticks with nothing to count are skipped. */
+  /** The serverCron tick of the latest sample. Ticks in which no counter changed take no sample. */
   sampledTick: number;
   /** Sequence number of the latest sample. Skipped ticks also advance it. */
   latest: number;
@@ -56,8 +56,8 @@ export function createMetrics(server: ServerState, sinceUs = server.startedUs): 
 }
 
 /**
- * Takes a sample every 100 ms. Ticks with nothing to count are skipped, and a skipped sample counts
- * as zero.
+ * Takes a sample every 100 ms. Ticks in which no counter changed are skipped, and a skipped sample
+ * counts as zero.
  */
 export function sampleMetrics(_world: World, server: ServerState): void {
   if ((server.idle & COUNTED) !== 0) return;

@@ -32,7 +32,10 @@ function announce(call: Call, event: string, db: Database, key: string): void {
   notifyKeyspaceEvent(call.world, call.server, NotifyClass.generic, event, db.index, key);
 }
 
-/** Adds a new key with the expiry and encoding of another entry. `lru` holds its access bits. */
+/**
+ * Adds a new key with the expiry and encoding of another entry. `lru` holds its LRU or LFU
+ * metadata.
+ */
 function addKey(
   call: Call,
   db: Database,

@@ -49,8 +49,8 @@ function inspect(look: (call: Call, entry: Entry) => Reply): CommandSpec['run'] 
 }
 
 /**
- * The number that OBJECT REFCOUNT prints. Integers are not shared if each key needs its own access
- * bits.
+ * The number that OBJECT REFCOUNT prints. Small integers are not shared objects under an LRU or LFU
+ * policy, because each key then needs its own access metadata.
  */
 export function refcountOf(server: ServerState, { value, isRaw }: Entry): number {
   const mayShare =

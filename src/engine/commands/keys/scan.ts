@@ -1,5 +1,5 @@
 /**
- * SCAN: iterates over the buckets of a virtual hash table in reverse-binary order (see
+ * SCAN: iterates over the buckets of a simulated Redis hash table in reverse-binary order (see
  * keyspace/buckets).
  *
  * Source: redis 7.0.15, db.c, scanGenericCommand.

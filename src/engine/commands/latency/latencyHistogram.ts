@@ -9,7 +9,7 @@ import { configBool } from '../../server/config.ts';
 import { bucketOf, durationCounts } from '../../server/countCalls.ts';
 import type { Reply } from '../../server/Reply.ts';
 
-/** Upper bound of the first histogram step, in ns. */
+/** Upper bound of the first reported histogram range, in ns. */
 const FIRST_NS = 1024;
 
 /** Returns the histograms of all commands, or of the named ones and their subcommands. */
@@ -26,8 +26,8 @@ export function latencyHistogram({ server, argv }: Call): Reply {
 }
 
 /**
- * A histogram step ends with the bucket that contains its power of two, so 32.768 µs is reported as
- * 33.
+ * Each reported range ends with the internal bucket that contains its power of two, so 32.768 µs is
+ * reported as 33.
  */
 function distributionOf(stats: CallStats): Reply {
   const steps = new Map<number, number>();

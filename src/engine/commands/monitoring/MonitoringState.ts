@@ -27,8 +27,8 @@ export interface MonitoringSlice {
    */
   slowUs: number;
   /**
-   * Commands that are faster than this are not recorded anywhere. It is the minimum of `slowUs`,
-   * `BUSY_US` and the latency monitor's threshold.
+   * The duration in µs below which a command needs no slow-command handling. It is the minimum of
+   * `slowUs`, `BUSY_US` and the latency monitor's threshold.
    */
   longUs: number;
   /**

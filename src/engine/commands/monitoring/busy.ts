@@ -1,6 +1,7 @@
 /**
- * Traces a slow command as soon as it starts blocking the server. Redis logs such a command only
- * after it has finished, but the page must be able to show why a node is unresponsive right now.
+ * Emits a trace event for a slow command as soon as it starts blocking the server. Redis logs such
+ * a command only after it has finished, but the page must be able to show why a node is
+ * unresponsive right now.
  */
 import { runsScript, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
 import { emit } from '../../kernel/trace.ts';

@@ -12,7 +12,10 @@ type Compare<T> = (a: T, b: T) => number;
 const INSERTION_BELOW = 7;
 const NINE_ABOVE = 40;
 
-/** @param first start of the range of positions, up to `last`, that must match a full sort */
+/**
+ * @param first the start of the range of positions, ending at `last`, that must be the same as
+ *   after a full sort
+ */
 export function partialSort<T>(items: T[], compare: Compare<T>, first: number, last: number): void {
   const parts: [from: number, count: number][] = [[0, items.length]];
   for (let part; (part = parts.pop()) !== undefined;) {

@@ -32,7 +32,7 @@ const onlyInGroups = (option: string): ErrorReply =>
 
 export function readReadWords(call: Call): ReadArguments | ErrorReply {
   const { argv } = call;
-  // Redis distinguishes the two commands by the length of the name, even after rename-command.
+  // Redis distinguishes XREAD and XREADGROUP by the length of the name, even after rename-command.
   const isGroup = (argv[0] as string).length === 'xreadgroup'.length;
   const words: ReadArguments = {
     reader: null,

@@ -18,8 +18,8 @@ import { changeStream, findStream, notifyStream } from './streamKeys.ts';
 import { decideTrim, makeExact, readTrimArguments } from './trimArguments.ts';
 
 /**
- * Costs relative to a small command: freeing a node (measured on 7.0.15), and scanning half a node
- * for an entry.
+ * Costs relative to a small command: freeing a stream node (measured on 7.0.15), and scanning half
+ * a stream node for an entry.
  */
 const NODE_COST = 0.2;
 const DELETE_COST = 1;

@@ -82,7 +82,7 @@ function readCount(word: string, option: string): number | ErrorReply {
 
 /**
  * Without LIMIT, approximate trimming (`~`) removes at most as many entries as fit in a hundred
- * nodes, subject to the limits below.
+ * stream nodes, subject to the limits below.
  */
 const NODES_AT_ONCE = 100;
 const LIMIT_WITHOUT_NODE_SIZE = 10_000;
@@ -114,7 +114,8 @@ export function decideTrim(
 }
 
 /**
- * Rewrites `~` to the exact result for propagation, because a replica's node boundaries may differ.
+ * Rewrites approximate trimming (`~`) as exact trimming for propagation, because a replica's stream
+ * nodes may have different boundaries.
  */
 export function makeExact(argv: string[], { bound, boundAt }: TrimArguments, stream: Stream): void {
   const [first = ID_MAX] = stream.nodes.list(({ ids }) => ids[0] as StreamId, 1);

@@ -50,7 +50,10 @@ const NOT_GREATER = error(
 );
 const TOO_LARGE = error('ERR Elements are too large to be stored');
 
-/** XADD's extra cost over SET relative to a small command, measured on 7.0.15. */
+/**
+ * The extra CPU cost of XADD compared with SET, as a fraction of a small command's cost. Measured
+ * on 7.0.15.
+ */
 const APPEND_COST = 0.45;
 
 export function xadd(call: Call): Reply {

@@ -93,7 +93,7 @@ function setrange(call: Call): Reply {
 
 /**
  * Overwrites a string's bytes from `offset` on. A short string is rebuilt, and a long one is stored
- * in pieces.
+ * in chunks.
  */
 function writeInPlace(
   call: Call,

@@ -22,7 +22,7 @@ export interface Window {
   readonly offset: number;
   /** Maximum number of members. A negative number means all. */
   readonly limit: number;
-  /** Whether the window is counted from the end. */
+  /** Whether the offset and limit count from the end of the range. */
   readonly isReverse: boolean;
 }
 
@@ -38,7 +38,8 @@ const NOT_FLOATS = error('ERR min or max is not a float');
 const NOT_LEX = error('ERR min or max not valid string range item');
 
 /**
- * A range by rank, in which negative ranks count from the end. Only the window's direction applies.
+ * A range by rank, in which negative ranks count from the end. The direction (REV) applies, but
+ * LIMIT does not.
  */
 export const byRank: RangeKind = (min, max) => {
   const first = readInteger(min);
@@ -75,7 +76,7 @@ export const byScore: RangeKind = (minWord, maxWord) => {
   };
 };
 
-/** Applies a window to the ranks from `start` to `end` (exclusive). */
+/** Applies LIMIT and the direction to the ranks from `start` to `end` (exclusive). */
 function windowed(start: number, end: number, { offset, limit, isReverse }: Window): Run {
   if (offset < 0 || end - start <= offset) return NO_RUN;
   const left = end - start - offset;

@@ -20,7 +20,9 @@ const LIMIT_BY_RANK = error(
 );
 const SCORES_BY_LEX = error('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
 
-/** The options implied by the command's name. Null means that the arguments decide. */
+/**
+ * The options implied by the command's name. Null means that the option comes from the arguments.
+ */
 interface Form {
   readonly kind: RangeKind | null;
   readonly isReverse: boolean | null;
