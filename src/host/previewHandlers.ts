@@ -24,7 +24,7 @@ import type { Session } from './Session.ts';
 import { groupSimilarEvents } from './trace/groupSimilarEvents.ts';
 
 const SLICE_MS = 8;
-/** The console number used for dry runs. The page never uses this console itself. */
+/** The console ID reserved for dry runs. The page never uses this console itself. */
 const DRY_RUN_CONSOLE = 15;
 
 const NO_PROGRAM: RequestError = {
@@ -38,8 +38,7 @@ export function onTryRun(context: HostContext, payload: unknown, reply: Reply<'r
   const checked = checkHistory(engine, payload, 'untilUs');
   if (!checked.ok) return reply(checked);
   const { setup, momentUs } = checked.value;
-  // The size limit does not apply at time 0, so a setup of any size can be checked for whether it
-  // starts.
+  // The cluster size limit does not apply at time 0, so that a setup of any size can be validated.
   const refusal = momentUs > 0 ? tooLargeToTry(setup.processes.length) : null;
   if (refusal !== null) return reply(fail(refusal));
   runInSlices(summarizeRun(engine, checked.value), { port, sliceMs: SLICE_MS }, reply);

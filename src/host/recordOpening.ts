@@ -29,7 +29,7 @@ class Recorder {
       schedule: (delayMs: number, turn: () => void) =>
         void this.turns.push({ dueMs: this.nowMs + delayMs, turn }),
       post: (message: ToPage) => this.take(message),
-      // Compression is only needed for links and files.
+      // A stub codec. Compression is needed only for links and files.
       codec: { deflate: () => {}, inflate: () => {} },
     };
     this.host = new Host(port, engine);

@@ -6,8 +6,8 @@ import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagSnapshot.ts';
 /**
  * Moves the run to the state in which everything up to and including `atUs` has happened.
  *
- * @param sample called at each sampling time of the replication lag chart that the seek passes,
- *   within the chart's time span
+ * @param sample called whenever the seek passes a sample time of the replication lag chart, within
+ *   the period that the chart shows
  */
 export function seekTo(run: Run, atUs: number, sample?: () => void): Job {
   run.rewind((moment) => moment.nowUs <= atUs);
@@ -25,7 +25,10 @@ export function seekTo(run: Run, atUs: number, sample?: () => void): Job {
   };
 }
 
-/** Moves the run to just after event number `events`, which must not be later than `untilUs`. */
+/**
+ * Moves the run to the position at which `events` events have been processed. That position must
+ * not be later than `untilUs`.
+ */
 export function seekToEvent(run: Run, events: number, untilUs: number): Job {
   run.rewind((moment) => moment.events <= events);
   return {

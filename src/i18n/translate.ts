@@ -9,8 +9,8 @@
 import { isolate } from '../base/isolate.ts';
 
 /**
- * The types of all UI strings. `app/words.ts`, which knows every part of the page, extends this
- * interface.
+ * The types of all UI strings. `app/words.ts`, which imports the strings of every part of the page,
+ * extends this interface.
  */
 export interface PageWords {}
 
@@ -38,11 +38,14 @@ interface Language {
   readonly t: T;
 }
 
-/** The language used for missing strings. */
+/** The fallback language for strings that have no translation. */
 const FALLBACK = 'en';
 const languages = new Map<string, Language>();
 
-/** Adds or replaces whole parts of a language's strings. */
+/**
+ * Adds strings to a language. Each top-level section in `words` replaces any existing section with
+ * the same name.
+ */
 export function addStrings(name: string, words: Strings): void {
   const known = languages.get(name);
   languages.set(name, {

@@ -10,7 +10,10 @@ export interface LessonHost {
   ) => Promise<Answer<Requests[K][1]>>;
   /** Called when a different run has been opened. */
   readonly opened: (run: RunOpened) => void;
-  /** Plays the segments, and resolves when the run is paused at the end of the last one. */
+  /**
+   * Plays the slow-motion segments, and resolves when the run has paused at the end of the last
+   * segment.
+   */
   readonly play: (beats: readonly SlowSegment[]) => Promise<void>;
   readonly changed: (state: LessonState) => void;
 }

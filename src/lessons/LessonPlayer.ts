@@ -38,7 +38,7 @@ export class LessonPlayer {
   private readonly world: LessonRun;
   /** The state and run position at which each step was shown. */
   places: SuspendedLesson['places'][number][] = [];
-  /** The look-ahead result for the next step. */
+  /** The result of simulating ahead to the next step's event. */
   private ahead: Lookahead | null = null;
   /** A request counter, used to discard the results of superseded requests. */
   private wish = 0;
@@ -64,7 +64,7 @@ export class LessonPlayer {
   /**
    * Closes the lesson and discards any pending results.
    *
-   * @returns the state for `resume`, or null if no step was shown yet
+   * @returns the state for `resume`, or null if no step has been shown yet
    */
   close(): SuspendedLesson | null {
     const { state, places } = this;
@@ -94,7 +94,7 @@ export class LessonPlayer {
   }
 
   /**
-   * Puts the lesson in the `missed` phase after an error, so that continuing returns to the current
+   * Sets the phase to `missed` after an error, so that the Continue button returns to the current
    * step.
    */
   giveUp(): void {
@@ -121,9 +121,7 @@ export class LessonPlayer {
     else if (state.phase === 'told') await this.leave(true);
   }
 
-  /**
-   * Returns to an earlier step at the time when it was shown. Later actions are kept as a branch.
-   */
+  /** Rewinds to an earlier step. Actions taken after that step are kept as a separate branch. */
   async goTo(at: number): Promise<void> {
     const former = this.places[at];
     const { state } = this;
@@ -209,8 +207,9 @@ export class LessonPlayer {
   }
 
   /**
-   * Replays another player's actions with a different seed, without displaying them.
-   * @returns the time of the prediction question that the last step answers
+   * Replays the actions recorded by another `LessonPlayer` with a different seed, without
+   * displaying them.
+   * @returns the simulated time of the prediction question that the last step answers
    */
   async redo(
     places: SuspendedLesson['places'],
@@ -236,9 +235,9 @@ export class LessonPlayer {
   }
 
   /**
-   * Records the answer to the step's prediction.
+   * Records the answer to the step's prediction question.
    *
-   * @param option the chosen option, or -1 for a show of hands
+   * @param option the chosen option, or -1 if a class answered by a show of hands
    * @param leaves false to stay paused for discussion
    */
   async bet(option: number, leaves = true): Promise<void> {
@@ -321,7 +320,7 @@ export class LessonPlayer {
     else await this.goOn(false, plays);
   }
 
-  /** Records an action as an attempt if the step offered a choice. */
+  /** Records an action as an attempt, if the step offers several actions to choose from. */
   private note(says: LocalizedText): void {
     if (this.state === null || !offersChoice(this.step)) return;
     const tries = [...this.state.tries, { says, isSolved: null }].slice(-TRIES_MAX);

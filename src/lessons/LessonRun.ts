@@ -15,7 +15,7 @@ export interface LessonPosition {
   /** All inputs at that position, both applied and scheduled. */
   readonly inputs: readonly TimedInput[];
   readonly atUs: number;
-  /** The lesson's opening time. */
+  /** The simulated time at which the lesson starts. */
   readonly opensAtUs: number;
   readonly changes: LessonWorld;
 }
@@ -30,7 +30,7 @@ export class LessonRun {
   private setup: RunSetup | null = null;
   private inputs: readonly TimedInput[] = [];
   private opensAtUs = 0;
-  /** The changes that actions have made to the lesson's deployment. */
+  /** The changes that the learner's actions have made to the lesson's deployment. */
   private changes: LessonWorld = {};
 
   constructor(host: LessonHost) {
@@ -38,7 +38,7 @@ export class LessonRun {
   }
 
   /**
-   * Opens the run at the lesson's opening time.
+   * Opens the run at the simulated time at which the lesson starts.
    * @param script the faults that then occur automatically
    * @param changes changes to the deployment; defaults to the current changes
    */
@@ -88,8 +88,8 @@ export class LessonRun {
   }
 
   /**
-   * Whether the open run has the position's setup and the same history up to the lesson's opening
-   * time. Lesson actions come after that time, but a user who rewound may have acted before it.
+   * Whether the open run has the given position's setup and the same history up to the start of the
+   * lesson. Lesson actions come after the start, but a user may have rewound and acted earlier.
    */
   private async isAt({ setup, inputs, opensAtUs }: LessonPosition): Promise<boolean> {
     if (JSON.stringify(setup) !== JSON.stringify(this.setup)) return false;

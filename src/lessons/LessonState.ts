@@ -27,18 +27,24 @@ export interface LessonState {
    * step did not offer.
    */
   readonly deeds: Readonly<Record<number, LessonAction>>;
-  /** Step indices of the wrongly answered predictions. */
+  /** Step indices of the prediction questions that the learner answered incorrectly. */
   readonly missed: readonly number[];
   /** The correct option of each resolved prediction question, by step index. */
   readonly truths: Readonly<Record<number, Option>>;
-  /** Step indices of the predictions being asked again, or null in the first round. */
+  /**
+   * Step indices of the prediction questions being repeated after wrong answers, or null on the
+   * first pass through the lesson.
+   */
   readonly round: readonly number[] | null;
   /**
    * The learner's attempts at steps that offer several actions, oldest first, and whether each
    * attempt reached the goal.
    */
   readonly tries: readonly Attempt[];
-  /** This step's result in the lesson's own run, saved while a run with another seed is shown. */
+  /**
+   * This step's result with the lesson's original seed, saved while a run with another seed is
+   * shown.
+   */
   readonly first: RunFacts | null;
   /** This step's results in runs with other seeds, oldest first. */
   readonly others: readonly RunFacts[];
@@ -52,14 +58,14 @@ export interface Attempt {
 
 type Asking = Pick<LessonState, 'lesson' | 'at' | 'bets' | 'phase' | 'first'>;
 
-/** Whether the step's prediction is still unanswered. */
+/** Whether the step's prediction question is still unanswered. */
 export function needsPrediction({ lesson, at, bets }: Asking): boolean {
   return lesson.steps[at]?.bet !== undefined && bets[at] === undefined;
 }
 
 /**
- * Whether the prediction question is on screen. Until the run continues, a teacher can count hands
- * and choose an answer.
+ * Whether the prediction question is on screen. It stays on screen until the run continues, so that
+ * a teacher can take a show of hands and choose an answer.
  */
 export function isQuestionOpen({ lesson, at, bets, phase, first }: Asking): boolean {
   const { bet, acts = [] } = lesson.steps[at] ?? {};
@@ -109,7 +115,7 @@ export function isAtEnd(state: LessonState): boolean {
   return nextStepIndex(state) === lesson.steps.length && phase === 'told' && first === null;
 }
 
-/** Whether the learner's last attempt missed the lesson's goal. */
+/** Whether the learner's last attempt failed to reach the lesson's goal. */
 export function hasFailed({ tries }: LessonState): boolean {
   return tries.at(-1)?.isSolved === false;
 }
@@ -124,7 +130,7 @@ export function puzzleOf({ steps }: Lesson): number {
   return Math.max(0, steps.findLastIndex(offersChoice));
 }
 
-/** Returns the correct option of the prediction that this step resolves. */
+/** Returns the correct option of the prediction question whose answer this step reveals. */
 export function correctOptionOf(
   { lesson, at }: Pick<LessonState, 'lesson' | 'at'>,
   facts: RunFacts,

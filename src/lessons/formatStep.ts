@@ -29,7 +29,7 @@ function lastReply({ replies }: RunFacts): string {
 }
 
 /**
- * Returns the range across runs of the last metric in the sentence that differs between them. Falls
+ * Finds the last metric in the sentence that differs between the runs, and returns its range. Falls
  * back to the elapsed time, and returns null if the runs are identical.
  */
 export function spreadIn(sentence: string, runs: readonly RunFacts[], say: FormatMetric) {

@@ -9,15 +9,16 @@ export const OTHER_SEEDS = 20;
 export interface OtherRun {
   readonly seed: number;
   /**
-   * The run's state at the step that resolves the prediction, or null if an awaited event never
-   * occurred.
+   * The run's state at the step that reveals the answer to the prediction question, or null if an
+   * awaited event never occurred.
    */
   readonly facts: RunFacts | null;
 }
 
 /**
- * @param hosts each runs one seed at a time and takes the next when it is done
- * @returns null when all seeds have run, or the error that stopped a host, such as being closed
+ * @param hosts the simulation hosts, each of which runs one seed at a time
+ * @returns null when all seeds have run, or the error that stopped a host, for example because it
+ *   was closed
  */
 export async function playOtherSeeds(
   { state, places }: SuspendedLesson,

@@ -1,4 +1,4 @@
-/** The reading time of a sentence, and its maximum length. */
+/** The time that a learner needs to read a step's text, and the maximum length of that text. */
 import type { Step } from '../formats/lessons/Lesson.ts';
 
 /** Number of characters that fit in the lesson bar on a projector. */

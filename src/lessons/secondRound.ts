@@ -1,4 +1,7 @@
-/** The second round of a lesson, which repeats only the wrongly answered predictions. */
+/**
+ * The second round of a lesson, which repeats only the prediction questions that were answered
+ * incorrectly.
+ */
 import type { Lesson, Option, LocalizedText } from '../formats/lessons/Lesson.ts';
 import {
   predictionBefore,
@@ -8,7 +11,10 @@ import {
   type LessonState,
 } from './LessonState.ts';
 
-/** Returns the wrongly answered predictions, including the one that this step resolves. */
+/**
+ * Returns the step indices of the incorrectly answered prediction questions, including the question
+ * whose answer this step reveals.
+ */
 export function missedAt(state: LessonState): readonly number[] {
   const { lesson, at, facts, missed } = state;
   if (lesson.steps[at]?.reveals !== true) return missed;
@@ -18,7 +24,10 @@ export function missedAt(state: LessonState): readonly number[] {
   return own === undefined || own === correctOptionOf(state, facts) ? others : [...others, bet];
 }
 
-/** Returns the correct options, including that of the prediction that this step resolves. */
+/**
+ * Returns the correct option of each prediction question so far, including the question whose
+ * answer this step reveals.
+ */
 export function correctOptionsAt(state: LessonState): LessonState['truths'] {
   const { lesson, at, facts, truths } = state;
   const truth = lesson.steps[at]?.reveals === true ? correctOptionOf(state, facts) : undefined;
@@ -28,8 +37,8 @@ export function correctOptionsAt(state: LessonState): LessonState['truths'] {
 export interface ResolvedPrediction {
   readonly place: number;
   /**
-   * The label in the review: the prediction's question or, if all predictions ask the same
-   * question, the step's text.
+   * The label in the end-of-lesson review: the prediction question or, if all of the lesson's
+   * questions are the same, the step's text.
    */
   readonly about: LocalizedText;
   readonly said: Option;
@@ -67,8 +76,8 @@ export function hasPuzzle({ steps }: Lesson): boolean {
 }
 
 /**
- * Whether to offer to repeat the wrongly answered predictions. The predictions must be independent
- * of each other. A lesson with a puzzle offers to retry the puzzle instead.
+ * Whether to offer to repeat the incorrectly answered prediction questions. The questions must be
+ * independent of each other. A lesson with a choice of actions offers to retry that choice instead.
  */
 export function canAskAgain({ lesson, missed }: LessonState): boolean {
   const isApart = missed.every((place) => lesson.steps[place]?.again !== undefined);

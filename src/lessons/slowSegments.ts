@@ -1,6 +1,7 @@
 /**
- * Plans slow motion. A span of a run is split at its important events, and each segment gets enough
- * screen time to watch and read. A 1.6 ms vote gets 8 s, and a 15 s timeout gets 4 s.
+ * Plans slow-motion playback. A period of a run is split at its important events, and each segment
+ * gets enough screen time to watch and read. For example, a 1.6 ms vote is shown for 8 s, and a 15
+ * s timeout for 4 s.
  */
 import type { PlaybackSegment } from '../protocol/messages.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
@@ -29,10 +30,10 @@ export interface SlowSegment extends PlaybackSegment {
 
 interface Mark {
   readonly name: SlowSegmentName;
-  /** Duration on screen. */
+  /** The segment's duration on screen, in seconds. */
   readonly seconds: number;
   /**
-   * What ends the segment: an event kind (for Sentinel events, the event name), or a number of µs
+   * The end of the segment: an event kind (for Sentinel events, the event name), or a time in µs
    * after the first vote by one Sentinel for another.
    */
   readonly ends: string | number;
@@ -44,7 +45,7 @@ interface Mark {
   readonly isLast?: true;
 }
 
-/** By this time every node has learned of a new master. */
+/** Time after an election within which every node learns of the new master. */
 const PROPAGATION_US = 1_000_000;
 
 /** The segments in order. A segment whose event does not occur is skipped. */
@@ -87,7 +88,7 @@ export interface Span {
   readonly latencyUs: number;
 }
 
-/** @param restS screen time for the remainder after the last mark */
+/** @param restS screen time in seconds for the period after the last important event */
 export function planSlowSegments(span: Span, restS: number): readonly SlowSegment[] {
   const beats: SlowSegment[] = [];
   let startUs = span.fromUs;
@@ -121,8 +122,8 @@ function endOf(
 }
 
 /**
- * The span shown for a message in flight, as a multiple of the latency. It is slightly above 1 so
- * that the flight is visible from its start.
+ * The simulated time shown for a message in flight, as a multiple of the latency. It is above 1 so
+ * that the message is visible from the moment it is sent.
  */
 const FLIGHTS = 1.4;
 
@@ -137,7 +138,10 @@ function partsOf(
   return [beat(name, fromUs, leavesUs, seconds - flies), beat(name, leavesUs, untilUs, flies)];
 }
 
-/** A segment at real speed. After slow motion, it shows which phases really took long. */
+/**
+ * Returns a segment that plays at real speed. After slow motion, it shows how long each phase
+ * really took.
+ */
 export function realTimeSegment(fromUs: number, untilUs: number): SlowSegment {
   return { name: 'real', untilUs, seconds: (untilUs - fromUs) / 1_000_000 };
 }
@@ -165,7 +169,7 @@ function beat(
   return { name, untilUs, seconds: Math.max(least, Math.min(most, seconds)) };
 }
 
-/** Segments shorter than this show a message in flight. */
+/** A segment shorter than this is assumed to show a single message in flight. */
 const FLIGHT_US = 1_000;
 
 /**

@@ -23,8 +23,8 @@ export interface ComparedMetric {
   readonly name: string;
   readonly agreement: Agreement;
   /**
-   * The simulated median minus the recorded median (for rates, the means), and the tolerance in
-   * either direction.
+   * The simulated median minus the recorded median (for rates, the difference of the means), and
+   * the allowed difference in either direction.
    */
   readonly difference: number;
   readonly allowed: number;

@@ -2,7 +2,7 @@
  * A setup described by a few counts: a number of identical masters, each with the same number of
  * replicas. `expandSetup` turns it into lists of hosts and processes.
  *
- * Format 1 links store exactly this type, so fields may be added but never changed.
+ * Links in format version 1 store exactly this type, so fields may be added but never changed.
  */
 import type { LiveSetup, RunSetup } from './RunSetup.ts';
 
@@ -22,8 +22,8 @@ export interface SentinelCounts {
    */
   readonly parallelSyncs?: number;
   /**
-   * The Sentinels know the replicas from the start, as if they had been running for a while.
-   * Otherwise they discover them from the master's INFO, which they poll every 10 s.
+   * If set, the Sentinels know the replicas from the start, as if they had been running for a
+   * while. Otherwise they discover the replicas from the master's INFO, which they poll every 10 s.
    */
   readonly knowReplicas?: true;
 }

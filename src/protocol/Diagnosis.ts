@@ -1,7 +1,7 @@
 /**
  * The result of a diagnosis: the symptom, its cause and the remedies that help. These are found
- * with what-if simulations that each omit or add something. The result holds only codes and
- * numbers; the page turns them into text.
+ * with what-if simulations, each of which removes or adds a fault, setting or node. The result
+ * holds only codes and numbers; the page turns them into text.
  */
 import type { ExternalClientCause } from './causes/causes.table.ts';
 import type { TraceEvent } from './Trace.ts';
@@ -50,7 +50,7 @@ export interface Symptom {
   readonly node: NodeIndex;
 }
 
-/** Timeout settings that are compared with the response time. */
+/** The timeout settings that the diagnosis compares with the nodes' response time. */
 export type TimeoutSetting = 'cluster-node-timeout' | 'down-after-milliseconds';
 
 /** A contributing factor: without it, the symptom would not occur. */
@@ -74,7 +74,9 @@ export type CauseFactor =
       readonly valueMs: number;
       readonly answerMs: number;
     }
-  /** An external client does not handle this error from this node. */
+  /**
+   * An external client keeps getting the given error from the given node and does not handle it.
+   */
   | {
       readonly kind: 'program';
       readonly id: ExternalClientCause;
@@ -133,7 +135,8 @@ export interface WhatIfOutcome {
   /** Number of acknowledged writes that become lost during the what-if simulation. */
   readonly costs: number;
   /**
-   * Number of acknowledged writes at risk at the end, and how many more that is than at the start.
+   * Number of acknowledged writes at risk at the end of the simulation (`atRisk`), and the increase
+   * since its start (`endangers`).
    */
   readonly atRisk: number;
   readonly endangers: number;
@@ -180,8 +183,8 @@ export interface Diagnosis {
   /** If no symptom persists, the results of undoing the active faults. */
   readonly repairs: readonly RemedyResult[];
   /**
-   * If an external client is being rejected, the test results for its current way of connecting,
-   * followed by those for the alternatives.
+   * Set if an external client's commands are being rejected: the test result for the way it
+   * currently connects, followed by the results for other ways to connect.
    */
   readonly asked: readonly ClientProbeResult[];
   /**

@@ -39,7 +39,10 @@ export const FrameHeader = {
   byteLength: 13,
   /** Index in `packets` of the next node-to-node packet to arrive, or -1 if there is none. */
   nextPacket: 14,
-  /** Length of `beliefs` if it holds difference lists, or 0 if it holds the full matrix. */
+  /**
+   * Length of `beliefs` in 16-bit words if it uses the sparse format, or 0 if it holds the full
+   * matrix.
+   */
   beliefWords: 15,
   size: 16,
 } as const;

@@ -19,13 +19,15 @@ export interface RunPlan {
 export interface RunMetrics {
   /** The time at which the run was measured. */
   readonly endUs: number;
-  /** The longest outage. This field and the next five are defined in `analysis/outcome.ts`. */
+  /**
+   * The longest client outage. This field and the next five are defined in `analysis/outcome.ts`.
+   */
   readonly outageUs: number;
   /**
    * False if clients had not recovered by `endUs`, so the real outage is longer than `outageUs`.
    */
   readonly isBack: boolean;
-  /** Unnecessary failovers. */
+  /** Number of unnecessary failovers. */
   readonly replaced: number;
   readonly lost: number;
   readonly reason: WriteLossReason | null;
@@ -46,7 +48,7 @@ export interface RunMetrics {
     readonly text: string;
     readonly isPartial?: true;
   }[];
-  /** Commands that had succeeded before the first fault, and the writes among them. */
+  /** Number of commands that succeeded before the first fault, and how many of them were writes. */
   readonly okBefore: number;
   readonly ackedBefore: number;
 }

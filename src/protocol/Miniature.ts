@@ -22,7 +22,10 @@ export interface MiniatureOutcome {
   readonly lost: number;
   /** Number of writes at risk. Absent in thumbnails saved by earlier versions. */
   readonly atRisk?: number;
-  /** The shard with the longest outage, and that outage's duration (0 if there was none). */
+  /**
+   * The letter of the shard with the longest outage, and that outage's duration (0 if there was
+   * none).
+   */
   readonly letter: string;
   readonly outageUs: number;
   /** Whether commands are still failing at the end. */
@@ -53,6 +56,6 @@ export interface RunThumbnail {
   /** Checksum of everything that determines the thumbnail. */
   readonly key: string;
   readonly miniature: Miniature;
-  /** First words of the errors and redirections that any client received. */
+  /** The prefixes (first words) of all errors and redirections that clients received. */
   readonly errors: readonly string[];
 }

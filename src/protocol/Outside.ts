@@ -1,17 +1,18 @@
 /**
  * Types for the connections of external clients: the events that the simulation sends to them, and
- * the commands that they sent. Strings are binary strings (code units 0..255). `conn` is the number
+ * the commands that they sent. Strings are binary strings (code units 0..255). `conn` is the ID
  * that the connection was opened with.
  */
 
 /**
- * Maximum bytes sent to an external client but not yet consumed (`outside.taken`). Further output
- * stays in the simulated server. This models the socket buffers.
+ * Maximum number of bytes that have been sent to an external client but not yet reported as
+ * consumed (`outside.taken`). Further output stays in the simulated server. This limit models the
+ * socket buffers.
  */
 export const UNTAKEN_BYTES_MAX = 1_048_576;
 /**
- * Consumed bytes are reported only once this many have accumulated, so small replies need no
- * report.
+ * The bridge reports consumed bytes only after this many have accumulated, so that small replies
+ * need no report.
  */
 export const TAKEN_BYTES_STEP = 262_144;
 

@@ -33,7 +33,10 @@ export interface EntryView {
 export interface GroupView {
   readonly name: string;
   readonly lastDeliveredId: string;
-  /** Number of entries not yet delivered to the group, or null if the server cannot compute it. */
+  /**
+   * Number of entries not yet delivered to the consumer group, or null if the server cannot compute
+   * it.
+   */
   readonly lag: number | null;
   readonly pendingCount: number;
   /** The pending entries with the lowest IDs. */

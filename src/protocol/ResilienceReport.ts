@@ -12,7 +12,7 @@ export interface FailureDomain {
   /** The machine's address or the 1-based site number. Empty for a node. */
   readonly name: string;
   readonly nodes: readonly NodeIndex[];
-  /** The domain's nodes that are currently masters. */
+  /** The nodes in this failure domain that are currently masters. */
   readonly masters: readonly NodeIndex[];
 }
 

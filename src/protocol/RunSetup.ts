@@ -48,8 +48,8 @@ export interface ProcessSetup {
   /** `A` for a shard's first master, `A/1` for its first replica. */
   readonly name: string;
   /**
-   * The 0-based shard in which the page draws the node. A node that belongs to no shard gets a
-   * number of its own. Sentinels use -1.
+   * The 0-based index of the shard in which the page draws the node. A node that belongs to no
+   * shard gets an index of its own. Sentinels use -1.
    */
   readonly shard: number;
   /** Index of the process's host in `hosts`. */
@@ -92,7 +92,9 @@ export interface NetworkSetup {
    * Latency jitter (roughly the distance from the median to the 90th percentile), in integer µs.
    */
   readonly jitterUs: number;
-  /** Segments lost per 1000, 0..900; a loss shows as a retransmission delay, never as missing data. */
+  /**
+   * TCP segments lost per 1000, 0..900. A loss causes a retransmission delay, never missing data.
+   */
   readonly lossPermille: number;
   /** Bits per second of each host's link; 0 = unlimited. */
   readonly bandwidthBps: number;
@@ -124,17 +126,17 @@ export const CLIENT_LIBRARIES = [
 export type ClientLibrary = (typeof CLIENT_LIBRARIES)[number];
 
 export interface WorkloadSetup {
-  /** Closed-loop clients, 0..1000. */
+  /** Number of clients, 0..1000. Each waits for its replies before sending more commands. */
   readonly clients: number;
   /** Target commands per second across all clients, or 0 for as fast as replies arrive. */
   readonly ratePerSecond: number;
-  /** Distinct keys `key:<n>`, 1..10_000_000. */
+  /** Number of distinct keys, named `key:<n>`, 1..10_000_000. */
   readonly keySpace: number;
   /** Percentage of reads, 0..100. */
   readonly readPercent: number;
   /** Bytes of each written value, 0..1_048_576. */
   readonly valueBytes: number;
-  /** Commands sent before waiting for replies, 1..1000. */
+  /** Pipeline depth: the number of commands sent before waiting for replies, 1..1000. */
   readonly pipeline: number;
   /** Reads go to replicas (READONLY connections). */
   readonly readFromReplicas: boolean;

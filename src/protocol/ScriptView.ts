@@ -7,7 +7,7 @@ export interface ScriptStep {
   readonly outcome: 'read' | 'wrote' | 'failed';
 }
 
-/** One run of a script. */
+/** One execution of a script. */
 export interface ScriptRecord {
   /** A script's SHA1, or a function's name. */
   readonly name: string;
@@ -26,7 +26,7 @@ export interface ScriptRecord {
 }
 
 export interface ScriptRunView extends Readonly<ScriptRecord> {
-  /** 1-based sequence number of the script run within this process. */
+  /** 1-based sequence number of the script execution within this process. */
   readonly number: number;
   /** The start of the script's source. Empty for a function, and after SCRIPT FLUSH. */
   readonly text: string;
@@ -35,8 +35,8 @@ export interface ScriptRunView extends Readonly<ScriptRecord> {
 export interface ScriptViews {
   /** Number of scripts in the node's cache. */
   readonly cached: number;
-  /** The node's first few libraries, each with the names of its first few functions. */
+  /** The node's first few function libraries, each with the names of its first few functions. */
   readonly libraries: readonly { readonly name: string; readonly functions: readonly string[] }[];
-  /** The latest runs, newest first. */
+  /** The latest script executions, newest first. */
   readonly runs: readonly ScriptRunView[];
 }

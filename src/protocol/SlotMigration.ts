@@ -1,4 +1,4 @@
-/** Slot migrations between masters, and the operator jobs that perform them. */
+/** Slot migrations between masters, and the `redis-cli --cluster` jobs that perform them. */
 import type { NodeIndex } from './WorldInput.ts';
 
 /** A contiguous range of slots that migrates from one master to another. */
@@ -11,8 +11,8 @@ export interface SlotTransfer {
 }
 
 /**
- * An operator job. The summary lists every running job and the last job that started a slot
- * migration.
+ * A job started by an operator, such as `redis-cli --cluster reshard`. The summary lists every
+ * running job and the last job that started a slot migration.
  */
 export interface OperatorView {
   readonly console: number;

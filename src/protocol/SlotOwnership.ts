@@ -16,7 +16,7 @@ export interface ClaimedRange extends SlotRange {
   readonly rival: NodeIndex;
 }
 
-/** The slot table of one node, which represents its side of a network partition. */
+/** The slot table of one node, taken as representative of its side of a network partition. */
 export interface SideView {
   readonly observer: NodeIndex;
   readonly ranges: readonly SlotRange[];

@@ -82,7 +82,7 @@ interface Failover {
   readonly externalWriteAtUs?: number;
   readonly votes: number;
   readonly votesNeeded: number;
-  /** Trace events from the fault to the end, oldest first, following cause links. */
+  /** The `seq` of each trace event in the causal chain from the fault onwards, oldest first. */
   readonly chain: readonly number[];
 }
 
@@ -135,8 +135,8 @@ export interface SentinelFailover extends Failover {
   readonly electedAtUs: number;
   readonly chosenAtUs: number;
   /**
-   * The number of other replicas that were told to replicate from the new master, and the number
-   * that already replicate from it.
+   * The number of other replicas that were sent REPLICAOF for the new master, and how many of them
+   * already replicate from it.
    */
   readonly told: number;
   readonly following: number;
@@ -144,7 +144,7 @@ export interface SentinelFailover extends Failover {
   readonly reconfiguredAtUs: number;
   /** The time at which the last running Sentinel began directing clients to the new master. */
   readonly switchedAtUs: number;
-  /** Why a healthy master was failed over, if the Sentinels alone caused it. */
+  /** Why the Sentinels failed over a healthy master without any fault, or null. */
   readonly unrest: NeedlessFailoverCause | null;
   readonly waitingFor: SentinelWait | null;
 }
@@ -154,13 +154,13 @@ export type FailoverAbort = 'not-elected' | 'no-good-slave' | 'slave-timeout';
 
 export interface SentinelWait {
   readonly kind:
-    | 'sdown' // waiting for down-after-milliseconds to elapse at the first Sentinel
-    | 'odown' // waiting for enough Sentinels to agree; they poll each other once a second
+    | 'sdown' // Waiting for down-after-milliseconds to elapse at the first Sentinel.
+    | 'odown' // Waiting for enough Sentinels to agree. They poll each other once a second.
     | 'votes'
-    | 'choice' // waiting for the leader to select a replica at its next tick
-    | 'promotion' // waiting for INFO to confirm the promotion
-    | 'retry' // the next attempt cannot start before `untilUs`
-    | 'blocked'; // the failover is blocked for the reason in `block`; waiting will not help
+    | 'choice' // Waiting for the leader to select a replica at its next timer tick.
+    | 'promotion' // Waiting for INFO to confirm the promotion.
+    | 'retry' // The next failover attempt cannot start before `untilUs`.
+    | 'blocked'; // The failover is blocked for the reason in `block`, and waiting will not help.
   readonly block: FailoverCause | 'none';
   /** The Sentinel that is closest to completing the failover, or -1. */
   readonly sentinel: NodeIndex;
@@ -173,7 +173,7 @@ export interface SentinelWait {
   readonly have: number;
   readonly need: number;
   readonly untilUs: number;
-  /** The number of keys on the selected replica, if that matters for the wait. */
+  /** The number of keys on the selected replica, if it is relevant to the reason for waiting. */
   readonly keys: number;
   /** Replicas that cannot be promoted now, with the reason for each. */
   readonly unfit: readonly UnfitReplica[];
@@ -186,14 +186,14 @@ export interface UnfitReplica {
 
 export interface FailoverWait {
   readonly kind:
-    | 'pfail' // the node timeout has not yet elapsed at the other nodes
-    | 'agreement' // too few masters have reported the failure
-    | 'noMajority' // too few voting masters are running, so no failover is possible
-    | 'apart' // a majority is running, but no replica can reach it
-    | 'noReplica' // there is no replica to promote
-    | 'alone' // no other node is running to detect the failure
+    | 'pfail' // The node timeout has not yet elapsed at the other nodes.
+    | 'agreement' // Too few masters have reported the failure.
+    | 'noMajority' // Too few voting masters are running, so no failover is possible.
+    | 'apart' // A majority of masters is running, but no replica can reach that majority.
+    | 'noReplica' // There is no replica to promote.
+    | 'alone' // No other node is running to detect the failure.
     | 'schedule'
-    | 'delay' // the replica waits until its first cron tick after `untilUs`
+    | 'delay' // The replica starts its election at its first cron tick after `untilUs`.
     | 'votes'
     | 'blocked';
   /** The replica that is closest to being elected, or -1 if there is no specific one. */
@@ -218,7 +218,7 @@ export interface FailoverWait {
 export interface ActiveCause {
   readonly id: SyncCause | WriteCause | FalseFailureCause | RedirectCause | ExternalClientCause;
   readonly stops: 'sync' | 'write' | 'trust' | 'redirect' | 'program';
-  /** The affected nodes. The other fields describe the first of them. */
+  /** The affected nodes. The other fields describe the first node in this list. */
   readonly nodes: readonly NodeIndex[];
   readonly master: NodeIndex;
   /** The command that is blocking the master, or empty. */
@@ -276,7 +276,7 @@ export interface Merger {
 /** A reason why some running masters could not be failed over if they went down now. */
 export interface ExposedMaster {
   readonly id: PredictableCause;
-  /** The affected masters. The other fields describe the first of them. */
+  /** The affected masters. The other fields describe the first master in this list. */
   readonly masters: readonly NodeIndex[];
   /**
    * The replica that could not be promoted, or a missing Sentinel; -1 if there is no specific node.
@@ -324,7 +324,7 @@ export interface ClientsSummary {
   readonly library: ClientLibrary | null;
   /** Whether the clients use a hard-coded master address. */
   readonly hasFixedAddress: boolean;
-  /** The workload has no writes. */
+  /** Whether the workload has no writes. */
   readonly isReadOnly?: boolean;
   /** One entry for each master that has clients. Empty if there are no clients or no Sentinels. */
   readonly masters: readonly MasterPath[];
@@ -381,7 +381,7 @@ export interface RunSummary {
   readonly ledger: LedgerSummary;
   /** The largest groups of lost writes, then of writes at risk. */
   readonly unsafeGroups: readonly UnsafeGroup[];
-  /** Acknowledged writes that are at risk, or that their master has not passed to a replica for more than a second. */
+  /** Number of acknowledged writes that are at risk or have been unreplicated for over a second. */
   readonly unreplicated: number;
   readonly interruptions: readonly Interruption[];
   readonly clients: ClientsSummary;

@@ -15,14 +15,14 @@ export interface BigKey {
   readonly key: string;
   readonly db: number;
   readonly type: string;
-  /** Elements of a collection; 0 for a string. */
+  /** Number of elements in a collection, or 0 for a string. */
   readonly elements: number;
   /** Size as reported by MEMORY USAGE. */
   readonly bytes: number;
 }
 
 export interface TopKeys {
-  /** Number of recent keyed commands in the sample. */
+  /** Number of recent commands with keys that were sampled. */
   readonly commands: number;
   readonly hottest: readonly HotKey[];
   /** Number of keys in all databases. */

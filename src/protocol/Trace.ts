@@ -36,8 +36,8 @@ export type TraceKind =
   /** The PFAIL flag of `subject` was cleared. */
   | 'node.pfailCleared'
   /**
-   * `reporter` reported `subject` as failing, which makes `reports` of the `needed` failure
-   * reports.
+   * `reporter` reported `subject` as failing. The node now has `reports` failure reports, out of
+   * the `needed` number.
    */
   | 'node.reported'
   /**
@@ -79,7 +79,9 @@ export type TraceKind =
   | 'failover.voted'
   /** The master denied `candidate` its vote because of `reason` (a `VoteDenial`). */
   | 'failover.denied'
-  /** The replica received the vote of `voter`, which makes `votes` of the `needed` votes. */
+  /**
+   * The replica received the vote of `voter`. It now has `votes` votes, out of the `needed` number.
+   */
   | 'failover.voteCounted'
   | 'failover.expired'
   /** CLUSTER FAILOVER was run to replace `master`. `how` is 'default', 'force' or 'takeover'. */
@@ -117,7 +119,7 @@ export type TraceKind =
   | 'slots.taken'
   /** The node lost a slot that still had keys, and deleted them. `keys` is their count. */
   | 'slots.lostKeys'
-  /** The node had the same config epoch as the node `other`, and moved to `epoch`. */
+  /** The node had the same config epoch as the node `other`, and changed its own to `epoch`. */
   | 'epoch.collision'
   /** The node raised its config epoch to `epoch`. */
   | 'epoch.bumped'
@@ -171,7 +173,8 @@ export type TraceKind =
   | 'aof.dumpIgnored'
   // Clients and data. `node` is the node that replied, or -1.
   /**
-   * A client was redirected. Only the first redirection per kind and node is recorded each second.
+   * A client was redirected. For each node, only the first MOVED and the first ASK in each second
+   * are recorded.
    */
   | 'client.redirected'
   /**
@@ -188,7 +191,10 @@ export type TraceKind =
    * `WriteLossReason`).
    */
   | 'write.lost'
-  /** The ledger reported the totals of acknowledged (`acked`), safe (`kept`) and `lost` writes. */
+  /**
+   * The write classifier reported the totals of acknowledged (`acked`), safe (`kept`) and `lost`
+   * writes.
+   */
   | 'write.judged';
 
 /** Why a replica is not starting an election now. */

@@ -1,6 +1,6 @@
 import type { TraceEvent, TraceKind } from './Trace.ts';
 
-/** The retained events of one branch, for observers that read the trace incrementally. */
+/** The retained trace events of one branch, for code that reads the trace incrementally. */
 export interface TracePast {
   /** Events with a lower `seq` have been dropped. */
   readonly droppedBefore: number;
@@ -8,11 +8,12 @@ export interface TracePast {
   /** Returns the kind of a retained event without materializing the event. */
   kindOf(seq: number): TraceKind | undefined;
   /**
-   * True for a trace with millions of events. An observer that has already read the dropped events
-   * then continues where it left off instead of rereading the retained events.
+   * True for a trace with millions of events. When old events are dropped from such a trace, a
+   * reader that has already scanned them continues from its position instead of rescanning the
+   * retained events.
    */
   readonly isLong: boolean;
-  /** Each observer's private incremental state, keyed by the observer's name. */
+  /** The scan state of each incremental reader, keyed by the reader's name. */
   readonly readings: Map<string, unknown>;
 }
 

@@ -80,8 +80,8 @@ export interface ProcessCrashInput {
   /** A node index, -2 for the simulated clients, or -3 for the external clients' connections. */
   readonly process: NodeIndex;
   /**
-   * Number of events handled before the crash, which orders it among events in the same
-   * microsecond. If a later engine counts events differently, only the time is used.
+   * Number of events handled before the crash. It orders the crash among events with the same
+   * timestamp. If a later engine version counts events differently, only the time is used.
    */
   readonly events: number;
   /** The error that was thrown. */
@@ -94,7 +94,7 @@ export interface ProcessCrashInput {
 export type OutsideInput =
   | {
       readonly type: 'outside.open';
-      /** The connection number, which is never reused. */
+      /** The connection ID, which is never reused. */
       readonly conn: number;
       readonly node: NodeIndex;
       /** The client's `ip:port`, as the node sees it. */
@@ -134,7 +134,9 @@ export interface TimedInput {
 export interface NodeFault {
   readonly type: FaultType;
   readonly node: NodeIndex;
-  /** The fault's amount in µs, summed for cumulative faults, or 0 if it has no amount. */
+  /**
+   * The size of the fault in µs, or 0 if it has none. For cumulative faults this is the sum so far.
+   */
   readonly amount: number;
   readonly sinceUs: number;
 }
@@ -148,7 +150,7 @@ export interface LinkFault {
   readonly ways: 'both' | 'one';
   readonly clients: boolean;
   readonly plane?: CutPlane;
-  /** Added µs for `slow`, permille for `lossy`, 0 for `cut`. */
+  /** The added latency in µs for `slow`, the loss rate per 1000 for `lossy`, and 0 for `cut`. */
   readonly amount: number;
   readonly sinceUs: number;
 }

@@ -4,23 +4,23 @@ import type { NodeIndex } from './WorldInput.ts';
 export type WriteStatus = 'safe' | 'atRisk' | 'lost';
 
 export const WRITE_LOSS_REASONS = [
-  'asyncReplication', // W1: the master died before the write reached the promoted replica
-  'minorityMaster', // W2: accepted on the losing side of a partition
-  'promotedByHand', // accepted by the old master after REPLICAOF NO ONE had promoted another node
-  'replacedMaster', // accepted by a master that the Sentinels had replaced but not yet reconfigured
-  'resumedMaster', // W3: accepted by a master that was replaced while it was paused
-  'isolatedRestart', // W4: accepted after a restart by a master that had been replaced
-  'emptyRestart', // W5: the master came back without its data
-  'notOnDisk', // the master's append-only file lacked the newest writes
-  'notPersisted', // the last node that had the write is down, and the write is in no file
-  'staleVote', // W8: a replica won with votes from an earlier election
-  'neverSynced', // a replica that had never synced with its master was promoted
-  'behindCopy', // a replica that had missed the write while it was down was promoted
-  'slotSteal', // W9: another master took the slot without its keys
-  'clustersMet', // accepted by a master that lost its slots when two clusters merged
-  'overwrittenByOlder', // MIGRATE replaced the key by a value that lacks the write
-  'replicaWrite', // accepted by a writable replica, which does not propagate its own writes
-  'unexplained', // the ledger found no reason, which indicates a bug in the simulator
+  'asyncReplication', // W1: the master died before the write reached the promoted replica.
+  'minorityMaster', // W2: the write was accepted on the minority side of a partition.
+  'promotedByHand', // The old master accepted the write after a replica ran REPLICAOF NO ONE.
+  'replacedMaster', // A replaced master accepted the write before Sentinel reconfigured it.
+  'resumedMaster', // W3: a master that was replaced while paused resumed and accepted the write.
+  'isolatedRestart', // W4: a master that had been replaced restarted and accepted the write.
+  'emptyRestart', // W5: the master restarted without its data.
+  'notOnDisk', // The master's append-only file lacked the newest writes.
+  'notPersisted', // The write was never persisted, and the last node that had it is down.
+  'staleVote', // W8: a replica won an election with votes from an earlier election.
+  'neverSynced', // A replica that had never synced with its master was promoted.
+  'behindCopy', // A replica that had missed the write while it was down was promoted.
+  'slotSteal', // W9: another master took over the slot without its keys.
+  'clustersMet', // The accepting master lost its slots when two clusters merged.
+  'overwrittenByOlder', // MIGRATE overwrote the key with an older value that lacks the write.
+  'replicaWrite', // A writable replica accepted the write, which is never propagated.
+  'unexplained', // No reason was found, which indicates a bug in the simulator.
 ] as const;
 
 export type WriteLossReason = (typeof WRITE_LOSS_REASONS)[number];
@@ -55,9 +55,12 @@ export interface UnsafeGroup {
   /** When the first and last writes were executed, in virtual ms. */
   readonly firstMs: number;
   readonly lastMs: number;
-  /** How and when the node left that role, or null if it still has it. */
+  /**
+   * How and when the node stopped having the role in which it acknowledged the writes, or null if
+   * it still has that role.
+   */
   readonly roleEnd: { readonly how: 'died' | 'demoted' | 'promoted'; readonly atMs: number } | null;
-  /** The running master for the writes' keys, or -1 if there is none. */
+  /** The running master that now serves the keys of these writes, or -1 if there is none. */
   readonly master: NodeIndex;
   /**
    * A node that still has all the writes. Null if they are lost or in transit, or if their keys

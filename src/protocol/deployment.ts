@@ -4,11 +4,11 @@
  */
 
 interface KindRow {
-  /** The process is listed in the setup, has a node index and is drawn. */
+  /** Whether the process is a node: it is listed in the setup, has a node index and is drawn. */
   readonly isNode: boolean;
-  /** The process has a dataset, as a master or a replica. */
+  /** Whether the process has a dataset, as a master or a replica. */
   readonly holdsData: boolean;
-  /** The process monitors masters and promotes a replica when a master is down. */
+  /** Whether the process monitors masters and promotes a replica when a master is down. */
   readonly isSentinel: boolean;
 }
 
@@ -16,9 +16,9 @@ const KINDS = {
   server: { isNode: true, holdsData: true, isSentinel: false },
   /** A redis-server in sentinel mode. */
   sentinel: { isNode: true, holdsData: false, isSentinel: true },
-  /** All simulated clients together. */
+  /** The single process that runs all simulated clients. */
   clients: { isNode: false, holdsData: false, isSentinel: false },
-  /** Real clients, which connect through the bridge. */
+  /** The process that represents real clients, which connect through the bridge. */
   outside: { isNode: false, holdsData: false, isSentinel: false },
 } as const satisfies Readonly<Record<string, KindRow>>;
 
@@ -32,8 +32,8 @@ export const PROCESS_KINDS = Object.keys(KINDS) as readonly ProcessKind[];
 export const NODE_KINDS = PROCESS_KINDS.filter((kind): kind is NodeKind => KINDS[kind].isNode);
 
 /**
- * Any representation of a process (setup, summary or engine). Null or undefined if the process does
- * not exist.
+ * Any object that describes a process, whether from the setup, the summary or the engine. Null or
+ * undefined if the process does not exist.
  */
 type Kinded = { readonly kind: ProcessKind } | null | undefined;
 

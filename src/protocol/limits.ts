@@ -12,7 +12,7 @@ export const NODES_MAX = 1_024;
  */
 export const MASTERS_MAX = 1_000;
 export const INPUTS_MAX = 10_000;
-/** Maximum number of directives in a setup. Redis itself has fewer. */
+/** Maximum number of directives in a setup. Redis itself defines fewer directives than this. */
 export const DIRECTIVES_MAX = 256;
 /** Maximum number of lines in a configuration file, not counting comments. */
 export const CONFIG_LINES_MAX = 10_000;

@@ -65,7 +65,7 @@ export interface PlaybackSegment {
   readonly seconds: number;
 }
 
-/** A look-ahead: what will happen if the user does nothing. */
+/** The result of simulating ahead of the open run: what will happen if the user does nothing. */
 export interface Lookahead {
   /**
    * The time at which each awaited condition became true, in order. The list is shorter than
@@ -165,7 +165,7 @@ export interface SlotAnswer {
   readonly hashedPart: string;
 }
 
-/** The result of a dry run of an operator job, assuming no other inputs. */
+/** The result of a dry run of a `redis-cli --cluster` job, assuming no other inputs. */
 export interface DryRunResult {
   /** False if the job would still be running after `lastsUs`. */
   readonly isOver: boolean;
@@ -176,7 +176,7 @@ export interface DryRunResult {
   /** The number of keys that the job would migrate, and their approximate size in transit. */
   readonly keys: number;
   readonly bytes: number;
-  /** The workload's replies during the job, or null if the job migrates nothing. */
+  /** The replies that clients would get during the job, or null if the job migrates nothing. */
   readonly answers: AnswerCounts | null;
   /** The currently open slots, with the owners that they would have afterwards. */
   readonly slots: readonly OpenSlot[];
@@ -208,7 +208,10 @@ export interface Requests {
    * events.
    */
   'run.survey': [RunPosition | null, null];
-  /** Returns the metrics of each run of a plan. It blocks the host until it is done. */
+  /**
+   * Executes the runs of a `RunPlan` and returns their metrics. It blocks the host until it is
+   * done.
+   */
   'run.measure': [RunPlan, readonly RunMetrics[]];
   /**
    * Finds when each condition in a sequence will become true. The look-ahead does not affect the
@@ -275,20 +278,20 @@ export interface RunOpened {
   readonly shared?: SharedNote;
 }
 
-/** The frame sections that the page subscribes to. Subscriptions never change the run. */
+/** The optional frame data that the page subscribes to. Subscriptions never change the run. */
 export interface ViewSubscription {
   readonly beliefs: boolean;
   readonly slots: boolean;
   /** The node whose slot table is shown, or -1 for the actual state. */
   readonly seenBy: NodeIndex;
   readonly packets: boolean;
-  /** A shard whose replication streams are always included in summaries. */
+  /** The index of a shard whose replication streams are always included in summaries. */
   readonly streamsOf?: number;
 }
 
 export interface ConsoleReply {
   readonly console: number;
-  /** Node that finally answered (after redirects). */
+  /** The node that sent the final reply, after any redirections. */
   readonly node: NodeIndex;
   /** The reply as redis-cli prints it to a terminal, decoded as UTF-8 where that is valid. */
   readonly text: string;
@@ -302,8 +305,8 @@ export interface ConsoleReply {
     /** The job has ended. */
     | 'ended';
   /**
-   * In a `connection` reply, the command never reached the server. In an `ended` reply, the job
-   * failed or had nothing to do, and migrated no slots.
+   * Set in a `connection` reply if the command never reached the server. Set in an `ended` reply if
+   * the job failed or had nothing to do, and migrated no slots.
    */
   readonly hasFailed?: true;
   /** Set in an `ended` reply if the job failed after migrating some slots. */
@@ -322,7 +325,7 @@ export interface CrashReport {
   readonly stack: string;
 }
 
-/** The workload's results in the virtual second that ended when `second` began. */
+/** The workload's results for one simulated second, from `second - 1` to `second`. */
 export interface ClientSecond {
   readonly second: number;
   readonly ok: number;

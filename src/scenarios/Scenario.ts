@@ -1,6 +1,6 @@
 /**
- * A built-in run, or several runs that differ in one setting so that their outcomes can be
- * compared.
+ * A built-in scenario: one run, or several runs that differ in one setting so that their outcomes
+ * can be compared.
  */
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
@@ -33,7 +33,10 @@ export interface Choice {
 export interface Scenario {
   /** The scenario's name. Its title is the UI string `topbar.scenario_<name>`. */
   readonly name: string;
-  /** What to watch for. Absent if the name or the headline already explains it. */
+  /**
+   * A description of what to watch for. Absent if the scenario's title or the status headline
+   * already explains it.
+   */
   readonly about?: LocalizedText;
   /** The setting in which the scenario's runs differ. */
   readonly setting?: LocalizedText;

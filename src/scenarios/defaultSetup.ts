@@ -13,7 +13,8 @@ export const DEFAULT_SETUP: CountedSetup = {
   config: {
     'cluster-enabled': 'yes',
     'cluster-node-timeout': '2000',
-    // Replicas sync after one second instead of six, because a failover needs a synced replica.
+    // With no sync delay, replicas sync after one second instead of six. A failover needs a synced
+    // replica.
     'repl-diskless-sync-delay': '0',
   },
   network: {

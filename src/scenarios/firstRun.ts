@@ -2,7 +2,10 @@ import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { Opening } from '../protocol/Opening.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
 
-/** The request that opens the default run. The build records the response. */
+/**
+ * The request that opens the default run. The build records the host's response, so that the page
+ * can show it before the engine has loaded.
+ */
 export const FIRST_RUN: Opening['request'] = {
   setup: expandSetup(DEFAULT_SETUP),
   inputs: [],

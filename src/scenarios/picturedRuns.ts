@@ -9,7 +9,7 @@ import type { Choice } from './Scenario.ts';
 
 export interface ThumbnailRun extends Choice {
   readonly name: string;
-  /** A checksum of the run. A stored thumbnail is up to date if it has the same key. */
+  /** A checksum of the run. A stored thumbnail is up to date if it has the same checksum. */
   readonly key: string;
 }
 

@@ -1,4 +1,7 @@
-/** The sandbox setups. Their names are keys of the UI strings (`topbar.scenario_<name>`). */
+/**
+ * The setups of the sandbox scenarios, which have no scripted faults. Their names are keys of the
+ * UI strings (`topbar.scenario_<name>`).
+ */
 import type { CountedSetup, TopologySetup } from '../protocol/CountedSetup.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
 

@@ -15,7 +15,10 @@ export interface ScriptedScenario {
 }
 
 const S = 1_000_000;
-/** The page opens a small cluster at 4 s, so this leaves time to read what is about to happen. */
+/**
+ * Time of the first fault. The page opens a small cluster at 4 s, so the user has time to read what
+ * is about to happen.
+ */
 const START_US = 8 * S;
 
 function threeMasters(scenario: string, replicasPerMaster: number): CountedSetup {

@@ -58,7 +58,7 @@ export async function requestOrNotify<K extends RequestName>(
 /** Shows a notice for a rejected request. Errors from a live simulation have their own messages. */
 function notifyRefusal({ code, params = {}, text }: RequestError): void {
   const isOfLive = code.startsWith('live');
-  // Each limit that a user can exceed has its own message.
+  // Each limit that a user can exceed has its own error message, keyed by the `bound` parameter.
   notify(
     isOfLive ? code : `error.${params['bound'] ?? code}`,
     isOfLive ? 'calm' : 'bad',
@@ -130,8 +130,8 @@ export function switchBranch(branch: number): void {
 }
 
 /**
- * A preconfigured cluster rejects all commands for its first two seconds. By this time the replicas
- * are also in sync.
+ * The time at which a small preconfigured cluster is opened. Such a cluster rejects all commands
+ * for its first two seconds, and by this time its replicas are also in sync.
  */
 const SETTLED_US = 4_000_000;
 /**
@@ -160,8 +160,8 @@ export async function openRun(
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
   const atUs = momentUs ?? settledAtUs(setup);
   const wasSteered = watchPlaybackControl();
-  // A large cluster takes seconds to start and longer to reach the target time, so open it at 0 and
-  // show the seek.
+  // A large cluster takes seconds to start and longer to reach the target time, so open it at time
+  // 0 and then seek with visible progress.
   const isSlow = setup.processes.length > FEW_NODES_MAX;
   if (isSlow) notify('starting');
   const answer = await requestOrNotify('run.open', { setup, inputs, atUs: isSlow ? 0 : atUs });

@@ -98,8 +98,8 @@ export function actionOfKey(keys: string, context: FaultContext): FaultAction {
 }
 
 /**
- * Whether to show an action. Only one action per shortcut is shown, and some actions are shown only
- * when they apply.
+ * Whether to show a fault action in the UI. If several actions share a shortcut, only one is shown,
+ * and some actions are shown only when they apply.
  */
 export function isWorthShowing(action: FaultAction, context: FaultContext): boolean {
   const { keys, toolbar } = FAULT_ACTION_SPECS[action];
@@ -107,7 +107,7 @@ export function isWorthShowing(action: FaultAction, context: FaultContext): bool
   return toolbar !== undefined || !isUndoing(action) || decideFault(action, context).canAct;
 }
 
-/** Actions for the links between two groups. */
+/** The fault actions that apply to the network links between two groups of nodes. */
 export const LINK_ACTIONS = FAULT_ACTIONS.filter(
   (action) => 'from' in FAULT_ROWS[FAULT_ACTION_SPECS[action].type].fields,
 );

@@ -3,7 +3,7 @@ import type { NodeSummary, RunSummary } from '../protocol/Summary.ts';
 
 /**
  * Makes node names safe to display (see `isolate`). Names from links and files are arbitrary text,
- * and must not disturb the sentences and drawings around them.
+ * and must not change the direction or layout of the surrounding text.
  */
 export function isolateNames(summary: RunSummary): RunSummary {
   const isFit = ({ name }: NodeSummary): boolean => isolate(name) === name;

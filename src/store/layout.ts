@@ -49,11 +49,11 @@ export interface LayoutState {
   /** Name of the panel that is shown on a phone. */
   readonly sheetTab: string;
   readonly openDocks: readonly DockName[];
-  /** The part that the `start` dialog shows. */
+  /** The section that the start dialog shows: scenarios or lessons. */
   readonly startPart: StartPart;
   /** The node whose view the topology and the slot map show, or `ACTUAL_STATE` for the actual state. */
   readonly seenBy: NodeIndex;
-  /** Name of the panel that covers the right-hand panels, or null if there is none. */
+  /** Name of the panel that is shown over the right-hand panels, or null if there is none. */
   readonly cover: string | null;
   readonly dialog: DialogName | null;
   /** Presentation mode: the current view fills the page, with large text. */
@@ -106,8 +106,8 @@ export function showSheetTab(sheetTab: string): void {
 }
 
 /**
- * Shows a panel over the right-hand panels, or closes it. On a phone, the panel is an ordinary
- * sheet.
+ * Shows a panel over the right-hand panels, or closes that panel if `cover` is null. On a phone, it
+ * is shown as an ordinary tab instead.
  */
 export function coverSide(cover: string | null): void {
   layoutStore.setState((former) => {

@@ -53,7 +53,10 @@ const FIELDS = [
   NodeField.failSeen,
 ] as const;
 
-/** If no summary follows a frame within this time, the frame is read without one. */
+/**
+ * If no summary arrives within this time after a frame, the node fields are read from the frame
+ * anyway.
+ */
 const OVERDUE_MS = 400;
 
 const nodeFactsStore = createStore<{ readonly facts: readonly NodeFacts[] }>()(() => ({
@@ -78,7 +81,7 @@ let former = new Float64Array(0);
 
 /**
  * Called by the frame loop to read frames that arrive after their summary, which happens when the
- * host has no free buffer.
+ * host has no free frame buffer.
  */
 export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial: number): void {
   if (serial === lastSerial) return;

@@ -34,7 +34,7 @@ const TOPICS: Readonly<Record<string, Topic>> = {
   runTooLarge: 'run',
 };
 
-/** Matches the codes of notices about files that the user loaded or gave to a node. */
+/** Matches the codes of notices about files that the user opened or uploaded to a node. */
 const ABOUT_FILES = /^(?:file|given)/;
 
 export interface Notice {

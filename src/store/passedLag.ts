@@ -1,4 +1,7 @@
-/** The sources of the lag charts: frames, and the lag that the host sampled during a seek. */
+/**
+ * The data sources of the replication lag charts: frames, and the samples that the host took during
+ * a seek.
+ */
 import type { HostEvents } from '../protocol/messages.ts';
 
 export { readLagSnapshot } from '../protocol/LagSnapshot.ts';

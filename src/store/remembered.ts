@@ -1,6 +1,6 @@
 /**
- * Small preferences stored in this browser. If storage is unavailable or full, they last only for
- * the current visit.
+ * Small preferences stored in this browser. If storage is unavailable or full, they last only until
+ * the page is closed.
  */
 
 export function recall(key: string): unknown {
@@ -34,8 +34,8 @@ export function recallOneOf<T extends string>(key: string, allowed: readonly T[]
 }
 
 /**
- * Returns the stored string, or the fallback if there is none. The string may be unknown to this
- * version.
+ * Returns the stored string, or the fallback if there is none. The string is not validated, so it
+ * may be a value that this version does not know.
  */
 export function recallText(key: string, fallback: string): string {
   const found = recall(key);

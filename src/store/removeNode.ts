@@ -1,6 +1,6 @@
 /**
- * Removes a node from a cluster. A master first moves its slots to the other masters, then
- * redis-cli makes all nodes forget it.
+ * Removes a node from a cluster. If the node is a master, its slots are first moved to the other
+ * masters. Then `redis-cli --cluster del-node` removes it from every node's table.
  */
 import type { NodeSummary } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';

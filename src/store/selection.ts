@@ -11,7 +11,7 @@ export interface SelectionState {
    * is empty.
    */
   readonly group: readonly NodeIndex[];
-  /** The selected link between two nodes. While a link is selected, no node is. */
+  /** The selected link between two nodes. While a link is selected, no node is selected. */
   readonly link: readonly [NodeIndex, NodeIndex] | null;
   readonly slot: number | null;
   /** `seq` of the selected trace event. */
@@ -75,7 +75,7 @@ export function selectLink(link: readonly [NodeIndex, NodeIndex]): void {
   selectionStore.setState({ node: null, group: [], link });
 }
 
-/** Returns the nodes targeted by a fault palette shortcut and by its button. */
+/** Returns the nodes that a fault's keyboard shortcut or toolbar button would act on. */
 export function targetsOf(
   { group, link, offered }: Pick<SelectionState, 'group' | 'link' | 'offered'>,
   keys: string,
@@ -113,8 +113,8 @@ export function keepSelected(nodes: number): void {
 }
 
 /**
- * Clears the selection. The suggested fault is kept, because it comes from the headline, which is
- * still shown.
+ * Clears the selection. The suggested fault is kept, because it belongs to the status headline,
+ * which is still shown.
  */
 export function clearSelection(): void {
   selectionStore.setState(({ offered }) => ({ ...NOTHING, offered }), true);

@@ -13,7 +13,8 @@ export function showLoss(): void {
 }
 
 /**
- * Opens the timeline lanes, which show the causes of the most recent write loss with this reason.
+ * Opens the timeline and selects the most recent write loss with the given reason, so that its
+ * causes are shown.
  */
 export function showLossOnLanes(reason: string): void {
   selectNewestLoss(reason);

@@ -15,8 +15,8 @@ export class TraceList {
   /** The number of events that the page has dropped since the last reset. */
   dropped = 0;
   /**
-   * Events by `seq`: those in the list and, for a large run, the causes that were merged into
-   * groups.
+   * Events by `seq`. Includes the events in the list and, for a large run, causal events that were
+   * merged into groups and sent separately.
    */
   readonly #known = new Map<number, TraceEvent>();
 

@@ -36,8 +36,8 @@ export function DrawnSlider(props: DrawnSliderProps) {
       role="presentation"
       className={[styles.slider, props.className].filter(Boolean).join(' ')}
       onPointerDown={() => own.current?.focus({ preventScroll: true })}
-      // The drawing is not focusable, so the default action would take the focus away from the
-      // input.
+      // Prevent the default action, which would move the focus away from the input because the
+      // drawing is not focusable.
       onMouseDown={(event) => event.preventDefault()}
     >
       <input

@@ -3,7 +3,7 @@ import styles from './Fold.module.css';
 
 interface FoldProps {
   readonly title: string;
-  /** A summary of the settings inside, visible while it is collapsed. */
+  /** A summary of the settings inside the section, visible while the section is collapsed. */
   readonly note?: string;
   readonly isOpen?: boolean;
   readonly children: ReactNode;

@@ -7,7 +7,7 @@ interface Pane<Name extends string> {
   readonly name: Name;
   readonly label: string;
   readonly render: () => ReactNode;
-  /** The pane has its own focusable controls, so it needs no tab stop itself. */
+  /** Set if the pane has its own focusable controls, and therefore needs no tab stop itself. */
   readonly hasControls?: boolean;
 }
 

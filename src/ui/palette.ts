@@ -34,11 +34,11 @@ export type ColourName = (typeof TOKENS)[number];
 
 export interface Palette {
   readonly colour: Readonly<Record<ColourName, string>>;
-  /** The eight shard hues, by `shardMark(shard).hue`. */
+  /** The eight shard colours, indexed by `shardMark(shard).hue`. */
   readonly shard: readonly string[];
   readonly sans: string;
   readonly mono: string;
-  /** Unique to each palette, for use as a cache key. */
+  /** A version number that changes with the palette, for use as a cache key. */
   readonly version: number;
 }
 

@@ -9,7 +9,7 @@ const sources = new WeakMap<
   { readonly canvas: OffscreenCanvas; readonly sizePx: number }
 >();
 
-/** Returns the tile of a fill, which a CanvasPattern does not expose. */
+/** Returns the source tile of a pattern fill, which a CanvasPattern does not expose. */
 export function tileOf(fill: object): ReturnType<typeof sources.get> {
   return sources.get(fill);
 }

@@ -1,4 +1,4 @@
-/** Particles, which attach to the preceding word. */
+/** Chinese grammatical particles, which must stay on the same line as the preceding word. */
 const PARTICLES = '的了吗呢吧得着过们地';
 
 /**

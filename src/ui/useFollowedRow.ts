@@ -2,8 +2,8 @@ import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
 /**
- * Keeps a row of a scrolling list in view. Following stops when the user scrolls the row out of
- * view, and resumes when they scroll it back or the list changes.
+ * Scrolls a list automatically to keep a row in view. Auto-scrolling stops when the user scrolls
+ * the row out of view, and resumes when they scroll it back or the list changes.
  *
  * @param row the row's index, or -1
  * @param listId changes when the container shows a different list
@@ -43,8 +43,8 @@ export function scrollRowIntoView(box: HTMLElement | null, top: number, rowPx: n
 }
 
 /**
- * Whether a row is in view. One row of slack is allowed, so that a list that grows during scrolling
- * is still followed.
+ * Whether a row is in view. A tolerance of one row is allowed, so that auto-scrolling continues
+ * when the list grows during a scroll.
  */
 function isInSight(box: HTMLElement, row: number, rowPx: number): boolean {
   const top = row * rowPx;

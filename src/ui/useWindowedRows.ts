@@ -3,7 +3,7 @@ import type { RefObject } from 'react';
 
 export interface RowWindow {
   readonly first: number;
-  /** The index after the last row of the window. */
+  /** The index after the last rendered row. */
   readonly last: number;
 }
 

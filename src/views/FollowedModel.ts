@@ -34,8 +34,8 @@ export class FollowedModel {
       this.#builtFor = wanted;
       this.#fed = list.dropped;
     }
-    // Events that the list has dropped stay in the lanes, because current roles depend on old
-    // events.
+    // Events that the trace list has dropped remain in the timeline model, because current roles
+    // depend on old events.
     if (known > this.#fed)
       appendTrace(this.#model, list.events, Math.max(0, this.#fed - list.dropped));
     this.#fed = known;

@@ -28,17 +28,17 @@ export interface Panel {
   readonly tab: string;
   readonly place: PanelPlacement;
   readonly render: () => ReactNode;
-  /** On a phone, the panel fills the screen instead of appearing below the topology. */
+  /** If set, the panel fills the screen on a phone instead of appearing below the topology. */
   readonly isTall?: true;
   /** Whether the panel applies to a run. Defaults to always. */
   readonly isFor?: (run: RunState) => boolean;
-  /** The frame sections that the panel reads while it is visible. */
+  /** The optional frame data that the panel reads while it is visible. */
   readonly wants?: FrameSections;
-  /** The panel has its own focusable controls, so the pane needs no tab stop itself. */
+  /** Set if the panel has its own focusable controls, and therefore needs no tab stop itself. */
   readonly hasControls?: boolean;
   /** Called at page start to collect the history that the panel shows when it is opened later. */
   readonly startSampling?: () => void;
-  /** The panel's palette commands, in addition to the one that shows it. */
+  /** The panel's entries in the command palette, in addition to the entry that opens the panel. */
   readonly commands?: (t: T) => readonly CommandRow[];
   /** The shortcuts that apply while the panel has the focus, for the help dialog. */
   readonly keys?: (t: T) => KeyGroup;
@@ -53,7 +53,7 @@ export type PanelPlacement =
   | { readonly at: 'centre'; readonly key: string }
   /** The navigation column, used only by the shard list. */
   | { readonly at: 'left' }
-  /** Covers the right-hand panels while it is open. See `coverSide`. */
+  /** The panel is shown over the right-hand panels while it is open. See `coverSide`. */
   | { readonly at: 'cover' }
   /**
    * The panel is docked on the right, below the previous panel in the list, or at the bottom,

@@ -9,7 +9,8 @@ interface TimeAxisProps {
   /** Returns the scale for an axis of this width, which is given in em. */
   readonly scale: (widthEm: number) => AxisScale;
   /**
-   * Whether the scale moves with the run. If so, it is read on every frame without re-rendering.
+   * Whether the scale changes as the run advances. If so, it is read on every frame without
+   * re-rendering.
    */
   readonly isLive?: boolean;
   /** Draws a grid line from each tick to the bottom of the axis's box. */

@@ -6,7 +6,7 @@ import { describeProgress } from './diagnosisWords.ts';
 import styles from './Tried.module.css';
 import { TriedNote, TriedTitle } from './WhatIfColumn.tsx';
 
-/** One what-if simulation. */
+/** One row in the list of what-if results. */
 export interface WhatIfRow {
   readonly name: string;
   readonly future: WhatIfOutcome;

@@ -8,14 +8,14 @@ import {
 import type { CauseFacts, TranslateCause } from './describeCause.ts';
 
 /**
- * Returns the fix for a cause and its possible data loss, or an empty string if the only option is
- * to wait.
+ * Returns the fix for a cause, including any data that the fix may lose, or an empty string if the
+ * only option is to wait.
  */
 export function adviceFor(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
   return isAdvised(id) ? say(`cause.advice_${id}`, { ...facts }) : '';
 }
 
-/** Returns the fix that applies before anything has failed. */
+/** Returns advice on how to prevent a problem before any node has failed. */
 export function preventionFor(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
   return isForeseeable(id)
     ? say(`cause.beforehand_${id}`, { ...facts })

@@ -1,4 +1,7 @@
-/** Formats a cause from its table. Every part of the page that explains a cause uses this. */
+/**
+ * Formats the explanation of a cause from the cause tables. Every part of the page that explains a
+ * cause uses this module.
+ */
 import type { CauseId } from '../protocol/causes/causes.table.ts';
 import type { AdvisedCause, ForeseeableCause } from '../i18n/causes/english.table.ts';
 
@@ -12,12 +15,12 @@ export interface CauseFacts {
   readonly need?: number;
   readonly keys?: number;
   readonly age?: string;
-  /** A Sentinel's name, and its name for the master. */
+  /** The name of a Sentinel, and the name under which it monitors the master. */
   readonly sentinel?: string;
   readonly name?: string;
   /** First word of an error. */
   readonly error?: string;
-  /** A sufficient timeout, in ms. */
+  /** A timeout that would be long enough to avoid the problem, in ms. */
   readonly enough?: number;
 }
 

@@ -132,7 +132,7 @@ function sayUndoing(input: WorldInput, nameOf: NameOf, t: T): string {
   return t('proof.undo', { deed: t(`fault.name_${action as 'heal'}`), nodes });
 }
 
-/** Describes the progress of the tests. */
+/** Describes the progress of the what-if simulations. */
 export function describeProgress(done: number, toTry: number, t: T): string {
   return toTry === 0 ? t('proof.looking') : t('proof.trying', { done: done + 1, of: toTry });
 }

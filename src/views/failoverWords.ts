@@ -85,8 +85,8 @@ function describeSentinelBlock(
 const say: TranslateCause = (key, params) => translateCode(key, params, '');
 
 /**
- * Returns why the candidate is blocked. If it never synced, the underlying reason is reported
- * instead.
+ * Returns why the candidate replica is blocked. If it never synced, the reason for the failed sync
+ * is reported instead.
  */
 function describeClusterBlock(wait: FailoverWait, master: string, nameOf: NameOf): string {
   const { candidate, keys, ageUs, block, denial, trouble } = wait;

@@ -29,7 +29,7 @@ interface Form {
   readonly count: number;
 }
 
-/** The layout number that marks an event that is stored as an object. */
+/** Special layout index for an event that is stored as an object rather than packed. */
 const WHOLE = 255;
 
 interface Block {
@@ -115,7 +115,10 @@ export class PackedEvents implements EventList {
     return before - this.length;
   }
 
-  /** Returns the event's layout number, or `WHOLE` if its values do not fit the packed format. */
+  /**
+   * Returns the index of the event's layout in `forms`, or `WHOLE` if its values do not fit the
+   * packed format.
+   */
   private formOf(event: TraceEvent): number {
     const { forms } = this;
     const { kind, cause, facts } = event;

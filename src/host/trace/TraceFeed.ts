@@ -29,7 +29,10 @@ export class TraceFeed {
   private sentSeq = 0;
   private isNew = true;
   private nextMs = -Infinity;
-  /** The grouped messages that the page still retains. */
+  /**
+   * The trace messages that the page still retains, each with its end sequence number and its event
+   * count after grouping.
+   */
   private readonly held: { readonly toSeq: number; readonly count: number }[] = [];
   private heldCount = 0;
   private forgottenBefore = 0;
@@ -61,7 +64,10 @@ export class TraceFeed {
     return { events, causes, reset, droppedBefore: this.forgottenBefore };
   }
 
-  /** Limits the page to the same number of events for a large run as for a small one. */
+  /**
+   * Records a sent message, and caps the events that the page retains for a large run at the same
+   * limit as for a small run.
+   */
   private hold(toSeq: number, count: number): void {
     const { held } = this;
     held.push({ toSeq, count });

@@ -8,7 +8,10 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { TraceLog } from '../TraceLog.ts';
 import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
 
-/** Grouping moves an event back in time by at most this much. */
+/**
+ * Maximum time span of a group of similar events. All events in a group get the timestamp of the
+ * first.
+ */
 const GROUP_WINDOW_US = 500_000;
 
 interface EventGroup {
@@ -16,11 +19,11 @@ interface EventGroup {
   readonly alike: NodeIndex[];
 }
 
-/** The events that concern the same subject. */
+/** The grouping state for the events that are about the same node. */
 interface Thread {
-  /** The latest group for each distinct event about this subject. */
+  /** The latest group for each distinct kind of event about this node. */
   readonly open: EventGroup[];
-  /** For each node, the sequence number of the group that contains its latest event. */
+  /** Maps each emitting node to the sequence number of the group that contains its latest event. */
   readonly heldBy: Map<NodeIndex, number>;
 }
 
@@ -47,8 +50,8 @@ function isTurningPoint({ kind }: TraceEvent): boolean {
 }
 
 /**
- * Finds the sequence that an event is grouped in. Events about a node's state, votes for it and its
- * slots share one sequence. Cluster state events have their own.
+ * Returns the `Thread` in which an event is grouped. Events about a node's state, its votes and its
+ * slots share one thread per node. Cluster state events have a separate thread.
  */
 function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
   const about = factOf(event, GROUPED_BY[event.kind]?.[0] ?? '');
@@ -62,7 +65,8 @@ function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
 function join({ open, heldBy }: Thread, event: TraceEvent): EventGroup {
   const place = open.findIndex(({ first }) => isAlike(first, event));
   let fold = open[place];
-  // A failure report does not change any node's view, so its order does not matter.
+  // A failure report does not change any node's flags, so it may be reordered when events are
+  // grouped.
   const isOrdered = event.kind !== 'node.reported';
   const afterSeq = isOrdered ? (heldBy.get(event.node) ?? -1) : -1;
   if (fold && event.atUs - fold.first.atUs <= GROUP_WINDOW_US && fold.first.seq >= afterSeq)
@@ -84,8 +88,8 @@ function factOf(event: TraceEvent, name: string): number | string | undefined {
 }
 
 /**
- * Returns the causes of these events that grouping may have removed. The page needs them to follow
- * causal chains.
+ * Returns the events that caused these events and that grouping may have removed from the trace.
+ * The page needs them to follow causal chains.
  */
 export function groupedCauses(log: TraceLog, events: readonly TraceEvent[]): TraceEvent[] {
   const known = new Set(events.map(({ seq }) => seq));

@@ -4,8 +4,8 @@ import type { Lesson, LessonWorld, LocalizedText, Step } from '../../formats/les
 const ELECTED: Claim = { event: 'failover.won' };
 
 /**
- * A cluster shape that earlier lessons have not shown, the nodes that fail in it, and an
- * explanation of the result.
+ * One exercise of the lesson: a cluster topology that earlier lessons have not shown, the nodes
+ * that fail in it, and an explanation of the result.
  */
 interface Case {
   readonly world: LessonWorld;

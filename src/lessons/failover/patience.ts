@@ -10,7 +10,7 @@ function wait(
   return { says, world: { config }, does: ['kill A'], ...(solves ? { solves } : {}) };
 }
 
-/** A timeout that is too short for a node that is briefly busy. */
+/** A node timeout that is too short to tolerate a briefly busy node. */
 const SHORT_TIMEOUT = { 'cluster-node-timeout': '500' };
 
 /** The goal: a dead master is replaced quickly, and a healthy master is never failed over. */

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** Redis's default. */
+/** Redis's default node timeout. */
 const DEFAULT_TIMEOUT = { 'cluster-node-timeout': '15000' };
 const NODES = 1_000;
 /**

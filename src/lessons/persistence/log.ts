@@ -36,7 +36,7 @@ export const LOG: Lesson = {
       ],
     },
     {
-      // Wait long enough after the last flush for there to be writes to lose.
+      // Wait long enough after the last flush for unflushed writes to accumulate.
       waits: { all: [{ event: 'client.recovered' }, { figure: 'elapsed', atLeast: 3_500_000 }] },
       look: 'disk',
       says: {

@@ -1,6 +1,8 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** The most writes that may be lost: a tenth of those made before the power failure. */
+/**
+ * Maximum acceptable number of lost writes: a tenth of the writes made before the power failure.
+ */
 const LOST_MAX = 170;
 
 export const SNAPSHOT: Lesson = {

@@ -3,7 +3,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const SALE = ['7 A> SET stock 5', '8 cut A from all', '13 A/1> DECR stock'] as const;
 
-/** The ticket is sold once: A rejects the buyer's write, and A/1 then accepts it. */
+/** The ticket is sold exactly once: A rejects the buyer's write, and A/1 then accepts it. */
 const ONCE: Claim = {
   all: [
     { reply: 'A', like: 'NOREPLICAS' },

@@ -82,20 +82,23 @@ export interface CauseText {
   /** How to fix the problem. Absent if it ends on its own or when the fault is undone. */
   readonly advice?: Advice;
   /**
-   * A sentence that describes the fix while the master is still running, if that fix is different.
+   * A sentence that describes how to prevent the problem while the master is still running, if that
+   * differs from the fix.
    */
   readonly beforehand?: string;
 }
 
 /**
- * One cause and its test. Rows of the same kind are tested in order, and the first match is
- * reported.
+ * One cause and the predicate that detects it. Rows with the same `stops` value are tested in
+ * order, and the first match is reported.
  */
 export type CauseRow =
   | {
       readonly stops: 'sync';
       readonly holds: (now: ReplicaLinkState) => boolean;
-      /** The cause follows from a fault or crash that has already been reported. */
+      /**
+       * Set if the cause is the direct result of a fault or crash that has already been reported.
+       */
       readonly isKnown?: true;
     }
   | {
@@ -105,8 +108,8 @@ export type CauseRow =
       readonly error?: string;
     }
   /**
-   * A decision made by the replica or voter itself. The row's key is the reason that the engine
-   * reports.
+   * A cause that the replica, voter or Sentinel determines itself, so it needs no predicate. The
+   * row's key is the reason that the engine reports.
    */
   | { readonly stops: 'election' | 'vote' | 'majority' | 'failover' | 'promotion' }
   /** Why a healthy master gets failed over. */

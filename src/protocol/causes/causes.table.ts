@@ -282,7 +282,7 @@ const CAUSES = {
   // problems.
   noSentinel: {
     stops: 'failover',
-    // Source: sentinel.c, sentinelTimer, which no Sentinel is running
+    // No Sentinel is running. Source: sentinel.c, sentinelTimer
   },
   noAuthPass: {
     stops: 'failover',

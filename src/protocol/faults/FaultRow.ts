@@ -1,16 +1,16 @@
 /**
  * The type of a row in `faults.table.ts`, which fully describes one fault. Input validation, the
- * command palette, menus, shortcuts, help, the timeline, the control port and random runs all read
- * these rows.
+ * command palette, menus, shortcuts, help, the timeline, the control port and randomized tests all
+ * read these rows.
  */
 
-/** One field of a fault's input, with its bounds and how random runs generate it. */
+/** One field of a fault's input, with its bounds and how randomized tests generate its value. */
 export type Field =
   /** The target process. */
   | { readonly is: 'node' }
   /** One side of a link fault. */
   | { readonly is: 'group' }
-  /** An integer. Random runs pick one of the values in `drawn`. */
+  /** An integer. Randomized tests pick one of the values in `drawn`. */
   | {
       readonly is: 'whole';
       readonly min: number;
@@ -19,8 +19,8 @@ export type Field =
       readonly isOptional?: true;
     }
   /**
-   * A choice between two options. Random runs pick the second option in `drawn` percent of cases.
-   * With `isRare`, they pick it only in runs that may lose files.
+   * A choice between two options. Randomized tests pick the second option in `drawn` percent of
+   * cases. With `isRare`, they pick it only in tests that allow files to be lost.
    */
   | {
       readonly is: 'choice';
@@ -80,7 +80,9 @@ export interface FaultActionText {
   readonly name: string;
   /** A description of the fault's effect on the nodes and their kernels. */
   readonly signal: string;
-  /** The label in a link's menu, where the action applies to that link only. */
+  /**
+   * The label in the context menu of a network link, where the action applies to that link only.
+   */
   readonly link?: string;
 }
 
@@ -106,7 +108,7 @@ export interface FaultActionRow extends FaultActionText {
    * in menus.
    */
   readonly toolbar?: 'word' | 'icon';
-  /** Values for the fields that do not come from the selection. */
+  /** Fixed values for the input fields that are not taken from the selected nodes. */
   readonly with?: Readonly<Record<string, number | string | boolean>>;
   /**
    * A stricter precondition for offering the action, if the engine accepts the fault in more
@@ -131,8 +133,8 @@ export interface FaultForm {
   /** The description that HELP prints. */
   readonly about?: string;
   /**
-   * The sentence syntax. `{node}` is a list of target nodes, and `{a}` and `{b}` are groups. `{ms}`
-   * and `{percent}` are the number, stored in µs or permille.
+   * The fault's syntax as an English phrase. `{node}` is a list of target nodes, and `{a}` and
+   * `{b}` are groups. `{ms}` and `{percent}` are the fault's amount, stored in µs or permille.
    */
   readonly lesson?: string;
   readonly with?: Readonly<Record<string, number | string | boolean>>;
@@ -147,19 +149,19 @@ export interface FaultRow extends FaultEventText {
   readonly needs?: Need;
   /** The process's state after the fault. If absent, the state is unchanged. */
   readonly leaves?: NodeState;
-  /** The fault affects every process on the target's machine. */
+  /** Set if the fault affects every process on the target's machine. */
   readonly isOfMachine?: true;
   /** The input type that undoes this fault. Absent if this input itself undoes a fault. */
   readonly undoneBy?: string;
   /**
-   * The fault stays active on the machine until it is undone. Repeating it either has no effect
-   * (`once`) or adds to its amount (`adds`).
+   * Set if the fault stays active on the machine until it is undone. Repeating the fault either has
+   * no effect (`once`) or adds to its amount (`adds`).
    */
   readonly lasts?: 'once' | 'adds';
   readonly trace: string;
   /**
-   * How random runs choose this fault: either the results of a die roll that select it, or its
-   * weight among the opt-in faults.
+   * How randomized tests choose this fault: either the values of a random integer that select it
+   * (`faces`), or its weight among the opt-in faults.
    */
   readonly storm?: { readonly faces: readonly number[] } | { readonly weight: number };
   readonly offers: Readonly<Record<string, FaultActionRow>>;

@@ -1,7 +1,7 @@
 /**
- * Every fault that a user, a script, the control port or a random run can inject, keyed by input
- * type. The effects are implemented in `engine/faults/faultHandlers.ts`, and the Chinese text is in
- * `chinese.table.ts` under the same key.
+ * Every fault that a user, a script, the control port or a randomized test can inject, keyed by
+ * input type. The effects are implemented in `engine/faults/faultHandlers.ts`, and the Chinese text
+ * is in `chinese.table.ts` under the same key.
  */
 import type { FaultRow, FieldValues } from './FaultRow.ts';
 
@@ -228,7 +228,10 @@ const FAULTS = {
     mark: 'isolate {{node}}',
     storm: { faces: [5, 6, 7] },
     offers: {
-      /** Clients stay reachable, as when only the bus network breaks. */
+      /**
+       * Clients can still reach the isolated nodes, as when only the network between the nodes
+       * fails.
+       */
       isolate: {
         name: 'Isolate',
         signal: 'Partitions the selected nodes from the other nodes; clients can still reach them',
@@ -281,7 +284,7 @@ const FAULTS = {
         with: { addedUs: 200_000 },
       },
     },
-    // At the control port, LATENCY can also set the base network latency: see
+    // On the control port, LATENCY can also set the base network latency: see
     // `formats/faults/faultPhrases.ts`.
     forms: [{ lesson: 'slow {a} to {b} by {ms} ms' }],
   },

@@ -61,19 +61,24 @@ export interface SentinelView {
   /** The number of Sentinels that consider the master down, including this one, and the quorum. */
   readonly agreed: number;
   readonly quorum: number;
-  /** Number of Sentinels ever known, including this one and any that are down. */
+  /** Number of Sentinels that this Sentinel knows of, including itself and any that are down. */
   readonly known: number;
   /** Votes needed to win an election: a majority of `known`, and at least the quorum. */
   readonly votesNeeded: number;
   /** Votes for this Sentinel in the current epoch. */
   readonly votes: number;
   readonly epoch: number;
-  /** The configuration's version. The higher epoch wins. */
+  /**
+   * The config epoch, which versions the master's configuration. The configuration with the higher
+   * epoch wins.
+   */
   readonly configEpoch: number;
   /** The Sentinel that this one voted for (-1 if none), and the epoch of that vote. */
   readonly votedFor: NodeIndex;
   readonly voteEpoch: number;
-  /** The time until which an election can count that vote, or -1 if there is no valid vote. */
+  /**
+   * The time until which this Sentinel's vote counts in an election, or -1 if it has no valid vote.
+   */
   readonly voteUntilUs: number;
   readonly step: FailoverStep;
   readonly stepSinceUs: number;

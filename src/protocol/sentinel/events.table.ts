@@ -4,7 +4,7 @@
  * Source: redis 7.0.15, sentinel.c, the calls of sentinelEvent that are not for debugging.
  */
 export const SENTINEL_EVENTS = {
-  // monitoring and discovery
+  // Monitoring and discovery events.
   '+monitor': 'warning',
   '-monitor': 'warning',
   '+set': 'warning',
@@ -14,7 +14,7 @@ export const SENTINEL_EVENTS = {
   '+sentinel-address-update': 'notice',
   '+sentinel-invalid-addr': 'notice',
   '+reset-master': 'warning',
-  // instance state
+  // Instance state changes.
   '+reboot': 'notice',
   '+role-change': 'verbose',
   '-role-change': 'verbose',
@@ -22,13 +22,13 @@ export const SENTINEL_EVENTS = {
   '-sdown': 'warning',
   '+odown': 'warning',
   '-odown': 'warning',
-  // the election
+  // Leader election events.
   '+new-epoch': 'warning',
   '+try-failover': 'warning',
   '+vote-for-leader': 'warning',
   '+elected-leader': 'warning',
   '-failover-abort-not-elected': 'warning',
-  // the failover
+  // Failover events.
   '+failover-state-select-slave': 'warning',
   '-failover-abort-no-good-slave': 'warning',
   '+selected-slave': 'warning',
@@ -45,7 +45,7 @@ export const SENTINEL_EVENTS = {
   '+slave-reconf-sent-be': 'notice',
   '+failover-end': 'warning',
   '+switch-master': 'warning',
-  // configuration updates from other Sentinels, corrections and TILT mode
+  // Configuration updates from other Sentinels, replica reconfiguration and TILT mode.
   '+config-update-from': 'warning',
   '+convert-to-slave': 'notice',
   '+fix-slave-config': 'notice',

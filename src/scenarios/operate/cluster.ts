@@ -70,7 +70,7 @@ export function addressOf(node: number): string {
   return `${hostIp(node)}:${FIRST_PORT + node}`;
 }
 
-/** Returns a node's initial ID, which the seed of these runs determines. */
+/** Returns a node's initial node ID, which is derived from the fixed seed of these scenarios. */
 export function idOf(node: number): string {
   const streams = createRandomStreams(DEFAULT_SETUP.seed);
   const ids = randomStream(streams, 'ids');
@@ -96,12 +96,12 @@ export function consoleCommand(
 }
 
 /**
- * The console of an application user. `redis-cli -c` stays connected to the node that it was last
- * redirected to.
+ * The console ID for application commands. `redis-cli -c` stays connected to the node that it was
+ * last redirected to.
  */
 export const CLIENT_CONSOLE = 3;
 
-/** A command in the application user's console, sent to this node first. */
+/** Builds an application command that is sent to the given node first and follows redirections. */
 export function clientCommand(node: number, line: string): WorldInput {
   return {
     type: 'console.command',
@@ -112,10 +112,13 @@ export function clientCommand(node: number, line: string): WorldInput {
   };
 }
 
-/** The console for operator jobs. Direct commands to nodes use the first console. */
+/** The console ID for `redis-cli --cluster` jobs. Direct commands to nodes use console 0. */
 export const OPERATOR = 1;
 
-/** A `redis-cli --cluster …` job, which should be started at the first running node. */
+/**
+ * Builds the input that starts a `redis-cli --cluster …` job. `node` should be the first running
+ * node.
+ */
 export function cli(line: string, node = 0, console = OPERATOR): WorldInput {
   return consoleCommand(node, `redis-cli --cluster ${line}`, console);
 }

@@ -1,6 +1,6 @@
 /**
  * Incidents from cluster operations. Each shows something that no single node can report: which
- * nodes disagree, where a key is, or how a repair will turn out.
+ * nodes disagree, where a key is, or what result a repair will have.
  */
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { at, kill, pause, restart, resume } from '../sentinel/watch.ts';

@@ -8,7 +8,7 @@ import { idOf, slotOf, consoleCommand } from './cluster.ts';
 
 const FIRST_PORT = 7_000;
 const KEYS = 40;
-/** The slot of the hash tag that only the incidents' keys use. */
+/** The slot of the hash tag `{t}`, which only the keys in these scenarios use. */
 const SLOT = slotOf('t');
 
 /** Returns the name of a key in the slot. `{t}:1` holds the value v1, and so on. */
@@ -22,7 +22,7 @@ export function fill(owner: number): WorldInput {
   return consoleCommand(owner, ['MSET', ...pairs.flat()]);
 }
 
-/** Opens the slot on both nodes, the target first. */
+/** Marks the slot as IMPORTING on the target, and then as MIGRATING on the source. */
 export function open(source: number, target: number): readonly WorldInput[] {
   return [
     consoleCommand(target, `CLUSTER SETSLOT ${SLOT} IMPORTING ${idOf(source)}`),

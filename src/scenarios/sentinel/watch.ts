@@ -69,8 +69,8 @@ export function scenario(
 }
 
 /**
- * Schedules inputs. The page opens these runs at 4 s, so later inputs leave time to read the
- * description.
+ * Schedules inputs at the given time. The page opens these runs at 4 s, so inputs should be late
+ * enough for the user to read the description first.
  */
 export function at(seconds: number, ...inputs: readonly WorldInput[]): readonly TimedInput[] {
   return inputs.map((input) => ({ atUs: Math.round(seconds * 1_000_000), input }));

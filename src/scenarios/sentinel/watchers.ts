@@ -69,7 +69,7 @@ export const SENTINELS_GONE = scenario(
 
 /**
  * A replica that has been disconnected for ten times down-after-milliseconds cannot be promoted, so
- * ten times this value must exceed the TILT period.
+ * ten times this value must exceed the 30 s TILT period.
  */
 const LONG_DOWN_AFTER = { sentinels: { downAfterMs: 4_000 } } as const;
 

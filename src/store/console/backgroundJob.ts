@@ -9,7 +9,7 @@ import { appendEntry } from './consoleLog.ts';
 import { interruptConsole } from './interruptConsole.ts';
 import { runStore } from '../run.ts';
 
-/** The console number of background jobs. Foreground programs use console 0. */
+/** The console ID of background jobs. Foreground programs use console 0. */
 const JOB_CONSOLE = 1;
 
 /** @returns false if the job was rejected or another job is already running */

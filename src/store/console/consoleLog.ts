@@ -26,8 +26,8 @@ export interface ConsoleState {
 }
 
 /**
- * What the console is waiting for: a command's reply, a stream of messages that continues until
- * interrupted, or a running program that may prompt for input.
+ * What the console is waiting for: nothing, a command's reply, a stream of messages that continues
+ * until interrupted, or a running program that may prompt for input.
  */
 export type PendingCommand = 'nothing' | 'answer' | 'messages' | 'program';
 

@@ -2,8 +2,8 @@
  * Decides which saved run is replaced when the open run is saved again.
  *
  * A run replaces only its own previous state. Other branches, and runs that were named in an
- * earlier visit, are left unchanged. Runs are keyed by their content, so two tabs never overwrite
- * each other's changes.
+ * earlier browser session, are left unchanged. Runs are keyed by their content, so two tabs never
+ * overwrite each other's changes.
  */
 import { fnv1a } from '../../base/fnv.ts';
 import type { SavedRun, RunStorage } from './SavedRun.ts';
@@ -23,8 +23,8 @@ export class RunSaver {
   /** The key that was last saved for each run and branch (`line`). */
   private readonly keys = new Map<string, string>();
   /**
-   * The runs and branches (`line` values) that the user named during this visit. Their later states
-   * inherit the name.
+   * The runs and branches (`line` values) that the user has named since the page was loaded. Later
+   * saves of these runs keep the name.
    */
   private readonly named = new Set<string>();
   /** Keys of deleted runs, so that a run is not saved again just because it is still open. */

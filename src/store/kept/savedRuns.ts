@@ -54,7 +54,8 @@ async function applyChange(change: () => Promise<void>): Promise<SavedRuns['trou
     return null;
   } catch (thrown) {
     const isFull = thrown instanceof Error && thrown.name === 'QuotaExceededError';
-    // Warn only about a full quota: a user who disabled storage does not expect saving.
+    // Warn only when the storage quota is exceeded. A user who disabled storage does not expect
+    // runs to be saved.
     if (isFull && changeTrouble === null) notify('storageFull', 'bad');
     return isFull ? 'full' : 'forbidden';
   }
@@ -107,8 +108,8 @@ function fileAt(key: string): Promise<string | null> {
 }
 
 /**
- * Finds the newer state of a named run. If the run was continued in another tab, it is stored under
- * a new key with the same name.
+ * Finds the newer version of a named run. If the run was continued in another tab, it is stored
+ * under a new key with the same name.
  */
 async function fileOfSuccessor({ name }: SavedRun): Promise<string | null> {
   const listed = new Set(savedRunsStore.getState().runs.map(({ key }) => key));

@@ -1,4 +1,7 @@
-/** The runs started by *Other seeds*. They are kept until the lesson moves to another step. */
+/**
+ * The runs started by a lesson's "Other seeds" button. They are kept until the lesson moves to
+ * another step.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { SuspendedLesson } from '../../lessons/LessonPlayer.ts';
@@ -13,7 +16,7 @@ export interface OtherRuns {
   readonly error: RequestError | null;
 }
 
-/** Maximum number of workers. Starting one takes as long as a few runs. */
+/** Maximum number of workers. Starting a worker takes as long as simulating a few runs. */
 const HOSTS_MAX = 3;
 /**
  * Above this many nodes, a simulation needs hundreds of MB per worker, so a single worker simulates
@@ -32,8 +35,8 @@ export function useOtherRuns(): OtherRuns {
 export async function playOtherRuns(way: SuspendedLesson): Promise<void> {
   if (otherRunsStore.getState().runs !== null) return;
   const hostsMax = way.state.facts.setup.processes.length > SHARED_NODES_MAX ? 1 : HOSTS_MAX;
-  // A pool that receives requests sequentially uses a single host, so all its requests go to the
-  // same run.
+  // Use one pool per worker. A pool that receives requests sequentially uses a single host, so all
+  // its requests go to the same run.
   const count = Math.min(hostsMax, new WorkerPool().count);
   const own = (pools = Array.from({ length: count }, () => new WorkerPool()));
   otherRunsStore.setState({ runs: [] });

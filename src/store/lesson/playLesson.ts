@@ -168,7 +168,7 @@ function end(): ReturnType<LessonPlayer['close']> {
   return player.close();
 }
 
-/** Closes the lesson and resets the lesson state. */
+/** Closes the lesson and resets the lesson store. */
 function close(): void {
   const left = end() ?? lessonStore.getState().left;
   const closed = {
@@ -209,7 +209,8 @@ export async function goOn(): Promise<void> {
   // Ignore a double press while the first one is being handled.
   if (isActing() && state.phase !== 'moving') return;
   if (isAtEnd(state) && !isAsked(state)) return endLesson(state);
-  // In presentation mode the audience votes now, so the question stays until the next press.
+  // In presentation mode the audience votes at this point, so the question stays on screen until
+  // the next key press.
   if (needsPrediction(state))
     return busy((player) => player.bet(-1, !layoutStore.getState().isPresenting));
   if (!isAsked(state)) return busy((player) => player.next());
@@ -219,7 +220,10 @@ export async function goOn(): Promise<void> {
   if (act !== undefined) await performLessonAction(act);
 }
 
-/** Opens the next lesson, or returns to the puzzle if it was not solved. */
+/**
+ * Opens the next lesson or, if the learner failed to reach the goal, returns to the step where they
+ * can try again.
+ */
 async function endLesson(state: LessonState): Promise<void> {
   if (hasFailed(state)) return goToStep(puzzleOf(state.lesson));
   const next = lessonAfter(state.lesson.name);
@@ -285,8 +289,8 @@ function isActing(): boolean {
 }
 
 /**
- * Runs a player operation and marks the lesson as busy. If the operation throws, "next" returns to
- * the step.
+ * Runs a lesson player operation and marks the lesson as busy. If the operation throws, the
+ * Continue button returns to the current step.
  */
 async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void> {
   const mine = visit;

@@ -1,6 +1,6 @@
 /**
  * Whether the lesson player is busy. With hundreds of nodes an operation takes seconds, and no
- * other is accepted meanwhile.
+ * other operation is accepted in the meantime.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';

@@ -32,7 +32,8 @@ function turn(timeMs: number): void {
     try {
       draw(frames.latest, timeMs, frames.serial);
     } catch (thrown) {
-      // Error boundaries do not see animation frames, and the remaining panels must still be drawn.
+      // React error boundaries do not catch errors in animation frame callbacks, and the remaining
+      // panels must still be drawn.
       report(draw, thrown);
     }
   }

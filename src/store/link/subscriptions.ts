@@ -1,6 +1,6 @@
 /**
- * Tracks which frame sections the visible panels need, and updates the host's subscription when
- * their union changes.
+ * Tracks which optional frame data the visible panels need, and updates the subscription on the
+ * host when the combined set changes.
  */
 import type { ViewSubscription } from '../../protocol/messages.ts';
 import { askHost } from './link.ts';
@@ -11,7 +11,7 @@ export type FrameSections = Partial<Omit<ViewSubscription, 'seenBy'>>;
 const wants = new Set<FrameSections>();
 let sent = '';
 
-/** Registers the sections that a visible panel needs. Returns a function that unregisters them. */
+/** Registers the frame data that a visible panel needs. Returns a function that unregisters it. */
 export function subscribeToSections(what: FrameSections): () => void {
   wants.add(what);
   sendSubscription();

@@ -1,4 +1,4 @@
-/** The store for the page's experiment: the question, and its results so far. */
+/** The store for the page's experiment: its definition (`Question`) and its results so far. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -18,19 +18,21 @@ import { STOPPED, WorkerPool } from './WorkerPool.ts';
 type OwnSeeds = Partial<Pick<Question, 'seeds' | 'firstSeed'>>;
 
 export interface ManyRunsState {
-  /** The question currently in the form, or null if the form has never been opened. */
+  /** The experiment definition currently in the form, or null if the form has never been opened. */
   readonly question: Question | null;
   /**
-   * The built-in question that the form started from (unmodified if `isUntouched`), or null if it
-   * came from a link or a file.
+   * The built-in experiment that the form started from (unmodified if `isUntouched`), or null if
+   * the definition came from a link or a file.
    */
   readonly topic: Topic | null;
   readonly isUntouched: boolean;
-  /** Seed settings chosen by the user. They are kept when another built-in question is selected. */
+  /**
+   * Seed settings chosen by the user. They are kept when another built-in experiment is selected.
+   */
   readonly ownSeeds: OwnSeeds;
   /**
-   * The number of seeds that the built-in question uses on the command line, or 0 if the question
-   * is not built in.
+   * The number of seeds that the built-in experiment uses on the command line, or 0 if the
+   * experiment is not built in.
    */
   readonly fullSeeds: number;
   /** The experiment that was started last. The form may have changed since. */
@@ -41,17 +43,20 @@ export interface ManyRunsState {
   /** Wall-clock time spent on the experiment's runs. */
   readonly elapsedMs: number;
   readonly error: RequestError | null;
-  /** The `generation` of the run that was last opened from the results. */
+  /** The `generation` counter of the run that was last opened from the experiment's results. */
   readonly openedGeneration: number;
-  /** The number of inputs with which that run was opened. */
+  /** The initial number of inputs of the run that was last opened from the experiment's results. */
   readonly openedInputs: number;
 }
 
 /** Minimum interval between redraws of the results. */
 const REDRAW_MS = 300;
-/** A built-in question starts with at most this many seeds, so that one click does not start minutes of work. */
+/**
+ * A built-in experiment starts with at most this many seeds, so that one click does not start
+ * minutes of work.
+ */
 const FIRST_SEEDS = 20;
-/** A run opens this long before its fault. */
+/** A run that is opened from the results starts this long before its first fault. */
 const LEAD_US = 1_500_000;
 
 export const manyRunsStore = createStore<ManyRunsState>()(() => ({
@@ -85,8 +90,8 @@ export function prepareQuestion(): void {
 }
 
 /**
- * Fills the form with a built-in question about the open run. If that run was opened from the
- * results, uses the experiment's original deployment instead.
+ * Fills the form with a built-in experiment for the open run's deployment. If that run was opened
+ * from the results, uses the previous experiment's deployment instead.
  */
 export function chooseTopic(topic: Topic): void {
   const { setup: open, generation } = runStore.getState();
@@ -100,7 +105,7 @@ export function chooseTopic(topic: Topic): void {
   manyRunsStore.setState({ question, topic, fullSeeds, isUntouched: true, error: null });
 }
 
-/** Runs the form's question again with the full number of seeds. */
+/** Runs the form's experiment again with the full number of seeds. */
 export function playFullSeeds(): void {
   const { question, fullSeeds } = manyRunsStore.getState();
   if (question === null) return;
@@ -118,7 +123,7 @@ export function chooseSeeds(chosen: OwnSeeds): void {
   if (question !== null) editQuestion({ ...question, ...chosen });
 }
 
-/** Opens a shared question and runs it again. */
+/** Opens a shared experiment and runs it again. */
 export function openQuestion(question: Question): void {
   manyRunsStore.setState({ question, topic: null, fullSeeds: 0, isUntouched: false });
   openDialog('runs');
@@ -126,8 +131,8 @@ export function openQuestion(question: Question): void {
 }
 
 /**
- * Runs the form's question. If the same question was stopped earlier, simulates only the missing
- * runs.
+ * Runs the form's experiment. If the same experiment was stopped earlier, simulates only the
+ * missing runs.
  */
 export async function playQuestion(): Promise<void> {
   stopPlaying();

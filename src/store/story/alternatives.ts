@@ -42,8 +42,7 @@ export interface ComparedOutcome {
   /** Writes for which the client received an error. */
   readonly refused: number;
   /**
-   * The completed failover with the longest outage for clients, or null if no failover has
-   * completed.
+   * The completed failover with the longest client outage, or null if no failover has completed.
    */
   readonly longest: { readonly failover: FailoverPhases; readonly outageUs: number } | null;
   /** The master's decision on each replica's latest partial resync request. */
@@ -66,16 +65,16 @@ export interface Comparison {
   /** The compared runs, starting with the baseline. */
   readonly tried: readonly ComparedRun[];
   /**
-   * The generation and branch of the open run while it is one of the compared runs. Within a
-   * branch, inputs are only ever added.
+   * The generation counter and branch ID that identify the open run while it is one of the compared
+   * runs. Within a branch, inputs are only ever added.
    */
   readonly generation: number;
   readonly branch: number;
 }
 
 /**
- * Runs are compared this long after the last input. By then, a restarted master has synced from the
- * new master.
+ * Runs are compared this long after the last input. By then, a restarted old master has synced from
+ * the new master.
  */
 const JUDGED_US = 20_000_000;
 

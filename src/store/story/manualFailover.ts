@@ -1,4 +1,7 @@
-/** Manual failover: finds the master that a node can fail over, and the command to do it. */
+/**
+ * Manual failover: finds the master that a given node can fail over, and the command that starts
+ * the failover.
+ */
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';

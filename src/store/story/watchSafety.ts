@@ -1,6 +1,6 @@
 /**
- * Starts the safety analysis automatically for deployments whose safety is not obvious, and
- * discards the result after any action.
+ * Starts the resilience check automatically for deployments that may have a hidden single point of
+ * failure, and discards the result after any action.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';

@@ -1,6 +1,6 @@
 /**
  * The time cursor: the vertical line shared by all charts. When `atUs` is null, it follows the
- * transport's clock. While the user drags it, `atUs` holds the target and the host seeks there.
+ * playback clock. While the user drags it, `atUs` holds the target and the host seeks there.
  * `hoverAtUs` is only a visual hint.
  */
 import { createStore } from 'zustand/vanilla';

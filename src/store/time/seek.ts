@@ -15,7 +15,7 @@ export function seek(atUs: number): void {
   if (!isSeeking) void run();
 }
 
-/** Ends a drag, so that the cursor follows the transport's clock again. */
+/** Ends a drag, so that the cursor follows the playback clock again. */
 export function endSeek(): void {
   if (!isSeeking) cursorStore.setState({ atUs: null });
 }

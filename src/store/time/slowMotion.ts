@@ -1,7 +1,7 @@
 /**
  * Automatic slow motion for failovers. After a fault, the host simulates ahead to see whether a
- * failover follows, and if so it is played segment by segment. By default this applies only to the
- * first failover of a visit; the user can turn it on or off permanently.
+ * failover follows, and if so the failover is played segment by segment. By default this applies
+ * only to the first failover after the page loads; the user can turn it on or off permanently.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -19,7 +19,7 @@ const SLOWING = ['first', 'always', 'never'] as const;
 
 export interface SlowMotionState {
   readonly slows: (typeof SLOWING)[number];
-  /** Whether the first failover of this visit has been shown. */
+  /** Whether a failover has been shown in slow motion since the page loaded. */
   readonly wasShown: boolean;
   /** The segments being played or shown as still frames. Empty during normal playback. */
   readonly beats: readonly SlowSegment[];
@@ -50,7 +50,10 @@ export function setSlowing(isOn: boolean): void {
   if (!isOn) void endSlowMotion();
 }
 
-/** Simulating ahead takes too long for clusters with more nodes than this. */
+/**
+ * Maximum cluster size for automatic slow motion. In larger clusters, simulating ahead takes too
+ * long.
+ */
 export const SLOWED_NODES_MAX = 24;
 const FAILOVER: Claim = {
   any: [{ event: 'failover.won' }, { event: 'sentinel.event', facts: { event: '+switch-master' } }],
@@ -67,7 +70,10 @@ const REST_S = 2;
 /** Sequence number of the latest lookahead. A newer one supersedes earlier results. */
 let lastPlan = 0;
 let plannedAt = '';
-/** Whether a seek between segments is in progress. The host plays no segment during that time. */
+/**
+ * Whether a seek between slow-motion segments is in progress. The host plays no segment during that
+ * time.
+ */
 let isPassing = false;
 
 /** Seeks to `atUs` and plays these segments from there. */
@@ -86,8 +92,8 @@ export async function playFrom(atUs: number, legs: readonly SlowSegment[]): Prom
 }
 
 /**
- * When this module starts, it still handles faults up to this old, because it may load after the
- * user's first fault.
+ * Maximum age of a fault that still triggers slow motion when this module loads. The module is
+ * loaded lazily, possibly after the user's first fault.
  */
 const JUST_NOW_US = 1_000_000;
 
@@ -128,7 +134,8 @@ async function slowDown(): Promise<void> {
   const ahead = await askHost('run.ahead', { waits, withinUs: WITHIN_US });
   const run = runStore.getState();
   if (branchKeyOf(run) !== place || plan !== lastPlan || !ahead.ok) return;
-  // Starting slow motion would resume playback and override the user's pause.
+  // Stop if the user has used the playback controls in the meantime, because slow motion would
+  // resume playback and override a pause.
   if (wasSteered()) return;
   const [wonUs, writtenUs] = ahead.value.foundUs;
   if (wonUs === undefined) return endSlowMotion();

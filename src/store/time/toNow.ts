@@ -4,8 +4,8 @@ import { runStore, type RunState } from '../run.ts';
 import { seek } from './seek.ts';
 
 /**
- * A difference of one microsecond is treated as a rounding error. The limit is low because stepping
- * back by one message may move only slightly further.
+ * Tolerance for deciding whether the page is rewound. It must be very small, because stepping back
+ * by one message may rewind by only a few microseconds.
  */
 const ROUNDING_US = 1;
 

@@ -1,8 +1,8 @@
 /**
- * Converts a painter's canvas drawing to SVG shapes and text.
+ * Converts a canvas drawing to SVG shapes and text by running its draw function again.
  *
- * The painter gets a real context, which tracks colours, fonts and transforms and measures text.
- * Only the methods that would change pixels are replaced.
+ * The draw function gets a real context, which tracks colours, fonts and transforms and measures
+ * text. Only the methods that would change pixels are replaced.
  */
 import type { Painter } from '../painters.ts';
 import { tileOf } from '../patternFill.ts';
@@ -10,7 +10,7 @@ import { escaped, short, tag, type Attributes, type Definitions } from './markup
 import { fontOf, paint, pixelsOf, scratchContext } from './paint.ts';
 import { scaleOf, SvgPath } from './SvgPath.ts';
 
-/** @param paper the background colour, which shows where the painter erases */
+/** @param paper the background colour, which is used for the areas that the draw function erases */
 export function drawingAsSvg(painter: Painter, definitions: Definitions, paper: string): string {
   const real = scratchContext(1, 1);
   const pen = new SvgPen(real, definitions, paper);
@@ -176,7 +176,10 @@ class SvgPen {
 
 type Box = [x: number, y: number, width: number, height: number];
 
-/** Cached because a tile fills hundreds of shapes and never changes. */
+/**
+ * Caches the encoded pixels of each pattern tile, because a tile fills hundreds of shapes and never
+ * changes.
+ */
 const tiles = new WeakMap<OffscreenCanvas, string>();
 
 function tilePixels(canvas: OffscreenCanvas): string {

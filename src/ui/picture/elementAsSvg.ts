@@ -45,7 +45,9 @@ function childrenAsSvg(parent: Element, style: CSSStyleDeclaration, definitions:
   return markup;
 }
 
-/** A canvas without a registered painter is embedded as a bitmap. */
+/**
+ * Converts a canvas to SVG. A canvas without a registered draw function is embedded as a bitmap.
+ */
 function canvasAsSvg(canvas: HTMLCanvasElement, box: DOMRect, definitions: Definitions): string {
   if (box.width === 0 || box.height === 0) return '';
   const painter = painters.get(canvas);

@@ -117,8 +117,8 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
 }
 
 /**
- * Whether the page has this trace event. In a large run, the last node's event may have been merged
- * into an equivalent event of an earlier node.
+ * Whether the page has this trace event. In a large run, an event may be missing because it was
+ * merged into an equivalent event from another node.
  */
 function isKnown(seq: number): boolean {
   return traceStore.getState().list.bySeq(seq) !== undefined;
@@ -171,7 +171,8 @@ const OUTCOMES = {
 } as const;
 
 /**
- * Returns a key for everything about a failover that affects rendering, except the running clock.
+ * Returns a key that changes whenever a failover needs re-rendering. The elapsed time is not part
+ * of the key.
  */
 function progressOf(one: FailoverPhases): string {
   const { id, outcome, winner, epoch, wonAtUs, chain } = one;

@@ -12,7 +12,8 @@ const PERIOD_MS = 200;
 
 interface CrowdAnatomyProps {
   /**
-   * Renders the small-run panel for one of these masters, or for any master if the list is empty.
+   * Renders the single-failover panel for one of the given masters, or for any master if the list
+   * is empty.
    */
   readonly renderOne: (among: readonly number[]) => ReactNode;
 }
@@ -35,7 +36,7 @@ export function CrowdAnatomy({ renderOne }: CrowdAnatomyProps) {
   return <Wave wave={wave} standing={standing} />;
 }
 
-/** Returns the statistics of the current wave of failovers at the displayed time. */
+/** Returns the statistics of the group of overlapping failovers at the displayed time. */
 function useWave(): WaveStats | null {
   const [wave, setWave] = useState<WaveStats | null>(null);
   useEffect(() => {

@@ -16,7 +16,10 @@ import { PHASE_WORDS } from '../phaseWords.ts';
 
 interface PhaseRowProps {
   readonly failover: FailoverPhases;
-  /** The phase as of the last render. The bar and the number read live values themselves. */
+  /**
+   * The phase as of the last render. The bar and the duration label update themselves between
+   * renders.
+   */
   readonly phase: FailoverPhase;
   readonly live: () => LivePhases;
   readonly place: number;

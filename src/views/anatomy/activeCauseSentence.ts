@@ -1,6 +1,6 @@
 /**
- * Describes an active cause and its fix: why replicas could not take over, or why masters reject
- * writes.
+ * Describes the cause of a current problem and its fix, such as why replicas could not take over or
+ * why masters reject writes.
  */
 import type { T } from '../../i18n/useT.ts';
 import type { ActiveCause } from '../../protocol/Summary.ts';

@@ -1,6 +1,6 @@
 /**
- * A warning before any failure: why a master could not be replaced, and the setting or action that
- * fixes it.
+ * Builds the warning that a master could not be failed over if it went down now, with the reason
+ * and the setting or action that fixes it.
  */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';

@@ -93,8 +93,8 @@ function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): 
 }
 
 /**
- * Explains why a failover is blocked. If the candidate never synced, the sentence gives the reason
- * why it did not, which is more useful.
+ * Explains why a failover is blocked. If the candidate replica never synced, the sentence explains
+ * why the sync failed, which is more useful.
  */
 function blockedSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
   if (wait.block === 'none') return say(t, 'whyNone', params);

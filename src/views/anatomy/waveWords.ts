@@ -1,6 +1,6 @@
 /**
- * Describes a wave of failovers, with a row for each phase and a sentence for each reason why some
- * masters have not been replaced.
+ * Describes a group of overlapping failovers, with a row for each phase and a sentence for each
+ * reason why some masters have not been replaced.
  */
 import { isCounted } from '../../charts/crowd/isCounted.ts';
 import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
@@ -22,7 +22,7 @@ interface WaveFacts {
   readonly standing: Pick<ClusterStatus, 'shards' | 'votersNeeded'>;
   /** cluster-node-timeout, or 0 if unknown. */
   readonly timeoutMs: number;
-  /** Number of the wave's masters that will be replaced automatically. */
+  /** Number of failed masters in this group that will be replaced automatically. */
   readonly waiting: number;
 }
 

@@ -19,8 +19,8 @@ interface Cell {
 }
 
 /**
- * The failure detection matrix, with observers as rows and subjects as columns. Hovering describes
- * a cell, and a click or Enter opens the event that set it.
+ * The failure detection matrix. Each row shows one node's view of the other nodes, which are the
+ * columns. Hovering describes a cell, and a click or Enter opens the event that set it.
  */
 export function BeliefMatrix() {
   const t = useT();

@@ -55,7 +55,10 @@ function Row({ now, node }: NodeProps) {
   );
 }
 
-/** Lists by name the nodes that one node suspects, and the nodes that suspect it. */
+/**
+ * Lists by name the nodes that the given node has marked as failing, and the nodes that have marked
+ * it as failing.
+ */
 export function OneNode({ now, node }: NodeProps) {
   const t = useT();
   const name = useNameOf()(node);

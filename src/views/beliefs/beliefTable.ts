@@ -15,10 +15,11 @@ export interface BeliefTable {
   readonly nodeCount: number;
   readonly beliefs: Beliefs;
   readonly nodes: Float64Array;
-  /** The node of each row and column. */
+  /** The node index of each row and column of the matrix. */
   readonly order: readonly number[];
   /**
-   * The nodes on whose state the running observers disagree, or that they have only marked PFAIL.
+   * The nodes whose state the running nodes disagree on, or that have been marked PFAIL but not
+   * FAIL.
    */
   readonly disputes: readonly { readonly subject: number; readonly counts: BeliefCounts }[];
   /** The nodes that all running observers have marked FAIL. */
@@ -67,7 +68,7 @@ export function forgetBeliefs(): void {
   beliefTableStore.setState({ table: null });
 }
 
-/** Counts the observers' views of each node. */
+/** Counts, for each node, how many running nodes have set each flag on it. */
 function opinionsOf(
   beliefs: Beliefs,
   nodes: Float64Array,

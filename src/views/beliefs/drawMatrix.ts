@@ -59,7 +59,7 @@ function drawCell(
     return c.fillRect(x, y, cellPx, cellPx);
   }
   const { belief, isLinked } = readBelief(table.beliefs, table.nodeCount, observer, subject);
-  // With many small cells, leave healthy ones blank so that suspicions stand out.
+  // When the cells are small, leave healthy cells blank so that PFAIL and FAIL flags stand out.
   if (belief === Belief.fine && cellPx < DOTS_MIN_PX) return;
   c.globalAlpha = isObserving(table.nodes, observer) ? 1 : 0.35;
   drawBeliefSign(c, palette, belief, { x: x + cellPx / 2, y: y + cellPx / 2, size: cellPx });

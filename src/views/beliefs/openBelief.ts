@@ -1,6 +1,6 @@
 /**
- * Selects the trace event that set a cell of the matrix, which is the observer's latest event about
- * the subject.
+ * Selects the trace event that set a cell of the matrix, which is the latest event of the row's
+ * node about the column's node.
  */
 import { selectEvent, selectNode } from '../../store/selection.ts';
 import { runClock } from '../../store/time/runClock.ts';

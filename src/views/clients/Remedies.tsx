@@ -15,7 +15,8 @@ import { changeText } from './settingsText.ts';
 export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   const t = useT();
   const open = useRun((run) => run.setup);
-  // Use the original setup, so that the choices stay the same while an alternative is open.
+  // Use the original setup, so that the suggested settings stay the same while an alternative run
+  // is open.
   const setup = useComparison()?.tried[0]?.setup ?? open;
   const isLive = useRun((run) => run.isLive);
   const [chosen, setChosen] = useState<readonly string[]>([]);
@@ -62,7 +63,7 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   );
 }
 
-/** If nothing is selected, tests each change separately. */
+/** Tests the selected changes together or, if none is selected, each change separately. */
 function compare(wanted: readonly Change[], all: readonly Change[]): void {
   if (wanted.length === 0) for (const change of all) compareWith(change);
   else compareWith(together(wanted));

@@ -26,8 +26,8 @@ export function lossSentence(
 }
 
 /**
- * Returns the time by which the ledger had reported all writes of the group as lost. Returns null
- * if it has not yet, because the shard has no master.
+ * Returns the time by which all writes of the group had been reported as lost. Returns null if that
+ * has not happened yet because the shard has no master.
  */
 function goneAtUs(group: UnsafeGroup, losses: readonly TraceEvent[]): number | null {
   let reported = 0;

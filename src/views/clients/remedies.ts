@@ -14,8 +14,8 @@ import { sentinelOptions, type SentinelOptions } from '../../analysis/story/sent
 
 const DEFAULT_TIMEOUT_MS = 15_000;
 /**
- * The shortest timeout to suggest. Below it, unnecessary failovers do more harm than the writes
- * that it would save.
+ * The shortest timeout to suggest. A shorter timeout would save few writes and cause unnecessary
+ * failovers.
  */
 const TIMEOUT_MIN_MS = 1_000;
 /**
@@ -102,7 +102,8 @@ function bySentinels(
 ): readonly Change[] {
   const count = processes.filter(isSentinel).length;
   const majority = Math.floor(count / 2) + 1;
-  // Exclude the promoted replica and the old master.
+  // Count the replicas that must resync after a failover, which excludes the promoted replica and
+  // the old master.
   const followers = processes.filter((one) => holdsData(one) && one.shard === 0).length - 2;
   const downAfterMs = options['down-after-milliseconds'];
   const shorterMs = Math.max(TIMEOUT_MIN_MS, Math.round(downAfterMs / 2));

@@ -5,8 +5,8 @@ import { runStore } from '../../store/run.ts';
 import { crowdNow } from './crowdNow.ts';
 
 /**
- * Returns a shard's hue and pattern in the open run. In a large cluster, these are the ones that
- * the topology view uses for the shard.
+ * Returns a shard's hue and pattern in the open run. In a large cluster, they match the shard's
+ * appearance in the topology view.
  */
 export function markOf(shard: number): ShardMark {
   const crowd = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0) ? crowdNow() : null;

@@ -11,7 +11,7 @@ export type Fill = CanvasPattern | string;
  * failover, striped while their masters see the cluster as down, and red only if manual action is
  * needed.
  *
- * @param mark the mark of the site in which the shards started
+ * @param mark the hue and pattern of the site in which the shards started
  */
 export function statusFill(
   { context: c, palette }: Surface,

@@ -85,7 +85,7 @@ interface OutlookProps {
   readonly nameOf: (node: number) => string;
 }
 
-/** Advises which node should become the master if all nodes lost power now. */
+/** Shows which node should become the master if all nodes lost power now. */
 function Outlook({ depths, nameOf }: OutlookProps) {
   const t = useT();
   const [master] = depths;

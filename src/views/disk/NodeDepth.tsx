@@ -16,7 +16,7 @@ interface NodeDepthProps {
 
 /**
  * Shows one node's durability. Three bars show which writes have reached memory, the page cache and
- * the disk, followed by what each kind of failure would leave.
+ * the disk. Below them, it shows which writes would survive each kind of failure.
  */
 export function NodeDepth({ depth, nowUs, spanS }: NodeDepthProps) {
   const t = useT();
@@ -69,7 +69,7 @@ interface LayerProps {
   readonly end: number;
   /** The position on the axis of the latest write that the process has received. */
   readonly upTo: number;
-  /** The positions of the fsyncs. */
+  /** The positions of the fsync calls on the axis. */
   readonly strokes?: readonly number[];
 }
 

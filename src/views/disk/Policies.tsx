@@ -4,7 +4,10 @@ import { Button } from '../../ui/Button.tsx';
 import { POLICIES, type Durability } from './depths.ts';
 import styles from './Disk.module.css';
 
-/** Sets how often these servers fsync their append-only files. The console shows the commands. */
+/**
+ * Buttons that set the appendfsync policy of these servers. The console shows the commands that are
+ * sent.
+ */
 export function Policies({ depths }: { readonly depths: readonly Durability[] }) {
   const t = useT();
   const [master] = depths;

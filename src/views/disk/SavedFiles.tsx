@@ -43,8 +43,8 @@ export function SavedFiles({ node, name }: SavedFilesProps) {
 }
 
 /**
- * Returns a dead node's files. They do not change, so they are read again only in another run or
- * after a seek.
+ * Returns a dead node's files. They cannot change while the node is down, so they are read again
+ * only for another run or after a seek.
  */
 function useSavedFiles(node: number): readonly SavedFile[] | null {
   const key = useRun(({ generation, transport }) => `${node}/${generation}/${transport.seeking}`);

@@ -39,8 +39,8 @@ export interface LaneFacts {
 
 const NODES_MAX = 6;
 /**
- * If a shard's clients get an error reply, the trace records it within this time of the start of
- * the outage.
+ * Maximum delay between the start of an outage and the trace event for the clients' first error
+ * reply.
  */
 const ERROR_US = 200_000;
 
@@ -143,7 +143,7 @@ function errorOf({ shard, fromUs }: Outage): string {
 
 /**
  * Returns the request row for real clients. Only their acknowledged writes are known, so an outage
- * is shown only if the master exited, after which it cannot acknowledge any.
+ * is shown only if the master has exited and therefore cannot acknowledge writes.
  */
 function externalRows({ t, episode }: LaneFacts): readonly LaneRow[] {
   if (episode?.source.kind !== 'automatic') return [];

@@ -1,4 +1,4 @@
-/** Lists every failover episode of a run in chronological order. */
+/** Lists every failover of a run in chronological order, as timeline episodes. */
 import { firstWriteAtUs, outagesOf, type Outage } from '../../analysis/outcome.ts';
 import { automaticEpisode } from '../../charts/failover/automaticEpisode.ts';
 import type { Episode } from '../../charts/failover/Episode.ts';
@@ -28,8 +28,8 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
 }
 
 /**
- * Converts a failover to an episode. The episode lasts as long as the outage, which continues while
- * the master serves reads but still rejects writes.
+ * Converts a failover to a timeline episode. The episode lasts as long as the client outage, which
+ * continues while the master serves reads but still rejects writes.
  */
 function episodeOf(
   failover: FailoverPhases,

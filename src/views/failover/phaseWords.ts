@@ -1,4 +1,4 @@
-/** The name of each phase of an episode, and the sentence that explains it on the chart. */
+/** The name of each failover phase, and the sentence that explains it on the timeline. */
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
@@ -7,7 +7,7 @@ import { describeObstacle, sayTimeout } from '../failoverWords.ts';
 
 type NameOf = (node: number) => string;
 
-/** The defaults of redis.conf and sentinel.conf. */
+/** Redis's defaults for cluster-node-timeout and down-after-milliseconds. */
 const DEFAULT_TIMEOUTS_MS = { cluster: 15_000, sentinels: 30_000 } as const;
 const SETTINGS = { cluster: 'cluster-node-timeout', sentinels: 'down-after-milliseconds' } as const;
 /**
@@ -65,8 +65,8 @@ function tense({ state }: EpisodePhase): 'running' | 'done' {
 }
 
 /**
- * @param isCounted whether the failover is waiting for this phase, in which case `have` and `need`
- *   count this phase's reports or votes
+ * @param isCounted whether the failover is currently waiting in this phase, in which case `have`
+ *   and `need` count the phase's failure reports or votes
  */
 function countedTense(phase: EpisodePhase, isCounted: boolean): 'running' | 'uncounted' | 'done' {
   return phase.state === 'running' && !isCounted ? 'uncounted' : tense(phase);

@@ -18,7 +18,7 @@ import { AUTOMATIC, type TimelineChoice, type TimelineMode } from './timelineCho
 
 export interface Framed {
   readonly key: string;
-  /** The episode's 0-based index among all episodes. */
+  /** The failover's 0-based index among all failovers of the run. */
   readonly place: number;
   readonly startUs: number;
   readonly endUs: number;
@@ -28,7 +28,7 @@ export interface Framed {
 export interface TimelineData {
   readonly mode: TimelineMode;
   readonly framed: Framed | null;
-  /** The keys of all failover episodes, in chronological order. */
+  /** The keys of all failovers, in chronological order. */
   readonly episodes: readonly string[];
   readonly newestUs: number;
   readonly note: string;

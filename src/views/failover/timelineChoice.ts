@@ -7,10 +7,10 @@ export type TimelineMode = 'failover' | 'whole' | 'live';
 
 export interface TimelineChoice {
   readonly mode: TimelineMode;
-  /** The key of the failover episode to show, or null to show the most relevant episode. */
+  /** The key of the failover to show, or null to show the most relevant failover. */
   readonly episode: string | null;
   /**
-   * The start time of the newest episode when the user made this choice. A later fault overrides
+   * The start time of the newest failover when the user made this choice. A later fault overrides
    * the choice and is shown, except in `whole` mode.
    */
   readonly newestUs: number;

@@ -28,8 +28,8 @@ const CrowdColumn = lazyComponent(() =>
 );
 
 /**
- * Shows the selected node's state and its view of other nodes, using the node's own output where it
- * has any.
+ * Shows the selected node's state and its view of other nodes. Where Redis has a command for the
+ * data, its real output is shown.
  */
 export function InspectorView() {
   const t = useT();

@@ -13,8 +13,8 @@ interface SentinelQuestionsProps {
 }
 
 /**
- * Shows the two questions of a failover (is the master down, and who leads) with the answers that
- * one Sentinel has received.
+ * Shows the two things that Sentinels must agree on before a failover (whether the master is down,
+ * and which Sentinel leads), with the replies that one Sentinel has received.
  */
 export function SentinelQuestions({ view, isGone }: SentinelQuestionsProps) {
   const t = useT();
@@ -93,7 +93,7 @@ function ownOpinion(t: T, view: SentinelView, nowUs: number): Opinion {
   const since = downUs > 0 ? ` ${formatDuration(downUs)}` : '';
   if (view.isOdown) return { mark: 'odown', opinion: `ODOWN${since}` };
   if (view.isSdown) return { mark: 'sdown', opinion: `SDOWN${since}` };
-  // A short silence is normal, because a PING or its reply is often in flight.
+  // A short time without a reply is normal, because a PING or its reply is often in flight.
   if (silentUs < 200_000) return { mark: 'fine', opinion: t('sentinels.answers') };
   const past = formatDuration(silentUs);
   const all = formatDuration(view.downAfterMs * 1_000);

@@ -1,6 +1,6 @@
 /**
- * Draws all slots as one area in rows, sorted by the site in which their shard started and coloured
- * by status.
+ * Draws all slots as rows that fill one rectangle, sorted by the site in which their shard started
+ * and coloured by status.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
@@ -14,7 +14,10 @@ export interface ShareRun {
   slots: number;
 }
 
-/** The number of rows, which is low enough for one shard in five hundred to remain visible. */
+/**
+ * The number of rows in the slot chart. It is low enough for a single shard out of 500 to remain
+ * visible.
+ */
 const LINES = 32;
 
 /**

@@ -10,7 +10,7 @@ export interface Inspected {
 const PERIOD_MS = 500;
 /**
  * Finding streams and big keys requires a scan of every key, so the polling interval grows by one
- * period for each multiple of this many keys.
+ * base interval for every this many keys.
  */
 const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };

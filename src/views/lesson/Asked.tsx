@@ -67,7 +67,10 @@ function Choice({ acts }: { readonly acts: readonly LessonAction[] }) {
   );
 }
 
-/** Shows the learner's answer while the prediction is unresolved, and the attempts so far. */
+/**
+ * Shows the learner's answer until the result of the prediction is revealed, and the learner's
+ * attempts so far.
+ */
 function Remembered({ state }: { readonly state: LessonState }) {
   const t = useT();
   const say = useLocalized();

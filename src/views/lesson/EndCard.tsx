@@ -10,7 +10,7 @@ export function EndCard() {
   const t = useT();
   const say = useLocalized();
   const state = useLesson(({ state: now, own }) => (own === null ? now : null));
-  // The takeaway would spoil a puzzle that is not solved yet.
+  // Hide the card after a failed attempt, because the takeaway would give away the solution.
   if (state === null || !isAtEnd(state) || hasFailed(state)) return null;
   const { knows } = state.lesson;
   const answers = reviewPredictions(state);

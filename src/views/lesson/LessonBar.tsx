@@ -180,8 +180,8 @@ function told({ lesson, at, facts, isElse }: LessonState, language: keyof Locali
 }
 
 /**
- * Returns a note to show instead of the step's text when that text would be wrong, because it was
- * written for the lesson's own run.
+ * Returns a note to show instead of the step's text when the run has diverged from the lesson, so
+ * that the text would be wrong.
  */
 function noteOf(state: LessonState, t: T): string | null {
   const { phase, first, facts } = state;

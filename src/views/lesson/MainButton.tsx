@@ -38,7 +38,7 @@ export function MainButton({ state }: { readonly state: LessonState }) {
 
 interface OnwardsProps {
   readonly state: LessonState;
-  /** The lesson is busy, so a press would have no effect. */
+  /** Whether the lesson is busy, in which case pressing the button has no effect. */
   readonly isWorking: boolean;
 }
 
@@ -85,8 +85,8 @@ function ToLesson({ at }: { readonly at: number }) {
 }
 
 /**
- * The buttons at the end of a lesson, which retry the puzzle or open the next lesson. Retrying
- * comes first if the lesson is not solved.
+ * The buttons at the end of a lesson, which retry its task or open the next lesson. The retry
+ * button comes first if the learner has not reached the goal.
  */
 function AtTheEnd({ state }: { readonly state: LessonState }) {
   const t = useT();

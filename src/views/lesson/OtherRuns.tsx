@@ -9,7 +9,10 @@ import { repeatStep } from '../../store/lesson/playLesson.ts';
 import { sayFigure, useLocalized } from '../useLocalized.ts';
 import styles from './OtherRuns.module.css';
 
-/** One dot for each of twenty other seeds, filled if its run had the same result as the first. A click plays that run. */
+/**
+ * Shows one dot for each of twenty runs with other seeds. A dot is filled if its run had the same
+ * result as the original run. Clicking a dot plays that run.
+ */
 export function OtherRuns() {
   const t = useT();
   const say = useLocalized();

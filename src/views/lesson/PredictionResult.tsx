@@ -34,7 +34,7 @@ export function PredictionResult({ state }: { readonly state: LessonState }) {
   );
 }
 
-/** Shows another seed's outcome next to that of the lesson's own run. */
+/** Shows the outcome with another seed next to the outcome with the lesson's original seed. */
 function Compared({ state, first }: { readonly state: LessonState; readonly first: RunFacts }) {
   const t = useT();
   const say = useLocalized();
@@ -62,8 +62,8 @@ interface MetricInRuns {
 }
 
 /**
- * Returns the sentence's last metric that differs between runs, falling back to the elapsed time,
- * or null if the runs are identical.
+ * Returns the last metric in the step's text whose value differs between the runs. Falls back to
+ * the elapsed time, and returns null if the runs are identical.
  */
 function differingMetric(
   step: Step | undefined,

@@ -85,14 +85,14 @@ export function Task({
 
 /**
  * Focuses the field, because letters typed elsewhere trigger faults (K kills a node). This is
- * skipped on phones, where the keyboard would cover the view, and in presentation mode, which has
- * its own shortcuts.
+ * skipped on phones, where the on-screen keyboard would cover the view, and in presentation mode,
+ * which has its own shortcuts.
  */
 function takeKeys(field: HTMLInputElement | null): void {
   if (matchMedia('(pointer: fine)').matches && !layoutStore.getState().isPresenting) field?.focus();
 }
 
-/** Shows the previous step's goal with a tick. */
+/** Shows the previous step's goal with a check mark. */
 export function Reached({ state: { lesson, at, isElse } }: { readonly state: LessonState }) {
   const t = useT();
   const say = useLocalized();

@@ -18,13 +18,14 @@ import { useTimeoutCosts } from './useTimeoutCosts.ts';
 /** The maximum of the outage bar, slightly above the outage that the longest timeout causes. */
 const OUTAGE_S_MAX = 25;
 /**
- * The timeouts to compare in Many runs, which allows fewer choices than the slider has positions.
+ * The timeouts to compare in the "Many runs" panel, which allows fewer values than the slider has
+ * positions.
  */
 const COMPARED_MS = [100, 500, 1_000, 2_000, 5_000, 15_000];
 
 /**
- * A slider for the node timeout, with two bars for its trade-off. Shown only at steps that ask for
- * it.
+ * A slider for the node timeout, with two bars that show its trade-off. It is shown only at the
+ * lesson steps that enable it.
  */
 export function TimeoutSlider() {
   const state = useLesson((lesson) => lesson.state);

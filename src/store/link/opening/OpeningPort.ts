@@ -12,11 +12,14 @@ import type { WorkerPort } from '../WorkerLink.ts';
 import { Playback } from './Playback.ts';
 
 /**
- * How far ahead of the playback the engine is asked to simulate. It covers the time that the engine
- * needs to catch up, plus a small margin.
+ * How far ahead of the recording's playback the engine is asked to simulate. It covers the time
+ * that the engine needs to catch up, plus a small margin.
  */
 const LEAD_MS = 150;
-/** IDs of this port's own requests. The page's IDs count up from 1. */
+/**
+ * IDs of this port's own requests. They are negative because the page's request IDs count up from
+ * 1.
+ */
 const CATCH_UP = -1;
 const PLAY = -2;
 
@@ -48,7 +51,10 @@ export class OpeningPort implements WorkerPort {
   #isWorkerReady = false;
   /** The simulated time that the engine was asked to reach, or null before that request. */
   #goalUs: number | null = null;
-  /** Whether the engine has reached `#goalUs` and is waiting for the playback. */
+  /**
+   * Whether the engine has reached `#goalUs` and is waiting for the recording's playback to get
+   * there.
+   */
   #hasArrived = false;
   /**
    * Whether a play request is in flight. Until it is handled, the engine may still report that it

@@ -9,8 +9,8 @@ import { drawAreas } from './drawAreas.ts';
 interface CampAreaProps {
   readonly now: Disagreement;
   /**
-   * The row of a single node. If absent, all groups of nodes are drawn, below the labels of their
-   * subjects.
+   * If set, only this row is drawn, for a single node. If absent, a row is drawn for each group of
+   * nodes, below the column labels.
    */
   readonly row?: DescribedCamp;
   readonly className: string | undefined;

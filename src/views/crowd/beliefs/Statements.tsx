@@ -13,7 +13,7 @@ import { formatStatement } from './formatStatement.ts';
 interface StatementsProps {
   readonly crowd: LargeCluster;
   readonly camp: DescribedCamp;
-  /** Shows a separate row for each node of this group. */
+  /** Expands this group, so that each of its nodes gets a separate row. */
   readonly onOpen: () => void;
   readonly isOpen?: boolean;
 }

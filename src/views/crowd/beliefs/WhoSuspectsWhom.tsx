@@ -7,8 +7,8 @@ import { openCamp } from './openCamp.ts';
 import { Statements } from './Statements.tsx';
 
 /**
- * A compact view of which nodes of a large cluster suspect which others. It subscribes to the
- * failure detection data itself and links to the Failure detection tab.
+ * A compact view of which nodes in a large cluster have marked which other nodes as failing. It
+ * subscribes to the failure detection data itself and links to the Failure detection tab.
  */
 export function WhoSuspectsWhom() {
   const t = useT();

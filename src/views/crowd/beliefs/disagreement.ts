@@ -26,7 +26,10 @@ export interface Disagreement {
   /** The running nodes. */
   readonly observers: readonly number[];
   readonly camps: readonly DescribedCamp[];
-  /** The subjects from left to right, grouped by partition side and then by site. */
+  /**
+   * The nodes in the chart's columns from left to right, grouped by partition side and then by
+   * site.
+   */
   readonly bands: readonly (readonly number[])[];
   /** A version number that is unique to each sample. */
   readonly version: number;

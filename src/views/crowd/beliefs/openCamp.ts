@@ -1,6 +1,6 @@
 /**
- * The index of the observer group whose nodes the panel lists individually. Groups are ordered
- * largest first.
+ * The index of the group of nodes that the panel has expanded into individual rows. Groups are
+ * ordered largest first.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';

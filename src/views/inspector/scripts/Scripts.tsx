@@ -11,13 +11,13 @@ import styles from './Scripts.module.css';
 const SHORT_SHA = 8;
 
 /**
- * Shows the node's libraries and its recent script runs with their commands. Renders nothing if
- * there are none.
+ * Shows the node's function libraries and its recent script executions with their commands. Renders
+ * nothing if there are none.
  */
 export function Scripts({ node }: { readonly node: number }) {
   const t = useT();
   const scripts = useInspect(node, 'scripts').answer?.scripts;
-  // The number of the selected script run, or null for the newest run.
+  // The sequence number of the selected script execution, or null for the newest.
   const [chosen, choose] = useState<number | null>(null);
   if (scripts === undefined || scripts.runs.length + scripts.libraries.length === 0) return null;
   const { cached, libraries, runs } = scripts;

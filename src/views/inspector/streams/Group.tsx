@@ -38,8 +38,8 @@ export function Group({ group, length }: GroupProps) {
 }
 
 /**
- * Shows the stream's done, pending and undelivered entries as a bar and as numbers. If the lag is
- * unknown, only the pending count is known.
+ * Shows the consumer group's acknowledged, pending and undelivered entries as a bar and as numbers.
+ * If the group's lag is unknown, only the pending count is shown.
  */
 function Progress({ group: { lag, pendingCount }, length }: GroupProps) {
   const t = useT();
