@@ -35,7 +35,7 @@ export const COURSES: readonly Course[] = [
   ...OWN_COURSES,
   {
     name: 'failover',
-    title: { en: 'How Redis fails over', zh: 'Redis 如何故障转移' },
+    title: { en: 'How Redis fails over', zh: 'Redis 故障转移原理' },
     lessons: [ONE_SERVER, TAKEOVER, PATIENCE, HOW_MANY, CUT_OFF, ANYBODY],
   },
   {
@@ -65,7 +65,7 @@ export const COURSES: readonly Course[] = [
     title: { en: 'Case studies', zh: '案例' },
     lessons: [TICKETS, PAYMENT, ONE_KEY, LIBRARY],
   },
-  { name: 'myths', title: { en: 'Myths', zh: '误解' }, lessons: [MYTHS_LESSON] },
+  { name: 'myths', title: { en: 'Myths', zh: '常见误解' }, lessons: [MYTHS_LESSON] },
 ];
 
 export const LESSONS: readonly Lesson[] = COURSES.flatMap(({ lessons }) => lessons);

@@ -48,7 +48,7 @@ export const JOB_QUEUE: Scenario = operation(
   'jobQueue',
   {
     en: 'A worker named ann reads jobs from a stream and crashes with B at 10 s. B/1 still lists her job as pending, and bob claims it at 18 s. To see it, click B/1, then “streams” beside its keys. If B was partitioned first, job 2 runs twice and job 4 never runs.',
-    zh: '消费者 ann 处理 Stream 里的任务，第 10 秒与 B 一起宕机。B/1 保存着她的待确认任务，第 18 秒 bob 认领该任务：点击 B/1，再点键数旁的“Stream”。如果 B 之前已被隔离，任务 2 会执行两次，任务 4 永远不会执行。',
+    zh: '消费者 ann 处理 Stream 里的任务，第 10 秒与 B 一起宕机。该任务在 B/1 上仍待确认，第 18 秒由 bob 认领（点击 B/1，再点键数旁的“Stream”查看）。如果 B 之前已被隔离，任务 2 会执行两次，任务 4 永远不会执行。',
   },
   { en: 'In its last second B is', zh: 'B 宕机前一秒的状态' },
   [

@@ -31,7 +31,7 @@ export const LOCK_TWICE: Scenario = operation(
   'lockTwice',
   {
     en: 'A script grants ann a lock for a minute and rejects bob. B crashes at 10 s, and bob asks B/1 at 16 s. If B was partitioned, B/1 never received ann’s lock, so both hold it. Open redis-cli to watch, or see a node’s scripts in its Sync tab.',
-    zh: '一个脚本把锁授予 ann 一分钟，并拒绝了 bob。B 在第 10 秒宕机，第 16 秒 bob 向 B/1 申请锁。如果 B 之前已被隔离，B/1 就没有收到 ann 的锁，于是两人同时持有这把锁。打开 redis-cli 观察，或点击节点，在“同步”页查看脚本。',
+    zh: 'ann 通过脚本加锁一分钟，bob 加锁被拒绝。B 在第 10 秒宕机，第 16 秒 bob 向 B/1 申请锁。如果 B 之前已被隔离，B/1 就没有收到 ann 的锁，于是两人同时持有这把锁。打开 redis-cli 观察，或点击节点，在“同步”页查看脚本。',
   },
   { en: 'In its last second B is', zh: 'B 宕机前一秒的状态' },
   [

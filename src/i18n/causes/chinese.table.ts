@@ -27,7 +27,7 @@ export const CHINESE_CAUSES: Words = {
   masterBusy: { why: '它的主节点被一条慢命令阻塞，无法响应' },
   masterFull: {
     why: '{{master}} 的连接数已达到 maxclients',
-    advice: { do: '在 {{master}} 上调大 maxclients，或关闭一些客户端连接。', loses: null },
+    advice: { do: '在 {{master}} 上调大 maxclients，或关闭部分客户端连接。', loses: null },
   },
   turnedAway: {
     why: '{{master}} 处于保护模式，只接受本机连接',
@@ -62,7 +62,7 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   noRightToSync: {
-    why: '它使用的用户没有从 {{master}} 复制的权限（NOPERM）',
+    why: '它使用的用户无权从 {{master}} 复制数据（NOPERM）',
     advice: {
       do: '在 {{master}} 上用 ACL SETUSER 为 {{node}} 的 masteruser 授予 +psync +replconf +ping。',
       loses: null,
@@ -98,7 +98,7 @@ export const CHINESE_CAUSES: Words = {
   busy: { why: '它正忙于执行 {{command}}，无法响应' },
   passwordWanted: { why: '它要求密码认证，而模拟客户端没有正确的密码' },
   filesGone: {
-    why: '它重启时丢失了 nodes.conf，因此没有其他节点的信息，也没有槽',
+    why: '它重启时丢失了 nodes.conf，因此没有其他节点的信息，也不负责任何槽',
     advice: {
       do: '请把 nodes.conf 放在持久存储上。否则，每更换一个节点，都要先用 CLUSTER MEET 和 CLUSTER REPLICATE 将它加入集群，再更换下一个。',
       loses: null,
@@ -142,7 +142,7 @@ export const CHINESE_CAUSES: Words = {
     advice: { do: '腾出磁盘空间后，节点会自行恢复。', loses: null },
   },
   writtenReplica: {
-    why: '它现在是副本，只知道这个地址的客户端仍在向它写入（READONLY）',
+    why: '它现在是副本，但只配置了该地址的客户端仍在向它写入（READONLY）',
     advice: {
       do: '让客户端改连 {{master}}。通过哨兵发现主节点的客户端会自动切换。',
       loses: null,
@@ -177,15 +177,15 @@ export const CHINESE_CAUSES: Words = {
     why: '它启动后从未与 {{master}} 同步过，只有 {{keys}} 个键',
     advice: {
       do: '重启 {{master}}。不要将 cluster-replica-validity-factor 设为 0。',
-      loses: '那样 {{node}} 会以现有数据当选，{{master}} 的其他键会全部丢失。',
+      loses: '否则 {{node}} 会以现有数据当选，{{master}} 的其他键会全部丢失。',
     },
     beforehand: '先让 {{node}} 与 {{master}} 完成同步。',
   },
   dataTooOld: {
-    why: '它上次收到 {{master}} 的消息是在 {{age}} 前，超出 cluster-replica-validity-factor 的限制',
+    why: '它上次收到 {{master}} 的消息已是 {{age}} 前，超出了 cluster-replica-validity-factor 允许的时长',
     advice: {
       do: '重启 {{master}}。也可以将 cluster-replica-validity-factor 设为 0，让 {{node}} 以现有数据发起选举。',
-      loses: '但与 {{node}} 断开之后写入 {{master}} 的数据会丢失。',
+      loses: '但 {{node}} 断开之后写入 {{master}} 的数据会丢失。',
     },
     beforehand: '让 {{node}} 重新连上 {{master}}。',
   },
@@ -200,8 +200,8 @@ export const CHINESE_CAUSES: Words = {
   votedRecently: { why: '它在 2 × cluster-node-timeout 内已为该主节点的副本投过票' },
   slotEpochNewer: { why: '某个槽已属于配置纪元更大的主节点' },
   tooFewMasters: {
-    why: '故障转移需要多数（{{need}} 个）持有槽的主节点同意，目前只有 {{have}} 个能投票',
-    beforehand: '启动已下线的主节点，或让更多主节点拥有槽：至少需要三个。',
+    why: '故障转移需要持有槽的主节点过半（{{need}} 个）同意，目前只有 {{have}} 个能投票',
+    beforehand: '重启已下线的主节点，或把槽分配给更多主节点：至少需要三个主节点。',
   },
   mastersApart: {
     why: '网络分区隔开了 {{node}} 与其他主节点：它需要 {{need}} 票，但只能连通 {{have}} 个主节点',
@@ -218,20 +218,20 @@ export const CHINESE_CAUSES: Words = {
       loses: null,
     },
   },
-  inTilt: { why: '{{sentinel}} 检测到时钟跳变或进程停顿，30 秒内不采取任何行动（TILT）' },
+  inTilt: { why: '{{sentinel}} 检测到时钟跳变或进程卡顿，30 秒内不采取任何行动（TILT）' },
   tooFewAgree: {
     why: '判定它下线需要 {{need}} 个哨兵同意（法定人数），目前只有 {{have}} 个能参与',
     advice: BY_HAND,
     beforehand: '再启动一个哨兵，或在每个哨兵上执行 SENTINEL SET {{name}} quorum {{have}}。',
   },
   tooFewVote: {
-    why: '故障转移需要全部已知哨兵中的多数（{{need}} 个）投票，目前只有 {{have}} 个能投票',
+    why: '故障转移需要已知哨兵过半（{{need}} 个）投票，目前只有 {{have}} 个能投票',
     advice: BY_HAND,
     beforehand:
       '再启动一个哨兵。如果某个哨兵已永久移除，请在其余每个哨兵上执行 SENTINEL RESET {{name}}。',
   },
   sentinelsApart: {
-    why: '哨兵之间存在网络分区，{{sentinel}} 只能连通 {{have}} 个，而需要 {{need}} 个',
+    why: '哨兵之间存在网络分区，{{sentinel}} 只能连通 {{have}} 个哨兵，而需要 {{need}} 个',
     advice: { do: '修复网络。', loses: null },
   },
   sentinelsStrange: {
@@ -262,32 +262,32 @@ export const CHINESE_CAUSES: Words = {
     why: '哨兵会提升 {{node}}，而它启动后从未完成同步，只有 {{keys}} 个键',
     advice: {
       do: '重启 {{master}}，它的数据文件还在。不要执行 SENTINEL FAILOVER。',
-      loses: '那样 {{node}} 会以现有数据成为主节点，其他键会全部丢失。',
+      loses: '否则 {{node}} 会以现有数据成为主节点，其他键会全部丢失。',
     },
   },
   waitingRetry: {
     why: '发起过故障转移或给其他哨兵投过票的哨兵，要等 2 × failover-timeout 才会重试',
     advice: {
-      do: '在 {{sentinel}} 上执行 SENTINEL FAILOVER {{name}}，无需投票即可立即故障转移。',
+      do: '在 {{sentinel}} 上执行 SENTINEL FAILOVER {{name}}，无需投票即可立即执行故障转移。',
       loses: BY_HAND.loses,
     },
   },
   hastySentinels: {
-    why: '哨兵在 {{age}} 后就判定主节点下线，而连上新主节点可能需要更久：它们每秒只尝试一次',
+    why: '主节点 {{age}} 无响应，哨兵就判定它下线；但哨兵每秒只尝试连接一次，连上新主节点可能需要更久',
     advice: {
       do: '在每个哨兵上执行 SENTINEL SET {{name}} down-after-milliseconds，设为 1000 或更大。',
       loses: null,
     },
   },
   timeoutTooShort: {
-    why: '一次响应需要 {{have}} ms，而节点等到 cluster-node-timeout（{{need}} ms）的一半就会断开连接',
+    why: '一次响应需要 {{have}} ms，而节点的等待时间达到 cluster-node-timeout（{{need}} ms）的一半就会断开连接',
     advice: {
       do: '在每个节点上执行 CONFIG SET cluster-node-timeout {{enough}}，调大超时。',
       loses: null,
     },
   },
   downAfterTooShort: {
-    why: '一次响应需要 {{have}} ms，而哨兵等到 down-after-milliseconds（{{need}} ms）的一半就会断开连接',
+    why: '一次响应需要 {{have}} ms，而哨兵的等待时间达到 down-after-milliseconds（{{need}} ms）的一半就会断开连接',
     advice: {
       do: '在每个哨兵上执行 SENTINEL SET {{name}} down-after-milliseconds {{enough}}，调大超时。',
       loses: null,
@@ -301,7 +301,7 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   notFollowing: {
-    why: '它收到了 MOVED 重定向，却没有跟随',
+    why: '它收到了 MOVED 重定向，却没有转向目标节点',
     advice: {
       do: '请改用支持 Redis Cluster 的客户端库。使用 redis-cli 时请加上 -c。',
       loses: null,
@@ -354,7 +354,7 @@ export const CHINESE_CAUSES: Words = {
     why: '它此前与 {{master}} 断开的时间已超过 10 × down-after-milliseconds',
     advice: {
       do: '重启 {{master}}。也可以在 {{node}} 上执行 REPLICAOF NO ONE，以现有数据提升它。',
-      loses: '但与 {{node}} 断开之后写入 {{master}} 的数据会丢失。',
+      loses: '但 {{node}} 断开之后写入 {{master}} 的数据会丢失。',
     },
     beforehand: '让 {{node}} 重新连上 {{master}}。',
   },

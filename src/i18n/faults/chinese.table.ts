@@ -6,7 +6,7 @@ export const CHINESE_FAULTS: FaultWords = {
     event: '{{node}} 被终止（kill -9）',
     mark: '终止 {{node}}',
     offers: {
-      kill: { name: '终止', signal: 'SIGKILL：进程立刻终止，连接被重置' },
+      kill: { name: '终止', signal: 'SIGKILL：进程立即终止，连接随之关闭' },
     },
   },
   'node.restart': {
@@ -14,14 +14,17 @@ export const CHINESE_FAULTS: FaultWords = {
     mark: '重启 {{node}}',
     offers: {
       restart: { name: '重启', signal: '使用原有 nodes.conf 与数据文件重新启动进程' },
-      restartEmpty: { name: '清空文件后重启', signal: '不带任何文件启动：新的身份，没有数据' },
+      restartEmpty: {
+        name: '清空文件后重启',
+        signal: '删除所有文件后启动：节点 ID 重新生成，数据为空',
+      },
       restartWithAof: {
         name: '以 appendonly yes 重启',
         signal: '加载 AOF 文件；若没有，则以空数据集启动，不读取 dump.rdb',
       },
       restartElsewhere: {
         name: '换地址重启',
-        signal: '保留文件但更换地址，如同重建容器：其他节点得知新地址后才能连接它',
+        signal: '保留文件但更换地址，相当于重建容器：其他节点得知新地址后才能连接它',
       },
     },
   },
@@ -66,7 +69,7 @@ export const CHINESE_FAULTS: FaultWords = {
   },
   'link.slow': {
     event: '{{from}} 与 {{to}} 之间的网络变慢',
-    mark: '网络变慢 {{node}}',
+    mark: '{{node}} 网络变慢',
     offers: {
       slow: {
         name: '链路变慢（+200 ms）',
@@ -77,12 +80,12 @@ export const CHINESE_FAULTS: FaultWords = {
   },
   'link.lossy': {
     event: '{{from}} 与 {{to}} 之间的网络开始丢包',
-    mark: '网络丢包 {{node}}',
+    mark: '{{node}} 网络丢包',
     offers: {
       lossy: {
         name: '丢包 30 %',
         signal: '所选节点与其他节点之间出现丢包，丢失的数据包会重传',
-        link: '丢弃其 30 % 的数据包',
+        link: '丢包 30 %',
       },
     },
   },
@@ -90,7 +93,10 @@ export const CHINESE_FAULTS: FaultWords = {
     event: '{{node}} 的磁盘已满',
     mark: '{{node}} 磁盘已满',
     offers: {
-      fillDisk: { name: '写满磁盘', signal: '设备上没有空间：快照失败，随后写入被拒绝（MISCONF）' },
+      fillDisk: {
+        name: '写满磁盘',
+        signal: '磁盘空间耗尽：快照保存失败，随后写入被拒绝（MISCONF）',
+      },
     },
   },
   'disk.slow': {
@@ -107,12 +113,15 @@ export const CHINESE_FAULTS: FaultWords = {
     event: '{{node}} 的磁盘恢复正常',
     mark: '{{node}} 磁盘恢复',
     offers: {
-      freeDisk: { name: '恢复磁盘', signal: '空间和速度恢复；下一次成功的快照解除 MISCONF' },
+      freeDisk: {
+        name: '恢复磁盘',
+        signal: '磁盘空间和速度恢复正常；下次快照保存成功后，MISCONF 错误解除',
+      },
     },
   },
   'disk.tear': {
     event: '{{node}} 的 AOF 文件末尾丢失 {{bytes}} 字节',
-    mark: '截断 {{node}}',
+    mark: '{{node}} 文件截断',
     offers: {
       tearAof: {
         name: '截断 AOF 文件',
@@ -121,8 +130,8 @@ export const CHINESE_FAULTS: FaultWords = {
     },
   },
   'disk.spoil': {
-    event: '{{node}} 的文件被损坏（{{file}}）',
-    mark: '损坏 {{node}}',
+    event: '{{node}} 的文件已损坏（{{file}}）',
+    mark: '{{node}} 文件损坏',
     offers: {
       spoilAof: { name: '损坏 AOF 文件', signal: '文件中间的四个字节被覆盖，节点无法用它启动' },
       spoilRdb: { name: '损坏 dump.rdb', signal: '文件中间的四个字节被覆盖，节点无法用它启动' },
@@ -134,7 +143,7 @@ export const CHINESE_FAULTS: FaultWords = {
     offers: {
       clockAhead: {
         name: '时钟 +1 h',
-        signal: '时钟向前跳一小时：键提前过期，正常的节点看起来像是超时',
+        signal: '时钟向前跳一小时：键提前过期，正常的节点会被误判为超时',
       },
       clockBack: { name: '时钟 −1 h', signal: '时钟向后跳一小时：键推迟过期，故障无法被发现' },
     },
@@ -152,7 +161,7 @@ export const CHINESE_FAULTS: FaultWords = {
     offers: {
       loseName: {
         name: '主机名解析失败',
-        signal: '如同容器已被删除：解析该主机名会立即失败',
+        signal: '相当于容器已被删除：解析该主机名会立即失败',
       },
       loseNameSlowly: {
         name: '主机名解析 5 秒后失败',

@@ -30,7 +30,7 @@ export const english = {
   runFileTooLarge: '{{name}} is {{size}} MB. A saved run is limited to {{max}} million characters.',
   starting: 'The nodes are starting.',
   'error.tooLargeToTry':
-    'What-if simulations of causes, remedies and failures are limited to {{max}} nodes.',
+    'Root-cause analysis, remedy tests and the resilience check are limited to {{max}} nodes.',
   'error.tooManyNodes': 'A run is limited to {{max}} nodes, but this one would have {{given}}.',
   'error.tooManyDirectives':
     'A run is limited to {{max}} directives, but this one has {{given}}. Remove any that do not affect the run.',

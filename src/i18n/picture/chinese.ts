@@ -4,10 +4,10 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   save: '保存为文件：{{title}}',
   svg: '矢量图，任意缩放都清晰',
-  png: '位图，适合聊天和工单',
-  csv: '图中的数据，用于电子表格',
+  png: '位图，适合贴到聊天或工单中',
+  csv: '图表数据，可用电子表格打开',
   saveStage: '把拓扑图保存为 {{form}}',
   noStage: '拓扑图当前未显示',
   ofRun: '{{title}} · Slotscope 模拟的 Redis 7.0.15 · 种子 {{seed}}，时刻 {{at}}',
-  failed: '无法保存{{title}}：{{why}}',
+  failed: '无法保存“{{title}}”：{{why}}',
 };

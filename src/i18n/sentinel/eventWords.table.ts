@@ -29,7 +29,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '+sentinel-address-update': {
     en: 'The new address was recorded for all monitored masters.',
-    zh: '已为所有被监控的主节点更新该地址。',
+    zh: '已在所有被监控主节点的记录中更新该地址。',
   },
   '+sentinel-invalid-addr': {
     en: 'A different Sentinel now uses this address, so the old one is unreachable.',
@@ -79,7 +79,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '-failover-abort-not-elected': {
     en: 'This Sentinel did not get enough votes in time. It aborts and will retry later.',
-    zh: '该哨兵未能及时获得足够票数，中止并稍后重试。',
+    zh: '该哨兵未能及时获得足够票数，已中止故障转移，稍后重试。',
   },
   '+failover-state-select-slave': {
     en: 'The leader is selecting the best replica to promote.',
@@ -87,7 +87,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '-failover-abort-no-good-slave': {
     en: 'No replica is eligible for promotion. The leader aborts and will retry later.',
-    zh: '没有符合提升条件的副本，领导者中止并稍后重试。',
+    zh: '没有符合提升条件的副本，领导者已中止故障转移，稍后重试。',
   },
   '+selected-slave': { en: 'This replica will be the new master.', zh: '这个副本将成为新主节点。' },
   '+failover-state-send-slaveof-noone': {
@@ -105,7 +105,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   '+promoted-slave': { en: 'The replica is a master now.', zh: '该副本已成为主节点。' },
   '+failover-state-reconf-slaves': {
     en: 'The leader now points the other replicas to the new master.',
-    zh: '领导者开始让其余副本从新主节点复制。',
+    zh: '领导者开始让其余副本改为从新主节点复制。',
   },
   '+slave-reconf-sent': {
     en: 'This replica was told to replicate from the new master.',
@@ -125,7 +125,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '+failover-end-for-timeout': {
     en: 'Some replicas took too long, so the failover ends without waiting for them.',
-    zh: '有副本耗时过长：故障转移不再等待它们。',
+    zh: '部分副本切换太慢，故障转移不再等待，直接结束。',
   },
   '+slave-reconf-sent-be': {
     en: 'The replica was reconfigured once more, without waiting for the result.',
@@ -134,7 +134,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   '+failover-end': { en: 'The failover is complete.', zh: '故障转移完成。' },
   '+switch-master': {
     en: 'Clients are now directed to the new master. The event lists the name, old address and new address.',
-    zh: '客户端此后会被指向新的主节点。事件依次列出名称、旧地址和新地址。',
+    zh: '此后客户端会被引导到新的主节点。事件内容依次为主节点名称、旧地址和新地址。',
   },
   '+config-update-from': {
     en: 'A newer configuration was received from this Sentinel and adopted.',
@@ -142,15 +142,15 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '+convert-to-slave': {
     en: 'An old master came back and is being demoted to a replica.',
-    zh: '旧主节点已恢复，正被降为副本。',
+    zh: '旧主节点已恢复，哨兵正在把它降为副本。',
   },
   '+fix-slave-config': {
     en: 'A replica was replicating from the wrong master and is being reconfigured.',
-    zh: '有副本在从错误的主节点复制，正被重新配置。',
+    zh: '有副本连接了错误的主节点，哨兵正在重新配置它。',
   },
   '+tilt': {
     en: 'This Sentinel detected a clock jump or a stall, so it monitors but takes no action.',
-    zh: '该哨兵检测到时钟跳变或进程停顿，因此只监控，不采取行动。',
+    zh: '该哨兵检测到时钟跳变或进程卡顿，因此只监控，不采取行动。',
   },
   '-tilt': {
     en: 'This Sentinel left TILT mode and is operating normally again.',

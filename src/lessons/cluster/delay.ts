@@ -46,7 +46,7 @@ export const DELAY: Lesson = {
       waits: { event: 'failover.won' },
       says: {
         en: 'The random delay lets one replica ask first. Two requests at once could split the vote.',
-        zh: '随机等待让一个副本先请求。两个同时请求，可能分散选票。',
+        zh: '随机等待让一个副本先拉票。如果两个同时拉票，选票可能被瓜分。',
       },
     },
     {
@@ -64,7 +64,7 @@ export const DELAY: Lesson = {
   ],
   knows: {
     en: 'The fixed delay lets every master learn of the failure. The random delay keeps replicas from splitting the vote.',
-    zh: '固定的等待让每个主节点都收到故障消息；随机的等待避免多个副本分散选票。',
+    zh: '固定等待让每个主节点都有时间收到故障消息；随机等待则避免多个副本瓜分选票。',
   },
   goal: { event: 'failover.won' },
   idle: { not: { event: 'failover.won' } },

@@ -73,7 +73,7 @@ export const MOVING: Lesson = {
       look: 'slots',
       says: {
         en: 'That slot is stuck in migration. Ask C, the source node, for user:50.',
-        zh: '这个槽卡在迁移中。向源节点 C 读取 user:50。',
+        zh: '这个槽卡在迁移中。请从源节点 C 读取 user:50。',
       },
       acts: [
         { says: { en: 'GET user:50', zh: 'GET user:50' }, does: ['C> GET user:50'], solves: true },
@@ -84,7 +84,7 @@ export const MOVING: Lesson = {
       look: 'slots',
       says: {
         en: '{reply}: this key is already on D, so only this request goes there. Now repair the slot.',
-        zh: '{reply}：这个键已迁到 D，仅本次请求转向 D。现在修复这个槽。',
+        zh: '{reply}：这个键已迁到 D，仅本次请求转向 D。请修复这个槽。',
       },
       acts: [
         {

@@ -70,7 +70,7 @@ export const RANKS: Lesson = {
       waits: { event: 'failover.won' },
       says: {
         en: 'One of the replicas is elected. What did it cost?',
-        zh: '有副本当选了。代价是什么？',
+        zh: '一个副本当选了。代价是什么？',
       },
     },
     {
@@ -78,7 +78,7 @@ export const RANKS: Lesson = {
       waitsS: 12,
       says: {
         en: 'A/2 is elected, and {lost} writes that it never received are lost.',
-        zh: 'A/2 当选，它没收到的 {lost} 次写入丢失。',
+        zh: 'A/2 当选，尚未复制给它的 {lost} 次写入丢失了。',
       },
       orElse: {
         en: 'No writes are lost: A/1 is elected again, regardless of priority.',

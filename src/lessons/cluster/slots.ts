@@ -10,7 +10,7 @@ export const SLOTS: Lesson = {
       look: 'console',
       says: {
         en: 'Ask A for user:1, a key that B stores.',
-        zh: '向 A 读取 user:1。这个键存放在 B 上。',
+        zh: 'user:1 存放在 B 上。请试着从 A 读取它。',
       },
       bet: {
         asks: { en: 'What does A do?', zh: 'A 会怎么做？' },
@@ -40,7 +40,7 @@ export const SLOTS: Lesson = {
       look: 'slots',
       says: {
         en: 'A key’s slot is the CRC16 of its name modulo 16384. Each master has about {share} slots.',
-        zh: '键名的 CRC16 模 16384，就是槽号。各主节点约有 {share} 个槽。',
+        zh: '槽号是键名的 CRC16 模 16384。各主节点约有 {share} 个槽。',
       },
       acts: [
         {
@@ -85,7 +85,7 @@ export const SLOTS: Lesson = {
   ],
   knows: {
     en: 'A key’s name determines its slot, and the slot determines its master. Clients connect to that master directly.',
-    zh: '键名决定槽，槽决定主节点。客户端要自己连接那个主节点。',
+    zh: '键名决定所在的槽，槽决定所在的主节点。客户端直接连接该主节点。',
   },
   goal: { reply: '*', like: 'OK' },
   idle: { not: { reply: '*', like: 'OK' } },

@@ -26,7 +26,7 @@ export const STRANGERS: Lesson = {
     {
       says: {
         en: 'Each of six nodes knows only itself. Tell five of them to meet A.',
-        zh: '六个节点，各自只知道自己。让其中五个与 A 握手。',
+        zh: '六个节点互不相识。请让其中五个与 A 握手。',
       },
       bet: {
         asks: {
@@ -46,7 +46,7 @@ export const STRANGERS: Lesson = {
       },
       acts: [
         {
-          says: { en: 'CLUSTER MEET, five times', zh: 'CLUSTER MEET，五次' },
+          says: { en: 'CLUSTER MEET, five times', zh: '发送五次 CLUSTER MEET' },
           does: [
             'B> CLUSTER MEET 10.0.0.1 7000',
             'C> CLUSTER MEET 10.0.0.1 7000',
@@ -62,7 +62,7 @@ export const STRANGERS: Lesson = {
       waits: { event: 'node.met' },
       says: {
         en: 'A tells each node about a few other nodes. This is called gossip.',
-        zh: 'A 向每个节点通告另外几个节点。这就是 gossip 协议。',
+        zh: 'A 把其他几个节点的信息告诉每个节点。这就是 gossip 协议。',
       },
     },
     {
@@ -98,7 +98,7 @@ export const STRANGERS: Lesson = {
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: 6 },
       says: {
         en: 'Every slot has a master, and all six nodes know it. The cluster accepts commands.',
-        zh: '每个槽都有了主节点，六个节点都已获知：集群可以接受命令了。',
+        zh: '每个槽都已分配，六个节点也都已获知，集群可以接受命令了。',
       },
     },
   ],

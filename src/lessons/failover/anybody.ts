@@ -31,7 +31,7 @@ const CASES: readonly Case[] = [
     ...KILL_A,
     after: {
       en: 'Seven nodes are up, but only masters vote. One master out of two is not a majority.',
-      zh: '七个节点还在运行，但只有主节点能投票，两个主节点只剩一个，不构成多数。',
+      zh: '七个节点还在运行，但只有主节点能投票。两个主节点只剩一个，没有过半。',
     },
   },
   {
@@ -39,7 +39,7 @@ const CASES: readonly Case[] = [
     script: ['7 kill B/1, C/1'],
     says: {
       en: 'B/1 and C/1 are down. When A crashes, half of all nodes will be down.',
-      zh: 'B/1 和 C/1 已宕机。再加上 A，宕机的节点将达到一半。',
+      zh: 'B/1 和 C/1 已宕机。再加上 A，将有一半的节点宕机。',
     },
     ...KILL_A,
     after: {
@@ -58,7 +58,7 @@ const CASES: readonly Case[] = [
     does: ['kill A', 'kill B'],
     after: {
       en: 'Half is not a majority. Failed masters still count, so three of the four must agree.',
-      zh: '一半不算多数：四个主节点要有三个同意，宕机的也计入总数。',
+      zh: '一半不算多数：宕机的主节点也计入总数，四个中要有三个同意。',
     },
   },
 ];

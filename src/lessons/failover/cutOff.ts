@@ -15,7 +15,7 @@ export const CUT_OFF: Lesson = {
         zh: '即将发生网络分区：A 连不上其他节点，客户端却仍能连上它。',
       },
       bet: {
-        asks: { en: 'What happens to new writes at A?', zh: '写到 A 的新数据会怎样？' },
+        asks: { en: 'What happens to new writes at A?', zh: '新写入 A 的数据会怎样？' },
         options: [
           {
             says: { en: 'rejected at once', zh: '立即拒绝' },
@@ -64,9 +64,9 @@ export const CUT_OFF: Lesson = {
       waits: { event: 'failover.won' },
       says: {
         en: 'A/1 is elected without those writes. A still thinks it is the master: split brain.',
-        zh: 'A/1 当选，但没有那些写入。A 仍自认为是主节点：这就是脑裂。',
+        zh: 'A/1 当选，但缺少那些写入。A 仍自认为是主节点：这就是脑裂。',
       },
-      acts: [{ says: { en: 'Heal the network', zh: '恢复网络' }, does: ['heal'], solves: true }],
+      acts: [{ says: { en: 'Heal the network', zh: '修复网络' }, does: ['heal'], solves: true }],
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
@@ -105,7 +105,7 @@ export const CUT_OFF: Lesson = {
       waitsS: 1.1,
       says: {
         en: 'WAIT returns {reply}, but it covers only your own writes, not those of other clients.',
-        zh: 'WAIT 返回 {reply}，但只针对你自己的写入，不含其他客户端的写入。',
+        zh: 'WAIT 返回 {reply}，但它只确认你自己的写入，不管其他客户端的写入。',
       },
       orElse: {
         en: 'A replies “{reply}”. Now see what is left after the partition heals.',
@@ -118,7 +118,7 @@ export const CUT_OFF: Lesson = {
       waitsS: 22,
       says: {
         en: '{lost} writes from the clients are lost, although A replied OK.',
-        zh: '客户端的 {lost} 次写入丢失，尽管 A 返回过 OK。',
+        zh: '尽管 A 返回了 OK，客户端仍有 {lost} 次写入丢失。',
       },
       orElse: {
         en: 'No writes are lost: A required two replicas, had only one, and rejected every write.',

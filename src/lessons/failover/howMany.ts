@@ -33,7 +33,7 @@ export const HOW_MANY: Lesson = {
       waits: { event: 'node.pfail', times: 8 },
       says: {
         en: 'Four nodes suspect A and B, but only masters vote, and one of three is not a majority.',
-        zh: '四个节点怀疑 A 和 B，但能投票的主节点三个只剩一个，不构成多数。',
+        zh: '四个节点怀疑 A 和 B，但只有主节点能投票，三个只剩一个，没有过半。',
       },
     },
     {
@@ -47,8 +47,8 @@ export const HOW_MANY: Lesson = {
     {
       again: ['8 kill A, A/1'],
       says: {
-        en: 'This time A and A/1 are down. A majority of masters is up, but A has no replica to elect.',
-        zh: '这次 A 和 A/1 都已宕机：多数主节点还在，A 却没有副本可选。',
+        en: 'This time A and A/1 are down. A majority of masters is up, but no replica can replace A.',
+        zh: '这次 A 和 A/1 都已宕机：多数主节点还在，却没有副本能接替 A。',
       },
     },
     {
@@ -87,11 +87,11 @@ export const HOW_MANY: Lesson = {
       waitsS: 20,
       says: {
         en: 'Each time, a majority of masters remained and elected a replica: all data is available.',
-        zh: '每次都还有多数主节点在线，能选出新的主节点：全部数据可用。',
+        zh: '每次宕机后，在线的主节点都过半，能选出新主节点：全部数据可用。',
       },
       orElse: {
         en: 'Replicas do not vote, and one master of three is not a majority.',
-        zh: '副本不参与投票，而三个主节点只剩一个，不构成多数。',
+        zh: '副本不参与投票，而三个主节点只剩一个，没有过半。',
       },
     },
   ],

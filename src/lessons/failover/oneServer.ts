@@ -85,7 +85,7 @@ export const ONE_SERVER: Lesson = {
       says: { en: 'The replica was promoted to master.', zh: '副本已被提升为主节点。' },
       orElse: {
         en: 'A/1 has the data, but it waits. Alone it cannot tell a crash from a broken cable.',
-        zh: 'A/1 有数据，却只能等待：它无法独自区分 A 是宕机还是断网。',
+        zh: 'A/1 有数据，却只能等待：单凭自己，它分不清 A 是宕机还是断网。',
       },
     },
     {
@@ -107,7 +107,7 @@ export const ONE_SERVER: Lesson = {
   ],
   knows: {
     en: 'A replica keeps the data. It takes over only when other nodes agree that its master has failed.',
-    zh: '副本保存着数据。只有其他节点也认定主节点故障，它才会接替。',
+    zh: '副本保存着数据，但只有其他节点也认定主节点故障，它才会接替主节点。',
   },
   goal: { figure: 'replaced', atLeast: 1 },
   idle: { figure: 'replaced', atMost: 0 },

@@ -30,7 +30,7 @@ export const PATIENCE: Lesson = {
     {
       says: {
         en: 'The timeout is short: nodes wait only 0.5 s for a reply. A will freeze for 1.5 s.',
-        zh: '节点等待回复的超时只有 0.5 秒。A 将无响应 1.5 秒。',
+        zh: '超时很短，节点只等待回复 0.5 秒。A 即将卡顿 1.5 秒。',
       },
       bet: {
         asks: { en: 'What happens to A?', zh: 'A 会怎样？' },
@@ -64,7 +64,7 @@ export const PATIENCE: Lesson = {
       reveals: true,
       says: {
         en: 'A is healthy, but it is now a replica. A short timeout causes unnecessary failovers.',
-        zh: 'A 是健康的，却变成了副本。超时太短，会引发误切换。',
+        zh: 'A 是健康的，却被降为副本。超时太短，就会引发误切换。',
       },
     },
     {
@@ -73,7 +73,7 @@ export const PATIENCE: Lesson = {
       look: 'timeout',
       says: {
         en: 'Choose a timeout that restores writes within 4 s of a crash but tolerates A’s freeze.',
-        zh: '选择超时：宕机后，写入要在 4 秒内恢复；同时要能容忍 A 短暂停顿。',
+        zh: '请选择超时：既要在宕机后 4 秒内恢复写入，又要容忍 A 短暂卡顿。',
       },
       acts: [
         wait('0.5', false),
@@ -88,14 +88,14 @@ export const PATIENCE: Lesson = {
       quickly: true,
       says: {
         en: 'Writes failed for {outage}: {silence} to detect the crash, then {rest} to agree and vote.',
-        zh: '写入中断 {outage}：检测用了 {silence}，确认和选举 {rest}。',
+        zh: '写入中断 {outage}：检测用时 {silence}，确认和选举用时 {rest}。',
       },
     },
     {
       again: ['8 pause A', '9.5 resume A'],
       says: {
         en: 'The timeout is the same, but now A only freezes for 1.5 s.',
-        zh: '超时不变，但这次 A 只是无响应 1.5 秒。',
+        zh: '超时不变，但这次 A 只是卡顿 1.5 秒。',
       },
     },
     {
@@ -107,7 +107,7 @@ export const PATIENCE: Lesson = {
       },
       orElse: {
         en: 'The timeout was longer than the freeze, so there was no failover.',
-        zh: '超时比无响应的时间长，没有发生故障转移。',
+        zh: '超时比卡顿时间长，因此没有发生故障转移。',
       },
     },
     {
@@ -115,17 +115,17 @@ export const PATIENCE: Lesson = {
       waitsS: 0,
       says: {
         en: 'Solved. A timeout of {timeout} detects a crash quickly and still tolerates a short freeze.',
-        zh: '成功：{timeout} 的超时能及时发现宕机，也能容忍短暂停顿。',
+        zh: '成功：{timeout} 的超时能及时发现宕机，也能容忍短暂卡顿。',
       },
       orElse: {
         en: 'The timeout must pass both tests, and {timeout} fails one of them.',
-        zh: '两项测试都要通过，而 {timeout} 的超时有一项不合格。',
+        zh: '两项测试都要通过，而超时设为 {timeout} 时有一项未通过。',
       },
     },
   ],
   knows: {
     en: 'A short timeout causes unnecessary failovers; a long one prolongs every outage. Set it longer than your longest freeze.',
-    zh: '超时太短会引发误切换，太长会延长每次中断。超时应大于节点最长的停顿时间。',
+    zh: '超时太短会引发误切换，太长会延长每次中断。超时应大于节点最长的卡顿时间。',
   },
   goal: BOTH,
   idle: { figure: 'replaced', atMost: 0 },

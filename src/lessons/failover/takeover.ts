@@ -9,7 +9,7 @@ export const TAKEOVER: Lesson = {
     {
       says: {
         en: 'Keys are grouped into 16384 slots, divided among three masters. Each has a replica.',
-        zh: '所有键分在 16384 个槽里，由三个主节点分管。它们各有一个副本。',
+        zh: '所有键分布在 16384 个槽中，由三个主节点分管，各配一个副本。',
       },
       bet: {
         asks: { en: 'If A crashes, who promotes A/1?', zh: 'A 宕机后，谁把 A/1 提升为主节点？' },
@@ -33,21 +33,21 @@ export const TAKEOVER: Lesson = {
     {
       says: {
         en: 'A is down. The other nodes find out only after a timeout of {timeout} with no reply.',
-        zh: 'A 已宕机。其他节点要等 {timeout} 超时仍没有回复，才能发现。',
+        zh: 'A 已宕机。其他节点连续 {timeout} 收不到回复，才会发现故障。',
       },
     },
     {
       waits: { event: 'node.pfail' },
       says: {
         en: 'Amber marks nodes that suspect A (PFAIL). A majority of masters must agree that it failed.',
-        zh: '橙色表示怀疑 A（PFAIL）。判定故障，还要多数主节点同意。',
+        zh: '橙色节点怀疑 A 故障（PFAIL）。确认故障还需多数主节点同意。',
       },
     },
     {
       waits: { event: 'node.fail' },
       says: {
         en: 'Red means a majority agrees that A has failed (FAIL). A/1 waits for FAIL to spread.',
-        zh: '红色：多数主节点认定 A 故障（FAIL）。A/1 等待消息传播。',
+        zh: '红色表示多数主节点认定 A 故障（FAIL）。A/1 等待消息传开。',
       },
     },
     {
@@ -62,7 +62,7 @@ export const TAKEOVER: Lesson = {
       reveals: true,
       says: {
         en: '{votes} of 3 masters voted for it within {vote}: A/1 is elected.',
-        zh: '三个主节点中 {votes} 个投了票，用时 {vote}：A/1 当选。',
+        zh: '{vote} 内，三个主节点中有 {votes} 个投了票，A/1 当选。',
       },
     },
     {

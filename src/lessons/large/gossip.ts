@@ -24,12 +24,12 @@ export const GOSSIP: Lesson = {
     {
       says: {
         en: 'With a 15 s timeout, idle nodes send {heartbeats} heartbeats a second, {heartbeat} each.',
-        zh: '超时 15 秒，集群空闲时每秒也有 {heartbeats} 次心跳，各 {heartbeat}。',
+        zh: '超时 15 秒时，空闲集群每秒有 {heartbeats} 次心跳，每次 {heartbeat}。',
       },
       bet: {
         asks: {
           en: 'And at a timeout of 5 s?',
-          zh: '超时改为 5 秒，心跳会有多少？',
+          zh: '超时改为 5 秒，心跳量会怎样？',
         },
         options: [
           {
@@ -60,19 +60,19 @@ export const GOSSIP: Lesson = {
       reveals: true,
       says: {
         en: 'The average is now {heartbeats}. With no client traffic, each node sends {gossip} a second.',
-        zh: '现在每秒 {heartbeats} 次心跳。没有客户端，各节点每秒也发送 {gossip}。',
+        zh: '现在每秒 {heartbeats} 次心跳。没有客户端，每个节点每秒也要发 {gossip}。',
       },
     },
     {
       says: {
         en: 'A node pings a peer if it has had no direct or gossiped update for half the timeout.',
-        zh: '半个超时内没有某节点的消息（含 gossip），就向它发 PING。',
+        zh: '超时过半仍没有某节点的消息（含 gossip），就向它发 PING。',
       },
     },
     {
       says: {
         en: 'Gossip takes seconds to spread: a 7.5 s wait avoids most pings, a 2.5 s wait far fewer.',
-        zh: 'gossip 需数秒传遍：等 7.5 秒可省多数 PING，2.5 秒则省得少。',
+        zh: '消息传开要几秒：等 7.5 秒能省掉大多数 PING，等 2.5 秒则不能。',
       },
     },
     {
@@ -125,7 +125,7 @@ export const GOSSIP: Lesson = {
       reveals: true,
       says: {
         en: 'FAIL is broadcast. {sinceFail} later, every node has it and stops serving (shown faded).',
-        zh: 'FAIL 直接广播：{sinceFail} 后各节点都已收到，停止服务（变淡）。',
+        zh: 'FAIL 是广播的：{sinceFail} 后所有节点都收到并停止服务（颜色变淡）。',
       },
     },
     {
@@ -147,7 +147,7 @@ export const GOSSIP: Lesson = {
   ],
   knows: {
     en: 'In a large cluster, a third of the timeout means far more than three times the heartbeats. Agreeing on a failure is slow; broadcasting it is fast.',
-    zh: '在大集群里，超时缩短到三分之一，心跳会远超三倍。对故障达成一致很慢，广播结果很快。',
+    zh: '在大集群里，超时缩短到三分之一，心跳量会远超原来的三倍。确认故障很慢，广播结果很快。',
   },
   goal: { event: 'failover.won' },
   idle: { not: { event: 'node.pfail' } },

@@ -17,7 +17,7 @@ export const RACK: Lesson = {
     {
       says: {
         en: '240 nodes run in three racks, shown as sites. Each master’s replica is in the next rack.',
-        zh: '240 个节点分在三个机架（显示为机房）。副本都在主节点的下一个机架。',
+        zh: '240 个节点分在三个机架（显示为机房），副本放在主节点的下一个机架。',
       },
       bet: {
         asks: {
@@ -50,7 +50,7 @@ export const RACK: Lesson = {
       quickly: true,
       says: {
         en: 'After {elapsed}, most of the 40 are marked FAIL. The other two racks hold a majority.',
-        zh: '{elapsed} 后，40 个主节点大多已标记 FAIL。另两个机架构成多数。',
+        zh: '{elapsed} 后，40 个主节点大多被标为 FAIL。另两个机架仍占多数。',
       },
     },
     {
@@ -58,7 +58,7 @@ export const RACK: Lesson = {
       quickly: true,
       says: {
         en: 'Their replicas ask for votes almost at once. Each master votes once per epoch (round).',
-        zh: '它们的副本几乎同时请求投票。每个纪元（即每轮），主节点只有一票。',
+        zh: '它们的副本几乎同时请求投票。每个纪元（即每轮）中，主节点只能投一票。',
       },
     },
     {
@@ -71,7 +71,7 @@ export const RACK: Lesson = {
       },
       orElse: {
         en: '{replaced} replicas won. {waiting} asked at the same time as another and got too few votes.',
-        zh: '{replaced} 个副本当选。{waiting} 个与其他副本同时请求，票数不足。',
+        zh: '{replaced} 个副本当选。另外 {waiting} 个因同时拉票而票数不足。',
       },
     },
     {
@@ -83,7 +83,7 @@ export const RACK: Lesson = {
     {
       says: {
         en: 'A replica that loses must wait four node timeouts to retry: a minute at the default 15 s.',
-        zh: '落选的副本要等四倍节点超时，才能重试。默认 15 秒，即等一分钟。',
+        zh: '落选的副本要等四倍节点超时才能重试。超时默认 15 秒，即要等一分钟。',
       },
     },
     {
@@ -97,13 +97,13 @@ export const RACK: Lesson = {
       },
       orElse: {
         en: 'After {elapsed}, only {replaced} failed over. The rest are too stale and need a manual failover.',
-        zh: '{elapsed} 后只有 {replaced} 个分片恢复。其余副本太旧，需人工处理。',
+        zh: '{elapsed} 后只有 {replaced} 个分片恢复。其余副本数据过旧，需手动切换。',
       },
     },
   ],
   knows: {
     en: 'Simultaneous elections split the vote, and the losers wait four timeouts. With cluster-require-full-coverage no, only their shards stay down.',
-    zh: '同时进行的选举会分散选票，落选的副本要等四倍超时。设置 cluster-require-full-coverage no 后，只有这些分片不可用。',
+    zh: '同时选举会瓜分选票，落选的副本要等四倍超时。设置 cluster-require-full-coverage no 后，只有这些分片不可用。',
   },
   goal: REPLACED,
   idle: { not: { event: 'node.pfail' } },

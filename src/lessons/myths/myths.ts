@@ -43,7 +43,7 @@ const MYTHS: readonly Myth[] = [
     look: 'slots',
     after: {
       en: 'There are 16384 slots, {share} per master here. It takes 20 masters to get about 800 each.',
-      zh: '共 16384 个槽，各主节点 {share} 个；20 个主节点时才约 800。',
+      zh: '16384 个槽，每个主节点 {share} 个；20 个主节点才约 800。',
     },
   },
   {
@@ -117,7 +117,7 @@ const MYTHS: readonly Myth[] = [
   {
     said: {
       en: '“Sentinels run Raft: a majority approves every decision.”',
-      zh: '“哨兵运行 Raft：每个决定都经多数同意。”',
+      zh: '“哨兵使用 Raft：每个决定都经多数同意。”',
     },
     world: { kind: 'watched' },
     does: ['kill A'],
@@ -167,7 +167,7 @@ const MYTHS: readonly Myth[] = [
     isTrue: { figure: 'lost', atLeast: 100 },
     after: {
       en: 'True. A came back empty, and A/1 replicates from A: {lost} writes are lost.',
-      zh: '确实：A 重启后是空的，A/1 又从 A 复制。{lost} 次写入丢失。',
+      zh: '确实：A 重启后没有数据，A/1 又从 A 复制，{lost} 次写入丢失。',
     },
   },
   {

@@ -11,7 +11,7 @@ export const ADDRESS: Lesson = {
       look: 'console',
       says: {
         en: 'user:1 is on B, and B has just crashed. Ask A for it.',
-        zh: 'user:1 在 B 上，而 B 刚刚宕机了。请向 A 读取这个键。',
+        zh: 'user:1 在 B 上，而 B 刚刚宕机了。请从 A 读取这个键。',
       },
       bet: {
         asks: { en: 'What does A answer?', zh: 'A 会返回什么？' },
@@ -34,7 +34,7 @@ export const ADDRESS: Lesson = {
       reveals: true,
       says: {
         en: 'A redirects to B, although B is down. MOVED names the owner even if it has failed.',
-        zh: 'B 已宕机，A 仍重定向到 B：MOVED 只说明槽的归属，不管是否在线。',
+        zh: 'B 已宕机，A 仍重定向到 B：MOVED 只看槽的归属，不管节点是否在线。',
       },
     },
     {

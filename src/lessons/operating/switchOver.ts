@@ -12,7 +12,7 @@ export const SWITCH_OVER: Lesson = {
         zh: 'A 要换磁盘。先提升 A/1，一秒后再把 A 降为副本。',
       },
       bet: {
-        asks: { en: 'No node fails. What is lost?', zh: '没有故障，会丢失什么？' },
+        asks: { en: 'No node fails. What is lost?', zh: '没有节点故障，会丢失什么？' },
         options: [
           { says: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
           {
@@ -88,7 +88,7 @@ export const SWITCH_OVER: Lesson = {
       says: { en: '{lost} writes are lost again.', zh: '又有 {lost} 次写入丢失。' },
       orElse: {
         en: 'No writes are lost: A rejected writes (READONLY) until its clients moved to A/1.',
-        zh: '没有写入丢失：客户端转向 A/1 之前，A 拒绝了写入（READONLY）。',
+        zh: '没有写入丢失：客户端改连 A/1 之前，A 拒绝了写入（READONLY）。',
       },
     },
   ],

@@ -10,7 +10,7 @@ export const HURRY: Lesson = {
     {
       says: {
         en: 'A crashed half a second ago. A watchdog could restart it now.',
-        zh: 'A 半秒前宕机了。守护进程现在就能重启它。',
+        zh: 'A 半秒前宕机了。进程管理器可以立即重启它。',
       },
       bet: {
         asks: { en: 'If it restarts now, what is lost?', zh: '现在重启，会丢失什么？' },
@@ -53,7 +53,7 @@ export const HURRY: Lesson = {
       again: ['8 kill A'],
       says: {
         en: 'A has crashed again. Bring it back without losing writes.',
-        zh: 'A 又宕机了。请恢复它，并且不丢失写入。',
+        zh: 'A 又宕机了。请在不丢失写入的前提下恢复它。',
       },
       acts: [
         {
@@ -76,17 +76,17 @@ export const HURRY: Lesson = {
       waitsS: 15,
       says: {
         en: 'After the failover, A replicates from A/1, not the other way around.',
-        zh: '故障转移之后，是 A 从 A/1 复制，而不是反过来。',
+        zh: '故障转移之后，A 从 A/1 复制数据，而不是反过来。',
       },
       orElse: {
         en: 'That was too soon: A restarted with no data before a failover could happen.',
-        zh: '太早了：故障转移还没发生，A 就以空数据重启了。',
+        zh: '太早了：故障转移还没发生，A 就重启了，而且没有数据。',
       },
     },
   ],
   knows: {
     en: 'A master that restarts with no data before a failover also wipes its replicas.',
-    zh: '主节点如果在故障转移之前重启，又没有数据，它的副本也会被清空。',
+    zh: '没有数据的主节点如果在故障转移之前重启，它的副本也会被清空。',
   },
   goal: {
     all: [

@@ -16,7 +16,7 @@ export const LOG: Lesson = {
       look: 'disk',
       says: {
         en: 'Each write goes to the append-only file (AOF), flushed to disk once a second.',
-        zh: '每次写入都追加到 AOF 文件，每秒刷盘一次。',
+        zh: '每次写入都追加到 AOF 文件，每秒落盘一次。',
       },
       bet: {
         asks: { en: 'Which loses more?', zh: '哪种情况丢得更多？' },
@@ -57,7 +57,7 @@ export const LOG: Lesson = {
       look: 'disk',
       says: {
         en: 'This time the kernel’s cache was wiped too: {lost} writes since the last flush are lost.',
-        zh: '这次内核缓存也被清空：上次刷盘之后的 {lost} 次写入丢失。',
+        zh: '这次内核缓存也被清空：上次落盘之后的 {lost} 次写入丢失。',
       },
     },
     {
@@ -65,7 +65,7 @@ export const LOG: Lesson = {
       look: 'disk',
       says: {
         en: 'The power will fail again. Prevent the loss of writes, and see what that costs.',
-        zh: '即将再次断电。请避免丢失写入，并看看代价。',
+        zh: '即将再次断电。请设法避免丢失写入，并观察代价。',
       },
       acts: [
         {
@@ -94,13 +94,13 @@ export const LOG: Lesson = {
       says: { en: '{lost} writes are lost.', zh: '{lost} 次写入丢失。' },
       orElse: {
         en: 'No writes are lost: every write was flushed to disk before its OK.',
-        zh: '没有写入丢失：每次写入都先刷盘，再返回 OK。',
+        zh: '没有写入丢失：每次写入都先落盘，再返回 OK。',
       },
     },
   ],
   knows: {
     en: 'The AOF survives a killed process. After a power failure, only the part flushed to disk remains.',
-    zh: '进程被终止时，AOF 完好；断电时，只有已刷盘的部分能保留。',
+    zh: '进程被终止时，AOF 完好；断电时，只有已落盘的部分能保留。',
   },
   goal: { figure: 'lost', atMost: 0 },
   idle: { figure: 'lost', atMost: 0 },

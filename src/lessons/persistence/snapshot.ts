@@ -48,7 +48,7 @@ export const SNAPSHOT: Lesson = {
       again: [],
       says: {
         en: 'Try again. Which setting, changed at 5 s, would have saved 9 out of 10 writes?',
-        zh: '再来一次。在第 5 秒改哪项配置，能保住十分之九的写入？',
+        zh: '再来一次。在第 5 秒修改哪项配置，能保住十分之九的写入？',
       },
       acts: [
         {

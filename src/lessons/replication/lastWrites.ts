@@ -12,7 +12,7 @@ export const LAST_WRITES: Lesson = {
     {
       says: {
         en: 'The link to the replica is congested. A replies as fast as ever.',
-        zh: '通往副本的链路拥塞，A 的响应却和平时一样快。',
+        zh: 'A 到副本的链路拥塞了，但 A 的响应和平时一样快。',
       },
       bet: {
         asks: {
@@ -36,7 +36,7 @@ export const LAST_WRITES: Lesson = {
       waits: { event: 'failover.won' },
       says: {
         en: 'A/1 is elected, with only the data it had received.',
-        zh: 'A/1 当选，但只有已经收到的数据。',
+        zh: 'A/1 当选，但它只有此前已收到的数据。',
       },
     },
     {

@@ -50,7 +50,7 @@ export const NEWCOMER: Lesson = {
       waits: { event: 'repl.saveStarted' },
       says: {
         en: 'A has forked a child process, which sends a snapshot of the current data.',
-        zh: 'A fork 出一个子进程，由它发送当前数据的快照。',
+        zh: 'A 通过 fork 创建子进程，由子进程发送当前数据的快照。',
       },
     },
     {

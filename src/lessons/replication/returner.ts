@@ -46,7 +46,7 @@ export const RETURNER: Lesson = {
       reveals: true,
       says: {
         en: 'A/1 asks for offset {offset}, which is no longer in the backlog. A starts a full sync.',
-        zh: 'A/1 请求的偏移量 {offset}，已不在积压缓冲区里：只能全量同步。',
+        zh: 'A/1 请求的偏移量 {offset} 已不在积压缓冲区里，只能全量同步。',
       },
     },
     {

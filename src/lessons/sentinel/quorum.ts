@@ -32,7 +32,7 @@ export const QUORUM: Lesson = {
       waits: { event: 'sentinel.event', facts: { event: '+odown' } },
       says: {
         en: 'A is down. S3 alone meets the quorum and marks it ODOWN.',
-        zh: 'A 已宕机。S3 自己就达到法定人数，判定客观下线（ODOWN）。',
+        zh: 'A 已宕机。仅 S3 一个就达到法定人数，判定 A 客观下线（ODOWN）。',
       },
     },
     {
@@ -40,7 +40,7 @@ export const QUORUM: Lesson = {
       reveals: true,
       says: {
         en: 'But S3 cannot run a failover alone. That takes two of the three Sentinels: a majority.',
-        zh: '但 S3 不能独自执行故障转移：这需要多数，即三个哨兵中的两个。',
+        zh: '但 S3 不能独自执行故障转移：需要过半，即三个哨兵中的两个同意。',
       },
       acts: [{ says: { en: 'Restart S1', zh: '重启 S1' }, does: ['restart S1'], solves: true }],
     },
@@ -48,7 +48,7 @@ export const QUORUM: Lesson = {
       waits: { event: 'sentinel.event', facts: { event: '+switch-master' } },
       says: {
         en: 'S1 and S3 are a majority of the three Sentinels, so they promoted a replica to master.',
-        zh: 'S1 和 S3 已构成三个哨兵的多数，于是把一个副本提升为主节点。',
+        zh: 'S1 和 S3 在三个哨兵中已过半，于是把一个副本提升为主节点。',
       },
       acts: [{ says: { en: 'Restart A', zh: '重启 A' }, does: ['restart A'], solves: true }],
     },
@@ -62,7 +62,7 @@ export const QUORUM: Lesson = {
   ],
   knows: {
     en: 'A quorum marks a master as down. A failover also needs a majority of all Sentinels.',
-    zh: '达到法定人数就能判定主节点下线。执行故障转移，还需要全部哨兵中的多数同意。',
+    zh: '达到法定人数就能判定主节点下线。执行故障转移，还需要过半的哨兵同意。',
   },
   goal: { event: 'sentinel.event', facts: { event: '+convert-to-slave' } },
   idle: { not: { event: 'sentinel.event', facts: { event: '+odown' } } },

@@ -61,7 +61,7 @@ export const LIBRARY: Lesson = {
       says: { en: 'OOM again: that is not enough.', zh: '又是 OOM：还不够。' },
       orElse: {
         en: 'That is enough: each server owns {share} slots and stores only the films in them.',
-        zh: '够了：每台服务器有 {share} 个槽，只保存其中的影片。',
+        zh: '够了：每台服务器负责 {share} 个槽，只保存这些槽里的影片。',
       },
     },
   ],

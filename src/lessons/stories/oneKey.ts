@@ -53,11 +53,11 @@ export const ONE_KEY: Lesson = {
           world: { masters: 3, replicas: 2, workload: { ...CROWD, clients: 400 } },
         },
         {
-          says: { en: 'read from replicas too', zh: '也从副本读' },
+          says: { en: 'read from replicas too', zh: '也从副本读取' },
           world: { masters: 3, replicas: 2, workload: { ...CROWD, readFromReplicas: true } },
         },
         {
-          says: { en: 'pipeline ten commands', zh: '用管道一次发十条' },
+          says: { en: 'pipeline ten commands', zh: '管道批量发十条' },
           world: { masters: 3, replicas: 2, workload: { ...CROWD, pipeline: 10 } },
           solves: true,
         },

@@ -32,7 +32,7 @@ export const PAYMENT: Lesson = {
       look: 'console',
       says: {
         en: 'WAIT returns {reply}: no replica has this client’s last write, the payment.',
-        zh: 'WAIT 返回 {reply}：没有副本收到这笔付款。',
+        zh: 'WAIT 返回 {reply}：没有副本收到这笔付款的记录。',
       },
     },
     {
@@ -41,9 +41,9 @@ export const PAYMENT: Lesson = {
       look: 'console',
       says: {
         en: 'A/1 is elected, but it never received the payment.',
-        zh: 'A/1 当选，但它没有收到这笔付款。',
+        zh: 'A/1 当选，但它没有收到这笔付款的记录。',
       },
-      acts: [{ says: { en: 'Heal the network', zh: '恢复网络' }, does: ['heal'], solves: true }],
+      acts: [{ says: { en: 'Heal the network', zh: '修复网络' }, does: ['heal'], solves: true }],
     },
     {
       waits: { event: 'role.replica', node: 'A' },
@@ -87,7 +87,7 @@ export const PAYMENT: Lesson = {
   ],
   knows: {
     en: 'A write that no replica has confirmed may or may not survive. Read it again to find out.',
-    zh: '未经副本确认的写入，可能保留，也可能丢失。只有再读一次才知道。',
+    zh: '未经副本确认的写入，可能保留，也可能丢失，只有再读一次才能确定。',
   },
   goal: { reply: 'A/1', like: '(integer) 1' },
   idle: { not: { reply: 'A/1', like: '(integer) 1' } },

@@ -22,10 +22,10 @@ export const TICKETS: Lesson = {
       look: 'console',
       says: {
         en: 'A flash sale has five tickets left. A is partitioned from the cluster.',
-        zh: '抢购还剩五张票，这时发生网络分区，A 被隔离。',
+        zh: '抢购还剩五张票时，发生了网络分区，A 被隔离。',
       },
       bet: {
-        asks: { en: 'Can both sides sell ticket 5?', zh: '两边能都卖出第 5 张票吗？' },
+        asks: { en: 'Can both sides sell ticket 5?', zh: '两侧会都卖出第 5 张票吗？' },
         options: [
           {
             says: { en: 'impossible', zh: '不可能' },
@@ -73,14 +73,14 @@ export const TICKETS: Lesson = {
         en: 'A/1 is elected and also sells ticket 5, leaving {reply}: split brain.',
         zh: 'A/1 当选，也卖出了第 5 张票，剩 {reply} 张。这就是脑裂。',
       },
-      acts: [{ says: { en: 'Heal the network', zh: '恢复网络' }, does: ['heal'], solves: true }],
+      acts: [{ says: { en: 'Heal the network', zh: '修复网络' }, does: ['heal'], solves: true }],
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       look: 'console',
       says: {
         en: 'Two buyers hold one ticket. A now replicates from A/1, which never saw the first sale.',
-        zh: '两个买家，同一张票。A 改为从 A/1 复制，而 A/1 没有第一笔交易。',
+        zh: '两人买到同一张票。A 改为从 A/1 复制，而 A/1 没有第一笔交易。',
       },
     },
     {

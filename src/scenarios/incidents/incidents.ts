@@ -36,7 +36,7 @@ export const PRIORITY_ZERO = scenario(
   'priorityZero',
   {
     en: 'A crashes at 8 s. The Sentinel leader finds no eligible replica. A/2 becomes eligible at 14 s, but the failover waits for the next retry.',
-    zh: 'A 在第 8 秒宕机。哨兵领导者找不到可以提升的副本。第 14 秒 A/2 具备了资格，但仍要等到下一次重试。',
+    zh: 'A 在第 8 秒宕机。哨兵领导者找不到可以提升的副本。第 14 秒 A/2 符合了提升条件，但故障转移仍要等到下一次重试。',
   },
   { en: 'replica-priority', zh: 'replica-priority' },
   ['0', '100'].map((priority) => [
@@ -53,7 +53,7 @@ export const RESTARTS_EMPTY = scenario(
   'restartsEmpty',
   {
     en: 'A has no persistence. It crashes at 10 s, and a supervisor restarts it before any Sentinel notices.',
-    zh: 'A 没有开启持久化。它在第 10 秒宕机，哨兵还没发现，守护进程就重启了它。',
+    zh: 'A 没有开启持久化。它在第 10 秒宕机，哨兵还没发现，进程管理器就重启了它。',
   },
   { en: 'Restarted after', zh: '重启间隔' },
   [0.5, 5].map((seconds) => [
@@ -81,7 +81,7 @@ export const FROZEN_SENTINELS = scenario(
   'frozenSentinels',
   {
     en: 'A snapshot freezes the Sentinels at 8 s. They resume and look healthy. Half a second later, A crashes.',
-    zh: '第 8 秒，一次快照使所有哨兵暂停。哨兵恢复后看起来一切正常；半秒后 A 宕机。',
+    zh: '第 8 秒，一次快照使所有哨兵卡顿。哨兵恢复后看起来一切正常；半秒后 A 宕机。',
   },
   { en: 'Frozen for', zh: '暂停时长' },
   [3, 1].map((seconds) => [
@@ -151,12 +151,12 @@ export const CONFIG_FORBIDDEN = scenario(
   'configForbidden',
   {
     en: 'A crashes at 8 s. A Sentinel promotes a replica in one transaction with CONFIG REWRITE, which fails if CONFIG is forbidden. CONFIG is allowed from 20 s on.',
-    zh: 'A 在第 8 秒宕机。哨兵提升副本的命令与 CONFIG REWRITE 在同一个事务里；如果禁用了 CONFIG，事务就会失败。第 20 秒起解除禁用。',
+    zh: 'A 在第 8 秒宕机。哨兵提升副本的命令与 CONFIG REWRITE 放在同一个事务里；如果禁用了 CONFIG，事务就会失败。第 20 秒起解除禁用。',
   },
   { en: 'CONFIG is', zh: 'CONFIG' },
   [
-    { label: { en: 'forbidden', zh: '被禁止' }, rights: '+@all -config' },
-    { label: { en: 'allowed', zh: '被允许' }, rights: '+@all' },
+    { label: { en: 'forbidden', zh: '已禁用' }, rights: '+@all -config' },
+    { label: { en: 'allowed', zh: '未禁用' }, rights: '+@all' },
   ].map(({ label, rights }) => [
     label,
     {

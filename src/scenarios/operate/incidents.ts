@@ -53,7 +53,7 @@ export const TARGET_DIES = operation(
   'targetDies',
   {
     en: 'A crashes at 10 s, while a slot is migrating from C to A. At 22 s, A returns as a replica. A client that asks for a migrated key is redirected from C to A and back again.',
-    zh: '一个槽的部分键已从 C 迁到 A，这时 A 在第 10 秒宕机，第 22 秒作为副本恢复。客户端向 C 读取已迁走的键，会被重定向到 A，又被重定向回 C。',
+    zh: '一个槽的部分键已从 C 迁到 A，这时 A 在第 10 秒宕机，第 22 秒作为副本恢复。客户端从 C 读取已迁走的键，会被重定向到 A，又被重定向回 C。',
   },
   { en: 'The open slot is', zh: '卡在迁移中的槽' },
   [
@@ -101,7 +101,7 @@ export const SLOW_MIGRATE = operation(
   'slowMigrate',
   {
     en: 'A freezes at 8 s, while E migrates a key to it. With a short timeout, E gives up and the key ends up on both nodes; fix fails at 24 s, until it is allowed to replace the key. With a long timeout, E blocks too. Does that trigger a failover?',
-    zh: '第 8 秒 A 暂停响应，这时 E 正向它迁移一个键。超时较短时，E 会放弃，键却同时留在两个节点上；第 24 秒 fix 也会失败，直到允许它覆盖该键。超时较长时，E 也会阻塞。这会触发故障转移吗？',
+    zh: '第 8 秒 A 暂停响应，这时 E 正向它迁移一个键。超时较短时，E 会放弃，键却同时留在两个节点上；第 24 秒 fix 也会失败，除非允许它覆盖该键。超时较长时，E 也会阻塞。这会触发故障转移吗？',
   },
   { en: 'MIGRATE timeout', zh: 'MIGRATE 的超时' },
   [

@@ -44,7 +44,7 @@ export const TAKEOVERS = operation(
     en: 'A crashes at 8 s. Two operators each run TAKEOVER, which needs no votes, on a different replica. Split brain: two masters claim the same slots. Which one wins, and what happens to the writes?',
     zh: 'A 在第 8 秒宕机。两名运维人员分别在不同的副本上执行 TAKEOVER，该命令不需要投票。于是出现脑裂：两个主节点声称拥有相同的槽。哪个胜出？写入会怎样？',
   },
-  { en: 'The second operator acts', zh: '第二名运维人员执行' },
+  { en: 'The second operator acts', zh: '第二人的执行时间' },
   [
     { label: { en: 'at the same time', zh: '在同一时刻' }, seconds: 8.5 },
     { label: { en: '1 s later', zh: '晚 1 秒' }, seconds: 9.5 },
@@ -63,7 +63,7 @@ export const FORGOTTEN = operation(
   'forgotten',
   {
     en: 'C/1 is stopped at 8 s and removed with CLUSTER FORGET at 10 s. After a minute, any node that still knows it adds it back by gossip. At 20 s, C/1 is restarted and still knows every node.',
-    zh: 'C/1 在第 8 秒停止，第 10 秒被 CLUSTER FORGET 移除。一分钟后，仍保留其记录的节点会通过 gossip 把它加回集群。第 20 秒 C/1 重启，它的节点表中仍有所有节点。',
+    zh: 'C/1 在第 8 秒停止，第 10 秒被 CLUSTER FORGET 移除。一分钟后，仍保留 C/1 记录的节点会通过 gossip 把它加回集群。第 20 秒 C/1 重启，它的节点表中仍有所有节点。',
   },
   { en: 'CLUSTER FORGET on', zh: '执行 CLUSTER FORGET 的节点' },
   [
@@ -138,7 +138,7 @@ export const NEW_PODS = operation(
     ],
     [{ en: 'all at once', zh: '同时' }, ALL_AT_ONCE],
     [
-      { en: 'all at once, then MEET', zh: '同时，然后 MEET' },
+      { en: 'all at once, then MEET', zh: '同时重启再 MEET' },
       [
         ...ALL_AT_ONCE,
         ...at(

@@ -27,7 +27,7 @@ export const GROW = operation(
   'grow',
   {
     en: 'From 6 s on, three empty nodes join under load. At 16 s, an operator runs rebalance. Do the new nodes get any slots?',
-    zh: '从第 6 秒起，三个空节点在有负载时加入集群。第 16 秒运维人员执行 rebalance。新节点能分到槽吗？',
+    zh: '从第 6 秒起，三个空节点加入正在处理请求的集群。第 16 秒运维人员执行 rebalance。新节点能分到槽吗？',
   },
   { en: 'redis-cli --cluster', zh: 'redis-cli --cluster' },
   ['rebalance', 'rebalance --cluster-use-empty-masters'].map((order) => [

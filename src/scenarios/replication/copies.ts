@@ -16,7 +16,7 @@ export const SLOW_LINK = scenario(
   'slowLink',
   {
     en: 'A/1 loses its files and needs a full sync of 10 MB. How long is it out of sync, and what other traffic shares the link?',
-    zh: 'A/1 丢失了文件，需要全量同步 10 MB 数据。它多久才能完成同步？同一条链路上还有哪些流量？',
+    zh: 'A/1 丢失了文件，需要全量同步 10 MB 数据。它多久才能完成同步？还有哪些流量与它共用链路？',
   },
   { en: 'Link bandwidth', zh: '链路带宽' },
   [
@@ -45,7 +45,7 @@ export const CUT_AND_BACKLOG = scenario(
     en: 'A/1 is partitioned at 8 s and later reconnects. The Replication tab shows the offset it requests and what A’s backlog holds.',
     zh: 'A/1 在第 8 秒因网络分区被隔离，随后重连。“复制”页显示它请求的偏移量，以及 A 的复制积压缓冲区里还有什么。',
   },
-  { en: 'The partition', zh: '网络分区的时长' },
+  { en: 'The partition', zh: '分区期间的写入' },
   [
     [
       { en: 'outlasts the backlog', zh: '超出积压缓冲区' },

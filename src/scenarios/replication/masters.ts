@@ -11,7 +11,7 @@ export const SWITCH_OVER = scenario(
   'switchOver',
   {
     en: 'At 8 s, an operator starts a manual failover from the healthy A to A/1. What happens to the writes made meanwhile?',
-    zh: '第 8 秒，运维人员从健康的 A 手动故障转移到 A/1。这期间的写入会怎样？',
+    zh: '第 8 秒，A 运行正常，运维人员通过手动故障转移切换到 A/1。这期间的写入会怎样？',
   },
   { en: 'Command', zh: '所用命令' },
   [
@@ -52,7 +52,7 @@ export const ASK_THE_COPIES = scenario(
   },
   { en: 'Clients', zh: '客户端' },
   [
-    [{ en: 'trust the OK', zh: '相信 OK' }, {}, ALONE_AND_DEAD],
+    [{ en: 'trust the OK', zh: '只等 OK' }, {}, ALONE_AND_DEAD],
     [
       { en: 'are rejected after 1 s of replication lag', zh: '复制延迟超过 1 秒即被拒绝' },
       { config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
@@ -72,7 +72,7 @@ export const WATCHDOG_WIPE = scenario(
   'watchdogWipe',
   {
     en: 'A crashes at 8 s, and a watchdog restarts it half a second later. Two replicas have all the data. Is the data safe?',
-    zh: 'A 在第 8 秒宕机，半秒后被守护进程重启。两个副本都有全部数据，这些数据安全吗？',
+    zh: 'A 在第 8 秒宕机，半秒后被进程管理器重启。两个副本都有全部数据，这些数据安全吗？',
   },
   { en: 'A’s persistence', zh: 'A 的持久化' },
   [
@@ -95,7 +95,7 @@ export const POWER_AND_FSYNC = scenario(
   'powerAndFsync',
   {
     en: 'A writes every change to its append-only file. It loses power at 12.5 s and is back at 14 s. Which acknowledged writes reached the disk? The Persistence tab shows this before the outage.',
-    zh: 'A 把每次修改写入 AOF 文件。它在第 12.5 秒断电，第 14 秒恢复。已确认的写入有多少已经刷盘？在“持久化”页可以在断电前查看。',
+    zh: 'A 把每次修改写入 AOF 文件。它在第 12.5 秒断电，第 14 秒恢复。已确认的写入有多少已经落盘？断电前可在“持久化”页查看。',
   },
   { en: 'appendfsync', zh: 'appendfsync' },
   (['no', 'everysec', 'always'] as const).map((policy) => [

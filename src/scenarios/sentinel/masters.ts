@@ -19,7 +19,7 @@ export const MASTER_GONE = scenario(
   'masterGone',
   {
     en: 'A fails at 8 s and is back at 24 s. Which nodes detect it, which one runs the failover, and what is A’s role when it returns?',
-    zh: 'A 在第 8 秒故障，第 24 秒恢复。哪些节点发现故障？由谁执行故障转移？A 恢复后是什么角色？',
+    zh: 'A 在第 8 秒发生故障，第 24 秒恢复。哪些节点发现故障？由谁执行故障转移？A 恢复后是什么角色？',
   },
   { en: 'A is', zh: 'A' },
   [
@@ -44,7 +44,7 @@ export const NEWER_DATA = scenario(
   'newerData',
   {
     en: 'For three seconds, only A has the new writes. It saves them to disk and crashes. Do they survive its restart?',
-    zh: '有三秒钟，新的写入只在 A 上。A 把它们存盘后宕机。重启后，这些写入还在吗？',
+    zh: '有三秒钟的新写入只保存在 A 上。A 把它们存盘后宕机。重启后，这些写入还在吗？',
   },
   { en: 'A restarts after', zh: 'A 的重启间隔' },
   [
@@ -65,7 +65,7 @@ export const BY_HAND = scenario(
   [
     [{ en: 'can be promoted', zh: '可以被提升' }, {}, ORDER],
     [
-      { en: 'were just made ineligible', zh: '刚刚被禁止提升' },
+      { en: 'were just made ineligible', zh: '刚被禁止提升' },
       {},
       [
         ...at(7.9, ...[A1, A2].map((node) => type(node, 'CONFIG SET replica-priority 0', node))),

@@ -32,7 +32,7 @@ export const QUORUM = scenario(
   'quorum',
   {
     en: 'At 8 s, only S1 cannot reach A, which is healthy. At 20 s, S3 crashes, and then A does. A low quorum can cause an unnecessary failover; a high one can block a necessary one.',
-    zh: '第 8 秒只有 S1 连不上健康的 A。第 20 秒 S3 宕机，接着 A 宕机。法定人数太小会引发误切换，太大则无法故障转移。',
+    zh: '第 8 秒 A 运行正常，只有 S1 连不上它。第 20 秒 S3 宕机，接着 A 宕机。法定人数太小会引发误切换，太大则可能导致无法故障转移。',
   },
   { en: 'Quorum', zh: '法定人数' },
   [quorumOf(1, 3), quorumOf(2, 3), quorumOf(3, 3), quorumOf(1, 5), quorumOf(2, 5), quorumOf(3, 5)],
@@ -44,7 +44,7 @@ const QUORUM_OF_ONE = { sentinels: { quorum: 1, failoverTimeoutMs: 5_000 } } as 
 export const SENTINELS_GONE = scenario(
   'sentinelsGone',
   {
-    en: 'At 10 s, the master becomes unreachable. One Sentinel can mark it as down, but a failover needs two of three. Some Sentinels return later.',
+    en: 'At 10 s, the master becomes unreachable. One Sentinel can mark it as down, but a failover needs two of the three Sentinels. Some Sentinels return later.',
     zh: '第 10 秒起主节点无法访问。一个哨兵就能判定它下线，但故障转移需要三个哨兵中的两个同意。部分哨兵稍后会恢复。',
   },
   { en: 'Also unreachable', zh: '同样无法访问的哨兵' },
@@ -60,7 +60,7 @@ export const SENTINELS_GONE = scenario(
       [...at(8, ...kill(S1)), ...at(10, ...kill(A)), ...at(24, ...restart(S1))],
     ],
     [
-      { en: 'two, on A’s side', zh: '两个，与 A 同侧' },
+      { en: 'two, on A’s side', zh: '与 A 同侧的两个' },
       QUORUM_OF_ONE,
       [...at(10, cut([A, S1, S2], [A1, A2, S3], true)), ...at(20, HEAL)],
     ],

@@ -20,7 +20,7 @@ export const chinese: Translated<typeof english> = {
   epoch: '纪元 {{epoch}}',
   outcomeRunning: '进行中',
   outcomeWon: '已完成',
-  outcomeNoFailover: '未发生转移',
+  outcomeNoFailover: '未发生切换',
   outcomeReturned: '主节点已恢复',
   columnPhase: '阶段',
   columnTook: '耗时',
@@ -37,7 +37,7 @@ export const chinese: Translated<typeof english> = {
   hintAgree:
     '从首次标记 PFAIL 到标记 FAIL。需要多数主节点报告故障，预计在故障发生后 2 倍节点超时内完成。',
   hintDelay:
-    '从标记 FAIL 到请求投票。副本随机等待 500–999 ms，rank 每增加一级再多等 1000 ms（即泳道中的定时器），另有至多 200 ms 用于等待 cron。',
+    '从标记 FAIL 到请求投票。副本随机等待 500–999 ms，排名（rank）每靠后一位再多等 1000 ms，合计即为时间线上显示的定时器。等待 cron 执行最多还需 200 ms。',
   hintVote: '从请求投票到副本当选。选举的超时时间为 max(2 × cluster-node-timeout, 2 s)。',
   hintWrite: '从副本当选到首次写入成功。客户端需要找到新的主节点。',
   hintSpread:
@@ -54,18 +54,18 @@ export const chinese: Translated<typeof english> = {
   hintOdown:
     '从首次 +sdown 到 +odown。需要 {{quorum}} 个哨兵（法定人数）判定主节点下线。哨兵之间每秒互相询问一次。',
   hintElect:
-    '从 +odown 到选出领导者。当选需要 {{votes}} 票，即全部已知哨兵中的多数。落选的哨兵在 2 × failover-timeout（{{timeout}}）后重试。',
+    '从 +odown 到选出领导者。当选需要 {{votes}} 票，即已知哨兵的半数以上。落选的哨兵在 2 × failover-timeout（{{timeout}}）后重试。',
   hintChoose:
-    '从选出领导者到选定副本。先选 replica-priority 最小且大于 0 的，再比较谁的偏移量更大，最后选 run ID 最小的。',
+    '从选出领导者到选定副本。优先选 replica-priority 最小（但大于 0）的副本，其次选偏移量最大的，最后选 run ID 最小的。',
   hintPromote:
     '从选定副本到该副本的 INFO 显示它已是主节点。超过 failover-timeout（{{timeout}}）后，领导者会中止故障转移。',
   hintSentinelWrite: '从副本被提升到首次写入成功。客户端需要向哨兵查询主节点的地址。',
   hintReconfigure:
     '从副本被提升到其他副本全部改为从新主节点复制，或到 failover-timeout（{{timeout}}）到期。每次重新配置 {{parallel}} 个副本（parallel-syncs）。此阶段不计入合计。',
   hintSwitch:
-    '从副本被提升到所有哨兵都向客户端返回新地址（+switch-master），领导者最后切换。此阶段不计入合计。',
+    '从副本被提升到所有运行中的哨兵都发布 +switch-master，领导者通常最后发布。此阶段不计入合计。',
   notYet: '–',
-  never: '未到达',
+  never: '未发生',
   onceHealed: '恢复连通后',
   verdictWithin: '在预期范围内',
   verdictEarly: '快于预期',
@@ -81,24 +81,24 @@ export const chinese: Translated<typeof english> = {
   faultSlow: '{{master}} 与其他节点之间的通信变慢了。',
   faultLossy: '{{master}} 与其他节点之间出现丢包。',
   faultDiskFull: '{{master}} 的磁盘已满，连 PING 也返回 MISCONF。',
-  faultDiskSlow: '{{master}} 在等待缓慢的磁盘，无法响应。',
+  faultDiskSlow: '{{master}} 因磁盘过慢而阻塞，无法响应。',
   faultOther: '{{master}} 没有及时响应。',
-  faultUnfit: '哨兵得不到 {{master}} 的正常响应。',
+  faultUnfit: '哨兵收不到 {{master}} 的有效响应。',
   whyWon:
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。写入在 {{outage}} 后恢复。',
   whyWonCut:
-    '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始后 {{outage}}，新主节点首次接受写入。',
+    '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始 {{outage}} 后，新主节点首次接受写入。',
   whyWonWaiting:
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。还没有写入成功。',
-  whyWonOrdered: '{{fault}}运维人员用 CLUSTER FAILOVER 提升了 {{winner}}。',
+  whyWonOrdered: '{{fault}}运维人员用 CLUSTER FAILOVER 将 {{winner}} 提升为主节点。',
   whyWonIdle:
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。',
   whyReturned: '{{fault}}它在被接替之前就恢复了。',
   whyNone: '{{fault}}没有副本被提升。',
   waitPfail:
-    '{{fault}}还没有节点将它标记为 PFAIL：需要在节点超时（{{timeout}}）内一直没有响应，至少还要 {{left}}。',
+    '{{fault}}还没有节点将它标记为 PFAIL：无响应的时间要达到节点超时（{{timeout}}）才会标记，至少还要 {{left}}。',
   waitPfailAny:
-    '{{fault}}还没有节点将它标记为 PFAIL：需要在节点超时（{{timeout}}）内一直没有响应。',
+    '{{fault}}还没有节点将它标记为 PFAIL：无响应的时间要达到节点超时（{{timeout}}）才会标记。',
   waitAgreement:
     '{{fault}}{{masters}} 个主节点中有 {{have}} 个已将 {{master}} 标记为 PFAIL，认定 FAIL 需要 {{need}} 个。故障报告通过 gossip 传播。',
   waitNoMajority: '{{fault}}没有副本可以提升：{{reason}}。要等更多主节点恢复，故障转移才能继续。',
@@ -106,18 +106,18 @@ export const chinese: Translated<typeof english> = {
   waitAlone: '{{fault}}没有其他节点在运行，因此无法检测到故障。',
   waitNoReplica: '{{fault}}它没有可以提升的副本：在 {{master}} 恢复之前，它的槽一直不可用。',
   waitSchedule:
-    '{{masters}} 个主节点中有 {{reports}} 个已认定 {{master}} FAIL。它的副本会在下一次 cron（100 ms 内）安排选举。',
+    '{{masters}} 个主节点中有 {{reports}} 个已认定 {{master}} 故障（FAIL）。它的副本会在下一次 cron 执行时（100 ms 内）安排选举。',
   waitDelay:
-    '{{masters}} 个主节点中有 {{reports}} 个已认定 {{master}} FAIL。{{candidate}}（rank #{{rank}}）还要等 {{left}} 才请求投票。',
+    '{{masters}} 个主节点中有 {{reports}} 个已认定 {{master}} 故障（FAIL）。{{candidate}}（rank #{{rank}}）还要等 {{left}} 才请求投票。',
   waitTick:
-    '{{masters}} 个主节点中有 {{reports}} 个已认定 {{master}} FAIL。{{candidate}} 已等待完毕，下一次 cron 时请求投票。',
+    '{{masters}} 个主节点中有 {{reports}} 个已认定 {{master}} 故障（FAIL）。{{candidate}} 的选举等待已结束，将在下一次 cron 执行时请求投票。',
   waitVotes: '{{candidate}} 已在纪元 {{epoch}} 请求投票，获得 {{have}}/{{need}} 票。',
   waitRefused:
     '{{candidate}} 已在纪元 {{epoch}} 请求投票，获得 {{have}}/{{need}} 票。{{denier}} 拒绝投票：{{reason}}。',
   sentinelWon:
-    '{{fault}}{{odown}} 后，{{agreed}} 个哨兵（需要 {{quorum}} 个）一致认为它已下线；{{leader}} 获得 {{votes}} 票（需要 {{votesNeeded}} 票），并提升了 {{winner}}。',
+    '{{fault}}{{odown}} 后，{{agreed}} 个哨兵（需要 {{quorum}} 个）一致认为它已下线；{{leader}} 获得 {{votes}} 票（需要 {{votesNeeded}} 票），并将 {{winner}} 提升为主节点。',
   sentinelOrdered:
-    '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。该哨兵没有询问其他哨兵，直接提升了 {{winner}}。',
+    '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。该哨兵没有询问其他哨兵，直接将 {{winner}} 提升为主节点。',
   sentinelUnrest: '{{master}} 本身正常：{{reason}}。',
   sentinelWrites: '写入在 {{outage}} 后恢复。',
   sentinelFirst: '网络分区开始 {{outage}} 后，新主节点首次接受写入。',
@@ -125,16 +125,16 @@ export const chinese: Translated<typeof english> = {
   sentinelFollowing:
     '其他副本正在改为从 {{winner}} 复制，每次 {{parallel}} 个（parallel-syncs）：已完成 {{following}} 个。',
   waitSdown:
-    '{{fault}}还没有哨兵认为它下线：需要连续 down-after-milliseconds（{{downAfter}}）没有响应，至少还要 {{left}}。',
+    '{{fault}}还没有哨兵判定它下线：无响应的时间要达到 down-after-milliseconds（{{downAfter}}）才会判定，至少还要 {{left}}。',
   waitSdownAny:
-    '{{fault}}还没有哨兵认为它下线：需要连续 down-after-milliseconds（{{downAfter}}）没有响应 PING。',
+    '{{fault}}还没有哨兵判定它下线：不响应 PING 的时间要达到 down-after-milliseconds（{{downAfter}}）才会判定。',
   waitOdown:
-    '需要 {{need}} 个哨兵认为 {{master}} 下线（+sdown），目前 {{have}} 个。它们每秒互相询问一次。',
+    '需要 {{need}} 个哨兵认为 {{master}} 下线（+sdown），目前有 {{have}} 个。它们每秒互相询问一次。',
   waitSentinelVotes:
     '{{sentinel}} 正在竞选 {{master}} 故障转移的领导者，已获得 {{have}} 票，需要 {{need}} 票。{{left}} 后将放弃。',
   waitChoice: '{{sentinel}} 已当选为 {{master}} 故障转移的领导者，正在选择副本。',
   waitPromotion:
-    '{{sentinel}} 正在提升 {{candidate}}（SLAVEOF NO ONE），并每秒查询一次 INFO 以确认新角色。',
+    '{{sentinel}} 正在将 {{candidate}} 提升为主节点（SLAVEOF NO ONE），并每秒查询一次 INFO 以确认新角色。',
   waitRetry: '{{fault}}{{abort}}{{left}} 后再试：{{reason}}。',
   waitBarred: '{{fault}}没有副本被提升：{{reason}}。',
   unfit: '{{node}}：{{reason}}。',
@@ -143,7 +143,7 @@ export const chinese: Translated<typeof english> = {
   abortNoGoodSlave: '没有可以提升的副本。',
   abortSlaveTimeout: '选定的副本没有成为主节点。',
   handover: '手动故障转移：{{master}} → {{replica}}',
-  handoverForced: '{{how}} 没有等待 {{master}}：{{replica}} 尚未复制的写入会丢失。',
+  handoverForced: '{{how}} 不会等待 {{master}}，因此尚未复制到 {{replica}} 的写入会丢失。',
   handoverPause: '暂停写入',
   handoverOffsets: '追平偏移量',
   handoverVote: '投票',
@@ -153,9 +153,9 @@ export const chinese: Translated<typeof english> = {
   exposedReplica: '如果 {{master}} 现在宕机，{{node}} 无法接替它：{{reason}}。',
   causeSync: '{{node}} 未与 {{master}} 同步：{{reason}}。',
   causeWrite: '{{node}} 不接受写入：{{reason}}。',
-  causeProgram: '连接到 {{node}} 的某个应用请求失败：{{reason}}。',
+  causeProgram: '某个连接到 {{node}} 的应用程序出现请求失败：{{reason}}。',
   causeRedirect: '新客户端无法连接 {{node}}：{{reason}}。',
-  causeTrust: '仍在运行的节点正被标记为故障：{{reason}}。',
+  causeTrust: '有节点仍在运行，却被标记为故障：{{reason}}。',
   causeMore: '{{sentence}}{{names}} 也是如此。',
   waitBlocked: '{{fault}}{{candidate}} 无法发起选举：{{reason}}。',
   aReplica: '某个副本',
@@ -171,15 +171,15 @@ export const chinese: Translated<typeof english> = {
   waveLast: '最后一个在 {{after}} 后完成',
   waveDetectHint: '各主节点从故障发生到首次被标记为 PFAIL 的最短和最长耗时。',
   waveAgreeHint: '各主节点从首次被标记为 PFAIL 到被标记为 FAIL 的最短和最长耗时。',
-  waveReplaceHint: '每个主节点在每个纪元只投一票，因此同时请求投票的副本可能分散选票，只能重试。',
+  waveReplaceHint: '每个主节点在每个纪元只投一票，因此同时请求投票的副本可能瓜分选票，只能重试。',
   stays_noReplica: '无法故障转移：没有副本在运行。请重启该分片的一个节点。',
   stays_apart: '无法故障转移：副本被网络分区隔离。请重启主节点，或修复网络。',
   stays_noMajority: '无法故障转移：能投票的主节点太少。请恢复更多主节点。',
   stays_unfit: '无法故障转移：没有符合条件的副本。选择该分片可查看原因。',
   stays_unwatched: '无法故障转移：没有哨兵在监控。请手动提升一个副本。',
   stays_forgotten: '重启时没有持久化数据，因此没有节点负责这些槽。',
-  waveRetry_other: '{{count}} 个副本得票不足，最早的将在 {{seconds}} 秒后重试。',
+  waveRetry_other: '{{count}} 个副本得票不足，最早的一个将在 {{seconds}} 秒后重试。',
   nodeTimeout: 'cluster-node-timeout 为 {{ms}} ms',
   downAfter: 'down-after-milliseconds 为 {{ms}}',
-  inParallel: '并行进行，不计入合计：',
+  inParallel: '并行阶段，不计入合计：',
 };

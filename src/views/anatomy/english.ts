@@ -37,7 +37,7 @@ export const english = {
   hintAgree:
     'From the first PFAIL to FAIL. A majority of masters must report the failure, which is expected within 2 × the node timeout after the fault.',
   hintDelay:
-    'From FAIL to the vote request. The replica waits a random 500–999 ms plus 1000 ms per rank (the timer shown in the lanes), and up to 200 ms for cron ticks.',
+    'From FAIL to the vote request. The replica waits a random 500–999 ms plus 1000 ms per rank (shown as “timer” on the timeline). Waiting for cron ticks adds up to 200 ms.',
   hintVote:
     'From the vote request until the replica wins. The election times out after max(2 × cluster-node-timeout, 2 s).',
   hintWrite:

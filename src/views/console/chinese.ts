@@ -3,7 +3,7 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   tab: 'redis-cli',
-  input: '发往 {{endpoint}} 的命令',
+  input: '输入要发给 {{endpoint}} 的命令',
   follow: '像 redis-cli -c 一样跟随 MOVED 与 ASK',
   clear: '清屏',
   endpoint: '端点',

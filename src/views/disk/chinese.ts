@@ -3,7 +3,7 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   tab: '持久化',
-  title: '近期写入的持久化程度',
+  title: '近期写入的持久化状态',
   empty: '选择一个主节点或副本，查看它的哪些写入已经落盘。',
   span: '最近 {{span}} 秒',
   ago: '{{seconds}} 秒前',
@@ -21,19 +21,19 @@ export const chinese: Translated<typeof english> = {
   missingShort: '缺少',
   stop: '停止',
   stopHow: 'SHUTDOWN：先落盘',
-  stopHowDump: 'SHUTDOWN：由 save 规则决定',
+  stopHowDump: 'SHUTDOWN：取决于 save 规则',
   kill: '强制终止',
   killHow: 'kill -9：页缓存仍保留',
-  killHowDump: 'kill -9：只剩最后的快照',
+  killHowDump: 'kill -9：只剩最近的快照',
   powerCut: '断电',
-  onItsWay: '在途中',
+  onItsWay: '传输中',
   allSafe: '{{name}} 确认的每次写入都已在磁盘上。',
   cutTakes_other:
     '{{name}} 已确认 {{count}} 次写入，但尚未落盘。kill -9 不会丢失这些写入，断电则会。',
   killTakes_other:
     '{{name}} 已确认 {{count}} 次写入，但它们只在内存里。终止进程后，该节点就会丢失这些写入。',
   dark: '如果这些节点全部断电：',
-  darkOther: '提升 {{name}}。它缺少 {{count}} 次写入，{{master}} 自己缺少 {{own}} 次。',
+  darkOther: '应提升 {{name}}：它缺少 {{count}} 次写入，而 {{master}} 缺少 {{own}} 次。',
   darkOwn: '{{master}} 的数据最全，缺少 {{own}} 次写入。',
   cut_other: '让全部 {{count}} 个节点断电',
   files: '{{name}} 的文件',

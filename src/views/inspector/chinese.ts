@@ -2,7 +2,7 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '检视器',
+  tab: '节点详情',
   tab_overview: '摘要',
   tab_keys: '键',
   tab_beliefs: '节点视图',
@@ -27,9 +27,9 @@ export const chinese: Translated<typeof english> = {
   topKeys: '最热和最大的键',
   hottest: '最热',
   hintHottest:
-    '以该键为第一个键的命令所占的比例。热点键只属于一个主节点上的一个槽，因此增加分片没有帮助。',
+    '首个键为该键的命令所占的比例。热点键只属于一个主节点上的一个槽，因此增加分片无法分担它的负载。',
   ofCommands_zero: '还没有收到带键的命令',
-  ofCommands_other: '在最近 {{count}} 条带键的命令中',
+  ofCommands_other: '统计最近 {{count}} 条带键的命令',
   inSlot: '槽 {{slot}}',
   biggest: '最大',
   hintBiggest: '取自 MEMORY USAGE。整体删除、读取或迁移大键时，会阻塞其他所有客户端。',
@@ -52,7 +52,7 @@ export const chinese: Translated<typeof english> = {
   edit: '用 CONFIG SET 修改',
   noDirective: '没有匹配的配置项。',
   refused: '不可用：{{text}}',
-  perSecond: '{{count}} /秒（上一秒）',
+  perSecond: '{{count}} 次/秒（上一秒）',
   election: '选举',
   takenOver: '无：已被接管',
   hintSlots: '该节点负责的哈希槽数量（共 16384 个）。每个键都属于一个槽。',
@@ -61,11 +61,11 @@ export const chinese: Translated<typeof english> = {
   hintBelieves:
     'PFAIL 表示该节点收不到被标记节点的响应。FAIL 表示多数主节点已达成一致，并广播了结果。',
   hintEpochs:
-    'configEpoch 是该节点槽归属声明的版本号，冲突时较大者胜出。currentEpoch 是它已知的最大选举编号。',
-  hintOffset: '该节点已产生（作为主节点）或已应用（作为副本）的复制流字节数。',
+    'configEpoch 是该节点所持槽配置的版本号，冲突时以较大者为准。currentEpoch 是它已知的最大选举轮次。',
+  hintOffset: '该节点作为主节点已产生的、或作为副本已处理的复制流字节数。',
   hintCpu: '上一秒的单核 CPU 使用率',
   noCluster: '这些服务器没有启用 Cluster，因此不会互相检测故障。',
-  copyId: '复制 ID',
+  copyId: '拷贝 ID',
   toStreams: 'Stream',
   noStreams: '这个节点没有 Stream。在 redis-cli 中创建一个：XADD jobs * mail kim',
   entries: '条目',
@@ -93,6 +93,6 @@ export const chinese: Translated<typeof english> = {
   linesFine: '正常',
   whole: '集群',
   nothingSelected: '未选择节点',
-  sharesHint: '每个分片的面积对应它的槽数，颜色是它最初所在的机房。',
-  settingsOf: '这是 {{name}} 上的取值',
+  sharesHint: '每个分片的面积与其槽数成正比，颜色表示它最初所在的机房。',
+  settingsOf: '{{name}} 上的配置值',
 };

@@ -122,8 +122,8 @@ export const english = {
 
   holds_one: '{{choices}} meets every requirement in {{runs}} run of each case.',
   holds_other: '{{choices}} meets every requirement in {{runs}} runs of each case.',
-  holdsAll_one: 'Every requirement is met in {{runs}} run of each case.',
-  holdsAll_other: 'Every requirement is met in {{runs}} runs of each case.',
+  holdsAll_one: 'Every requirement is met ({{runs}} run per case).',
+  holdsAll_other: 'Every requirement is met ({{runs}} runs per case).',
   holdsNone: 'No choice meets every requirement.',
   holdsNot: 'A requirement is not met.',
   broken_one: '{{choice}}: {{what}} in the only run when {{case}}{{median}}.',
@@ -148,9 +148,9 @@ export const english = {
   toldAsItIs: '{{median}} with the current settings',
   toldNever: 'no recovery',
   toldChoice: '{{median}} with {{choice}}',
-  toldRuns_one: '{{figure}} when {{case}} (number of runs affected, out of {{runs}}): {{medians}}.',
+  toldRuns_one: '{{figure}} when {{case}}, counted as affected runs out of {{runs}}: {{medians}}.',
   toldRuns_other:
-    '{{figure}} when {{case}} (number of runs affected, out of {{runs}}): {{medians}}.',
+    '{{figure}} when {{case}}, counted as affected runs out of {{runs}}: {{medians}}.',
   never: 'no recovery',
   invalid: 'The experiment was not valid, so it cannot confirm any requirement.',
   invalidPlain: 'The experiment was not valid.',
@@ -247,7 +247,7 @@ export const english = {
   error_badLatency:
     'In a fault list, added latency must be above 0 and apply between nodes, as in “slow A to B by 20 ms”. Use “heal” to remove it.',
   error_emptySide:
-    'No node is left for the second side. Name the smaller side first, as in “cut A from all”.',
+    'No node is left for the other side of the partition. Name the smaller side first, as in “cut A from all”.',
   error_misplacedClients:
     'Clients can only be on the second side of a partition, as in “cut A from B and clients”.',
   error_lastingLinkFault:

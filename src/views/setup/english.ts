@@ -139,9 +139,9 @@ export const english = {
   confOwn: 'These directives are specific to each node, so the simulation sets them: {{names}}.',
   repeat: 'Repeat this run',
   repeatWhy_one:
-    'Uses these settings with the same seed, and repeats your {{count}} action at the same time',
+    'Uses these settings with the same seed, and repeats the {{count}} action that you performed, at its original time',
   repeatWhy_other:
-    'Uses these settings with the same seed, and repeats your {{count}} actions at the same times',
+    'Uses these settings with the same seed, and repeats the {{count}} actions that you performed, at their original times',
   repeatWhyNot:
     'Your actions refer to specific nodes, so they cannot be repeated with a different set of nodes.',
   outOfRangeDecimal: '{{label}} must be a number from {{min}} to {{max}}',

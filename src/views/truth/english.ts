@@ -206,7 +206,7 @@ export const english = {
   figure_acked_behind_ms_med: 'median lag as seen by the master',
   figure_acked_behind_ms_max: 'maximum lag as seen by the master',
   figure_lost_ms: 'window of lost writes',
-  figure_lost_ms_by_window: 'time span of lost writes when the TCP window is full',
+  figure_lost_ms_by_window: 'window of lost writes (replication limited by TCP flow control)',
   figure_rate: 'writes per second',
   figure_restart_load_ms: 'time to load the data files',
   figure_failovers: 'failovers',

@@ -8,8 +8,8 @@ export const chinese: Translated<typeof english> = {
     "这是某条命令的回复，不包含部署信息。请粘贴 CLUSTER NODES、INFO 或 CONFIG GET '*' 的输出。",
   is_clusterInfo: '这是 CLUSTER INFO，其中没有节点：请粘贴 CLUSTER NODES 的输出来打开你的集群。',
   is_serverLog:
-    '这是 redis-server 的日志：需要设置请粘贴 redis.conf，要打开集群请粘贴 CLUSTER NODES 的输出。',
-  is_slowlog: '这是 SLOWLOG，不是可重放的流量。',
+    '这是 redis-server 的日志。要导入配置，请粘贴 redis.conf；要打开集群，请粘贴 CLUSTER NODES 的输出。',
+  is_slowlog: '这是 SLOWLOG 的输出，无法作为流量重放。',
   is_info: '这是 INFO 的输出，已应用其中包含的配置。',
   is_sentinelLog: '这是哨兵日志：下面的模拟包含该哨兵监控的主节点。',
   slowCount_other: '以下 {{count}} 条命令在执行期间都阻塞了其他所有客户端：',
