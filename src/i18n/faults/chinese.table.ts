@@ -16,7 +16,7 @@ export const CHINESE_FAULTS: FaultWords = {
       restart: { name: '重启', signal: '使用原有 nodes.conf 与数据文件重新启动进程' },
       restartEmpty: {
         name: '清空文件后重启',
-        signal: '删除所有文件后启动：节点 ID 重新生成，数据为空',
+        signal: '删除所有文件后启动：节点 ID 重新生成，没有任何数据',
       },
       restartWithAof: {
         name: '以 appendonly yes 重启',

@@ -62,7 +62,7 @@ export const TAKEOVER: Lesson = {
       reveals: true,
       says: {
         en: '{votes} of 3 masters voted for it within {vote}: A/1 is elected.',
-        zh: '{vote} 内，三个主节点中有 {votes} 个投了票，A/1 当选。',
+        zh: '三个主节点中有 {votes} 个在 {vote} 内投了票，A/1 当选。',
       },
     },
     {

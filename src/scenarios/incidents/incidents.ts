@@ -155,8 +155,8 @@ export const CONFIG_FORBIDDEN = scenario(
   },
   { en: 'CONFIG is', zh: 'CONFIG' },
   [
-    { label: { en: 'forbidden', zh: '已禁用' }, rights: '+@all -config' },
-    { label: { en: 'allowed', zh: '未禁用' }, rights: '+@all' },
+    { label: { en: 'forbidden', zh: '已禁止' }, rights: '+@all -config' },
+    { label: { en: 'allowed', zh: '已允许' }, rights: '+@all' },
   ].map(({ label, rights }) => [
     label,
     {

@@ -155,7 +155,7 @@ export const chinese: Translated<typeof english> = {
   causeWrite: '{{node}} 不接受写入：{{reason}}。',
   causeProgram: '某个连接到 {{node}} 的应用程序出现请求失败：{{reason}}。',
   causeRedirect: '新客户端无法连接 {{node}}：{{reason}}。',
-  causeTrust: '有节点仍在运行，却被标记为故障：{{reason}}。',
+  causeTrust: '有节点仍在运行，却正被标记为故障：{{reason}}。',
   causeMore: '{{sentence}}{{names}} 也是如此。',
   waitBlocked: '{{fault}}{{candidate}} 无法发起选举：{{reason}}。',
   aReplica: '某个副本',

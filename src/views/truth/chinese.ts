@@ -4,7 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   title: '模拟有多准确？',
   intro:
-    '同样的实验分别在 redis-server 7.0.15（所有节点在一台机器上）和模拟器上进行。每个点代表一次实测或模拟。',
+    '同样的实验在 redis-server 7.0.15（所有节点在一台机器上）和模拟器上都做过。每个点代表一次实测或模拟。',
   loading: '正在加载实测数据…',
   failed: '无法加载实测数据。',
   again: '重试',
