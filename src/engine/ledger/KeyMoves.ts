@@ -5,14 +5,16 @@
 import { EntryKind, type WriteLog } from './WriteLog.ts';
 
 /**
- * One location of a write. The write is stored under `key` in every data set that contains the log
- * entry `since` and none of the entries in `ends`.
+ * One location of a write as its key is migrated or renamed. The write is stored under `key` in
+ * every dataset that contains the write log entry `since` and none of the entries in `ends`.
  */
 export interface Stay {
   readonly since: number;
   readonly key: number;
   readonly ends: number[];
-  /** The `send` log entries of this key whose RESTORE no target has executed. */
+  /**
+   * The write log entries in which MIGRATE sent this key but no target has executed the RESTORE.
+   */
   readonly unrestored: number[];
 }
 
@@ -30,7 +32,8 @@ const indexes = new WeakMap<WriteLog, KeyMoves>();
 
 export function keyMovesOf(log: WriteLog): KeyMoves {
   let moves = indexes.get(log);
-  // Rebuild an index that consists mostly of retired entries, so that it does not grow forever.
+  // Rebuild an index that consists mostly of entries that have been dropped from the log, so that
+  // it does not grow forever.
   if (moves === undefined || log.start - moves.start > log.end - log.start)
     indexes.set(log, (moves = new KeyMoves(log)));
   moves.catchUp();
@@ -43,7 +46,10 @@ export class KeyMoves {
   private end: number;
   private readonly byKey = new Map<number, number[]>();
   private readonly bySlot = new Map<number, number[]>();
-  /** The `restore` entries of each `send` entry. */
+  /**
+   * Maps each write log entry in which MIGRATE sent a key to the entries in which a target restored
+   * it.
+   */
   private readonly arrivals = new Map<number, number[]>();
 
   constructor(log: WriteLog) {
@@ -53,7 +59,8 @@ export class KeyMoves {
 
   catchUp(): void {
     const { log } = this;
-    // Index only up to the last move, because a rename matters only if a move follows it.
+    // Index the log only up to the last migration, because a rename matters only if a migration
+    // follows it.
     for (this.end = Math.max(this.end, log.start); this.end <= log.lastMove; this.end++) {
       const serial = this.end;
       const kind = log.kind(serial);
@@ -66,7 +73,10 @@ export class KeyMoves {
     }
   }
 
-  /** The route of an entry, or null if neither its key nor its slot has moved. */
+  /**
+   * The locations that a logged write has passed through, or null if neither its key nor its slot
+   * has moved.
+   */
   routeOf(serial: number): Route | null {
     const { log } = this;
     if (serial > log.lastMove) return null;
@@ -80,10 +90,10 @@ export class KeyMoves {
   }
 
   /**
-   * Finds the log entries that end a write's stay at one location, and adds the locations that the
+   * Finds the log entries that remove a write from one location, and adds the locations that the
    * write moved to.
    *
-   * @returns whether the slot was released after the key had ceased to exist
+   * @returns whether the slot moved to another master after the key had ceased to exist
    */
   private follow(stay: Stay, slot: number, stays: Stay[]): boolean {
     const { log } = this;
@@ -106,12 +116,15 @@ export class KeyMoves {
     return false;
   }
 
-  /** Whether the data set in which an event happened contained the write. */
+  /**
+   * Whether the dataset in which the log entry `event` was executed contained the write at that
+   * time.
+   */
   private isPresentAt(event: number, { since, ends }: Stay): boolean {
     const { log } = this;
     const processOf = (serial: number): number => log.history(log.historyOf(serial)).process;
-    // A drop is not propagated, so no later log entry descends from it. It applies only to the
-    // process that executed it.
+    // The deletion of a lost slot's keys is not propagated, so no later log entry descends from it.
+    // It applies only to the process that executed it.
     const isEnded = (end: number): boolean =>
       log.kind(end) === EntryKind.drop
         ? processOf(end) === processOf(event)

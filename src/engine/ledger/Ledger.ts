@@ -23,11 +23,17 @@ export interface Ledger {
   readonly terms: RoleTerms;
   readonly refusals: RepeatedErrors;
   keys: LedgerKeys;
-  /** For each recent workload write that was executed out of order, the higher write number that it overwrote. */
+  /**
+   * For each recent workload write that was executed out of order, the sequence number of the newer
+   * write that it overwrote.
+   */
   readonly lateWrites: Map<number, number>;
   acked: number;
   staleReads: number;
-  /** Counts of the writes that have been retired from the log, by their status at that time. */
+  /**
+   * Counts of the old writes that have been dropped from the write log, by their status at that
+   * time.
+   */
   readonly retired: LossCounts;
   readonly watch: LossWatch;
 }
@@ -40,9 +46,14 @@ export interface LossWatch {
   changedMs: number;
   /** When the next check is due, in virtual ms; -1 if none is needed. */
   dueMs: number;
-  /** The sum of `replacements` over all servers at the last tick. */
+  /**
+   * The total number of dataset replacements (`replacements`) on all servers at the ledger's last
+   * periodic check.
+   */
   replacements: number;
-  /** Whether the totals have been traced since the last change. */
+  /**
+   * Whether a trace event has reported the totals of lost and at-risk writes since the last change.
+   */
   hasReportedTotals: boolean;
 }
 

@@ -4,13 +4,19 @@
  * copy-on-write.
  */
 
-/** Offsets of a key's fields. A field value of 0 means none. */
+/**
+ * Offsets of the fields in a workload key's record. A field value of 0 means that there is no such
+ * write.
+ */
 export const KeyField = {
-  /** Number of the write that was acknowledged last, unless it is known to be lost. */
+  /**
+   * Sequence number of the most recently acknowledged write to the key, or 0 if that write is known
+   * to be lost.
+   */
   acked: 0,
-  /** The serial of the last acknowledged write in the write log. */
+  /** The write log index of the most recently acknowledged write to the key. */
   ackedSerial: 1,
-  /** The highest write number that any server has executed. */
+  /** The highest sequence number of any write to the key that a server has executed. */
   newest: 2,
 } as const;
 

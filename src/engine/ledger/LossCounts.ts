@@ -1,6 +1,8 @@
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 
-/** Counts of the acknowledged writes that are not safe, in some part of the write log. */
+/**
+ * Counts of the acknowledged writes that are lost or at risk, within some range of the write log.
+ */
 export interface LossCounts {
   atRisk: number;
   lost: number;

@@ -1,7 +1,7 @@
 /**
  * Determines which nodes' data clients can rely on: the master that is responsible for a key or,
- * while that master is down or paused, its running replicas. A replaced master and its replicas do
- * not count.
+ * while that master is down or paused, its running replicas. A master that has been failed over
+ * does not count, and neither do its replicas.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { holdsData } from '../../protocol/deployment.ts';
@@ -22,8 +22,8 @@ export class ServingNodes {
   /** For each slot in migration, the processes to which its keys are moving. */
   readonly importers = new Map<number, number[]>();
   /**
-   * For each slot owner, the nodes that serve its slots. The nodes under `NO_OWNER` replicate from
-   * a master that has forgotten its slots.
+   * For each slot owner, the nodes that serve its slots. The nodes listed under `NO_OWNER`
+   * replicate from a master that no longer claims any slots.
    */
   readonly byOwner = new Map<number, number[]>();
   /** Nodes that serve any key that they hold: those outside a cluster, and masters of a separate cluster. */
@@ -95,8 +95,8 @@ export class ServingNodes {
   }
 
   /**
-   * Whether this master's slots are also claimed by a separate cluster. In that case neither master
-   * has replaced the other.
+   * Whether this master's slots are also claimed by a node of a separate cluster. In that case
+   * neither master has replaced the other.
    */
   private isOutbidByStranger({ process, cluster }: ServerState): boolean {
     const { world, owners } = this;

@@ -1,8 +1,11 @@
 import type { AckedWrite } from '../../protocol/Writes.ts';
 
-/** Writes that were executed but whose clients have no reply yet, as serials of the write log. */
+/**
+ * Writes that were executed but whose clients have no reply yet, identified by their indexes in the
+ * write log.
+ */
 export interface Unanswered {
-  /** Workload writes, keyed by write number. If a write is resent, its last execution counts. */
+  /** Workload writes, keyed by sequence number. If a write is resent, its last execution counts. */
   readonly workload: Map<number, number>;
   /** Writes keyed by console or replayed connection, each of which has one command in flight. */
   readonly simulated: Map<number, number[]>;

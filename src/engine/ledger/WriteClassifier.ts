@@ -16,7 +16,7 @@ import { keyMovesOf, type KeyMoves, type Route, type Stay } from './KeyMoves.ts'
 import { ServingNodes } from './ServingNodes.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 
-/** The owner value for a write without a key, which any serving node may hold. */
+/** The placeholder slot owner for a write without a key. Any serving node may hold such a write. */
 const ANY_OWNER = -2;
 
 /**
@@ -31,7 +31,8 @@ export class WriteClassifier {
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
   /**
-   * For each slot owner and each history, the newest log entry that the owner's serving nodes hold.
+   * For each slot owner and each branch (history) of the write log, the newest log entry that the
+   * owner's serving nodes hold.
    */
   private readonly safeLimits = new Map<number, Map<number, number>>();
   private readonly heldLimits = new Map<number, number>();
@@ -46,7 +47,7 @@ export class WriteClassifier {
       if (copy.medium === 'memory') this.memories.set(copy.process, copy);
   }
 
-  /** @param serial an entry of kind `write` */
+  /** @param serial the write log index of an entry of kind `write` */
   statusOf(serial: number): WriteStatus {
     let status = this.statusOfKey(serial);
     for (let next = serial + 1; this.log.kind(next) === EntryKind.moreKeys; next++) {
@@ -56,7 +57,10 @@ export class WriteClassifier {
     return status;
   }
 
-  /** The locations of a write that is not safe. The list is empty if its key never moved. */
+  /**
+   * The locations that a lost or at-risk write has passed through. The list is empty if its key
+   * never moved.
+   */
   staysOf(serial: number): readonly Stay[] {
     const status = this.statusOf(serial);
     let part = serial;
@@ -79,7 +83,8 @@ export class WriteClassifier {
     const hasWrite = (copy: DataCopy): boolean => stays.some((stay) => this.hasStay(copy, stay));
     if (isReleased || this.copiesServing(owner).some(hasWrite)) return 'safe';
     if (this.importerCopies(serial).some(hasWrite)) return 'safe';
-    // The replicas and files of a master that dropped a slot still have its keys, but can never serve them again.
+    // The replicas and files of a master that deleted a lost slot's keys still have those keys, but
+    // can never serve them again.
     const canRecover = (copy: DataCopy, stay: Stay): boolean =>
       copy.process === owner || !stay.ends.some((end) => this.log.kind(end) === EntryKind.drop);
     const isHeld = this.copies.some((copy) =>

@@ -14,21 +14,30 @@ export const EntryKind = {
   write: 0,
   /** An additional key of the preceding write. */
   moreKeys: 1,
-  /** The key's content moved to another key, as with RENAME or MOVE. The detail is the new key. */
+  /**
+   * The key's content moved to another key, as with RENAME or MOVE. The entry's `detail` field is
+   * the new key.
+   */
   rename: 2,
   /** MIGRATE sent the key. */
   send: 3,
-  /** The key arrived at MIGRATE's target. The detail is the serial of the `send` entry. */
+  /**
+   * The key arrived at MIGRATE's target. The entry's `detail` field is the log index of the `send`
+   * entry.
+   */
   restore: 4,
   /** Like `restore`, but it replaced a value on the target. */
   restoreOver: 5,
   /** MIGRATE deleted the key at its source. */
   remove: 6,
-  /** The key was still on this server when its slot was released. A `release` entry follows. */
+  /**
+   * The key was still on this server when its slot moved to another master. A `release` entry
+   * follows.
+   */
   leftBehind: 7,
   /**
-   * The slot moved to another master. The detail is the serial of the slot's first `leftBehind`
-   * entry.
+   * The slot moved to another master. The entry's `detail` field is the log index of the slot's
+   * first `leftBehind` entry.
    */
   release: 8,
   /** The server deleted the keys of a slot that another master took. */
@@ -37,7 +46,10 @@ export const EntryKind = {
 
 export const EntryFlag = {
   acked: 1 << 18,
-  /** A network partition separated the server from other servers or from clients. */
+  /**
+   * A network partition separated the server from other servers or from clients when it executed
+   * the write.
+   */
   cutOff: 1 << 19,
   /** The write has no key, like FLUSHALL. */
   keyless: 1 << 20,
@@ -54,10 +66,15 @@ const CHUNK_BITS = 10;
 export const CHUNK_ENTRIES = 1 << CHUNK_BITS;
 
 export interface History {
-  /** Serial of the data set's last entry when this history began, or 0 if it had none. */
+  /**
+   * Log index of the dataset's last entry when this branch of the log began, or 0 if it had none.
+   */
   readonly parent: number;
   readonly process: number;
-  /** The role term of the process that wrote this history; see `roleTerms.ts`. */
+  /**
+   * Identifies the period in one role (`RoleTerm`) during which the process wrote this branch of
+   * the log; see `roleTerms.ts`.
+   */
   readonly term: number;
 }
 
@@ -69,34 +86,34 @@ interface Chunk {
 }
 
 export class WriteLog {
-  /** Serial of the next entry. */
+  /** Log index of the next entry. */
   end = 1;
   /**
-   * Serial of the newest entry that moves writes between data sets or drops them; 0 if there is
-   * none.
+   * Log index of the newest entry that migrates keys between datasets or deletes a lost slot's
+   * keys; 0 if there is none.
    */
   lastMove = 0;
-  /** Histories by number. Number 0 is unused. */
+  /** The log's branches (histories), indexed by ID. ID 0 is unused. */
   private histories: History[] = [{ parent: 0, process: -1, term: 0 }];
   private chunks: Chunk[] = [];
-  /** The chunk number of `chunks[0]`. Earlier chunks are retired. */
+  /** The chunk number of `chunks[0]`. Earlier chunks have been dropped to limit memory use. */
   private firstChunk = 0;
   private stamp: object = {};
 
-  /** Serial of the oldest entry that is not retired. */
+  /** Log index of the oldest entry that is still stored. */
   get start(): number {
     return Math.max(1, this.firstChunk * CHUNK_ENTRIES);
   }
 
-  /** @returns the history's number */
+  /** @returns the ID of the new branch (history) */
   addHistory(history: History): number {
     return this.histories.push(history) - 1;
   }
 
   /**
-   * @param bits the slot, and `EntryFlag`s
+   * @param bits the hash slot, combined with `EntryFlag` bits
    * @param detail for a write, its execution time in virtual ms
-   * @returns the entry's serial
+   * @returns the entry's index in the log
    */
   append(history: number, kind: number, bits: number, key: number, detail: number): number {
     const serial = this.end++;
@@ -114,7 +131,10 @@ export class WriteLog {
     return serial;
   }
 
-  /** Number of the entry's history, or 0 if the entry is retired or the serial is 0. */
+  /**
+   * ID of the branch (history) that an entry belongs to, or 0 if the entry has been dropped or
+   * `serial` is 0.
+   */
   historyOf(serial: number): number {
     return this.read(serial, Column.history);
   }
@@ -156,14 +176,17 @@ export class WriteLog {
     this.addBits(serial, code << REASON_SHIFT);
   }
 
-  /** Whether the data set at `position` holds the entry `serial`. */
+  /** Whether a dataset whose newest log entry is `position` contains the log entry `serial`. */
   holds(position: number, serial: number): boolean {
     return this.heldUpTo(position, this.historyOf(serial)) >= serial;
   }
 
-  /** The newest entry of a history that the data set at `position` holds, or 0 if it holds none. */
+  /**
+   * The newest entry of a log branch (`history`) that a dataset at log position `position`
+   * contains, or 0 if it contains none.
+   */
   heldUpTo(position: number, history: number): number {
-    // A history's parent belongs to an older history, which has a lower number.
+    // A branch always starts from an entry of an older branch, which has a lower ID.
     for (let at = position; ;) {
       const own = this.historyOf(at);
       if (own <= history) return own === history ? at : 0;
@@ -171,7 +194,10 @@ export class WriteLog {
     }
   }
 
-  /** A version that changes whenever an entry in the same chunk as `serial` changes. */
+  /**
+   * A version number that changes whenever any entry changes in the chunk that contains log index
+   * `serial`.
+   */
   versionAt(serial: number): number {
     return this.chunkOf(serial)?.version ?? 0;
   }

@@ -1,8 +1,8 @@
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 
 /**
- * A range of lost or at-risk writes, from serial `first` to serial `last`, that share a history,
- * shard, status and reason.
+ * A range of lost or at-risk writes, from write log index `first` to `last`, that have the same log
+ * branch, shard, status and reason.
  */
 export interface WriteSpan {
   readonly history: number;
@@ -14,7 +14,10 @@ export interface WriteSpan {
   writes: number;
 }
 
-/** Extends the matching span, or appends a copy of `later`. Spans must be added in the order of their serials. */
+/**
+ * Extends the matching range of writes, or appends a copy of `later`. Ranges must be added in write
+ * log order.
+ */
 export function addSpan(spans: WriteSpan[], later: WriteSpan): void {
   const { history, shard, reason } = later;
   const known = spans.findLast(

@@ -73,8 +73,8 @@ function onSimulatedReply(world: World, sender: number, end: ReplayEnd): void {
 }
 
 /**
- * Handles `pieces` that were sent to an external client, starting at byte offset `before` of its
- * connection.
+ * Handles the reply bytes (`pieces`) that were sent to an external client, starting at byte offset
+ * `before` of its connection.
  */
 function onBytesSent(world: World, conn: number, before: number, pieces: readonly string[]): void {
   const { external } = world.ledger.unanswered;

@@ -32,8 +32,8 @@ export function countUnreplicated(world: World, counts = countIfAny(world)): num
 }
 
 /**
- * For each master that has had a replica, maps its current history to the newest log entry that
- * another server holds.
+ * For each master that has had a replica, maps its current branch of the write log to the newest
+ * log entry that another server holds.
  */
 function replicatedUpTo({ servers, ledger }: World): ReadonlyMap<number, number> {
   const { log } = ledger;

@@ -14,10 +14,12 @@ import { CHUNK_ENTRIES, EntryFlag, EntryKind, type WriteLog } from './WriteLog.t
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
 
 export interface ChunkCounts extends LossCounts {
-  /** Serial of the chunk's first entry. */
+  /** Write log index of the chunk's first entry. */
   readonly start: number;
   readonly version: number;
-  /** Lost writes whose reason is final and has not been recorded yet. */
+  /**
+   * Number of lost writes whose loss reason is final but has not been stored in the write log yet.
+   */
   unrecorded: number;
   readonly spans: readonly WriteSpan[];
 }
@@ -71,8 +73,8 @@ export function countWrites(world: World): WriteCounts {
 }
 
 /**
- * A cache key that covers everything that statuses and reasons depend on, except the slot owners
- * and the log positions of the data copies.
+ * A cache key that covers everything that the writes' statuses and loss reasons depend on, except
+ * the slot owners and the log positions of the data copies.
  */
 function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): string {
   return JSON.stringify([
@@ -86,7 +88,10 @@ function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): s
   ]);
 }
 
-/** The serial below which no status can have changed since an earlier count with the same layout. */
+/**
+ * The write log index below which no write's status can have changed since an earlier count that
+ * had the same cache key (`layoutOf`).
+ */
 function unchangedUntil(log: WriteLog, before: WriteCounts, now: WriteClassifier): number {
   const [ownersBefore, owners] = [before.classifier.serving.owners, now.serving.owners];
   if (ownersBefore.length !== owners.length) return 0;
@@ -124,7 +129,10 @@ function countChunk(world: World, classifier: WriteClassifier, start: number): C
   return counts;
 }
 
-/** Visits the acknowledged writes of one chunk that are at risk (`loss` is null) or lost. */
+/**
+ * Visits the acknowledged writes in one chunk of the write log that are at risk (`loss` is null) or
+ * lost.
+ */
 export function forEachUnsafe(
   world: World,
   classifier: WriteClassifier,

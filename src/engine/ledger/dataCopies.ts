@@ -95,7 +95,10 @@ function streamInFlight(world: World, { replication }: ServerState): Provenance 
   return { position: position ?? 0, localPositions: [] };
 }
 
-/** The stamps of the RESTORE commands that a paused MIGRATE target has received but not read. */
+/**
+ * The write log positions attached to the RESTORE commands that a paused MIGRATE target has
+ * received but not read.
+ */
 export function unreadRestores(world: World): ReadonlySet<number> {
   const stamps = new Set<number>();
   const hasPaused = world.processes.some(({ state }) => state === 'paused');

@@ -15,7 +15,10 @@ export function listenToWrites(): void {
   onEveryTick(onLedgerTick);
 }
 
-/** The last check before execution. A command that reaches it is executed next. */
+/**
+ * The last pre-command check. It never rejects a command, and only records that the command is
+ * about to execute.
+ */
 function onExecuting(call: Call, spec: CommandSpec): null {
   if (call.world.ledger.refusals.sent.size > 0) noteArrival(call, spec);
   noteRestoreTarget(call);

@@ -49,7 +49,8 @@ export function explainLoss(
 }
 
 /**
- * For a write whose key has moved, the loss is explained by the last master that received the key.
+ * For a write whose key has been migrated, the loss is attributed to the last master that received
+ * the key.
  */
 function executedWrite({ ledger }: World, serial: number, since: number): ExecutedWrite {
   const { log, terms } = ledger;
@@ -119,7 +120,7 @@ function clusterReason(
 ): WriteLossReason {
   if (term.ended === 'no') return 'slotSteal';
   const wasReplaced = successor.startMs <= atMs;
-  // The slot may instead have been migrated to the successor, while the demoted master replicates
+  // The slot may instead have been migrated to the new owner, while the demoted master replicates
   // from its own former replica.
   const followsOwner = masterNodeOf(world, term.process) === successor.process;
   // A promoted replica can also be demoted by its old master in an epoch collision, which does not
@@ -138,8 +139,8 @@ function clusterReason(
 }
 
 /**
- * Whether the successor has never been a replica. Within a cluster only a replica can replace a
- * master, so such a successor came from another cluster.
+ * Whether the master that took over has never been a replica. Within a cluster only a replica can
+ * replace a master, so such a master came from another cluster.
  */
 function wasAlwaysMaster({ ledger }: World, term: RoleTerm): boolean {
   for (const { process, isMaster } of ledger.terms.known.values())

@@ -51,17 +51,17 @@ export function recordScript(call: Call, spec: CommandSpec): void {
 const KEYLESS: DatabaseKey = [-1, ''];
 
 /**
- * If one of these commands leaves its first key empty, the earlier writes to that key survive in
- * the target key.
+ * Commands that move data to another key. If such a command leaves its source key empty, the
+ * earlier writes to that key survive in the target key.
  */
 const MOVING: ReadonlySet<string> = new Set(
   'rename renamenx move lmove blmove rpoplpush brpoplpush smove'.split(' '),
 );
 
 /**
- * Records a command's effects on its keys other than writing them.
+ * Records the key moves that a command performs, such as a rename.
  *
- * @returns the keys that hold its result
+ * @returns the keys that hold the command's result
  */
 function recordKeys({ world, server, client, argv }: Call, spec: CommandSpec): DatabaseKey[] {
   const keys = keyPositions(spec, argv).map((at): DatabaseKey => [client.db, argv[at] ?? '']);
@@ -124,7 +124,7 @@ function onSlotReleased(world: World, server: ServerState, slot: number): void {
 
 /**
  * Records that a server deleted a lost slot's keys. Redis 7.0 does not propagate these deletions,
- * so the log entry gets a history of its own.
+ * so the log entry starts its own branch of the log.
  */
 function onSlotDropped(world: World, server: ServerState, slot: number): void {
   const { provenance } = server;
@@ -148,7 +148,7 @@ function append(
   detail: number,
 ): number {
   const { provenance, isReplica } = server;
-  // The writes of a writable replica are not part of its master's history.
+  // The writes of a writable replica are not part of its master's branch of the write log.
   provenance.history ||= addHistory(world, server, isReplica ? 0 : provenance.position);
   const serial = world.ledger.log.append(provenance.history, kind, bits, key, detail);
   if (isReplica) setLocalPosition(world, server, serial);

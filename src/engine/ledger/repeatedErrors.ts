@@ -40,21 +40,22 @@ export interface RepeatedErrors {
   sent: Map<number, Redirection>;
 }
 
-/** After a gap of this many ms, a new series starts. */
+/** After this many ms without an error, the next error starts a new series. */
 const BREAK_MS = 5_000;
 /**
- * A client that follows a redirection does so within `FOLLOWING_MS`. A command repeated within
- * `IN_FLIGHT_MS` was sent before the reply arrived.
+ * A client that follows redirections is expected at the target within `FOLLOWING_MS`. A command
+ * that is repeated within `IN_FLIGHT_MS` is assumed to have been sent before the redirection
+ * arrived.
  */
 const FOLLOWING_MS = 1_000;
 const IN_FLIGHT_MS = 50;
 /**
- * A series with fewer errors or a shorter duration is not reported, because it is transient or the
- * client has adapted.
+ * A series of errors with fewer errors or a shorter duration is not reported, because it is
+ * transient or the client has adapted.
  */
 const TIMES_MIN = 5;
 const LASTS_MIN_MS = 2_000;
-/** A series counts as over after this many ms without an error. */
+/** A series of errors counts as over after this many ms without an error. */
 const OVER_MS = 2_000;
 
 export function createRepeatedErrors(): RepeatedErrors {
@@ -146,7 +147,7 @@ function count(world: World, node: number, error: string): void {
   }
 }
 
-/** The error series that are ongoing and that the client has not adapted to. */
+/** The repeated errors that are still occurring, because the client has not adapted to them. */
 export function ongoingErrorSeries(world: World): readonly ErrorSeries[] {
   const now = nowMs(world);
   return [...world.ledger.refusals.known.values()].filter(

@@ -14,15 +14,20 @@ import { forgetLostWrite } from './staleReads.ts';
 import { CHUNK_ENTRIES } from './WriteLog.ts';
 
 /**
- * After a change, the ledger checks for losses on every tick for this long, and then once a second.
+ * After a role change, restart or dataset replacement, the ledger checks for lost writes ten times
+ * a second for this long, and then once a second.
  */
 const ALERT_MS = 10_000;
 const CHECK_MS = 1_000;
 /**
- * The log is limited to 32 MiB. Older writes keep the status that they had when they were retired.
+ * The write log is limited to 32 MiB. Older writes keep the status that they had when they were
+ * dropped from it.
  */
 const LOG_ENTRIES_MAX = 2 ** 21;
-/** Chunks are retired in batches, because the writes must be recounted each time. */
+/**
+ * Old chunks of the write log are dropped in batches, because the writes must be recounted each
+ * time.
+ */
 const RETIRED_CHUNKS = 32;
 
 /** Starts checking for losses, after an event that may have endangered or lost writes. */
@@ -80,12 +85,12 @@ function check(world: World): void {
 interface Loss {
   readonly shard: number;
   readonly reason: WriteLossReason;
-  /** The trace event that made the slot's current master a master. */
+  /** The trace event that promoted the slot's current master. */
   readonly cause: number;
   writes: number;
 }
 
-/** Emits one event for each shard and reason. */
+/** Emits one `write.lost` trace event for each shard and loss reason. */
 function recordNewLosses(world: World, { classifier, chunks }: WriteCounts): void {
   const { log, terms } = world.ledger;
   const losses = new Map<string, Loss>();

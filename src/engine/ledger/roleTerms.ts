@@ -15,7 +15,8 @@ export interface RoleTerm {
   readonly number: number;
   readonly process: number;
   /**
-   * How the term began. `start` is the process's first start, and `boot` is a restart in this role.
+   * How this period in one role began. `start` is the process's first start, and `boot` is a
+   * restart in this role.
    */
   readonly began: 'start' | 'boot' | 'promoted' | 'demoted';
   readonly isMaster: boolean;
@@ -27,15 +28,15 @@ export interface RoleTerm {
    */
   readonly promotedFrom: number;
   readonly startMs: number;
-  /** The trace event that caused this term. */
+  /** The trace event that caused the process to take this role. */
   readonly cause: number;
   endMs: number;
   ended: 'no' | 'died' | 'demoted' | 'promoted';
 }
 
 /**
- * An executed write, with the role term and the time of its execution, and whether its master was
- * partitioned.
+ * An executed write, with the time of its execution, the server's `RoleTerm` at that time, and
+ * whether the server was partitioned.
  */
 export interface ExecutedWrite {
   /** The write's entry in the write log. */
@@ -46,7 +47,7 @@ export interface ExecutedWrite {
 }
 
 export interface RoleTerms {
-  /** The current term of each process, or 0 if it is down. */
+  /** The ID of each process's current `RoleTerm`, or 0 if the process is down. */
   current: number[];
   known: Map<number, RoleTerm>;
   next: number;
@@ -56,7 +57,10 @@ export interface RoleTerms {
   exitPositions: number[];
 }
 
-/** Number of retained terms. Older ones can no longer be used to explain a loss. */
+/**
+ * Maximum number of `RoleTerm` records that are kept. Older records can no longer be used to
+ * explain a lost write.
+ */
 const TERMS_MAX = 4096;
 
 export function createRoleTerms(processes: number): RoleTerms {
@@ -78,7 +82,10 @@ export function admitToRoleTerms({ current, pausedMs, exitPositions }: RoleTerms
   exitPositions.push(0);
 }
 
-/** Begins a new term for a process and ends its previous one, if any. */
+/**
+ * Records that a process has started or changed its role: begins a new `RoleTerm` and ends the
+ * previous one, if any.
+ */
 export function beginTerm(
   world: World,
   server: ServerState,

@@ -18,8 +18,8 @@ export function isMasterToSentinels(world: World, { process }: ServerState): boo
 }
 
 /**
- * @param term the term in which the write was executed
- * @param owner the current master's term
+ * @param term the role period of the server that executed the write
+ * @param owner the role period of the current master
  */
 export function sentinelLossReason(
   world: World,

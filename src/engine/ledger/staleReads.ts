@@ -1,6 +1,7 @@
 /**
- * Detects stale reads of the workload: a read is stale when it returns a value older than a write that was acknowledged
- * before the read began. Each value of the workload carries the number of the write that made it.
+ * Detects stale reads of the workload: a read is stale when it returns a value older than a write
+ * that was acknowledged before the read began. Each value of the workload carries the sequence
+ * number of the write that made it.
  */
 import { identitiesOf, keyText, writeIn } from '../clients/keys.ts';
 import type { World } from '../kernel/World.ts';
@@ -57,8 +58,8 @@ export function isOlder({ lateWrites }: Ledger, write: number, expected: number)
 }
 
 /**
- * The write that produced a value, or -1 if it is not a workload value. A value that is too short
- * to identify one write maps to the newest matching write.
+ * The sequence number of the write that produced a value, or -1 if it is not a workload value. A
+ * value that is too short to identify one write maps to the newest matching write.
  */
 function writeOfValue({ keys }: Ledger, key: number, value: string): number {
   const parsed = writeIn(key, value);
@@ -69,8 +70,8 @@ function writeOfValue({ keys }: Ledger, key: number, value: string): number {
 }
 
 /**
- * The number of the write whose value a server holds for a workload key, even if the key has
- * expired. Returns 0 if the key is missing, or -1 if another client wrote the value.
+ * The sequence number of the write whose value a server holds for a workload key, even if the key
+ * has expired. Returns 0 if the key is missing, or -1 if another client wrote the value.
  */
 export function storedWrite(world: World, server: ServerState, key: number): number {
   const entry = server.keyspace.databases[0]?.get(keyText(key));

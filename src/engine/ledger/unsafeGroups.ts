@@ -10,7 +10,7 @@ const GROUPS_MAX = 3;
 
 /**
  * The largest groups of lost writes, followed by the largest groups of writes at risk. Writes that
- * have been retired from the log are not included.
+ * have been dropped from the write log are not included.
  */
 export function unsafeGroups(world: World, counts: WriteCounts | null): readonly UnsafeGroup[] {
   if (counts === null) return [];
@@ -43,8 +43,8 @@ function groupOf(world: World, classifier: WriteClassifier, span: WriteSpan): Un
 }
 
 /**
- * Finds the node or file that holds a span of writes. A data set that holds the last write of a
- * history also holds the earlier writes.
+ * Finds the node or file that holds a range of writes. A dataset that holds the last write of a log
+ * branch also holds the branch's earlier writes.
  */
 function holderOf(
   { ledger: { log } }: World,

@@ -65,7 +65,7 @@ export function migrateCloseSocket(world: World, server: ServerState, target: Ca
 }
 
 /**
- * Cron step that closes idle cached connections. Source: cluster.c, migrateCloseTimedoutSockets.
+ * Cron task that closes idle cached connections. Source: cluster.c, migrateCloseTimedoutSockets.
  */
 export function migrateCloseTimedoutSockets(world: World, server: ServerState): void {
   for (const target of server.migrate.targets)

@@ -1,11 +1,11 @@
 /**
- * The network's state: TCP connections stored as records of numbers.
+ * The network's state: TCP connections, stored as records of numbers.
  *
- * A connection has two sides: side 0 initiated it and side 1 accepted it. A *socket* is `connection
- * * 2 + side`, and the *direction* with the same number carries the data that this side sends. Data
- * travels as segments `{bytes, payload}`, one for each application write. Segments arrive in order
- * and are never lost while the connection is open. Buffering, Nagle's algorithm and retransmission
- * are modelled on whole segments.
+ * A connection has two sides: side 0 initiated it and side 1 accepted it. A *socket* is numbered `2
+ * × connection + side`, and the *direction* with the same number carries the data that this side
+ * sends. Data travels as segments `{bytes, payload}`, one for each application write. Segments
+ * arrive in order and are never lost while the connection is open. Buffering, Nagle's algorithm and
+ * retransmission are modelled on whole segments.
  */
 import { randomStream } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -69,12 +69,15 @@ export const SocketField = {
   generation: 13,
   /** Bytes written but not yet read by the peer application. */
   queuedBytes: 14,
-  /** While `owed` is set: the index at which the owner has queued its pending write. */
+  /** While the `owed` bit is set: the index of the socket's pending write in its owner's outbox. */
   owedAt: 15,
 } as const;
 export const SOCKET_FIELDS = 16;
 
-/** Offsets of the times in a socket's record. A direction's times belong to its sending socket. */
+/**
+ * Offsets of the timestamps in a socket's record. The timestamps for one direction of a connection
+ * are stored with the sending socket.
+ */
 export const Time = {
   lastArrivalUs: 0,
   /**
@@ -97,8 +100,8 @@ export interface NetworkOptions {
 }
 
 /**
- * A direction whose packets are not getting through. The kernel retransmits with exponential
- * back-off.
+ * One direction of a connection whose packets are not getting through. The kernel retransmits with
+ * exponential back-off.
  */
 export interface Stall {
   sinceUs: number;
@@ -113,8 +116,8 @@ export interface Stall {
   /** Segments in flight when the path broke, in order. */
   lost: number[];
   /**
-   * After the path recovers, the time in µs until which retransmission waits for data that is still
-   * in flight. Otherwise -1.
+   * After the path recovers, the time in µs until which retransmission is delayed to wait for data
+   * that is still in flight. Otherwise -1.
    */
   resumedUs: number;
 }
@@ -153,7 +156,9 @@ export interface Network {
   outsideHost: number;
   /** The real source `ip:port` of each connection whose address differs from its host's. */
   callers: Map<number, string>;
-  /** When each host's link will be free again, for the bandwidth limit. */
+  /**
+   * The time at which each host's network link will be free again. Used for the bandwidth limit.
+   */
   linkFreeUs: Float64Array;
 
   used: number;
@@ -187,7 +192,7 @@ export const NONE = -1;
 /** A host number that matches no host, not even the unknown host `NONE`. */
 const NO_HOST = -2;
 
-/** Adds an idle link for a new host. */
+/** Adds the bandwidth state for a new host's network link. */
 export function addHostLink({ net, hosts }: World): void {
   const links = new Float64Array(hosts.length + 1);
   links.set(net.linkFreeUs);

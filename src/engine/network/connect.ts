@@ -95,7 +95,10 @@ function synAgainUs(atUs: number, attempt: number): number {
   return kernelTimerUs(atUs, SYN_TIMEOUT_US * 2 ** Math.max(0, attempt - SYN_LINEAR));
 }
 
-/** The response that a SYN would get. A refusal with a long latency counts as `other`. */
+/**
+ * The response that a SYN would get: none, a prompt refusal, or `other` (an acceptance or a slow
+ * refusal).
+ */
 export const SynResponse = { silence: 0, refusal: 1, other: 2 } as const;
 const PROMPT_US = 20_000;
 
@@ -262,7 +265,7 @@ export function onNetAccept(world: World, conn: number, generation: number): voi
   raise(world, conn * 2 + 1, SocketBit.acceptPending);
 }
 
-/** Aborts a connect in progress and frees its row. */
+/** Aborts a connect in progress and frees its connection table entry. */
 export function abandon(net: Network, socket: number): void {
   if (net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] === ConnState.connecting)
     freeConnection(net, socket >> 1);

@@ -42,7 +42,7 @@ export function nextAttempt(
 }
 
 /**
- * Restores the state of a direction that has been retransmitting this segment since `sinceUs`
+ * Reconstructs the state of a sender that has been retransmitting this segment since `sinceUs`
  * without success.
  */
 export function resumeStall(

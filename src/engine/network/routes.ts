@@ -4,7 +4,7 @@ import type { World } from '../kernel/World.ts';
 import { NONE, type Network } from './Network.ts';
 
 interface Directory {
-  /** Number of hosts when the directory was built. More may have been added since. */
+  /** Number of hosts when this index was built. More may have been added since. */
   readonly count: number;
   readonly byIp: ReadonlyMap<string, readonly number[]>;
 }

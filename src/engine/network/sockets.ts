@@ -168,7 +168,10 @@ export function takeSegmentUnread(world: World, socket: number): unknown {
   return payload;
 }
 
-/** The generation, which distinguishes successive connections in the same row. */
+/**
+ * The connection's generation number, which distinguishes successive connections that use the same
+ * table entry.
+ */
 export function generationOf(net: Network, socket: number): number {
   return net.words[(socket & ~1) * SOCKET_FIELDS + SocketField.generation] as number;
 }
@@ -228,8 +231,9 @@ export function closeSocket(world: World, socket: number, atUs = world.nowUs): v
   if (!peerOpen) return freeConnection(net, socket >> 1);
   const isEstablished =
     net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] === ConnState.established;
-  // During the handshake, the initiator may abort and free the connection's row. The acceptor must
-  // keep the row, because the initiator still uses it, so its kernel replies with a reset.
+  // During the handshake, the initiator may abort and free the connection's table entry. The
+  // acceptor must keep the entry, because the initiator still uses it, so its kernel replies with a
+  // reset.
   const isInitiator = (socket & 1) === 0;
   if (!isEstablished && isInitiator) return freeConnection(net, socket >> 1);
   if (net.words[socket * SOCKET_FIELDS + SocketField.heldHead] !== NONE) return;
@@ -261,8 +265,8 @@ export function sendEnd(world: World, socket: number, kind: number, atUs: number
 const END_RETRY_US = 1_000_000;
 
 /**
- * Restores the state of a socket that was closed at `closedUs` and whose FIN has not been delivered
- * yet.
+ * Reconstructs the state of a socket that was closed at `closedUs` and whose FIN has not been
+ * delivered yet.
  */
 export function resumeFin(world: World, socket: number, closedUs: number): void {
   const { net, nowUs } = world;

@@ -12,8 +12,8 @@ import {
 type Column = Int32Array | Float64Array;
 
 /**
- * Allocates a cleared connection row. Its generation number lets handlers ignore events of earlier
- * connections that used the same row.
+ * Allocates a cleared entry in the connection table. Its generation number lets handlers ignore
+ * events of earlier connections that used the same entry.
  */
 export function takeConnection(net: Network, nowUs: number): number {
   let conn = net.freeHead;

@@ -88,7 +88,10 @@ function noteSent(world: World, socket: number, atUs: number): void {
   acknowledge(world, peer, atUs + baseLatencyUs(world, socket));
 }
 
-/** Records that this direction's sender gets its ACK at `atUs`. Held data is sent then. */
+/**
+ * Records that the sender in this direction gets its ACK at `atUs`. Data that Nagle's algorithm is
+ * holding back is sent at that time.
+ */
 function acknowledge(world: World, direction: number, atUs: number): void {
   const { net } = world;
   const { times } = net;
@@ -272,7 +275,10 @@ export function isUnanswered({ times }: Network, socket: number): boolean {
   return heardUs >= 0 && (times[socket * SOCKET_TIMES + Time.lastSentUs] as number) < heardUs;
 }
 
-/** When the ACK for data received at `atUs` is sent, unless outgoing data carries it first. */
+/**
+ * The time at which the ACK for data received at `atUs` is sent, unless outgoing data carries it
+ * first.
+ */
 export function ackLeavesUs(atUs: number, isDelayed: boolean): number {
   return isDelayed ? Math.ceil((atUs + DELAYED_ACK_US) / JIFFY_US) * JIFFY_US : atUs;
 }
@@ -345,8 +351,8 @@ function resume(world: World, socket: number, stalled: Stall): void {
     !isOpen(net, socket ^ 1)
   )
     raise(world, socket, SocketBit.reset);
-  // The reset may have closed this end too, in which case the row may already belong to another
-  // connection.
+  // The reset may have closed this end too, in which case the table entry may already belong to
+  // another connection.
   if (generationOf(net, socket) !== generation) {
     for (const seg of stalled.lost) freeSegment(net, seg);
     return;

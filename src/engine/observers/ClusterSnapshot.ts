@@ -23,12 +23,12 @@ export class ClusterSnapshot {
   /** Running nodes that flag some node as PFAIL or FAIL. */
   readonly suspicious: readonly NodeIndex[];
   /**
-   * Running nodes, grouped by the master that they replicate from in their own view (-1 for none).
+   * Running nodes, grouped by the master that they are configured to replicate from (-1 for none).
    */
   readonly followers = new Map<NodeIndex, NodeIndex[]>();
   /**
-   * The partition side of each node. Nodes that all partitions affect in the same way share a side,
-   * which is identified by its first node.
+   * The side of the network partition that each node is on. Nodes that all partitions affect in the
+   * same way share a side, which is identified by its first node.
    */
   private readonly sideOf: readonly NodeIndex[];
   private readonly votersOfSide = new Map<NodeIndex, number>();

@@ -1,6 +1,6 @@
 /**
- * The active PFAIL events that no known fault explains. Only the event numbers are stored, because
- * the nodes of a partitioned site mark every other node PFAIL.
+ * The active PFAIL events that no known fault explains. Only the events' sequence numbers are
+ * stored, because the nodes of a partitioned site mark every other node PFAIL.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';

@@ -27,7 +27,7 @@ export interface SentinelCase {
   readonly tries: SentinelAttempt[];
   /** `+promoted-slave`: the replica has reported the master role. */
   won: TraceEvent | null;
-  /** Replicas that were told to replicate from the winner, and those that already do. */
+  /** Replicas that were told to replicate from the promoted replica, and those that already do. */
   readonly told: Set<NodeIndex>;
   readonly following: Set<NodeIndex>;
   reconfigured: TraceEvent | null;

@@ -17,7 +17,7 @@ import { ABORTS, type SentinelCase, type SentinelAttempt } from './SentinelCase.
 
 export class SentinelCases {
   readonly list: SentinelCase[] = [];
-  /** For each master name, the failover case in which no replica has been promoted yet. */
+  /** For each master name, the failover record in which no replica has been promoted yet. */
   private readonly open = new Map<string, SentinelCase>();
   private readonly down = new Set<NodeIndex>();
   private readonly cuts = new Map<number, TraceEvent>();
@@ -41,7 +41,7 @@ export class SentinelCases {
   private readonly bySeq: BySeq;
 
   /**
-   * @param watched the node behind each master name before the first event
+   * @param watched the node that each master name refers to before the first event
    * @param shardOf each node's shard, which is negative for a Sentinel
    * @param atStart the number of nodes at the start of the run
    */
@@ -135,8 +135,8 @@ export class SentinelCases {
   }
 
   /**
-   * Ends a failover case if the master returned before any Sentinel marked it as down, or if all
-   * Sentinels have since cleared that flag.
+   * Closes a failover record if the master returned before any Sentinel marked it as down, or if
+   * all Sentinels have since cleared that flag.
    */
   private endUnnoticed(one: SentinelCase, event: TraceEvent): void {
     if (one.sdown === null && one.tries.length === 0) this.endReturned(one, event);
@@ -144,7 +144,7 @@ export class SentinelCases {
   }
 
   /**
-   * Ends a failover case, unless a Sentinel still marks the master as down or a failover is in
+   * Closes a failover record, unless a Sentinel still marks the master as down or a failover is in
    * progress. A failover continues even if the master has returned.
    */
   private endUndoubted(one: SentinelCase, event: TraceEvent): void {
@@ -196,7 +196,7 @@ export class SentinelCases {
     }
   }
 
-  /** A single Sentinel may be wrong, so SDOWN counts only when most of them report it. */
+  /** A single Sentinel may be wrong, so SDOWN counts only when most Sentinels report it. */
   private onSdown(name: string, event: TraceEvent): void {
     const doubts = this.doubts.get(name) ?? new Map<NodeIndex, TraceEvent>();
     this.doubts.set(name, doubts.set(event.node, event));
@@ -233,7 +233,7 @@ export class SentinelCases {
     });
   }
 
-  /** Records a step of a Sentinel's own attempt. */
+  /** Records a step of the failover attempt that a Sentinel is leading. */
   private onStep(name: string, event: TraceEvent, told: SentinelEvent): void {
     const one = this.list.findLast((each) => each.name === name);
     const attempt = one?.tries.findLast(({ sentinel }) => sentinel === event.node);
@@ -345,7 +345,7 @@ export class SentinelCases {
 
 /**
  * Clients that fail within this time after the old master's demotion have not been served by the
- * winner yet.
+ * new master yet.
  */
 const MISSING_US = 5_000_000;
 

@@ -14,8 +14,8 @@ export interface ActiveFaults {
   /** Active partitions and slow or lossy links, by fault number. */
   readonly linkFaults: Map<number, TraceEvent>;
   /**
-   * All link faults including healed ones, by event number. A PFAIL may result from a wait that
-   * began before the healing.
+   * All link faults including healed ones, by trace sequence number. A PFAIL may result from a
+   * timeout that started before the fault was healed.
    */
   readonly linkHistory: Map<number, TraceEvent>;
   /** Full and slow disks, by node. */
@@ -106,8 +106,8 @@ function sidesOf(fault: TraceEvent): readonly ReadonlySet<NodeIndex>[] {
 }
 
 /**
- * The network fault behind a PFAIL: the one that the trace cites, or else the latest active fault
- * that could have caused it.
+ * The network fault that caused a PFAIL: the one that the trace cites, or else the latest active
+ * fault that could have caused it.
  */
 export function linkFaultBehind(
   scene: ActiveFaults,
@@ -178,7 +178,8 @@ export const GRADUAL_FAULTS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * When `fault` made a master unresponsive. For gradual faults this is derived from the first PFAIL.
+ * When `fault` made a master unresponsive. For a slow or lossy link or a disk fault, this is
+ * derived from the first PFAIL.
  */
 export function outSinceUs(fault: TraceEvent, firstPfail: TraceEvent | null): number {
   if (firstPfail === null || !GRADUAL_FAULTS.has(fault.kind)) return sinceUs(fault);

@@ -1,9 +1,11 @@
 /**
- * Computes each node's view of a large cluster for every frame, without reading a million cells.
+ * Computes each node's view of a large cluster for every frame, without reading a million node
+ * table entries.
  *
- * Rows are cached for each simulation. A row is read again when its node's count of failing nodes,
- * known nodes or links changes; the other rows are refreshed round-robin. While the run is playing,
- * a newly connected link may therefore appear late. When the run is paused, all rows are read.
+ * Each node's view is cached for each simulation. A view is read again when that node's count of
+ * failing nodes, known nodes or links changes; the other views are refreshed round-robin. While the
+ * run is playing, a newly connected link may therefore appear late. When the run is paused, all
+ * views are read.
  */
 import { differencesIn, packBeliefs } from '../../base/beliefLists.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
@@ -12,16 +14,18 @@ import { fillBeliefRow } from './beliefs.ts';
 import { clusterAt, nodeCountOf } from '../topology/identity.ts';
 
 /**
- * Number of cells refreshed round-robin in each frame. With a thousand nodes, every row is read
- * within two seconds.
+ * Number of node table entries that are refreshed round-robin in each frame. With a thousand nodes,
+ * every node's view is read within two seconds.
  */
 const CELLS_IN_TURN = 10_000;
 
 interface Reading {
   readonly lists: (Uint16Array | null)[];
-  /** The result of `countsOf` for each row when it was last read. */
+  /** The result of `countsOf` for each node when its view was last read. */
   readonly counts: Float64Array;
-  /** The rows' difference lists by checksum. Identical rows share one list. */
+  /**
+   * Each node's list of differences, keyed by checksum. Nodes with identical views share one list.
+   */
   known: Map<number, Uint16Array>;
   nextRow: number;
   packed: Uint16Array | null;
@@ -29,7 +33,7 @@ interface Reading {
 
 const readings = new WeakMap<World, Reading>();
 
-/** @param isWhole whether to read every row now */
+/** @param isWhole whether to read every node's view now */
 export function beliefDifferences(world: World, isWhole: boolean): Uint16Array {
   const nodes = nodeCountOf(world);
   const reading = readingOf(world, nodes);

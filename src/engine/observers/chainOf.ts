@@ -4,10 +4,10 @@
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
-/** Finds a trace event by its number. Returns undefined if the event was dropped. */
+/** Finds a trace event by its sequence number. Returns undefined if the event was dropped. */
 export type BySeq = (seq: number) => TraceEvent | undefined;
 
-/** @returns the event numbers, oldest first */
+/** @returns the events' sequence numbers, oldest first */
 export function chainOf(
   fault: TraceEvent,
   milestones: readonly (TraceEvent | null | undefined)[],

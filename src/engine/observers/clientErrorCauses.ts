@@ -52,7 +52,7 @@ function causeOf(world: World, { error, node }: ErrorSeries) {
   };
 }
 
-/** ASK has the same remedy as MOVED. */
+/** An ASK error needs the same client fix as MOVED. */
 function rowOf(error: string): ExternalClientCause {
   const word = error === 'ASK' ? 'MOVED' : error;
   const own = CAUSE_IDS.find((id) => {

@@ -1,7 +1,7 @@
 /**
  * External clients do not report their failures as simulated clients do. For them, a failover ends
- * with the first write that the new master acknowledged. This module searches the ledger's log for
- * that write.
+ * with the first write that the new master acknowledged. This module searches the ledger's write
+ * log for that write.
  */
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { World } from '../kernel/World.ts';

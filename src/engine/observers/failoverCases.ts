@@ -38,12 +38,13 @@ export class FailoverCases {
   private readonly wins = new Map<NodeIndex, FailoverCase[]>();
   private readonly attempts = new Map<NodeIndex, (readonly [FailoverCase, Attempt])[]>();
   private readonly orderedUs = new Map<NodeIndex, number>();
-  /** The unfinished failover case of each master. */
+  /** The record of each master's unfinished failover. */
   private readonly open = new Map<NodeIndex, FailoverCase>();
 
   /**
    * @param initialMasters nodes that own slots before the first event
-   * @param newcomers nodes added to the running cluster, which are not waited for until they start
+   * @param newcomers nodes added to the running cluster, which need to accept a new master only
+   *   after they have started
    */
   constructor(
     shardOf: readonly number[],
@@ -163,7 +164,7 @@ export class FailoverCases {
       for (const master of this.open.keys()) this.endDoubt(master, event);
   }
 
-  /** Opens a case for each master that the partition separates from the majority. */
+  /** Opens a failover record for each master that the partition separates from the majority. */
   private onCut(event: TraceEvent): void {
     this.noteLinkFault(event);
     for (const master of this.scene.masters)
@@ -185,7 +186,7 @@ export class FailoverCases {
         this.endUnnoticed(master, event);
   }
 
-  /** Closes the case of a master that returned before any node marked it PFAIL. */
+  /** Closes the failover record of a master that returned before any node marked it PFAIL. */
   private endUnnoticed(master: NodeIndex, event: TraceEvent): void {
     const one = this.open.get(master);
     if (one === undefined || one.firstPfail !== null || one.fail !== null) return;
@@ -303,7 +304,7 @@ export class FailoverCases {
     }
   }
 
-  /** Records the point at which every running node has accepted the winner. */
+  /** Records the point at which every running node has accepted the new master. */
   private noteSpread(one: FailoverCase, event: TraceEvent): void {
     if (one.won === null || one.spread !== null) return;
     const { shardOf, down } = this.scene;
@@ -329,8 +330,8 @@ export class FailoverCases {
   }
 
   /**
-   * Opens a failover case for a PFAIL that was caused by a network fault rather than by a fault on
-   * the node.
+   * Opens a failover record for a PFAIL that was caused by a network fault rather than by a fault
+   * on the node.
    */
   private beginByLink(subject: NodeIndex, suspicion: TraceEvent): FailoverCase | null {
     if (!this.scene.masters.has(subject)) return null;
@@ -339,8 +340,8 @@ export class FailoverCases {
   }
 
   /**
-   * Reopens a case whose fault healed before any timeout expired, because a node marked the master
-   * PFAIL anyway.
+   * Reopens a failover record whose fault healed before any timeout expired, because a node marked
+   * the master PFAIL anyway.
    */
   private reopen(master: NodeIndex, fault: TraceEvent): FailoverCase | null {
     const one = this.list.findLast((each) => each.master === master && each.fault === fault);

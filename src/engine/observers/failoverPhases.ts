@@ -1,5 +1,5 @@
 /**
- * A failover case in the form that the page shows: its timestamps, the decisive attempt and the
+ * A failover in the form that the page shows: its timestamps, the decisive election attempt and the
  * causal chain.
  */
 import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
@@ -12,7 +12,7 @@ import { timeoutOfOthersMs } from './timeoutOfOthers.ts';
 import { shardOf } from '../topology/identity.ts';
 import { hasMasterEnded } from './hasMasterEnded.ts';
 
-/** Obstacles that waiting does not resolve. */
+/** Obstacles to a failover that waiting does not resolve. */
 const IMPOSSIBLE: ReadonlySet<FailoverWait['kind']> = new Set([
   'noMajority',
   'apart',
@@ -88,7 +88,8 @@ function votingMastersOf({ world }: ClusterSnapshot, { fail }: FailoverCase): nu
 }
 
 /**
- * The winner's last attempt (none after TAKEOVER), or else the most advanced attempt in progress.
+ * The winner's last election attempt (none after TAKEOVER) or, if there is no winner yet, the most
+ * advanced attempt in progress.
  */
 function attemptOf({ attempts, won }: FailoverCase): Attempt | undefined {
   if (won?.kind === 'failover.ordered') return undefined;

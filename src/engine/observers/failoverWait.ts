@@ -67,7 +67,7 @@ const NOTHING = {
   denier: NONE,
 } as const;
 
-/** Running processes that replicate from this master in their own view. */
+/** Running processes that are configured to replicate from this master. */
 function candidatesOf({ followers }: ClusterSnapshot, master: NodeIndex): readonly NodeIndex[] {
   return followers.get(master) ?? [];
 }
@@ -139,8 +139,8 @@ export function isCleared(roll: ClusterSnapshot, { master, firstPfail }: Failove
 }
 
 /**
- * What is blocking a failover before the master is marked FAIL: either no node has marked it PFAIL,
- * or too few masters have.
+ * Determines what is blocking a failover before the master is marked FAIL: either no node has
+ * marked it PFAIL, or too few masters have.
  */
 function detection(roll: ClusterSnapshot, one: FailoverCase, need: number): FailoverWait {
   const doubters = nodesFlagging(roll, one.master);
@@ -185,8 +185,8 @@ function firstPfailUs({ world, running, clusters }: ClusterSnapshot, master: Nod
 }
 
 /**
- * What is blocking a failover after the master is marked FAIL, according to the candidate that is
- * closest to winning.
+ * Determines what is blocking a failover after the master is marked FAIL, according to the
+ * candidate that is closest to winning.
  */
 function election(roll: ClusterSnapshot, one: FailoverCase): FailoverWait {
   const waits = candidatesOf(roll, one.master).map((node) => candidateWait(roll.world, one, node));
@@ -195,7 +195,10 @@ function election(roll: ClusterSnapshot, one: FailoverCase): FailoverWait {
   return waits.toSorted(order)[0] ?? wait('schedule');
 }
 
-/** Orders obstacles so that the candidate closest to winning comes first. */
+/**
+ * Ranks the reasons why candidates are waiting, so that the candidate closest to winning comes
+ * first.
+ */
 function rankOf({ kind, block }: FailoverWait): number {
   if (kind === 'votes') return 0;
   if (kind === 'delay') return 1;

@@ -75,7 +75,7 @@ function lastFullSecond(net: Network, socket: number, second: number): number {
     : 0;
 }
 
-/** The kind of packet that a direction mostly carries, derived from its sending socket's role. */
+/** The kind of packet that a socket mostly sends, derived from the socket's role. */
 function kindOf(world: World, socket: number): number {
   const role = world.net.words[socket * SOCKET_FIELDS + SocketField.role];
   if (role === SocketRole.busOut) return PacketKind.ping;

@@ -26,7 +26,7 @@ export interface NodeStatus {
   readonly name: string;
   readonly port: number;
   readonly state: NodeState;
-  /** The role in the node's own view. It is unknown for a dead node. */
+  /** The role that the node itself reports. It is unknown for a dead node. */
   readonly role: 'master' | 'replica' | 'sentinel' | 'unknown';
   /** Port of the node's master, or -1 if it has none. */
   readonly masterPort: number;

@@ -49,8 +49,8 @@ const LINKS: Readonly<Record<LinkState, number>> = {
 };
 
 /**
- * Number of nodes whose data and load are read in each frame while playing. With a thousand nodes,
- * each is read ten times a second.
+ * Number of nodes whose data and load statistics are refreshed in each frame while the run is
+ * playing. With a thousand nodes, each is read ten times a second.
  */
 const READ_IN_TURN = 160;
 
@@ -164,7 +164,8 @@ function fillCluster(
   fields[at + NodeField.isBarred] = server.isReplica && ownBlock(server) !== 'none' ? 1 : 0;
   fields[at + NodeField.pfailSeen] = cluster.pfailFlags;
   fields[at + NodeField.failSeen] = cluster.failTimeMs.size;
-  // The election fields are adjacent and may hold values from an earlier frame.
+  // Clear the election fields, which are adjacent, because they may hold values from an earlier
+  // frame.
   if (fields[at + NodeField.election] !== ElectionPhase.none)
     fields.fill(0, at + NodeField.election, at + NodeField.votes + 1);
   fillElection(world, server, cluster, fields, at);
@@ -192,7 +193,8 @@ function fillElection(
   if (!isFailed || ageMs > timeoutMs) return;
   const { authSent, authCount } = cluster.election;
   const failedMs = cluster.failTimeMs.get(master) ?? authTimeMs;
-  // A retried election is scheduled when the previous attempt is abandoned, not when FAIL was set.
+  // A retried election is scheduled when the previous attempt is abandoned, not when the master was
+  // marked FAIL.
   const plannedMs = Math.max(
     failedMs,
     authTimeMs - LONGEST_DELAY_MS - cluster.election.authRank * 1_000,

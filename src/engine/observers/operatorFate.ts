@@ -16,7 +16,8 @@ import { operatorViews } from './operatorViews.ts';
 const WEIGHED_MAX = 2_000;
 
 /**
- * Call this only on a dry-run copy, because measuring values uses CPU time on their servers.
+ * Call this only on a dry-run copy, because measuring values charges simulated CPU time to the
+ * servers.
  *
  * @param slots the slots whose current owners are reported
  */

@@ -42,7 +42,7 @@ export function flaggedNodeOf(world: World, payload: unknown): number {
   return column < 0 ? -1 : processOf(world, column);
 }
 
-/** Column of the first gossip entry with PFAIL or FAIL. */
+/** Node-table index of the first node that the message's gossip flags as PFAIL or FAIL. */
 function badEntryOf({ entries, suspects }: BusMessage): number {
   for (let at = 0; entries !== null && at < entries.length; at += 2) {
     const entry = entries[at] as number;

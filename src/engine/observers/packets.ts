@@ -88,7 +88,8 @@ function writePacket(
   const { net, nowUs } = world;
   if (!isOpen(world, socket, generation)) return false;
   const sentUs = net.segSentUs[seg] as number;
-  // A process may be ahead of the clock by its CPU time, so its write has not been sent yet.
+  // A process may be ahead of the simulation clock by the CPU time that it has used, in which case
+  // this segment has not been sent yet.
   if (sentUs > nowUs) return false;
   const at = index * PacketField.size;
   if (at + PacketField.size > scratch.length) grow();
@@ -107,7 +108,7 @@ function writePacket(
   return true;
 }
 
-/** Like `writePacket`, for a heartbeat on a link without sockets. */
+/** Like `writePacket`, for a heartbeat on an idle bus link whose sockets are not simulated. */
 function writeHeartbeatPacket(
   world: World,
   index: number,

@@ -22,7 +22,7 @@ const CALLERS_MAX = 3;
 const CHANNELS_MAX = 4;
 const ARGUMENTS_MAX = 4;
 const ABOUT_CHARS_MAX = 80;
-/** Maximum number of client groups to list. It is more than a user would read. */
+/** Maximum number of client groups to list. A user would not read more. */
 const GROUPS_MAX = 200;
 
 const ORDER: readonly ExternalClientState[] = [

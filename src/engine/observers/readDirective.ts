@@ -1,4 +1,7 @@
-/** Parses a line of a user's redis.conf as a simulated node would. The engine must be assembled. */
+/**
+ * Parses a line of a user's redis.conf as a simulated node would. `assembleEngine` must have been
+ * called.
+ */
 import type { DirectiveVerdict } from '../../protocol/messages.ts';
 import { findConfig } from '../server/config.ts';
 import { parseConfig } from '../server/configValue.ts';

@@ -17,15 +17,15 @@ interface Reading {
   readonly reader: Reader;
   /** A cache key that covers everything that the result depends on, apart from the events. */
   readonly key: string;
-  /** Number of the first event that was available to the reader. */
+  /** Sequence number of the first event that was available to the reader. */
   readonly from: number;
-  /** Number of the next event to read. */
+  /** Sequence number of the next event to read. */
   next: number;
 }
 
 /**
  * @param name a name that is unique among this trace's readers
- * @param end number of the first event that has not happened yet
+ * @param end sequence number of the first event that has not happened yet
  * @param key a different key starts a new reader
  * @returns a reader that has consumed exactly the retained events before `end`
  */

@@ -15,7 +15,10 @@ import { addedLatencyUs } from '../network/faults.ts';
 import { configNumber } from '../server/config.ts';
 import { clusterAt, isAlive, isVoter, everyNode } from '../topology/identity.ts';
 
-/** The period of the cluster cron in ms. A reply may be this much later without being noticed. */
+/**
+ * The period of the cluster cron in ms. A reply can be late by up to this much without being
+ * detected as late.
+ */
 const CRON_MS = 100;
 
 interface Wait {
@@ -29,7 +32,7 @@ export function roundTripCauses(
   world: World,
   sentinels: readonly SentinelView[],
 ): readonly ActiveCause[] {
-  // At this latency, no configurable timeout can expire.
+  // At such a low latency, even the shortest configurable timeout cannot expire.
   if (world.net.options.latencyUs < CRON_MS * 250 && !isSlowed(world)) return [];
   // There are many node pairs, so compare them only if some timeout could be exceeded.
   if (roundTripBoundMs(world) <= shortestWaitMs(world, sentinels) / 2) return [];

@@ -1,6 +1,6 @@
 /**
- * Sentinel failovers in the form that the page shows: their timestamps, the decisive attempt and
- * the causal chain.
+ * Sentinel failovers in the form that the page shows: their timestamps, the decisive failover
+ * attempt and the causal chain.
  */
 import type { NeedlessFailoverCause } from '../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -108,7 +108,8 @@ function failoverOf(
 }
 
 /**
- * When the master became unresponsive. For a gradual fault this is derived from the first SDOWN.
+ * When the master became unresponsive. For a slow or lossy link or a disk fault, this is derived
+ * from the first SDOWN.
  */
 function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number {
   if (sdown === null || !GRADUAL_FAULTS.has(fault.kind)) return fault.atUs;
@@ -116,8 +117,8 @@ function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number
 }
 
 /**
- * When writes resumed. The old master's demotion counts as that time only if some client would then
- * write to the new master.
+ * The time at which writes resumed. The old master's demotion counts as that time only if some
+ * client would then write to the new master.
  */
 function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   const { asksSentinels, cache, load } = world.clients;
@@ -152,7 +153,7 @@ function flappingCauseOf(
     : null;
 }
 
-/** The winner's attempt or, if there is no winner, the last attempt. */
+/** The failover attempt that promoted a replica or, if none did, the last attempt. */
 function decisiveAttemptOf({ tries, won }: SentinelCase): SentinelAttempt | undefined {
   if (won === null) return tries.at(-1);
   return tries.findLast(({ sentinel }) => sentinel === won.node);

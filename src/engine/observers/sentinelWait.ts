@@ -74,8 +74,8 @@ export function sentinelWait(
 }
 
 /**
- * Obstacles that SENTINEL FAILOVER would bypass, because it needs no agreement and promotes any
- * available replica.
+ * Obstacles to a failover that SENTINEL FAILOVER would bypass, because it needs no agreement and
+ * promotes any available replica.
  */
 const BYPASSED_BY_MANUAL_FAILOVER: ReadonlySet<SentinelWait['block']> = new Set([
   'tooFewAgree',

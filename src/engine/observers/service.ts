@@ -1,6 +1,6 @@
 /**
- * Describes the availability of a deployment: groups of slots that one probe write can test, and
- * the running masters and replicas.
+ * Describes the availability of a deployment: the groups of slots whose availability one test write
+ * can check, and the running masters and replicas.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -16,8 +16,8 @@ import { openSlots } from './openSlots.ts';
 import { sentinelViews } from './sentinelViews.ts';
 
 /**
- * A group of slots that have the same owner in each node's view, so that one probe can test all of
- * them.
+ * A group of slots that have the same owner in each node's view, so that one test write shows
+ * whether all of them are served.
  */
 export interface SlotFate {
   readonly slots: readonly number[];
@@ -34,7 +34,7 @@ export interface Standing {
   readonly uncopied: readonly NodeIndex[];
   /** The state of every process. */
   readonly states: readonly NodeState[];
-  /** Each node's master in its own view, or -1 for none. */
+  /** The master that each node is configured to replicate from, or -1 for none. */
   readonly follows: readonly NodeIndex[];
   /**
    * Slots that are migrating or stuck in migration. The list is truncated if there are very many.
@@ -43,8 +43,8 @@ export interface Standing {
 }
 
 /**
- * Number of entry nodes to try. Clients know several, so a slot counts as served if any of them
- * leads to a reply.
+ * Number of nodes through which a test write is tried. Clients know several nodes, so a slot counts
+ * as served if any of them leads to a reply.
  */
 const ENTRIES = 3;
 

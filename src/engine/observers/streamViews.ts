@@ -41,7 +41,7 @@ class SyncSteps {
     else known.push(event);
   }
 
-  /** A node's first step of this kind at or after `fromUs`. */
+  /** A node's first full sync event of this kind at or after `fromUs`. */
   first(node: number, kind: TraceKind, fromUs: number): TraceEvent | undefined {
     const steps = this.steps.get(node) ?? [];
     const before = steps.findLastIndex(({ atUs }) => atUs < fromUs);

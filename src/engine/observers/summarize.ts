@@ -59,7 +59,8 @@ export function clientSecond(world: World): ClientSecond {
 }
 
 /**
- * @param trace all retained events of this branch, without gaps: either a list up to now, or a
+ * @param trace all retained events of this branch of the run, without gaps: either a list up to
+ *   now, or a
  *   trace that is read incrementally across summaries
  * @param streamsOf a shard whose replication streams are always included
  */

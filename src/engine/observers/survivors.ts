@@ -7,8 +7,8 @@ import { keyText, writeOf } from '../clients/keys.ts';
 import { database } from '../database/keyspaceSlice.ts';
 
 /**
- * The number of the write that a node holds for a workload key; -1 if there is none or the node is
- * down.
+ * The sequence number of the write whose value a node holds for a workload key; -1 if there is none
+ * or the node is down.
  */
 export function writeHeld(world: World, node: number, key: number): number {
   const server = world.servers[node];

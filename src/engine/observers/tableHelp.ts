@@ -1,6 +1,6 @@
 /**
- * The command table for autocompletion, and the directives for validation. The engine must be
- * assembled.
+ * The command table for autocompletion, and the directives for validation. `assembleEngine` must
+ * have been called.
  */
 import type { NodeKind } from '../../protocol/deployment.ts';
 import { nearestWord } from '../../base/nearestWord.ts';

@@ -36,7 +36,7 @@ export function unfitReplicas(world: World, master: NodeIndex, view: SentinelVie
   return { unfit, isHopeless };
 }
 
-/** Running processes that replicate from this master in their own view. */
+/** Running processes that are configured to replicate from this master. */
 function followersOf(world: World, master: NodeIndex): readonly NodeIndex[] {
   const all = everyNode(world);
   return all.filter((node) => isAlive(world, node) && masterNodeOf(world, node) === master);

@@ -2,7 +2,7 @@
  * Estimates the memory that one more copy of a simulation needs, to keep checkpoints within a
  * budget.
  *
- * Tables are measured directly. Other objects are counted and multiplied by their size in a
+ * Typed arrays are measured directly. Other objects are counted and multiplied by their size in a
  * browser, whose pointers are half as large as Node's. Only values are assumed to be shared with
  * other copies, which is true after a few seconds of writes across the key space.
  */
@@ -10,13 +10,16 @@ import { holdsData } from '../../protocol/deployment.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
 import type { World } from '../kernel/World.ts';
 
-/** Memory for each key: a packed record's numbers, its value reference, and the ledger's fields. */
+/**
+ * Memory for each key, in bytes: its record in a compacted checkpoint, its value reference, and the
+ * ledger's fields.
+ */
 const BYTES_PER_KEY = 56;
 /** Memory for each command of a replication stream, which is stored as numbers. */
 const BYTES_PER_COMMAND = 20;
 const BYTES_PER_SEGMENT = 200;
 const BYTES_PER_SERVER = 110_000;
-/** Memory for each key in a saved file, which is stored as an unpacked record. */
+/** Memory for each key in a saved file, which is stored as an ordinary object. */
 const BYTES_PER_SAVED_KEY = 200;
 
 export interface WorldWeight {

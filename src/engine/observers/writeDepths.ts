@@ -23,7 +23,10 @@ import { replicationLag } from './replicationLag.ts';
 
 /** Commands in a replication stream that are not client writes. */
 const FRAMING = new Set(['SELECT', 'MULTI', 'EXEC', 'PING', 'REPLCONF']);
-/** Ranges with more commands than this are counted without excluding `FRAMING`. */
+/**
+ * In a range with more commands than this, all commands are counted as writes, including SELECT,
+ * PING and the others in `FRAMING`.
+ */
 const COUNTED_MAX = 20_000;
 
 const POLICIES = ['always', 'everysec', 'no'];
@@ -122,8 +125,8 @@ function unsyncedWrites(tail: Tail, nowUs: number): number {
 }
 
 /**
- * Durability with only an RDB file on disk. A clean shutdown writes a new one if there are save
- * rules.
+ * Computes the durability of a server whose only file on disk is an RDB. A clean shutdown writes a
+ * new RDB if there are save rules.
  */
 function dumpDepth(world: World, server: ServerState): Depth {
   const { dirty, process, persistence } = server;

@@ -1,6 +1,7 @@
 /**
  * The state of an operator program (such as `redis-cli --cluster`) that runs in a console, as plain
- * data: the answers that it has received, and its progress for display.
+ * data: the results of its steps so far, such as server replies and user input, and its progress
+ * for display.
  */
 import type { AnswerCounts, SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { World } from '../kernel/World.ts';
@@ -10,8 +11,8 @@ export interface Operator {
   readonly console: number;
   readonly argv: readonly string[];
   /**
-   * The answers that the program has received so far. Copies of a simulation share the list, and
-   * `count` is the number of entries that belong to this copy.
+   * The results of the program's steps so far, such as server replies and user input. Copies of a
+   * simulation share the list, and `count` is the number of entries that belong to this copy.
    */
   answers: { shared: Answer[]; count: number };
   /**
@@ -26,9 +27,12 @@ export interface Operator {
   waitsFor: number | 'time' | 'typing';
   /** Input lines that have not been read yet. */
   readonly typed: string[];
-  /** Whether the program is suspended. It gets no answers until it is resumed. */
+  /** Whether the program is suspended. It receives no replies or input until it is resumed. */
   isStopped: boolean;
-  /** An answer that arrived while the program was suspended. There is at most one. */
+  /**
+   * A step result, such as a server's reply, that arrived while the program was suspended. There is
+   * at most one.
+   */
   unheard: { readonly answer: Answer } | null;
   readonly startedAtUs: number;
   /** The workload's reply counts when the program started. */

@@ -1,6 +1,7 @@
 /**
- * A program that an operator runs against a cluster. It talks to servers, prints, sleeps and reads
- * input only by yielding steps, so the same answers always lead to the same state.
+ * A program that an operator runs against a cluster. It is a generator that sends commands, prints,
+ * sleeps and reads input only by yielding steps, so the same step results always lead to the same
+ * state.
  */
 import { bulkText, type Reply } from '../server/Reply.ts';
 import type { Member } from './Member.ts';

@@ -57,8 +57,8 @@ export function* moveSlot(session: Session, move: Move): Program<Outcome> {
 }
 
 /**
- * Announces the slot's new owner, starting with the target. If the target were informed last and
- * died first, the slot would have no owner.
+ * Announces the slot's new owner, starting with the target node. If the target were informed last
+ * and died first, the slot would have no owner.
  */
 function* announceOwner(
   session: Session,

@@ -3,8 +3,8 @@
  * each console.
  *
  * A running program is a generator, which cannot be copied with the simulation. Its state is
- * therefore the list of answers that it has received. In a copy, the program restarts and replays
- * those answers without side effects.
+ * therefore the list of replies and input that it has received. In a copy, the program restarts and
+ * replays that list without side effects.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -90,7 +90,7 @@ function runProgram(world: World, [name, ...argv]: readonly string[]): Program<n
   return name === MOVE_SLOTS ? runMoveSlots(argv, credentials) : runRedisCli(argv, credentials);
 }
 
-/** Passes an answer to the program, or holds it while the program is suspended. */
+/** Passes a reply or an input line to the program, or holds it while the program is suspended. */
 function deliverAnswer(world: World, operator: Operator, answer: Answer): void {
   if (operator.isStopped) operator.unheard = { answer };
   else resumeProgram(world, operator, answer);
@@ -154,7 +154,8 @@ function take(world: World, operator: Operator, step: Step): Answer | typeof WAI
 }
 
 /**
- * Whether a step has an answer to record. Printing, disconnecting and announcing a plan have none.
+ * Whether a step has a result to record for replay. Printing, disconnecting and publishing planned
+ * slot moves have none.
  */
 function isRemembered({ do: what }: Step): boolean {
   return what !== 'print' && what !== 'hangUp' && what !== 'plan';
@@ -169,7 +170,7 @@ function remember({ answers }: Operator, answer: Answer): void {
   answers.count++;
 }
 
-/** The program's generator, positioned at the step that awaits an answer. */
+/** The program's generator, positioned at the step that is waiting for its result. */
 function programOf(world: World, operator: Operator): Program<number> {
   const known = programs.get(operator);
   if (known !== undefined) return known;

@@ -80,7 +80,7 @@ function computeBalances(involved: readonly Member[], total: number, threshold: 
   return isOff;
 }
 
-/** Slots that one master gives another. */
+/** A set of slots that one master migrates to another. */
 interface Transfer {
   readonly source: Member;
   readonly target: Member;

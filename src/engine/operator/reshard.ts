@@ -114,8 +114,8 @@ function* findSources(session: Session, target: Member): Program<Member[] | null
 }
 
 /**
- * Plans the moves, rounding with 32-bit floats as redis-cli does. The largest source gives up to
- * one slot more than its proportion.
+ * Plans the moves, rounding with 32-bit floats as redis-cli does. The largest source may contribute
+ * one slot more than its proportional share.
  */
 export function planMoves(
   sources: readonly Member[],

@@ -80,8 +80,8 @@ const INVALID =
   '[ERR] Invalid arguments: you need to pass either a valid address (ie. 120.0.0.1:7000) or space separated IP and port (ie. 120.0.0.1 7000)\n';
 
 /**
- * @param count the number of arguments that form the address; by default all (`ip:port` or `ip
- *   port`)
+ * @param count the number of arguments that form the address; by default all of them (`ip:port`, or
+ *   the IP and the port separately)
  */
 function at(
   run: (session: Session, place: NodeAddress, rest: readonly string[]) => Program<boolean>,

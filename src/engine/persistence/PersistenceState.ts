@@ -135,7 +135,7 @@ export interface PersistenceWatcher {
   readonly childReaped: (world: World, server: ServerState, child: ForkedChild) => void;
   /** Called when a diskless-sync child has written to its pipe, or has nothing more to write. */
   readonly pipeReadable: (world: World, server: ServerState) => void;
-  /** Called during a load, before each part but the first. */
+  /** Called during a load, before each chunk of the file except the first. */
   readonly loadGoesOn: (world: World, server: ServerState) => void;
   /** Whether a starting server is a replica according to its own configuration. */
   readonly bootsAsReplica: (server: ServerState) => boolean;

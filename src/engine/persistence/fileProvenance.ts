@@ -24,8 +24,8 @@ export function rawProvenance({ stamps }: RawFile): Provenance {
 }
 
 /**
- * Replaces a file with modified bytes. It keeps the stamps of the commands that still end within
- * those bytes.
+ * Replaces a file with modified bytes. It keeps the write log positions of the commands that still
+ * end within those bytes.
  */
 export function overwriteWithBytes(world: World, host: number, path: string, text: string): void {
   const inode = diskOf(world, host).names.get(path);

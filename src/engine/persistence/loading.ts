@@ -93,7 +93,7 @@ export function startLoading(
   return loading;
 }
 
-/** Before-sleep step that processes the next part of a load. */
+/** Loads the next part of the RDB. Runs before the event loop sleeps. */
 export function continueLoading(world: World, server: ServerState): void {
   const { loading } = server.persistence;
   if (loading === null || loading.purpose === 'socket') return;

@@ -18,7 +18,7 @@ export function haltTimers(server: ServerState): void {
   server.cronAtUs = NEVER_US;
 }
 
-/** Schedules the next part after clients have been served, with no cron in between. */
+/** Schedules the next part of the load after clients have been served, with no cron in between. */
 export function scheduleNextLoadPart(world: World, server: ServerState): void {
   haltTimers(server);
   wakeProcess(world, world.processes[server.process] as Process, serverNowUs(server) + 1);

@@ -1,4 +1,7 @@
-/** The server extension for persistence: commands, directives, gates and steps. Rules PS. */
+/**
+ * The server extension for persistence: commands, directives, pre-command checks and periodic
+ * tasks. It implements the PS rules in SPEC.md.
+ */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { handleEvents } from '../kernel/dispatch.ts';
@@ -44,7 +47,7 @@ import { bgsaveCommand, lastsaveCommand, saveCommand } from './saveCommands.ts';
 /** Whether the AOF has no buffered data and no pending work. */
 const isAofIdle = ({ aof }: ServerState): boolean => aof === null || !aof.hasWork;
 
-/** Wraps a step so that it runs only when the AOF has work. */
+/** Wraps a periodic task so that it runs only when the AOF has work. */
 function forAof(step: ServerStep): Pick<OrderedStep, 'step' | 'isIdle'> {
   return {
     step: (world, server) => {
@@ -66,7 +69,10 @@ function mayNotSaveByRule({ persistence, dirty }: ServerState): boolean {
 
 const AOF_DIRECTIVE = /^(append|aof-|auto-aof|no-append)/;
 
-/** The position of the load step among the before-sleep steps. It runs last. */
+/**
+ * The position of the loading task among the tasks that run before the event loop sleeps. It runs
+ * last.
+ */
 const LOAD_STEP = 95;
 /** Scheduled saves run after replication's cron, which may need to fork first. */
 const SCHEDULED_SAVE_CRON = CronOrder.replication + 5;
@@ -96,7 +102,10 @@ function checkFileName(value: string): Result<string> {
   return value.includes('/') ? fail("dbfilename can't be a path, just a filename") : ok(value);
 }
 
-/** A test directive that adds µs of work for each key. */
+/**
+ * Defines a hidden directive for tests, which adds a delay in µs for each key that is saved or
+ * loaded.
+ */
 const delay = (name: string): ConfigSpec => ({
   ...int(name, 0, -2_147_483_648),
   isHidden: true,
@@ -188,7 +197,7 @@ export const persistenceExtension: ServerExtension = {
   },
 };
 
-/** Registers the handlers of persistence events. Called once when the engine is assembled. */
+/** Registers the handlers of persistence events. Called once during initialization. */
 export function handlePersistenceEvents(): void {
   appendWith(feedAppendOnlyFile);
   handleEvents(EventKind.diskDone, (world, process, incarnation, _ticket, payload) => {

@@ -1,5 +1,5 @@
 /**
- * Serializes an RDB file (version 10) in pieces, so that a real redis-server can load it.
+ * Serializes an RDB file (version 10) in chunks, so that a real redis-server can load it.
  *
  * Source: redis 7.0.15, rdb.c, rdbSaveRio, rdbSaveInfoAuxFields, rdbSaveDb.
  */
@@ -26,7 +26,7 @@ export function rdbFileBytes(content: RdbContent): number {
   return rdbHeader(content).length + content.dataset.rdbBytes + END.length + CHECKSUM_BYTES;
 }
 
-/** Yields the file in order, in pieces of about 64 KB. The last ones are shorter. */
+/** Yields the file in order, in chunks of about 64 KB. The last ones are shorter. */
 export function* rdbFilePieces(content: RdbContent): IterableIterator<string> {
   const checksum = new Crc64();
   for (const piece of checkedPieces(content)) {

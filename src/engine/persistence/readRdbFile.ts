@@ -89,7 +89,7 @@ export function readRdbFile(server: ServerState, text: string): Result<RdbImage,
   return ok({ bytes: reader.position, shared: contentOf(reading, checked.value) });
 }
 
-/** The fatal error of a server whose dump is not an RDB file. */
+/** The fatal error of a server whose dump file is not in RDB format. */
 export const NO_RDB = 'Fatal error loading the DB: Invalid argument. Exiting.';
 
 function invalid(reason: string): Result<never, string[]> {

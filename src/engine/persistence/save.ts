@@ -45,8 +45,8 @@ export function rdbSave(world: World, server: ServerState): boolean {
 }
 
 /**
- * Forks a child that saves to disk. Returns false if one is running or on a disk error. Source:
- * rdb.c, rdbSaveBackground.
+ * Forks a child that saves the dataset to disk. Returns false if a child is already running or if
+ * there is a disk error. Source: rdb.c, rdbSaveBackground.
  */
 export function rdbSaveBackground(world: World, server: ServerState): boolean {
   const { persistence } = server;
@@ -63,7 +63,7 @@ export function saveAfterFlush({ world, server, argv }: Call, spec: CommandSpec)
   if (server.persistence.savePoints.length > 0) rdbSave(world, server);
 }
 
-/** Cron step that reaps an exited child. */
+/** Cron task that reaps an exited child. */
 export function reapInCron(world: World, server: ServerState): void {
   if (checkChildrenDone(world, server)) server.persistence.reapedLoop = server.cronLoops;
 }
@@ -82,7 +82,7 @@ function mayRetry({ persistence, unixtime }: ServerState): boolean {
 }
 
 /**
- * Cron step that starts a save for the first rule that is due. A rule is due after strictly more
+ * Cron task that starts a save for the first rule that is due. A rule is due after strictly more
  * than its number of seconds and at least its number of changes.
  */
 export function saveByRule(world: World, server: ServerState): void {
@@ -97,7 +97,7 @@ export function saveByRule(world: World, server: ServerState): void {
   }
 }
 
-/** Cron step that starts a scheduled save, after replication's step. */
+/** Cron task that starts a scheduled BGSAVE. It runs after the replication cron. */
 export function startScheduledSave(world: World, server: ServerState): void {
   const { persistence } = server;
   if (!persistence.isBgsaveScheduled || persistence.child !== null || !mayRetry(server)) return;

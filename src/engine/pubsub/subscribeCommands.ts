@@ -72,7 +72,10 @@ function sayLeft(
   addPush(server, client, { push: [`${LETTER[kind]}unsubscribe`, name, left] });
 }
 
-/** Shard channels are hashed like keys and use the key positions. */
+/**
+ * Builds the command table entry of a shard channel command. Shard channels are hashed like keys,
+ * so they use the command's key positions.
+ */
 function shardRow(name: string, run: CommandSpec['run']): CommandSpec {
   const row = commandRow(name, run);
   return { ...row, shardChannels: row.keys };

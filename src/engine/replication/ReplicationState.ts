@@ -53,16 +53,20 @@ export interface ReplicaOfUs {
   isPrePsync: boolean;
   ackOffset: number;
   ackUnix: number;
-  /** Unix second of the replica's last message before it came online. */
+  /** Time of the replica's last message before it came online, in Unix seconds. */
   askedUnix: number;
   /** Replication offset of the snapshot that the replica gets. */
   initialOffset: number;
-  /** Number of the next stream entry to send, or -1 if nothing is buffered for the replica yet. */
+  /**
+   * Sequence number of the next backlog command to send, or -1 if nothing is buffered for the
+   * replica yet.
+   */
   nextSeq: number;
   /** Stream offset of the next byte to send. */
   nextOffset: number;
   /**
-   * Bytes of the next entry that the replica already has, after a PSYNC to the middle of a command.
+   * Bytes of the next command that the replica already has, after a PSYNC to the middle of a
+   * command.
    */
   skipBytes: number;
   /**
@@ -81,7 +85,10 @@ export interface ReplicaOfUs {
    * When the output buffer exceeded the soft limit, in Unix seconds; 0 if it is within the limit.
    */
   softLimitUnix: number;
-  /** The values that were compared for the replica's PSYNC. For the trace and for display. */
+  /**
+   * The replication IDs and offsets that the master compared to answer the replica's PSYNC. Used
+   * for the trace and for display.
+   */
   verdict: SyncVerdict | null;
   /** The trace event that caused the replica's current state. */
   cause: number;
@@ -111,11 +118,11 @@ export interface Transfer {
    * alongside it.
    */
   target: 'disk' | 'memory' | 'swap';
-  /** The image that the parts belong to, known once the first part has arrived. */
+  /** The RDB that is being received, known once its first chunk has arrived. */
   source: RdbImage | null;
   /**
-   * For a load from the socket, when the received data will have been parsed. For a load from a
-   * file, when loading began. Both are in virtual µs.
+   * For a load from the socket, the time by which the received data will have been parsed. For a
+   * load from a file, the time at which loading began. Both are in virtual µs.
    */
   parsedUs: number;
   /** The announced size: -1 before the first line, or 0 for a transfer with an EOF marker. */
@@ -131,7 +138,7 @@ export interface Pipe {
   readonly partBytes: number;
   readonly partUs: number;
   sentBytes: number;
-  /** Whether a part is waiting in the pipe. */
+  /** Whether a chunk of the RDB is waiting in the pipe. */
   isReady: boolean;
 }
 
@@ -166,7 +173,7 @@ export interface ReplicationState {
   /** Database of the last command in the stream; -1 if the next one needs a SELECT. */
   selectedDb: number;
   replicas: Client[];
-  /** The Unix second since which the server has had no replicas. */
+  /** The time since which the server has had no replicas, in Unix seconds. */
   noReplicasUnix: number;
   goodReplicas: number;
   cronLoops: number;
@@ -174,7 +181,9 @@ export interface ReplicationState {
   isAckWanted: boolean;
   /** The snapshot that a child is writing directly to the replicas' sockets. */
   pipe: Pipe | null;
-  /** Recently built segments, shared by replicas at the same offset. */
+  /**
+   * Recently built TCP segments of the replication stream, shared by replicas at the same offset.
+   */
   recent: { shared: StreamPayload[] };
 
   /** Our master's host, or null if we are a master. */
@@ -187,7 +196,10 @@ export interface ReplicationState {
   linkIoUnix: number;
   /** Replies that the handshake has received but not yet processed. */
   inbox: Reply[];
-  /** The trace annotation that came with the master's last reply. */
+  /**
+   * The note that came with the master's last reply, such as the reason for a full sync. Used only
+   * for the trace.
+   */
   note: string;
   /** Replication id and offset that +FULLRESYNC announced. */
   initialId: string;
@@ -204,7 +216,7 @@ export interface ReplicationState {
   openUnit: Command[];
   outbox: Command[];
   cachedMaster: CachedMaster | null;
-  /** Unix second at which the link went down, or 0 if it was never up. */
+  /** The time at which the link went down, in Unix seconds, or 0 if it was never up. */
   downUnix: number;
   newlineUnix: number;
   /**
@@ -223,18 +235,18 @@ export interface ReplicationState {
   bootsAsReplica: boolean;
   shutdown: ShutdownPlan | null;
   failover: Failover | null;
-  /** Number of consecutive refused connects. Only the first is traced. */
+  /** Number of consecutive refused connection attempts. Only the first is added to the trace. */
   refusals: number;
   /**
-   * The traced reason why the last attempts failed; null if the replica is in sync or nothing is
-   * blocking it.
+   * The reason why the last sync attempts failed, as reported in the trace; null if the replica is
+   * in sync or nothing is blocking it.
    */
   trouble: SyncCause | null;
   /**
    * When each process was last disconnected for exceeding its output buffer limit, in Unix seconds.
    */
   overflows: Map<number, number>;
-  /** The trace event that started the current attempt. */
+  /** The trace event that started the current sync attempt. */
   cause: number;
 }
 

@@ -24,7 +24,7 @@ export interface Block {
 
 export interface Backlog {
   entries: StreamEntries;
-  /** Number of the oldest retained entry, counting from 0. */
+  /** Sequence number of the oldest command in the backlog, starting at 0. */
   firstSeq: number;
   blocks: Block[];
   nextBlock: number;
@@ -53,7 +53,7 @@ export function createReplicationBacklog(masterReplOffset: number): Backlog {
   });
 }
 
-/** Number of the entry that will be appended next. */
+/** Sequence number of the next command that will be appended to the backlog. */
 export function nextSeqOf(backlog: Backlog): number {
   return backlog.firstSeq + backlog.entries.length;
 }

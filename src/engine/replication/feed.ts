@@ -28,11 +28,14 @@ import { closeClientOnOutputBufferLimitReached } from './outputLimits.ts';
 import type { ReplicaOfUs } from './ReplicationState.ts';
 import { selectCommand, type StreamPayload } from './wire.ts';
 
-/** Maximum number of blocks trimmed before each sleep: ten times the normal limit. */
+/**
+ * Maximum number of backlog blocks that are trimmed each time before the event loop sleeps: ten
+ * times the normal limit.
+ */
 const SLEEP_TRIM_BLOCKS = 10 * TRIM_BLOCKS;
 /** The target size of a segment, which matches the size of one read. */
 const SEGMENT_BYTES = 16_384;
-/** Number of segments cached for other replicas. */
+/** Number of replication stream segments that are cached for reuse by other replicas. */
 const RECENT_MAX = 4;
 
 /**
@@ -81,7 +84,7 @@ export function appendToStream(world: World, server: ServerState, command: Comma
   trim(server, TRIM_BLOCKS);
 }
 
-/** Before-sleep step that trims the backlog, after the writes. */
+/** Trims the backlog before the event loop sleeps, after the output has been written. */
 export function trimBeforeSleep(_world: World, server: ServerState): void {
   if (!hasNothingToTrim(server)) trim(server, SLEEP_TRIM_BLOCKS);
 }

@@ -22,7 +22,8 @@ import { replicaOf, type ReplicaOfUs } from './ReplicationState.ts';
 import { bulkHeaderBytes, isLastPart, type BulkPart } from './wire.ts';
 
 /**
- * Attaches a replica to the running child's snapshot, if that is already serving a similar replica.
+ * Attaches a replica to the running BGSAVE, if that save is already serving a replica with
+ * compatible capabilities.
  */
 export function joinBgsave(world: World, server: ServerState, client: Client): void {
   const replica = replicaOf(client);
@@ -59,7 +60,9 @@ function isSubset(other: ReplicaOfUs, mine: ReplicaOfUs): boolean {
   );
 }
 
-/** Before-sleep step that sends the next part of the file to each writable replica. */
+/**
+ * Sends the next chunk of the RDB file to each writable replica. Runs before the event loop sleeps.
+ */
 export function pumpFiles(world: World, server: ServerState): void {
   if (sendsNoFile(server)) return;
   let isMore = false;

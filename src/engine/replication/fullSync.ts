@@ -41,12 +41,13 @@ import {
 /** PROTO_IOBUF_LEN: the size of one read from the file or pipe. */
 const PART_BYTES_MIN = 16_384;
 /**
- * Maximum number of parts in a transfer. Larger data uses larger parts, with the same total cost.
+ * Maximum number of chunks in an RDB transfer. A larger RDB uses larger chunks, with the same total
+ * cost.
  */
 const PARTS_MAX = 64;
 /**
- * The cost of copying a kilobyte from a file or pipe to a socket, relative to the profile's cost
- * per kilobyte.
+ * The cost of copying a kilobyte from a file or pipe to a socket, relative to the machine profile's
+ * cost per kilobyte.
  */
 const COPY_WEIGHT = 3;
 const CHILD_PID = 4242;
@@ -163,7 +164,7 @@ function openPipe(world: World, server: ServerState, child: ForkedChild): void {
   fillPipeAt(world, server, child.startedUs + partUs);
 }
 
-/** Called when the child has written a part to the pipe. */
+/** Called when the child has written a chunk of the RDB to the pipe. */
 export function onPipeReadable(world: World, server: ServerState): void {
   const { pipe } = server.replication;
   if (pipe === null) return;
@@ -172,8 +173,8 @@ export function onPipeReadable(world: World, server: ServerState): void {
 }
 
 /**
- * Before-sleep step that copies the pipe to every replica socket, if all are writable. Source:
- * replication.c, rdbPipeReadHandler.
+ * Copies the data in the pipe to every replica socket, if all are writable. Runs before the event
+ * loop sleeps. Source: replication.c, rdbPipeReadHandler.
  */
 export function rdbPipeReadHandler(world: World, server: ServerState): void {
   const { pipe } = server.replication;

@@ -1,5 +1,5 @@
 /**
- * Pre-execution checks that depend on replication, in Redis's order. Commands from our master are
+ * Pre-command checks that depend on replication, in Redis's order. Commands from our master are
  * exempt. Source: redis 7.0.15, server.c, processCommand.
  */
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';

@@ -92,8 +92,8 @@ function isBusy(world: World, { busyUntilUs }: Process): boolean {
 }
 
 /**
- * Whether a node is still loading. A small file is loaded in one step, so the server clears its own
- * flag before the simulated load time has elapsed.
+ * Whether a node is still loading. A small file is loaded in one step, so the server clears its
+ * loading flag before the simulated load time has elapsed.
  */
 export function isStillLoading(world: World, node: number): boolean {
   const [server, process] = [world.servers[node] ?? null, world.processes[node]];

@@ -155,7 +155,10 @@ export function hasNoFlaggedClients({ replication }: ServerState): boolean {
   return true;
 }
 
-/** Before-sleep step that closes the connections that are flagged for closing. */
+/**
+ * Closes the replication connections that are flagged for closing. Runs before the event loop
+ * sleeps.
+ */
 export function closeFlagged(world: World, server: ServerState): void {
   if (hasNoFlaggedClients(server)) return;
   const { replicas, master } = server.replication;

@@ -26,7 +26,7 @@ export const REPLICATION_CRON_MS = 1_000;
 /** The cron's period while a FAILOVER is in progress (rule FV4). */
 const FAILOVER_CRON_MS = 100;
 
-/** The replication step of serverCron. */
+/** The replication task of serverCron. */
 export function replicationCron(world: World, server: ServerState): void {
   const { replication } = server;
   const periodMs = replication.failover === null ? REPLICATION_CRON_MS : FAILOVER_CRON_MS;

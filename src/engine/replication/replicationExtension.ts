@@ -1,4 +1,7 @@
-/** The server extension for replication: commands, directives, gates, steps and hooks. */
+/**
+ * The server extension for replication: commands, directives, pre-command checks, periodic tasks
+ * and hooks.
+ */
 import { ok, fail, type Result } from '../../base/Result.ts';
 import { commandRow } from '../server/table/commandRow.ts';
 import { registerQueueRunner } from '../server/blocked.ts';
@@ -167,7 +170,10 @@ watchPersistence({
   expiredWhileLoading: onExpiredWhileLoading,
 });
 
-/** The shutdown step is last, because no cron step may run after the process exits. */
+/**
+ * The position of the shutdown task in serverCron. It is last, because no cron task may run after
+ * the process exits.
+ */
 const SHUTDOWN_CRON = 1_000;
 /** Bulk transfers run after replies are written and before the backlog is trimmed. */
 const BULK_STEP = SleepOrder.writeReplies + 5;

@@ -93,7 +93,8 @@ function getFailoverStateString({ replication: { failover } }: ServerState): str
 
 function replicaLine(world: World, server: ServerState, client: Client, at: number): string {
   const replica = replicaOf(client);
-  // As in genRedisInfoString, the current wall clock is compared with the ACK's cached second.
+  // As in genRedisInfoString, the current wall clock is compared with the cached time of the last
+  // ACK, in whole seconds.
   const nowUnix = Math.floor(serverMs(world, server) / 1000);
   const lag = replica.state === 'online' ? nowUnix - replica.ackUnix : 0;
   const where = `ip=${replicaIp(world, client)},port=${replica.port}`;

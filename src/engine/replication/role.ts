@@ -84,7 +84,7 @@ export function followTraced(world: World, server: ServerState, host: string, po
   emit(world, server.process, 'role.replica', { master: masterProcess(world, server) });
 }
 
-/** Traces a promotion that an operator or a Sentinel requested. */
+/** Emits the trace event for a promotion that an operator or a Sentinel requested. */
 export function tracePromotion(world: World, server: ServerState, isByHand = true): void {
   const { replId: replid, replId2: replid2, masterReplOffset: offset } = server.replication;
   const cause = emit(world, server.process, 'role.master');

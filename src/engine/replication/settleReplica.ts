@@ -15,7 +15,7 @@ import { attachReplica, refreshGoodReplicasCount } from './replicas.ts';
 /**
  * Connects a replica to its master. Both have just started without data. If a password or a renamed
  * command could block the link, the replica gets only the master's replication ID and offset, and
- * its first tick tries to connect.
+ * its first cron tick tries to connect.
  *
  * @param sinceUs when the link was established, before the start of the run
  */

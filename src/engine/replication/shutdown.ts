@@ -103,7 +103,7 @@ function cancelShutdown(world: World, server: ServerState): void {
 }
 
 /**
- * Cron step that finishes the shutdown once all replicas have caught up or the timeout has expired.
+ * Cron task that finishes the shutdown once all replicas have caught up or the timeout has expired.
  */
 export function pollShutdown(world: World, server: ServerState): void {
   const plan = server.replication.shutdown;

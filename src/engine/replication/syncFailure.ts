@@ -1,5 +1,6 @@
 /**
- * Traces why a replica fails to sync, once for each reason. The server log reports every attempt.
+ * Reports in the trace why a replica fails to sync, once for each reason. The server log reports
+ * every attempt.
  */
 import { CAUSE_ROWS, type SyncCause } from '../../protocol/causes/causes.table.ts';
 import { emit } from '../kernel/trace.ts';

@@ -26,8 +26,8 @@ export function noteFileForReplicas(server: ServerState): void {
 }
 
 /**
- * A master's cron step that deletes the sync file. Disabling the directive clears the pending
- * deletion. Source: replication.c, removeRDBUsedToSyncReplicas.
+ * A master's cron task that deletes the RDB file that was written for a full sync. Disabling the
+ * directive clears the pending deletion. Source: replication.c, removeRDBUsedToSyncReplicas.
  */
 export function removeRdbUsedToSyncReplicas(world: World, server: ServerState): void {
   const { persistence, replication } = server;

@@ -61,8 +61,8 @@ function countAcksByOffset(server: ServerState, offset: number): number {
 }
 
 /**
- * Before-sleep step that unblocks the WAIT clients that have enough ACKs. Source: replication.c,
- * processClientsWaitingReplicas.
+ * Unblocks the WAIT clients that have enough ACKs. Runs before the event loop sleeps. Source:
+ * replication.c, processClientsWaitingReplicas.
  */
 export function processClientsWaitingReplicas(_world: World, server: ServerState): void {
   if (server.blocking.clients.size === 0) return;
@@ -74,8 +74,8 @@ export function processClientsWaitingReplicas(_world: World, server: ServerState
 }
 
 /**
- * Before-sleep step that sends one GETACK for all clients that blocked in this iteration. Source:
- * server.c, sendGetackToReplicas.
+ * Sends one GETACK for all clients that blocked in this event loop iteration. Runs before the loop
+ * sleeps. Source: server.c, sendGetackToReplicas.
  */
 export function sendGetackToReplicas(world: World, server: ServerState): void {
   const { replication } = server;

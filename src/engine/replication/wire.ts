@@ -12,15 +12,16 @@ import type { RdbImage } from '../persistence/PersistenceState.ts';
 export interface StreamPayload {
   readonly commands: readonly Command[];
   readonly bytes: number;
-  /** Number of the segment's first entry in the source backlog. */
+  /** Sequence number of the segment's first command in the sender's backlog. */
   readonly fromSeq: number;
   /**
-   * The raw tail of a command whose start was not requested. `commands` then has nothing to run.
+   * The remaining bytes of a command, after a PSYNC to an offset in the middle of that command.
+   * `commands` then has nothing to run.
    */
   readonly tail?: string;
 }
 
-/** A part of an RDB in transit. */
+/** A chunk of an RDB in transit. */
 export interface BulkPayload {
   readonly bulk: BulkPart;
 }
@@ -28,7 +29,7 @@ export interface BulkPayload {
 export interface BulkPart {
   /** Size of the whole RDB, or 0 if it is streamed and ends with a 40-byte marker. */
   readonly announced: number;
-  /** The part's offset in the RDB and its length, without framing. */
+  /** The chunk's offset in the RDB and its length, without framing. */
   readonly from: number;
   readonly bytes: number;
   readonly shared: RdbImage;

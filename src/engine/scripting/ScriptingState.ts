@@ -73,17 +73,18 @@ export interface ScriptRun {
   /** The propagation targets set by `redis.set_repl`, as bits: 1 for the AOF and 2 for replicas. */
   targets: number;
   hasWritten: boolean;
-  /** Whether the trace has reported that the server is busy. */
+  /** Whether a trace event has reported that the script is blocking the server. */
   isTold: boolean;
   /** Whether the script has exceeded busy-reply-threshold. */
   isTimedOut: boolean;
   isKilled: boolean;
   /** End of the latest time slice, in µs. */
   turnEndUs: number;
-  /** The effects to propagate, kept between time slices. */
+  /** The commands to propagate, kept between the script's time slices. */
   effects: Effects | null;
   /**
-   * Estimated size of the effects, and the dataset's growth after the first time slice, in bytes.
+   * Estimated size of the commands to propagate, and the dataset's growth after the script's first
+   * time slice, in bytes.
    */
   writtenBytes: number;
   addedBytes: number;

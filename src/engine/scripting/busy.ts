@@ -53,8 +53,8 @@ function shownName({ commandName, record: { name, isEval } }: ScriptRun): string
 }
 
 /**
- * Traces that a script is blocking the server, once the server has missed a cron tick. The script's
- * duration is not known yet.
+ * Reports in the trace that a script is blocking the server, once the server has missed a cron
+ * tick. The script's duration is not known yet.
  */
 export function noteScriptSlow(world: World, server: ServerState, run: ScriptRun): void {
   if (run.isTold || world.nowUs - run.record.startUs < BUSY_US) return;
@@ -62,7 +62,7 @@ export function noteScriptSlow(world: World, server: ServerState, run: ScriptRun
   emit(world, server.process, 'node.busy', { command: shownName(run), lastsUs: UNTIL_FREE_US });
 }
 
-/** Traces the end of a slow script, when it finishes or its process exits. */
+/** Emits a trace event for the end of a slow script, when it finishes or its process exits. */
 export function noteScriptOver(world: World, { process, scripting }: ServerState): void {
   const run = scripting.running;
   if (run?.isTold !== true) return;

@@ -39,7 +39,7 @@ export function evalExtractShebangFlags(body: string): Result<ScriptFlags, strin
 const DECLARED: ReadonlySet<CommandFlag> = new Set(['stale', 'denyoom', 'write', 'may_replicate']);
 
 /**
- * The command spec with which the gates check a script that has these flags. Source: script.c,
+ * The command spec that the pre-command checks use for a script with these flags. Source: script.c,
  * scriptFlagsToCmdFlags.
  */
 export function scriptFlagsToCmdFlags(spec: CommandSpec, declared: ScriptFlags): CommandSpec {

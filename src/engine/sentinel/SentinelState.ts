@@ -136,8 +136,8 @@ export interface Master extends Instance, InfoFields {
   replicas: Replica[];
   sentinels: Peer[];
   /**
-   * Number of the latest trace event about this master, which the next one cites as its cause; -1
-   * if there is none.
+   * Sequence number of the latest trace event about this master, which the next one cites as its
+   * cause; -1 if there is none.
    */
   eventSeq: number;
 }
@@ -172,7 +172,7 @@ export interface SentinelState {
   isUnsaved: boolean;
   masters: Master[];
   /**
-   * All instances by number. Replies look them up here, because an instance may have been removed
+   * All instances by ID. Replies look them up here, because an instance may have been removed
    * meanwhile.
    */
   readonly instances: Map<number, Monitored>;
@@ -182,7 +182,7 @@ export interface SentinelState {
    */
   readonly hellos: Map<string, Peer>;
   nextNumber: number;
-  /** When the timer last ran. */
+  /** The time at which the Sentinel timer last ran. */
   previousMs: number;
   isTilt: boolean;
   tiltStartMs: number;

@@ -15,11 +15,14 @@ import { announceAddress, getCurrentMasterAddress, addressOrHostnameEqual } from
 import { isSentinelDirective } from './directiveName.ts';
 import type { Master, Sentinel, SentinelState } from './SentinelState.ts';
 
-/** Number of passes over the file: the old one is read, then the new one is written. */
+/**
+ * Number of passes over the configuration file in one save: the old file is read, then the new file
+ * is written.
+ */
 const PASSES = 2;
 /**
- * Number of fsyncs: the new file, its directory, and the file again. A real FLUSHCONFIG took 0.15
- * ms on an in-memory file system.
+ * Number of fsyncs in one configuration save: the new file, its directory, and the file again. A
+ * real FLUSHCONFIG took 0.15 ms on an in-memory file system.
  */
 const SYNCS = 3;
 

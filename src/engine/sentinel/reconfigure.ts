@@ -33,8 +33,8 @@ function sendNext(me: Sentinel, { promoted }: Master, replica: Replica): boolean
   if (promoted === null || has(replica, Flag.promoted | Flag.reconfDone)) return false;
   const { slaveReconfTimeout } = me.state.periods;
   if (has(replica, Flag.reconfSent) && nowMs(me) - replica.reconfSentMs > slaveReconfTimeout) {
-    // The replica counts as done. If it is still misconfigured, later monitoring will detect and
-    // fix that.
+    // After the timeout, the replica counts as reconfigured. If it is still misconfigured, later
+    // monitoring will detect and fix that.
     sentinelEvent(me, '-slave-reconf-sent-timeout', replica);
     replica.flags = (replica.flags & ~Flag.reconfSent) | Flag.reconfDone;
   }

@@ -1,5 +1,5 @@
 /**
- * SENTINEL SIMULATE-FAILURE: crashes the process at the requested step. Source:
+ * SENTINEL SIMULATE-FAILURE: crashes the process at the requested stage of a failover. Source:
  * sentinelSimFailureCrash. Rule SF13.
  */
 import { exitFatally } from '../server/fatalExit.ts';

@@ -1,5 +1,5 @@
 /**
- * The Sentinel timer, a step of serverCron. It checks the clock, monitors all instances and
+ * The Sentinel timer, a task of serverCron. It checks the clock, monitors all instances and
  * advances failovers.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelTimer, sentinelCheckTiltCondition,

@@ -1,6 +1,6 @@
 /**
  * Adds a process to a running simulation: either an empty node that is not connected to any other,
- * or a Sentinel that knows the masters in its configuration. It gets the next node number and keeps
+ * or a Sentinel that knows the masters in its configuration. It gets the next node index and keeps
  * it. After a rewind to an earlier time, the node does not exist.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';

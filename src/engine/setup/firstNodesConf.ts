@@ -38,7 +38,10 @@ export function writeFirstNodesConf(world: World, processes: readonly ProcessSet
   });
 }
 
-/** The columns of the processes that have an ID, and `NONE` for the others. */
+/**
+ * Generates the node IDs. Returns each process's node-table index, or `NONE` for a process without
+ * an ID.
+ */
 function generateIds(world: World, processes: readonly ProcessSetup[]): readonly number[] {
   if (processes.every(({ files }) => files?.nodesConf === undefined)) return [];
   const ids = randomStream(world.random, 'ids');

@@ -20,10 +20,10 @@ const HOUR_US = 3_600_000_000;
  * s. It must not be 0, because CLUSTER SLOTS omits replicas at offset 0.
  */
 const HOUR_OF_PINGS = 5_040;
-/** After this many cron ticks, all periodic jobs are back in the same phase. */
+/** After this many cron ticks, the schedule of all periodic jobs repeats. */
 const LOOPS_ROUND = 100;
 
-/** The members of a settled setup's cluster, by process number. */
+/** The members of a cluster that starts already converged (`settled`), by process index. */
 function membersOf({ settled, processes }: RunSetup): ReadonlyMap<number, MemberSetup> {
   const members = new Map<number, MemberSetup>();
   processes.forEach(({ files }, index) => {
@@ -33,8 +33,8 @@ function membersOf({ settled, processes }: RunSetup): ReadonlyMap<number, Member
 }
 
 /**
- * Whether this setup uses links without sockets. Small clusters sample each gossip entry
- * individually, which requires sockets.
+ * Whether this setup stores idle bus links without simulating their sockets. Small clusters sample
+ * each gossip entry individually, which requires sockets.
  */
 export function usesSocketlessLinks(setup: RunSetup): boolean {
   return membersOf(setup).size > SMALL_NODES_MAX;

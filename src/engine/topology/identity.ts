@@ -10,15 +10,12 @@ import type { ClusterState } from '../cluster/ClusterState.ts';
 import { masterIndex } from '../replication/role.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/**
- * The number of processes in the run that have a node number, including Sentinels. Numbers start at
- * 0.
- */
+/** The number of nodes in the run, including Sentinels. Node indexes start at 0. */
 export function nodeCountOf(world: World): number {
   return world.servers.length;
 }
 
-/** The node numbers of all processes in the run, including Sentinels. */
+/** The indexes of all nodes in the run, including Sentinels. */
 export function everyNode(world: World): number[] {
   return Array.from(world.servers.keys());
 }
@@ -28,14 +25,17 @@ export function clusterAt(world: World, node: number): ClusterState | null {
 }
 
 /**
- * The column of a process's current identity, or its last one if it has exited. `NONE` if it has
- * none yet.
+ * The node-table index of a process's current node ID, or of its last ID if it has exited; `NONE`
+ * if it has no ID yet.
  */
 export function columnAt(world: World, node: number): number {
   return clusterAt(world, node)?.myself ?? world.nodesConf[node]?.shared?.myself ?? NONE;
 }
 
-/** The cell that holds a process's view of itself, or -1 if it never had an identity. */
+/**
+ * The index into the `BusTable` arrays of a process's record of itself, or -1 if it never had a
+ * node ID.
+ */
 export function ownCell(world: World, node: number): number {
   const column = columnAt(world, node);
   return column === NONE ? -1 : cellOf(world.bus, node, column);
@@ -56,8 +56,8 @@ export function isMasterNode(world: World, node: number): boolean {
 }
 
 /**
- * The process that a node replicates in its own view, or -1 if it is a master or its master is
- * unknown.
+ * The process that a node is configured to replicate from, or -1 if the node is a master or its
+ * master is unknown.
  */
 export function masterNodeOf(world: World, node: number): number {
   if (isSentinel(world.processes[node])) return -1;

@@ -65,7 +65,7 @@ export function fillStrongestClaims(
   owners: Int16Array,
 ): void {
   const ranked = claims.map((one) => ({ ...one, rank: Number(isPreferred(one)) }));
-  // Sort the weakest claim first, so that the strongest claim is written last.
+  // Sort in ascending order of precedence, so that the winning claim is written last.
   ranked.sort((a, b) => a.rank - b.rank || a.epoch - b.epoch || b.node - a.node);
   for (const { node, cell } of ranked) claim(world, node, cell, owners);
 }

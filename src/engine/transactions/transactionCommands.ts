@@ -2,8 +2,8 @@
  * MULTI, EXEC, DISCARD, WATCH, UNWATCH.
  *
  * EXEC runs the queued commands as one unit. Replicas receive it between MULTI and EXEC, or
- * unwrapped if it is a single write. The cluster checks the keys of `client.multi.commands` again
- * at EXEC in its own gate. Source: redis 7.0.15, multi.c.
+ * unwrapped if it is a single write. In cluster mode, a pre-command check validates the keys of all
+ * queued commands again at EXEC. Source: redis 7.0.15, multi.c.
  */
 import { must } from '../../base/assert.ts';
 import { resumeExecWith } from '../scripting/busy.ts';

@@ -26,7 +26,7 @@ export interface StreamEntry {
   readonly pairs: Pairs;
 }
 
-/** STREAM_LISTPACK_MAX_SIZE: the maximum size of a node, and therefore of an entry. */
+/** STREAM_LISTPACK_MAX_SIZE: the maximum size of a stream node, and therefore of an entry. */
 export const NODE_BYTES_MAX = 2 ** 30;
 /** The size that Redis preallocates for a new stream node (STREAM_LISTPACK_MAX_PRE_ALLOCATE). */
 const PREALLOCATED_BYTES = 4096;
@@ -65,7 +65,7 @@ export class Stream implements Collection {
     return this.savedBytes(false);
   }
 
-  /** The counters that an RDB file stores between the nodes and the groups. */
+  /** The counters that an RDB file stores between the stream's nodes and its consumer groups. */
   rdbCounters(): string {
     const ids = rdbId(this.lastId) + rdbId(this.firstId) + rdbId(this.maxDeletedId);
     return rdbLength(this.size) + ids + rdbWideLength(this.entriesAdded);

@@ -15,7 +15,10 @@ function streamRangeHasTombstones(stream: Stream, start: StreamId): boolean {
   return size > 0 && maxDeletedId !== ID_MIN && firstId <= maxDeletedId && start <= maxDeletedId;
 }
 
-/** How many entries were ever added up to this ID, or UNKNOWN_READ. */
+/**
+ * How many entries were ever added to the stream up to this ID, or `UNKNOWN_READ` if deletions make
+ * that unknown.
+ */
 export function streamEstimateDistanceFromFirstEverEntry(stream: Stream, id: StreamId): Counter {
   const { size, entriesAdded, firstId, lastId, maxDeletedId } = stream;
   if (entriesAdded === 0) return 0;

@@ -1,7 +1,7 @@
 /**
  * Counts the nodes of Redis's radix tree for a set of IDs. Keys of equal length always produce the
- * same tree, regardless of insertion and deletion order: a leaf for each key, a node at each fork,
- * and a node for each run of bytes in between.
+ * same tree, regardless of insertion and deletion order: a leaf for each key, a node at each
+ * branching point, and a node for each run of bytes in between.
  *
  * Source: redis 7.0.15, rax.c, raxGenericInsert, raxRemove. Rule XS5.
  */
@@ -11,9 +11,12 @@ import { ID_BYTES, type StreamId } from './streamId.ts';
 export function radixNodes(ids: OrderedMap<unknown>): number {
   if (ids.size === 0) return 1;
   let nodes = ids.size;
-  /** Depths of the forks above the latest leaf. */
+  /** Depths of the branching nodes on the path from the root to the most recently visited leaf. */
   const forks: number[] = [];
-  /** Counts the nodes between the latest leaf and its fork at `depth`; -1 means above the root. */
+  /**
+   * Counts the tree nodes between the most recently visited leaf and the branching node at `depth`.
+   * A depth of -1 counts up to and including the root.
+   */
   const climbTo = (depth: number): void => {
     let below = ID_BYTES;
     while ((forks.at(-1) ?? -1) > depth) {

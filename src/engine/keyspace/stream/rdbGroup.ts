@@ -44,7 +44,7 @@ export function groupRdbBytes(group: ConsumerGroup, isCompressed: boolean): numb
   return bytes;
 }
 
-/** Pending entries whose consumers have not been read yet. */
+/** Pending entries that have been loaded but not yet assigned to a consumer. */
 type Unclaimed = Map<StreamId, Omit<Delivery, 'consumer'>>;
 
 /**

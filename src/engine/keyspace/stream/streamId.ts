@@ -8,7 +8,10 @@
 
 export type StreamId = string;
 
-/** One half of an ID. It is a number if a double holds it exactly. Never stored in the state. */
+/**
+ * One half of a stream ID: the milliseconds or the sequence number. It is a number if a double
+ * holds it exactly. Never stored in the state.
+ */
 export type Half = number | bigint;
 
 export const ID_BYTES = 16;
@@ -23,7 +26,7 @@ const SAFE_UPPER_WORD = 2 ** 21;
 const view = new DataView(new ArrayBuffer(ID_BYTES));
 const bytes = new Uint8Array(view.buffer);
 
-/** Builds an ID. Halves beyond 64 bits wrap around. */
+/** Builds a stream ID. A part that exceeds 64 bits wraps around. */
 export function streamId(ms: Half, seq: Half): StreamId {
   putHalf(0, ms);
   putHalf(8, seq);
@@ -78,13 +81,19 @@ export function streamNextID(last: StreamId, nowMs: number): StreamId {
   return nowMs > msOf(last) ? streamId(nowMs, 0) : streamIncrID(last);
 }
 
-/** `half - base` as a signed 64-bit integer, in decimal. */
+/**
+ * The difference `half - base` between two parts of stream IDs, as a signed 64-bit integer in
+ * decimal.
+ */
 export function halfDistance(half: Half, base: Half): string {
   if (typeof half === 'number' && typeof base === 'number') return String(half - base);
   return String(BigInt.asIntN(64, BigInt(half) - BigInt(base)));
 }
 
-/** The reverse of `halfDistance`. */
+/**
+ * Adds a signed decimal difference to one part of a stream ID. This is the inverse of
+ * `halfDistance`.
+ */
 export function halfAfter(base: Half, distance: string): Half {
   const sum = typeof base === 'number' && distance.length < 16 ? base + Number(distance) : -1;
   return sum >= 0 && Number.isSafeInteger(sum) ? sum : BigInt(base) + BigInt(distance);

@@ -25,8 +25,8 @@ export function whySlotsDisputed(side: Side): string | null {
 }
 
 /**
- * The cluster members in the reachable group. A node that knows no others and owns no slots is
- * excluded, because only an operator can make it join.
+ * The cluster members in the largest group of nodes that can reach each other. A node that knows no
+ * others and owns no slots is excluded, because only an operator can make it join.
  */
 function membersOf(side: Side): readonly Member[] {
   return members(side.world).filter(

@@ -57,13 +57,13 @@ export interface AofState {
    */
   delayMinutes: number;
   nextRewriteUnix: number;
-  /** Unix second of the last annotation (aof-timestamp-enabled). */
+  /** Time of the last timestamp annotation (aof-timestamp-enabled), in Unix seconds. */
   stampedUnix: number;
   /** The load in progress at startup. */
   replay: Replay | null;
   /** Whether the server loaded its data from the AOF at startup. */
   hasLoaded: boolean;
-  /** Whether the loop or the cron may have AOF work to do. */
+  /** Whether the event loop or the cron may have AOF work to do. */
   hasWork: boolean;
 }
 

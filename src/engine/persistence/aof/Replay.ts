@@ -16,7 +16,7 @@ export interface OpenFile {
   readonly name: string;
   readonly startedUs: number;
   readonly shared: AofContent;
-  /** Number of parts of the dataset that remain to be read. */
+  /** Number of chunks of the RDB preamble or base that remain to be loaded. */
   partsLeft: number;
   /** Number of commands and annotations read so far. */
   commands: number;

@@ -1,4 +1,4 @@
-/** The steps of serverCron for the append-only file. Source: redis 7.0.15, server.c, serverCron. */
+/** The tasks of serverCron for the append-only file. Source: redis 7.0.15, server.c, serverCron. */
 import type { World } from '../../kernel/World.ts';
 import { isPeriod } from '../../server/loop.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
@@ -8,7 +8,9 @@ import { flushAppendOnlyFile } from './flushAppendOnlyFile.ts';
 import { growthOf, aofRewriteLimited, isRewriteDue } from './growth.ts';
 import { backgroundRewriteDoneHandler, rewriteAppendOnlyFileBackground } from './rewrite.ts';
 
-/** Starts a scheduled rewrite or reaps a finished one. It runs before any other step may fork. */
+/**
+ * Starts a scheduled rewrite or reaps a finished one. It runs before any other cron task may fork.
+ */
 export function startOrReapRewrite(world: World, server: ServerState): void {
   const aof = aofOf(server);
   const isFree = server.persistence.child === null;

@@ -29,7 +29,10 @@ export const UNWRITTEN_MANIFEST = 'The manifest of the append-only file cannot b
 export interface RawFile {
   /** The content as a binary string. */
   readonly text: string;
-  /** Stamps in order of their offset. Absent in uploaded files. */
+  /**
+   * The write log positions that the file contains, ordered by byte offset. Absent in uploaded
+   * files.
+   */
   readonly stamps?: readonly StampAt[];
 }
 

@@ -88,7 +88,9 @@ function mayWait(world: World, server: ServerState, aof: AofState): boolean {
   return false;
 }
 
-/** One write(2). The kernel blocks it while an fsync of the file is in progress. */
+/**
+ * Performs one write(2) to the AOF. The kernel blocks it while an fsync of the file is in progress.
+ */
 function write(world: World, server: ServerState, aof: AofState): boolean {
   const { writeUs, perKilobyteUs } = machineProfile(server.machine);
   waitForSync(server, aof);

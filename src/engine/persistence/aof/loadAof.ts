@@ -94,7 +94,7 @@ function createReader(nowUs: number): Client {
   return client;
 }
 
-/** Before-sleep step that loads the next part of the AOF. */
+/** Loads the next part of the AOF. Runs before the event loop sleeps. */
 export function continueReplay(world: World, server: ServerState): void {
   const { replay } = aofOf(server);
   if (replay === null) return;

@@ -1,6 +1,7 @@
 /**
  * Reads the manifest at every start, even without `appendonly`. If the AOF is enabled later, it
- * continues the sequence numbers, and the existing files become history.
+ * continues the sequence numbers, and the existing files are marked as history files, which are
+ * deleted later.
  *
  * Source: redis 7.0.15, aof.c, aofLoadManifestFromDisk.
  */

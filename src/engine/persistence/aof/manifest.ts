@@ -24,7 +24,7 @@ export interface Manifest {
 export const NO_FILES: Manifest = { base: null, history: [], incrs: [], baseSeq: 0, incrSeq: 0 };
 
 /**
- * Adds a new base file and moves the previous one to the history. Source: aof.c,
+ * Adds a new base file and marks the previous one as a history file. Source: aof.c,
  * getNewBaseFileNameAndMarkPreAsHistory.
  */
 export function withNewBase(
@@ -50,8 +50,8 @@ export function withNewIncr(manifest: Manifest, fileName: string): Manifest {
 }
 
 /**
- * Moves the rewritten incremental files to the history: all of them, except the last if it is being
- * written. Source: aof.c, markRewrittenIncrAofAsHistory.
+ * Marks the rewritten incremental files as history files: all of them, except the last if it is
+ * being written. Source: aof.c, markRewrittenIncrAofAsHistory.
  */
 export function withoutRewritten(manifest: Manifest, isWriting: boolean): Manifest {
   const { incrs, history } = manifest;

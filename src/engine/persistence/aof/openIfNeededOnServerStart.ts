@@ -73,8 +73,8 @@ function refuse(world: World, server: ServerState, reason: string): false {
 }
 
 /**
- * Traces that an existing RDB file was ignored. Redis does not log this, so users notice it only
- * from the missing data.
+ * Emits a trace event to show that an existing RDB file was ignored. Redis does not log this, so
+ * users notice it only from the missing data.
  */
 function noteIgnoredDump(world: World, server: ServerState): void {
   const path = pathOf(server.process, configText(server, 'dbfilename'));

@@ -101,7 +101,7 @@ function openNewIncrAofForAppend(world: World, server: ServerState, aof: AofStat
 }
 
 /**
- * Cron step that runs after the rewrite child has exited. Source: aof.c,
+ * Cron task that runs after the rewrite child has exited. Source: aof.c,
  * backgroundRewriteDoneHandler.
  */
 export function backgroundRewriteDoneHandler(world: World, server: ServerState): void {

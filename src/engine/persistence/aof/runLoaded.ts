@@ -1,6 +1,6 @@
 /**
- * Runs one command from the AOF. The command bypasses all pre-execution checks, gets no reply and
- * is not propagated.
+ * Runs one command from the AOF. The command bypasses all pre-command checks, gets no reply and is
+ * not propagated.
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile, createAOFClient.
  */

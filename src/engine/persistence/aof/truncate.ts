@@ -46,8 +46,8 @@ export function endFile(
 }
 
 /**
- * Commands that were parsed from bytes have no stamps, so the write log position is taken from the
- * file as a whole.
+ * Commands that were parsed from bytes carry no write log position, so the position is taken from
+ * the file as a whole.
  */
 function takeFilePosition(world: World, server: ServerState, name: string): void {
   const inode = diskOf(world, hostOfServer(world, server)).names.get(aofPath(server, name));

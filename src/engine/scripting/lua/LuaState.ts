@@ -2,8 +2,8 @@
  * A Lua interpreter as part of the simulation state: its persistent values and the call in
  * progress.
  *
- * It is copied and enumerated without recursion, because a script may have chained a million
- * tables.
+ * It is copied and enumerated without recursion, because a script may have linked a million tables
+ * into a chain.
  */
 import { Bytes, FIRST_OWN_ID, MEMORY_BYTES_MAX, meter, outOfMemory } from './meter.ts';
 import { Cell, Frame, LuaFunction, LuaTable, Machine, Thread } from './values.ts';
@@ -45,12 +45,17 @@ export class LuaState {
   machine: Machine | null = null;
   /** Live memory at the last measurement. */
   heldBytes = 0;
-  /** This state's meter counts, saved here while another Lua state uses the global meter. */
+  /**
+   * This Lua state's memory and object counters, saved here while another Lua state uses the global
+   * `meter`.
+   */
   private bytes = 0;
   private ids = FIRST_OWN_ID;
   private isNanPositive = false;
 
-  /** Switches the global meter to this Lua state. */
+  /**
+   * Loads this Lua state's counters into the global `meter`, which accounts for work and memory.
+   */
   enter(steps: number): void {
     meter.left = steps;
     meter.uncomputed = 0;
@@ -60,7 +65,7 @@ export class LuaState {
   }
 
   /**
-   * Saves the meter's counts back into this state.
+   * Saves the work and memory counters of the global `meter` back into this Lua state.
    *
    * @throws FatalError if the state holds too much memory
    */

@@ -1,4 +1,7 @@
-/** Calls and returns, which only change the machine's current frame. Source: Lua 5.1.5, ldo.c. */
+/**
+ * Lua calls and returns. They change only the interpreter's current frame and do not use the
+ * JavaScript stack. Source: Lua 5.1.5, ldo.c.
+ */
 import { allocate, Bytes } from './meter.ts';
 import { rawGet } from './table.ts';
 import {
@@ -116,7 +119,10 @@ export function enterSteps(machine: Machine, steps: Proto, registers: Value[]): 
   return null;
 }
 
-/** Builds the code for a frame that `enterSteps` pushes. */
+/**
+ * Builds the instructions of a library function that calls back into Lua, for a frame that
+ * `enterSteps` pushes.
+ */
 export function stepsOf(code: readonly Instruction[], catchAt = -1): Proto {
   const nothing = { lines: [], callNames: new Map(), registers: NONE, parameters: 0 };
   return { code, source: null, ...nothing, isVararg: false, catchAt };

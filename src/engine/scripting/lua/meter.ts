@@ -6,7 +6,7 @@ import { ownCopy } from '../../../base/ownCopy.ts';
 import { limitError } from '../../../base/simulationLimit.ts';
 
 /**
- * Objects with a lower ID belong to the libraries. They are read-only and shared by all machines.
+ * Objects with a lower ID belong to the libraries. They are read-only and shared by all Lua states.
  */
 export const FIRST_OWN_ID = 1024;
 
@@ -17,17 +17,17 @@ export const FIRST_OWN_ID = 1024;
 export const MEMORY_BYTES_MAX = 128 * 1024 * 1024;
 
 /**
- * Maximum steps that one library call may take beyond the end of a time slice, because it cannot be
- * interrupted.
+ * Maximum number of interpreter steps that one library call may take beyond the end of a time
+ * slice, because it cannot be interrupted.
  */
 const OVERTIME_STEPS_MAX = 100_000_000;
 /**
- * The limit for steps that are charged as virtual time without being executed. It equals 400
- * seconds.
+ * The limit for interpreter steps that are charged as virtual time without being executed. It
+ * equals 400 seconds.
  */
 const UNCOMPUTED_STEPS_MAX = 100_000_000_000;
 
-/** Number of bytes that can be copied in one step. */
+/** Number of bytes that can be copied in one interpreter step. */
 const BYTES_PER_STEP = 16;
 
 export const meter = {
@@ -35,11 +35,11 @@ export const meter = {
    * Steps left in the time slice. A step is one instruction, or about as much work in a library.
    */
   left: Infinity,
-  /** Steps of this time slice that were charged without being executed. */
+  /** Interpreter steps of this time slice that were charged without being executed. */
   uncomputed: 0,
   /** Live bytes at the last measurement, plus all allocations since. */
   bytes: 0,
-  /** ID of the latest object. */
+  /** ID of the most recently created Lua object. */
   ids: 0,
   /**
    * Whether NaN is currently positive. In C a NaN has a sign, but JavaScript has only one NaN.
@@ -66,8 +66,8 @@ export function spend(steps: number): void {
 }
 
 /**
- * Charges steps that a real server would take but that are not executed here: a command, or a match
- * with a known result.
+ * Charges for interpreter steps that a real server would take but that are not executed here, such
+ * as the time of a Redis command or of a pattern match with a known result.
  */
 export function spendUncomputed(steps: number): void {
   meter.left -= steps;

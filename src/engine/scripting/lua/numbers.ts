@@ -4,7 +4,7 @@ import { readPrefix } from '../../keyspace/parseDouble.ts';
 import { meter, spend } from './meter.ts';
 import type { Value } from './values.ts';
 
-/** The cost in steps of printing and of parsing a number. */
+/** The costs of printing and of parsing a number, in interpreter steps. */
 const PRINT_STEPS = 100;
 const READ_STEPS = 20;
 /**

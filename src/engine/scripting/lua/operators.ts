@@ -57,7 +57,7 @@ export function assign(m: Machine, first: Value, key: Value, value: Value, what:
   throw runError('loop in settable');
 }
 
-/** The cost of exponentiation in steps. */
+/** The cost of exponentiation, in interpreter steps. */
 const POWER_STEPS = 12;
 
 export const ARITHMETIC = {
@@ -133,8 +133,8 @@ export function measure(value: Value, what: string): number {
 }
 
 /**
- * The steps of a comparison metamethod call. The registers hold the metamethod, its operands, and
- * the result that makes the comparison true.
+ * The instructions that call a comparison metamethod. The registers hold the metamethod, its
+ * operands, and the result that makes the comparison true.
  */
 const COMPARISON = stepsOf([
   (r, _frame, m) => callNested(m, r[0], [r[1], r[2]], 0),
@@ -158,7 +158,7 @@ function callShared(
   return true;
 }
 
-/** Comparing strings costs one step for every 2^COMPARED_BITS bytes. */
+/** Comparing strings costs one interpreter step for every 2^COMPARED_BITS bytes. */
 const COMPARED_BITS = 8;
 
 /** @param wanted false for `~=` */

@@ -43,7 +43,7 @@ export function startCall(
   return new Machine(thread, globals, registry);
 }
 
-/** Runs until the call has finished or the meter has no steps left. */
+/** Runs until the call has finished or the time slice is used up. */
 export function runTurn(machine: Machine): void {
   while (meter.left > 0 && machine.outcome === null) {
     try {
@@ -64,8 +64,8 @@ function runInstructions(machine: Machine): void {
 }
 
 /**
- * The cost of an error in steps. It is far higher than in C, so that a loop of errors does not slow
- * the simulation.
+ * The cost of an error, in interpreter steps. It is far higher than in C, so that a loop of errors
+ * does not slow the simulation.
  */
 const ERROR_STEPS = 300;
 

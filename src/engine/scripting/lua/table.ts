@@ -11,7 +11,7 @@
 import { allocate, Bytes, spend } from './meter.ts';
 import { LuaTable, NONE, runError, type Value } from './values.ts';
 
-/** Tables with up to this many nodes are searched linearly. */
+/** Tables with up to this many hash nodes are searched linearly. */
 const FEW_NODES = 8;
 /** The array part has at most 2^ARRAY_BITS_MAX elements (MAXBITS in Lua). */
 const ARRAY_BITS_MAX = 26;
@@ -54,7 +54,7 @@ export function rawGet(table: LuaTable, key: Value): Value {
   return node < 0 ? undefined : table.values[node];
 }
 
-/** Sets a key without metamethods. As in Lua, even a nil value takes a node. */
+/** Sets a key without metamethods. As in Lua, even a nil value occupies a hash node. */
 export function rawSet(table: LuaTable, key: Value, value: Value): void {
   if (isInArray(table, key)) {
     table.array[key - 1] = value;

@@ -1,5 +1,5 @@
 /**
- * The data of a Lua interpreter: values, active calls and the machine itself.
+ * The data of a Lua interpreter: values, active calls and the virtual machine itself.
  *
  * A script's calls never use the JavaScript stack. Frames are data, like tables, so a script can
  * stop after any instruction, be copied with the simulation, and continue in either copy. Only code
@@ -26,7 +26,7 @@ export class LuaTable {
   values: Value[] = NONE;
   /** The next node in each node's chain, or -1. */
   chain: number[] = NONE as number[];
-  /** All nodes from this index on are in use. */
+  /** All hash nodes at or above this index are in use. */
   free = 0;
   /** For large tables, a map from key to node that is built on demand. */
   lookup: Map<Value, number> | null = null;
@@ -43,7 +43,7 @@ export class Cell {
   }
 }
 
-/** One step of a function; `registers` are those of `frame`. */
+/** One instruction of a compiled function. `registers` are the registers of `frame`. */
 export type Instruction = (registers: Value[], frame: Frame, machine: Machine) => void;
 
 /** The name of the function in a call, for error messages. */
@@ -55,7 +55,7 @@ export interface CallName {
 /** The code of a function. */
 export interface Proto {
   readonly code: readonly Instruction[];
-  /** The chunk's name, such as `@user_script`; null for the steps of a library function. */
+  /** The chunk's name, such as `@user_script`; null for the instructions of a library function. */
   readonly source: string | null;
   /** The source line of each instruction. */
   readonly lines: readonly number[];
@@ -135,15 +135,16 @@ export class Thread {
   }
 }
 
-/** One top-level call from the host, from start to finish. */
+/** The Lua virtual machine for one top-level call from Redis into Lua. */
 export class Machine {
   thread: Thread;
   frame: Frame;
   globals: LuaTable;
-  /** Values that libraries and the host keep between calls. */
+  /** Values that libraries and Redis's scripting layer keep between calls. */
   registry: LuaTable;
   /**
-   * The `nesting` of the running library function that `frame` called, or -1 if none is running.
+   * The C call depth (`Frame.nesting`) of the running library function that `frame` called, or -1
+   * if none is running.
    */
   nativeNesting = -1;
   /**

@@ -17,11 +17,11 @@ import { raisedText } from './luaToReply.ts';
 import { BAD_NAME, NAME } from './registerFunction.ts';
 
 /**
- * The time limit for loading a library (LOAD_TIMEOUT_MS), in steps. Differs from Redis: it also
- * applies to libraries from a master or a file.
+ * The time limit for loading a library (LOAD_TIMEOUT_MS), in interpreter steps. Differs from Redis:
+ * it also applies to libraries from a master or a file.
  */
 const TIMEOUT_STEPS = 500_000 / STEP_US;
-/** Number of steps between memory checks. */
+/** Number of interpreter steps between memory checks. */
 const TURN_STEPS = 100_000;
 
 /** The library's name. Source: functions.c, functionExtractLibMetaData. */

@@ -1,6 +1,6 @@
 /**
- * The current Lua execution context and its cost accounting. It is empty between events, so it is
- * not part of the state.
+ * The current Lua execution context and its cost accounting. The context is empty between events,
+ * so it is not part of the state.
  */
 import { afterFailure } from '../../kernel/failure.ts';
 import type { World } from '../../kernel/World.ts';
@@ -13,9 +13,12 @@ export interface Turn {
   readonly world: World;
   readonly server: ServerState;
   readonly run: ScriptRun;
-  /** The cost of a step, in µs. */
+  /** The CPU time of one interpreter step, in µs. */
   readonly stepUs: number;
-  /** `meter.left` when the server was last charged. */
+  /**
+   * The number of interpreter steps that were left (`meter.left`) when the server's CPU time was
+   * last updated.
+   */
   charged: number;
 }
 
@@ -41,7 +44,7 @@ afterFailure(() => {
  */
 export const STEP_US = 0.004;
 
-/** Charges the server's CPU time for the steps taken so far. */
+/** Adds the CPU time of the interpreter steps taken so far to the server. */
 export function chargeSteps(turn: Turn): void {
   turn.server.cpuUs += (turn.charged - meter.left) * turn.stepUs;
   turn.charged = meter.left;

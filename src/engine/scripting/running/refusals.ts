@@ -1,6 +1,6 @@
 /**
- * Checks whether a script may start or run a command. Writes are subject to the same checks (gates)
- * as any client's commands.
+ * Checks whether a script may start or run a command. Writes are subject to the same pre-command
+ * checks as any client's commands.
  *
  * Source: redis 7.0.15, script.c, scriptPrepareForRun and the functions scriptVerify….
  */
@@ -19,13 +19,13 @@ import { error, type ErrorReply } from '../../server/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import type { ScriptFlags, ScriptRun } from '../ScriptingState.ts';
 
-/** Runs the gate at position `at` and returns its error, if any. */
+/** Runs the pre-command check at position `at` of `GateOrder` and returns its error, if any. */
 function askGate(at: number, call: Call, spec: CommandSpec): ErrorReply | null {
   const answer = kit.gates.find((placed) => placed.at === at)?.gate(call, spec) ?? null;
   return answer !== null && 'error' in answer ? answer : null;
 }
 
-/** A representative write command, used to test whether a gate would allow writes. */
+/** A representative write command, used to test whether a pre-command check would allow writes. */
 const A_WRITE = commandRow('set', () => null);
 
 const NO_CLUSTER = error("ERR Can not run script on cluster, 'no-cluster' flag is set.");

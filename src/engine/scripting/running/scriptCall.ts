@@ -72,7 +72,7 @@ function callFor(call: Call, spec: CommandSpec, targets: number): ReturnType<typ
   return keepEffectFor(only, call, () => callCommand(call, spec));
 }
 
-/** Limits on how much of a run is recorded for display. */
+/** Limits on how much of a script run is recorded for display. */
 const STEPS_MAX = 24;
 const ARGUMENTS_MAX = 12;
 const ARGUMENT_BYTES_MAX = 64;

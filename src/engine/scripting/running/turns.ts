@@ -37,25 +37,28 @@ import { EVAL_GLOBALS } from './globals.ts';
 import { chargeSteps, luaContext, STEP_US } from './luaContext.ts';
 import { luaToReply, raisedReply } from './luaToReply.ts';
 
-/** Number of steps after which Redis first checks the clock. */
+/**
+ * Number of Lua interpreter steps after which Redis first checks whether a script has exceeded
+ * busy-reply-threshold.
+ */
 export const FIRST_TURN_STEPS = 100_000;
 /**
- * Number of Lua steps in a time slice. The host checks the real clock only every few hundred
- * events, so one event must not do more work than this.
+ * Number of Lua interpreter steps in a time slice. The simulation host checks the real clock only
+ * every few hundred events, so one event must not do more work than this.
  */
 const TURN_STEPS = 10_000;
 const EVENT_US_MAX = 100;
 /**
- * A script from a master or a file cannot be interrupted. Differs from Redis: after this many
- * slices it crashes the server.
+ * A script from a master or an AOF cannot be interrupted. Differs from Redis: after this many time
+ * slices, it crashes the server.
  */
 const UNINTERRUPTED_TURNS_MAX = 20_000;
 /**
- * The limit for each of `writtenBytes` and `addedBytes`, in MB. Differs from Redis: a real server
- * has no such limit.
+ * The limit in MB on the commands that one script propagates (`writtenBytes`), and on the data that
+ * it adds (`addedBytes`). Differs from Redis: a real server has no such limit.
  */
 const WRITTEN_MB_MAX = 256;
-/** Number of recent runs that are kept for display. */
+/** Number of recent script runs that are kept for display. */
 const RECENT_MAX = 8;
 
 export function luaOf({ scripting }: ServerState, { record }: ScriptRun): LuaState {
@@ -63,7 +66,10 @@ export function luaOf({ scripting }: ServerState, { record }: ScriptRun): LuaSta
   return (scripting.functionsLua ??= new LuaState());
 }
 
-/** Runs a script's first time slice. The meter must already be set to its Lua state. */
+/**
+ * Runs a script's first time slice. The caller must already have called `enter` on the script's Lua
+ * state.
+ */
 export function beginTurns({ world, server, client }: Call, run: ScriptRun): Reply | NoReply {
   const { recent } = server.scripting;
   server.scripting.runs++;

@@ -1,6 +1,6 @@
 /**
- * The command table rows of SENTINEL, with their handlers. Arities, flags and versions are those of
- * redis-sentinel 7.0.15. The summaries are written for this project.
+ * The command table entries of SENTINEL, with their handlers. Arities, flags and versions are those
+ * of redis-sentinel 7.0.15. The summaries are written for this project.
  *
  * Differs from Redis: COMMAND DOCS shows neither their complexity nor their arguments.
  */
@@ -70,7 +70,7 @@ const SUBCOMMANDS = {
 
 export type Subcommand = keyof typeof SUBCOMMANDS;
 
-/** All rows of SENTINEL. */
+/** Builds the command table entries of SENTINEL and its subcommands. */
 export function sentinelRows(
   runs: Readonly<Record<Subcommand, CommandSpec['run']>>,
 ): CommandSpec[] {

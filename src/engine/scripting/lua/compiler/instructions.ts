@@ -185,7 +185,7 @@ export function jumpIf(register: number, truth: boolean, label: Label): Instruct
   };
 }
 
-/** Number of steps that `spin` consumes at once. */
+/** Number of interpreter steps that one execution of the `spin` instruction is charged. */
 const SPIN_STEPS = 250_000;
 
 /** Implements `while true do end` by charging its time without doing the work. */
@@ -194,7 +194,7 @@ export const spin: Instruction = (_r, frame) => {
   meter.left -= SPIN_STEPS;
 };
 
-/** Extra steps that a call costs on top of its instruction. */
+/** The number of interpreter steps that a call costs in addition to its instruction. */
 const CALL_STEPS = 4;
 
 /** @param to a register, or `ALL_RESULTS` */

@@ -2,9 +2,9 @@
  * Matches Lua patterns by backtracking with an explicit stack. Positions count from 0, and -1 means
  * no match.
  *
- * Lua retries a failed repetition from each later position of the same run, which takes quadratic
- * time for a pattern such as `(.-)%s*$`. Here those retries are charged to the script but not
- * executed. Source: Lua 5.1.5, lstrlib.c.
+ * Lua retries a failed repetition from each later position within the same run of matching
+ * characters, which takes quadratic time for a pattern such as `(.-)%s*$`. Here those retries are
+ * charged to the script but not executed. Source: Lua 5.1.5, lstrlib.c.
  */
 import { cString } from '../../../../base/cString.ts';
 import { meter, partOf, spend, spendUncomputed } from '../meter.ts';
@@ -41,7 +41,7 @@ interface Repetition {
   readonly from: number;
   last: number;
   at: number;
-  /** The value of `meter.left` when the repetition began. */
+  /** The number of interpreter steps that were left in the time slice when the repetition began. */
   readonly stepsLeft: number;
 }
 
@@ -94,7 +94,10 @@ export class Matcher {
   private readonly pattern: string;
   private readonly captures: Capture[] = [];
   private readonly choices: Choice[] = [];
-  /** Known failed runs, by the repeated item's position in the pattern. */
+  /**
+   * The ranges of text positions from which a repetition is known to fail, keyed by the repeated
+   * item's position in the pattern.
+   */
   private failedRuns: Map<number, FailedRun> | null = null;
   private hasBackReference: boolean | null = null;
   /** The current positions in the text and in the pattern. */
@@ -181,7 +184,7 @@ export class Matcher {
   }
 
   /**
-   * Resumes at the latest choice that has an alternative left.
+   * Resumes at the latest backtracking point that has an alternative left.
    *
    * @returns false if there is none
    */

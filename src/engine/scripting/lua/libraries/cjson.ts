@@ -41,7 +41,7 @@ type Setting =
   | { readonly name: keyof Settings; readonly least: number; readonly most: number }
   | { readonly name: keyof Settings; readonly words: readonly string[] };
 
-/** @param changed holds the settings that differ from the defaults */
+/** @param changed a table of the settings that differ from the defaults */
 type JsonFunction = (args: Value[], m: Machine, changed: LuaTable) => Value[];
 
 function settingsIn(changed: LuaTable): Settings {

@@ -10,7 +10,7 @@ import { libraryError } from '../positions.ts';
 import { LuaError, newFunction, type Machine, type Value } from '../values.ts';
 import { functionAt, textAt } from './arguments.ts';
 
-/** The fixed cost of compiling in steps, in addition to the cost for each byte. */
+/** The fixed cost of compiling, in interpreter steps, in addition to the cost for each byte. */
 const COMPILE_STEPS = 500;
 
 function loaded(text: string, source: string): Value[] {
@@ -29,8 +29,8 @@ export function loadstring(args: Value[], m: Machine): Value[] {
 }
 
 /**
- * The steps of `load`. Its registers hold the latest piece, the reader function, the chunk's name
- * and the text so far.
+ * The instructions of `load`. Its registers hold the latest piece, the reader function, the chunk's
+ * name and the text so far.
  */
 const READING = stepsOf([
   (r, _frame, m) => callNested(m, r[1], [], 0),

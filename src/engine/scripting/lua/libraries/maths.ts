@@ -10,7 +10,7 @@ import { ARITHMETIC } from '../operators.ts';
 import { LuaFunction, type LuaTable, type Native } from '../values.ts';
 import { addMembers, intAt, library, numberAt } from './arguments.ts';
 
-/** The cost in steps of a function that sums a series. */
+/** The cost of a math function that is computed from a series, in interpreter steps. */
 const SERIES_STEPS = 12;
 const RADIANS_PER_DEGREE = Math.PI / 180;
 

@@ -1,7 +1,7 @@
 /**
  * `table.sort`. It reproduces Lua's quicksort comparison for comparison, because that determines
- * the order of equal items and the behaviour with an invalid order function. Each step ends at a
- * comparison, whose result the next step finds in register 0.
+ * the order of equal items and the behaviour with an invalid order function. Each instruction ends
+ * with a comparison, whose result the next instruction finds in register 0.
  *
  * Source: Lua 5.1.5, ltablib.c, auxsort.
  */

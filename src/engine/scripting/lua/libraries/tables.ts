@@ -60,8 +60,8 @@ function maxn(args: Value[], m: Machine): Value[] {
 }
 
 /**
- * The steps of `foreach` and `foreachi`. The registers hold the latest result, the table, the
- * function, the latest key and, for `foreachi`, the last key.
+ * The instructions of `foreach` and `foreachi`. The registers hold the latest result, the table,
+ * the function, the latest key and, for `foreachi`, the last key.
  */
 const VISITING = stepsOf([
   (r, frame, m) => {
