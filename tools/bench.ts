@@ -1,6 +1,7 @@
 /**
  * `npm run bench` (`-- --json`) measures speed and size in one run. The results are comparable only
- * with other results from the same machine. The counts printed with them serve as checksums.
+ * with other results from the same machine. The event and message counts printed with them show
+ * whether two runs did the same work.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';

@@ -54,7 +54,7 @@ const RECORDED = 'test/fidelity/recorded';
 const CROWDS = 'test/fidelity/large.jsonl';
 const RUNS = 200;
 const COMPARISON = 'src/views/truth/comparison.json';
-/** Number of simulated runs shown in the page, each as a dot. */
+/** Number of simulated runs shown on the page, each as a dot. */
 const SHOWN_RUNS = 40;
 /** The deployment that the recorded Sentinels monitored. */
 const WATCHED = { masters: 1, replicas: 2 };

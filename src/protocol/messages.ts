@@ -208,10 +208,7 @@ export interface Requests {
    * events.
    */
   'run.survey': [RunPosition | null, null];
-  /**
-   * Executes the runs of a `RunPlan` and returns their metrics. It blocks the host until it is
-   * done.
-   */
+  /** Executes a `RunPlan` and returns the metrics of its runs. Blocks the host until it is done. */
   'run.measure': [RunPlan, readonly RunMetrics[]];
   /**
    * Finds when each condition in a sequence will become true. The look-ahead does not affect the

@@ -28,7 +28,7 @@ async function pump(
   bytesMax: number,
 ): Promise<Uint8Array | null> {
   const writer = stream.writable.getWriter();
-  // Corrupt input also fails on the reading side, where the error is handled.
+  // Ignore write errors. Corrupt input also makes the reader fail, and the error is handled there.
   writer.write(Uint8Array.from(bytes)).catch(() => {});
   writer.close().catch(() => {});
   const chunks: Bytes[] = [];

@@ -85,8 +85,8 @@ function openPage(event: FetchEvent): Promise<Response> {
 }
 
 /**
- * Disables this service worker if another application is now served at this URL, as often happens
- * on localhost.
+ * Unregisters this service worker if another application is now served at this URL, as often
+ * happens on localhost.
  */
 async function leaveToOthers(event: FetchEvent): Promise<void> {
   const answer = await fetch(self.registration.scope, { cache: 'no-cache' }).catch(() => null);

@@ -50,7 +50,7 @@ export interface PhaseMetrics {
   readonly summaryMs: number;
   readonly copies: number;
   readonly copyMs: number;
-  /** The number of trace events, and the number of rows sent to the page. */
+  /** The number of trace events, and the number of entries sent to the page after grouping. */
   readonly events: number;
   readonly rows: number;
 }

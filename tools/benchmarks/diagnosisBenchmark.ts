@@ -1,6 +1,6 @@
 /**
- * Measures the diagnosis time to the cause and to the last tested remedy, for all built-in runs and
- * for larger clusters.
+ * Measures how long the diagnosis takes to find the cause and to test the last remedy, for all
+ * built-in runs and for larger clusters.
  */
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
@@ -19,7 +19,7 @@ export interface DiagnosisMetrics {
   readonly remediesMs: { readonly median: number; readonly worst: number };
 }
 
-/** Time for the last input to take effect. */
+/** Simulated time allowed for the last input to take effect. */
 const AFTER_US = 5_000_000;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Benchmarks of the engine, using a clock that the caller supplies. Each result includes counts as
- * checksums: an optimization that changes a count is a bug.
+ * Benchmarks of the engine, using a clock that the caller supplies. Each result includes event or
+ * message counts. An optimization must not change these counts.
  */
 import { ChunkedMap } from '../../src/base/ChunkedMap.ts';
 import {
@@ -54,9 +54,9 @@ export interface IdleMetrics extends SliceMetrics {
 const START_SECONDS = 2;
 
 /**
- * Measures virtual seconds per clock second for a cluster without clients, after a warm-up. Without
- * replicas, only the cluster bus does any work: there are no replication links, expiring keys or
- * saves.
+ * Measures simulated seconds per measured second for a cluster without clients, after a warm-up.
+ * Without replicas, only the cluster bus does any work: there are no replication links, expiring
+ * keys or saves.
  */
 export function measureIdle(
   nodes: { masters: number; replicas: number },
@@ -95,7 +95,7 @@ export interface LoadMetrics {
 
 /**
  * Measures clients on 3 masters with one replica each, over the full path: request, execution,
- * replication stream, replica, reply and ledger.
+ * replication stream, replica, reply and write tracking.
  * @param isRestored whether to run in a copy of the simulation state, as every run does after a
  *   seek
  */

@@ -18,7 +18,7 @@ import type { Clock } from './measureSlices.ts';
 const KEYS = 100_000;
 /** Number of commands in one measured round. */
 const ROUND = 100_000;
-/** Number of members added by each command that fills a collection. */
+/** Number of members that each setup command adds when it fills a collection. */
 const FILL = 500;
 
 export interface ExecutionMetrics {
@@ -147,7 +147,10 @@ export function measureExecution(nowMs: Clock, rounds: number): ExecutionMetrics
   });
 }
 
-/** Measures the same keys in a bare Map, as an upper bound for JavaScript. */
+/**
+ * Measures the same operations on a plain JavaScript Map, as an upper bound on the achievable
+ * speed.
+ */
 export function measureBareMap(nowMs: Clock, rounds: number): Omit<ExecutionMetrics, 'errors'>[] {
   const [texts, counts] = [new Map<string, string>(), new Map<string, number>()];
   const numbers = picks(ROUND, KEYS);

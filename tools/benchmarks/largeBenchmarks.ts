@@ -1,6 +1,6 @@
 /**
  * Benchmarks a steady-state cluster across three sites: its start, idle operation and faults. The
- * counts are checksums.
+ * message counts show whether two runs did the same work.
  */
 import {
   createTraceSink,
@@ -63,7 +63,7 @@ export const LARGE_CASES = Object.keys(FAULTS) as readonly LargeCase[];
 export interface LargeMetrics {
   readonly what: string;
   readonly startSeconds: number;
-  /** Virtual seconds per clock second. */
+  /** Simulated seconds per second of the caller's clock. */
   readonly pace: number;
   readonly worstSecondMs: number;
   readonly pingsPerSecond: number;

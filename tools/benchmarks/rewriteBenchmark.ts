@@ -14,7 +14,7 @@ import type { Clock } from './measureSlices.ts';
 
 export interface RewriteMetrics {
   readonly keys: number;
-  /** Simulation time for each logged command. */
+  /** Real time in µs needed to simulate one command that is appended to the AOF. */
   readonly usPerWrite: number;
   /**
    * The time to rewrite the file and the time to load it at startup, measured with the caller's

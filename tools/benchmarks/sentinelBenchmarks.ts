@@ -1,6 +1,6 @@
 /**
- * Benchmarks Sentinels that monitor healthy masters, where PINGs, INFOs and hello messages change
- * nothing.
+ * Benchmarks Sentinels that monitor healthy masters, in a steady state where PING, INFO and hello
+ * messages cause no state changes.
  */
 import { createTraceSink, createWorld, runEvents, type World } from '../../src/engine/index.ts';
 import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';

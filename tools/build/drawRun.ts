@@ -9,7 +9,7 @@ import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { Choice } from '../../src/scenarios/Scenario.ts';
 import { miniatureOf } from '../../src/views/start/miniatureOf.ts';
 
-/** Time for the last input to take effect. */
+/** Simulated time allowed for the last input to take effect. */
 const AFTERMATH_US = 20_000_000;
 /** Extra time to wait if clients are still failing. TILT mode lasts 30 s. */
 const EXTRA_WAIT_US = 40_000_000;

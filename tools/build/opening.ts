@@ -1,6 +1,6 @@
 /**
- * A build step. `node scripts/runNode.mjs tools/build/opening.ts FILE` records what the page shows
- * until the engine has loaded.
+ * A build step. `node scripts/runNode.mjs tools/build/opening.ts FILE` records the first seconds of
+ * the default run, which the page plays while the engine loads.
  */
 import { writeFileSync } from 'node:fs';
 import { engineApi } from '../../src/engine/engineApi.ts';
@@ -13,7 +13,7 @@ import { packOpening } from './packOpening.ts';
  * connections.
  */
 const LASTS_MS = 3_000;
-/** The frame sections that the topology draws. */
+/** The optional frame data that the topology view needs. */
 const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
 
 const [file] = process.argv.slice(2);

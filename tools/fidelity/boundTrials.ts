@@ -1,7 +1,7 @@
 /**
- * Experiments c and d: clients stay connected to one master while it is paused and resumed (stale
- * master) or partitioned from the rest (minority master). Measures which writes were acknowledged
- * and which survived.
+ * The stale-master and minority-master experiments (recordings c and d). Clients stay connected to
+ * one master while it is paused and resumed, or while it is partitioned from the rest. Measures
+ * which writes were acknowledged and which survived.
  */
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
 import {
@@ -136,8 +136,8 @@ export function runStaleTrial(options: BoundTrialOptions & { readonly factor: nu
 }
 
 /**
- * Waits one node timeout (at least 1.5 s), as the harness did, then returns the ms from `fromUs`
- * until the cluster is healthy.
+ * Waits one node timeout (at least 1.5 s), as the recording harness did, then returns the ms from
+ * `fromUs` until the cluster is healthy.
  */
 function runOn(world: World, fromUs: number, nodeTimeoutMs: number): number | null {
   advance(world, Math.max(1_500, nodeTimeoutMs) * 1000);

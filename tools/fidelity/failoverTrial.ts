@@ -1,8 +1,8 @@
 /**
- * Experiments a and b: a master is killed, partitioned or paused, and the phases of the failover
- * are measured.
+ * The failover experiments (recordings a and b): a master is killed, partitioned or paused, and the
+ * phases of the failover are measured.
  *
- * As in the recording, two writers run meanwhile: one on the failed master's slots and one on the
+ * As in the recording, two writers run throughout: one on the failed master's slots and one on the
  * other slots.
  */
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
@@ -71,7 +71,7 @@ interface Writers {
   readonly other: number;
 }
 
-/** Keys per writer: enough to visit many slots. */
+/** Number of keys per writer, which is enough to cover many slots. */
 const KEYS = 200;
 
 function startWriters(world: World, masters: number, victim: number): Writers {

@@ -85,7 +85,10 @@ function shareOfRuns({ scenario, keys }: ScenarioOptions): number {
   return scenario === 'idle' || scenario === 'sentinel-split' ? 0.25 : 1;
 }
 
-/** Returns the pool that a phase belongs to, and the timeout that it scales with. */
+/**
+ * Returns the name under which a phase is pooled across recordings for the Kolmogorov-Smirnov test,
+ * and the timeout that the phase scales with.
+ */
 function poolOf(
   options: ScenarioOptions,
   phase: string,
@@ -101,8 +104,9 @@ function poolOf(
 }
 
 /**
- * Whether a phase is included in the pooled test. Counts are excluded. So are polled or client-side
- * phases of a few ms, which only reflect the load on the host during the recording.
+ * Whether a phase is included in the pooled Kolmogorov-Smirnov test. Counts are excluded, as are
+ * polled or client-side phases of a few ms, which only reflect the load on the host during the
+ * recording.
  */
 function isPooled({ agreement, phase, recorded }: Verdict): boolean {
   const reading = readingOf(phase);
@@ -112,8 +116,9 @@ function isPooled({ agreement, phase, recorded }: Verdict): boolean {
 
 /**
  * Whether a recording's ping rate was limited by the host's CPU. With node timeouts up to 2 s,
- * gossip (which has one-second resolution) saves no pings, so every peer is pinged at least once
- * per half node timeout plus a tick. A lower recorded rate means that the host could not keep up.
+ * gossip timestamps (which have one-second resolution) cannot replace any pings, so every peer is
+ * pinged at least once per half node timeout plus one cron tick. A lower recorded rate means that
+ * the host could not keep up.
  */
 function isCpuBound(options: RecordedGroup['options'], recorded: readonly number[]): boolean {
   const nodes = options.masters * (options.replicas + 1);

@@ -3,11 +3,11 @@
  *
  * For phases of 200 ms or more, the medians may differ by the larger of 5 % and half the 99 %
  * bootstrap interval of the recorded median. Shorter phases may differ by 3 ms if read from log
- * timestamps, or 20 ms if polled. If a short phase's recorded median is less precise than that (a
- * uniform 0-100 ms over 15 runs), a difference within half its interval is `uncertain`, which
- * neither passes nor fails. A median of fewer than 8 recorded runs has no such interval, so it can
- * neither agree nor differ. In addition, each phase gets one pooled Kolmogorov-Smirnov test over
- * all files on value / timeout, with Holm correction.
+ * timestamps, or 20 ms if polled. A short phase's recorded median may be less precise than that
+ * (for example, 15 runs spread uniformly over 0-100 ms). A difference within half its interval is
+ * then `uncertain`, which neither passes nor fails. A median of fewer than 8 recorded runs has no
+ * such interval, so it can neither agree nor differ. In addition, each phase is pooled over all
+ * files as value / timeout and gets one Kolmogorov-Smirnov test, with Holm correction.
  */
 import type { Agreement } from '../../src/protocol/Comparison.ts';
 import { deviation, holmRejects, ksTest, mean, median, medianHalfWidth } from './stats.ts';
@@ -89,7 +89,7 @@ export function compareRate(
   return { ...samples, difference, allowed, agreement };
 }
 
-/** One phase's samples from one file. */
+/** The recorded and simulated values of one phase, for one recording file. */
 export interface PooledSample {
   readonly phase: string;
   /** cluster-node-timeout, or down-after-milliseconds. */
@@ -108,8 +108,9 @@ export interface PooledVerdict {
 const ALPHA = 0.01;
 
 /**
- * Pools each phase across files. Each file contributes simulated runs in proportion to its recorded
- * runs, so that both pools have the same mix.
+ * Runs the Kolmogorov-Smirnov test on each phase, pooled across recording files. Each file
+ * contributes simulated runs in proportion to its recorded runs, so that both samples have the same
+ * mix.
  */
 export function comparePooled(samples: readonly PooledSample[]): PooledVerdict[] {
   const phases = [...new Set(samples.map((sample) => sample.phase))];

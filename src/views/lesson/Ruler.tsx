@@ -4,7 +4,7 @@ import { useRun } from '../../store/run.ts';
 import { isReplaying, useSlowMotion } from '../../store/time/slowMotion.ts';
 import styles from './Ruler.module.css';
 
-/** Shows how much virtual time one second on screen represents. */
+/** Shows how much simulated time one second of playback represents. */
 export function Ruler() {
   const t = useT();
   const speed = useRun(({ transport }) => (transport.playing ? transport.speed : 0));

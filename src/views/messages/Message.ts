@@ -50,7 +50,7 @@ export function groupOf(kind: number): MessageGroup {
 
 /**
  * Whether a message passes the filter. In a large run, one row represents equivalent messages to
- * any receiver.
+ * many receivers.
  */
 export function isListed(message: Message, { group, node }: MessageFilter): boolean {
   const { from, to, kind, event } = message;

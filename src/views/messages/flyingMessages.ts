@@ -12,7 +12,7 @@ export interface Flying {
   readonly messages: readonly Message[];
   /** Whether stepping by one message would advance to the first message in the list. */
   readonly hasNext: boolean;
-  /** Playback is too fast for the list to be read. */
+  /** Whether playback is too fast for the list to be readable. */
   readonly isTooFast: boolean;
 }
 

@@ -19,7 +19,10 @@ const LOOKS: Readonly<Record<OpinionState, RoleCard['look']>> = {
   promoting: 'down',
 };
 
-/** The chart's note, indexed by the number of different masters that the Sentinels report. */
+/**
+ * The string key of the chart's note, indexed by the number of different masters that the Sentinels
+ * report.
+ */
 const NOTES = ['overview.noneNamed', 'overview.agreed'] as const;
 
 /** Shows which node each Sentinel considers the master. */

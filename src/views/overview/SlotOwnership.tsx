@@ -21,8 +21,9 @@ import styles from './SlotOwnership.module.css';
 /** The width that a caption such as `10923–16383` needs. */
 const CAPTION_EM = 6.8;
 /**
- * Above the first limit, healthy segments are faded while any other segment is unhealthy. Above the
- * second, healthy segments are merged into a grey background.
+ * With more than `BOLD_SEGMENTS_MAX` segments, healthy segments are faded while any segment is
+ * unhealthy. With more than `NAMED_SEGMENTS_MAX`, healthy segments are merged into a grey
+ * background.
  */
 const BOLD_SEGMENTS_MAX = 4;
 const NAMED_SEGMENTS_MAX = 24;
@@ -178,7 +179,7 @@ function paled(ranges: readonly SlotRange[]): readonly BarSegment[] {
  * out.
  */
 function emphasized(segments: readonly SlotSegment[]): readonly BarSegment[] {
-  // When the whole cluster is down, every master rejects writes, so that state singles out none.
+  // When the whole cluster is down, every master rejects writes, so that state is not highlighted.
   const usual = segments.some(({ state }) => state === 'served') ? 'served' : 'rejected';
   const isUsual = ({ state, previous }: SlotSegment): boolean => state === usual && previous < 0;
   if (segments.length > NAMED_SEGMENTS_MAX)

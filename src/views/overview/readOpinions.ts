@@ -27,7 +27,8 @@ export type OpinionState = (typeof STATES)[number];
 
 export interface SentinelReport {
   /**
-   * The Sentinels that give this report. If there are many Sentinels, identical reports are merged.
+   * The Sentinels that report this master and state. If there are many Sentinels, identical reports
+   * are merged.
    */
   readonly sentinels: readonly number[];
   /** The node to which these Sentinels direct clients, or -1 if there is none. */

@@ -37,7 +37,10 @@ export function DiagnosisView() {
   );
 }
 
-/** Lists the contributing factors. A single factor is already explained in the summary sentence. */
+/**
+ * Lists the contributing factors if there are several. A single factor is already explained in the
+ * summary sentence.
+ */
 function Chain({ cause }: { readonly cause: Cause }) {
   const t = useT();
   if (cause.chain.length < 2) return null;

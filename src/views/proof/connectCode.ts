@@ -1,4 +1,4 @@
-/** Code snippets that connect correctly, for each client library. */
+/** Code snippets that show the correct way to connect with each client library. */
 import { quoteArgument } from '../../base/splitWords.ts';
 
 export const LIBRARIES = ['redis-py', 'ioredis', 'node-redis', 'go-redis', 'redis-cli'] as const;

@@ -21,8 +21,8 @@ interface BacklogRingProps {
 }
 
 /**
- * Draws the backlog with the newest byte at the top. A solid arc is the data sent for the last
- * PSYNC, and a dotted tail is overwritten data.
+ * Draws the replication backlog as a ring, with the newest byte at the top. A solid arc shows the
+ * data sent for the last PSYNC, and a dotted outer arc shows data that has been overwritten.
  */
 export function BacklogRing({ stream, nameOf }: BacklogRingProps) {
   const t = useT();

@@ -8,7 +8,7 @@ interface CostRowProps {
   readonly words: string;
 }
 
-/** Draws a bar for each second, and a line at the level from before the sync. */
+/** Draws a bar for each second, and a horizontal line at the average from before the full sync. */
 export function CostRow({ name, row: { bars, before }, words }: CostRowProps) {
   return (
     <>

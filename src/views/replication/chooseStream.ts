@@ -1,8 +1,8 @@
 import type { StreamView } from '../../protocol/replication/StreamView.ts';
 
 /**
- * Returns the selected node's stream, otherwise that of the master with the latest PSYNC, otherwise
- * the first.
+ * Returns the replication stream to show: the selected node's stream if there is one, otherwise the
+ * stream of the master with the latest PSYNC, otherwise the first stream.
  */
 export function chooseStream(
   streams: readonly StreamView[],

@@ -87,8 +87,8 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
 }
 
 /**
- * Returns the charts to show: the metrics that each case lists or that a requirement refers to,
- * followed by lost and at-risk writes if there are any.
+ * Returns the charts to show: the metrics that each fault scenario lists or that a requirement
+ * refers to, followed by lost and at-risk writes if there are any.
  */
 function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, figure: MetricName])[] {
   const { cases, choices, must } = many.question;

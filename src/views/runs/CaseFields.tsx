@@ -33,7 +33,7 @@ export function CaseFields({ question }: FieldsProps) {
   const t = useT();
   const { cases } = question;
   const deployed = deployedBy(question);
-  // If there is only one case, it is expanded by default.
+  // If there is only one fault scenario, it is expanded by default.
   const [chosen, setChosen] = useState<number | null>(null);
   const open = chosen ?? (cases.length === 1 ? 0 : -1);
   const add = (one: Case, isOpened = false): void => {
@@ -115,7 +115,7 @@ function UsualItems({
   ));
 }
 
-/** An editor for a case's list of timed faults. */
+/** An editor for the timed faults of one fault scenario. */
 function CaseEditor({
   one,
   onChange,

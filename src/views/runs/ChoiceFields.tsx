@@ -79,7 +79,9 @@ export function ChoiceFields({ question }: FieldsProps) {
   );
 }
 
-/** Returns a choice's colour, which the form and the results share. */
+/**
+ * Returns the colour of a compared configuration, which is the same in the form and in the results.
+ */
 export function colourOf(choice: number): string {
   return `var(--shard-${[0, 1, 2, 5, 7, 6, 4, 3][choice % 8]})`;
 }

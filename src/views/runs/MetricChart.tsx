@@ -36,8 +36,8 @@ interface Picked {
 const ROW_PX = 40;
 
 /**
- * Plots one metric of one case: a row of runs for each choice, with any recorded real runs below
- * it.
+ * Plots one metric for one fault scenario: a row of runs for each compared configuration, with any
+ * recorded runs of real servers below it.
  */
 export function MetricChart({ many, inCase, figure, caption }: ChartProps) {
   const t = useT();
@@ -114,7 +114,9 @@ export function MetricChart({ many, inCase, figure, caption }: ChartProps) {
   );
 }
 
-/** Returns each choice's runs, sorted by this metric and then by lost writes. */
+/**
+ * Returns the runs of each compared configuration, sorted by this metric and then by lost writes.
+ */
 function rowsOf(many: ManyRuns, inCase: number, figure: MetricName) {
   const { of } = METRICS[figure];
   return many.choices.map(({ setup, cases }, choice) => {
@@ -168,7 +170,8 @@ function Axis({ frame, isWhole }: { readonly frame: DotsFrame; readonly isWhole:
     ...(frame.hasBeyond ? [Infinity] : []),
     ...ticks.filter((tick) => !isWhole || Number.isInteger(tick)),
   ].map((value) => ({
-    // The scale is in pixels, because the axis has a position for infinity.
+    // Tick positions are given in pixels, because the axis has an extra position for infinite
+    // values.
     value: xOfValue(value, frame),
     label: value === Infinity ? '∞' : value < 10 ? String(value) : formatCount(value),
   }));

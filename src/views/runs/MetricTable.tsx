@@ -3,7 +3,7 @@ import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import styles from './Answer.module.css';
 import { metricRows } from './metricRows.ts';
 
-/** A table of each choice's metrics in every case. */
+/** A table of each configuration's metrics in every fault scenario. */
 export function MetricTable({ many }: { readonly many: ManyRuns }) {
   const t = useT();
   const { figures, cases } = metricRows(t, many);

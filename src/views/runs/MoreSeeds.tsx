@@ -9,7 +9,10 @@ import styles from './Answer.module.css';
 /** Time estimates longer than this are given in minutes. */
 const SECONDS_MAX = 90;
 
-/** Offers a built-in question's full number of seeds, with a time estimate based on the runs just finished. */
+/**
+ * Offers to rerun a built-in experiment with its full number of seeds, with a time estimate based
+ * on the runs just finished.
+ */
 export function MoreSeeds({ inquiry }: { readonly inquiry: Experiment }) {
   const t = useT();
   const { question, fullSeeds, elapsedMs } = useManyRuns((state) => state);

@@ -27,7 +27,7 @@ import { SiteFields } from './SiteFields.tsx';
 
 const USUAL_SEEDS = [20, 100, 1_000];
 
-/** The form with all fields of a question. On a phone, it is collapsed above the results. */
+/** The form that defines an experiment. On a phone, it is collapsed above the results. */
 export function QuestionForm({ question }: FieldsProps) {
   const t = useT();
   const isNarrow = useMedia('(max-width: 900px)');

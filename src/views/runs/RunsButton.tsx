@@ -8,7 +8,8 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './Runs.module.css';
 
 /**
- * The top bar's button for Many runs. It shows their progress while the user views the open run.
+ * The "Many runs" button in the top bar. It shows the experiment's progress while the user views
+ * the open run.
  */
 export function RunsButton() {
   const t = useT();

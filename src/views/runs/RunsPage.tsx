@@ -20,7 +20,7 @@ import styles from './Runs.module.css';
 import { captionOf, describeDeployment } from './describeQuestion.ts';
 import { Topics } from './Topics.tsx';
 
-/** The Many runs page: the question on the left and its results on the right. */
+/** The "Many runs" page: the experiment's definition on the left and its results on the right. */
 export function RunsPage() {
   const isOpen = useLayout((layout) => layout.dialog === 'runs');
   const question = useManyRuns((state) => state.question);

@@ -27,8 +27,8 @@ const BAR_PX = 22;
 const RECORDED_PX = 20;
 
 /**
- * Plots one choice's runs as dots, or as a bar for a metric that only counts runs. Arrow keys move
- * between runs, and Enter opens one.
+ * Plots the runs of one configuration as dots, or as a bar if the metric is a count of affected
+ * runs. Arrow keys move between runs, and Enter opens the selected run.
  */
 export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }: RunsPlotProps) {
   const t = useT();

@@ -3,7 +3,7 @@ import { TOPICS, type Topic } from '../../analysis/experiments/builtInQuestions.
 import { chooseTopic, playQuestion } from '../../store/runs/manyRuns.ts';
 import styles from './Answer.module.css';
 
-/** The empty state: a list of built-in questions, each of which runs with one click. */
+/** The empty state: a list of built-in experiments, each of which runs with one click. */
 export function Topics() {
   const t = useT();
   const ask = (topic: Topic): void => {

@@ -1,6 +1,6 @@
 /**
- * Describes an experiment's results: the verdict first, then the drawbacks of each other choice.
- * Each sentence states its number of runs.
+ * Describes an experiment's results: the verdict first, then the drawbacks of each other
+ * configuration. Each sentence states the number of runs that it is based on.
  */
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -22,7 +22,7 @@ interface ReportedMetric {
   readonly runs: number;
 }
 
-/** @returns an empty list until every choice has a finished run */
+/** @returns an empty list until every configuration has a finished run */
 export function describeAnswer(t: T, experiment: Experiment): readonly string[] {
   const { many, search } = experiment;
   const { choices } = many.question;
@@ -45,7 +45,7 @@ export function describeWarnings(t: T, many: ManyRuns): readonly string[] {
   return describeProblems(t, many.question, warnings);
 }
 
-/** Describes why the experiment was invalid for a choice or for the search. */
+/** Describes why the runs were invalid for a configuration or for the worst-case search. */
 export function describeInvalid(t: T, { many, search }: Experiment): readonly string[] {
   const fatal = checkRequirements(many).problems.filter(({ isFatal }) => isFatal);
   const ofSearch = search?.isInvalid ? [t('runs.worstInvalid')] : [];
@@ -53,8 +53,8 @@ export function describeInvalid(t: T, { many, search }: Experiment): readonly st
 }
 
 /**
- * Describes the results of the runs. The first case's primary metric is reported first if there are
- * no requirements, or if the question is about migration time.
+ * Describes the results of the runs. The primary metric of the first fault scenario is reported
+ * first if there are no requirements, or if the experiment is about migration time.
  */
 function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const { choices, cases, must } = many.question;
@@ -97,8 +97,8 @@ function sayVerdict(t: T, many: ManyRuns, verdict: Verdict, runs: number): reado
       median: describeMedian(t, broken),
     });
   });
-  // A choice may avoid lost writes only by rejecting writes, so also report the failed or blocked
-  // writes.
+  // A configuration may avoid lost writes only because it rejects writes, so also report the failed
+  // or blocked writes.
   const inCase = question.cases.findIndex(({ figures }) => figures.includes('unwritten'));
   if (inCase < 0 || holding.length === 0) return [head, ...against];
   const cost = describeMedians(t, many, { inCase, figure: 'unwritten', runs }, holding);
@@ -128,7 +128,7 @@ function sayBroken(t: T, judged: RequirementResult): string {
   return t('runs.brokenOther', { figure: t(`runs.figure_${figure}`), bound });
 }
 
-/** Describes one metric of one case for these choices. */
+/** Describes one metric of one fault scenario for the given configurations. */
 function describeMedians(
   t: T,
   many: ManyRuns,

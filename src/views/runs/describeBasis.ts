@@ -1,6 +1,6 @@
 /**
- * Describes the configuration that the results are based on: the deployment, directives and
- * workload before any choice is applied.
+ * Describes the base configuration of an experiment: the deployment, directives and workload before
+ * any of the compared settings are applied.
  */
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -37,8 +37,8 @@ function sayLoad(t: T, question: Question): readonly string[] {
 }
 
 /**
- * Explains which writes count as failed or blocked. If all choices have the same steady workload,
- * it also gives the expected number of writes.
+ * Explains which writes count as failed or blocked. If all configurations have the same steady
+ * workload, it also gives the expected number of writes.
  */
 export function describeUnwritten(t: T, { choices }: ManyRuns): string {
   const [due = 0, ...others] = new Set(

@@ -13,8 +13,8 @@ import { describeCase, sayChoice } from './describeQuestion.ts';
 const LINE_CHARS = 70;
 
 /**
- * Returns one sentence per problem. A problem shared by all choices is reported once, with their
- * runs combined.
+ * Returns one sentence per problem. A problem shared by all configurations is reported once, with
+ * their run counts combined.
  */
 export function describeProblems(
   t: T,
@@ -35,7 +35,8 @@ export function describeProblems(
       }),
     );
   });
-  // Remove duplicates, because the workload before the first fault is the same in every case.
+  // Remove duplicates, because the workload before the first fault is the same in every fault
+  // scenario.
   return [...new Set(sentences)];
 }
 
@@ -57,7 +58,8 @@ function sayProblem(t: T, question: Question, problem: Problem): string {
     runs: t('runs.problemRuns', { runs, count: ofRuns }),
   });
   const one = question.cases[problem.case];
-  // An unnamed case is labelled with its lines, so naming a one-line case would repeat that line.
+  // An unnamed scenario is labelled with its fault lines, so labelling a one-line scenario would
+  // repeat that line.
   const isNamed = one !== undefined && (one.name !== '' || one.faults.length > 1);
   if (problem.line === '' || question.cases.length === 1 || !isNamed) return said;
   const name = describeCase(t, one, question);

@@ -1,4 +1,6 @@
-/** Formats the parts of a question and its metrics, for the page and the command line. */
+/**
+ * Formats the parts of an experiment definition and its metrics, for the page and the command line.
+ */
 import { shorten } from '../../base/shorten.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -50,8 +52,8 @@ export function sayChoice(t: T, choice: string): string {
 }
 
 /**
- * Returns the choices' labels. If they all vary one setting, the labels are just the values, and
- * the second result is the setting's name.
+ * Returns the labels of the compared configurations. If they all vary one setting, the labels are
+ * just the values, and the second result is the setting's name.
  */
 export function describeChoices(
   t: T,
@@ -114,8 +116,8 @@ export function formatDistribution(
   if (runs === 0) return ['', ''];
   if (METRICS[figure].unit === 'runs') return [formatInteger(some), t('runs.ofRuns', { runs })];
   const say = (value: number): string => formatValue(t, figure, value);
-  // Report an event that is too rare to appear in the percentile range, so that it does not seem
-  // never to have happened.
+  // If the event is too rare to appear in the percentile range, mention it explicitly. Otherwise it
+  // would seem that it never happened.
   if (high === 0 && most > 0)
     return [say(median), t('runs.rarely', { some, runs, most: say(most) })];
   return [say(median), say(low) === say(high) ? '' : `${say(low)}–${say(high)}`];

@@ -1,4 +1,4 @@
-/** Small controls shared by the parts of the question form. */
+/** Small controls shared by the sections of the experiment form. */
 import { X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';

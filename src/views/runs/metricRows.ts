@@ -1,4 +1,7 @@
-/** Tabulates every metric of every case and choice, for the page and the command line. */
+/**
+ * Tabulates every metric for every fault scenario and configuration, for the page and the command
+ * line.
+ */
 import type { T } from '../../i18n/translate.ts';
 import { METRIC_NAMES, distributionOf, type MetricName } from '../../formats/questions/metrics.ts';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
@@ -9,7 +12,7 @@ export interface MetricRows {
   readonly figures: readonly MetricName[];
   readonly cases: readonly {
     readonly name: string;
-    /** For each choice, the median and range of each metric. */
+    /** For each configuration, the median and range of each metric. */
     readonly choices: readonly {
       readonly name: string;
       readonly cells: readonly (readonly [string, string])[];

@@ -6,7 +6,7 @@ import styles from './ModeChoice.module.css';
 import { ModePicture } from './ModePicture.tsx';
 import type { SetupForm } from './setupForm.ts';
 
-/** The properties of each mode that matter when choosing one. */
+/** The properties of each deployment mode that are shown to help the user choose a mode. */
 const FACTS = ['writes', 'keys', 'asks', 'least'] as const;
 
 interface ModeChoiceProps {

@@ -28,7 +28,9 @@ export function NumberRows({ rows, form, onChange }: NumberRowsProps) {
   ));
 }
 
-/** The fields' names in sentinel.conf, which users already know. */
+/**
+ * The sentinel.conf directive for each form field, shown because users already know these names.
+ */
 const DIRECTIVES: Partial<Record<NumberName, string>> = {
   quorum: 'quorum',
   downAfter: 'down-after-milliseconds',
@@ -36,7 +38,10 @@ const DIRECTIVES: Partial<Record<NumberName, string>> = {
   parallelSyncs: 'parallel-syncs',
 };
 
-/** Returns a field's hint: its Redis name, otherwise its effect, otherwise its range. */
+/**
+ * Returns a field's hint: its Redis directive name if it has one, otherwise its effect, otherwise
+ * its range.
+ */
 function noteOn({ name, min, max }: NumberRow, form: SetupForm, t: T): string {
   const { needed, spare } = votesOf(form);
   if (name === 'sentinels' && isNumberIn(form.numbers.sentinels, min, max))

@@ -71,7 +71,7 @@ export function SetupFoot(props: FootProps) {
   );
 }
 
-/** Redis's default. */
+/** Redis's default node timeout. */
 const DEFAULT_TIMEOUT = { 'cluster-node-timeout': '15000' };
 
 function Warnings({

@@ -23,13 +23,13 @@ import { topologyRows, type NumberName, type NumberRow } from './setupRows.ts';
 
 export interface SetupForm {
   readonly mode: Mode;
-  /** Whether there are several masters outside Cluster. */
+  /** Whether the deployment has several masters although Cluster is not enabled. */
   readonly hasShards: boolean;
-  /** Sentinels know the replicas from the start. */
+  /** Whether the Sentinels know the replicas from the start. */
   readonly knowReplicas: boolean;
-  /** An imported sentinel.conf, which takes precedence over the counts. */
+  /** An imported sentinel.conf, which takes precedence over the form's node counts. */
   readonly file: SentinelFile | null;
-  /** The user's imported cluster, which takes precedence over the counts. */
+  /** The user's imported cluster, which takes precedence over the form's node counts. */
   readonly nodes: readonly NodeLine[] | null;
   /** The site placement of the run that the form started from. */
   readonly sites: SitesSetup | null;
@@ -48,7 +48,8 @@ export interface SetupForm {
 }
 
 /**
- * The counts that the form shows when the user switches to a different mode from the open run's.
+ * The default node counts, which the form shows when the user switches to a mode other than that of
+ * the open run.
  */
 const DEFAULT_SENTINELS: SentinelCounts = {
   count: 3,
@@ -58,7 +59,7 @@ const DEFAULT_SENTINELS: SentinelCounts = {
 };
 const DEFAULT_COUNTS = { masters: 3, replicas: 1, copies: 2 } as const;
 const DEFAULT_TIMEOUT = { 'cluster-node-timeout': '2000' } as const;
-/** Redis's defaults. */
+/** Redis's defaults for down-after-milliseconds and failover-timeout. */
 export const DOWN_AFTER_MS = 30_000;
 export const FAILOVER_TIMEOUT_MS = 180_000;
 

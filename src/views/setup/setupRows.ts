@@ -12,7 +12,7 @@ export interface NumberRow {
 
 const DAY_MS = 86_400_000;
 const MASTERS = { name: 'masters', min: 1, max: MASTERS_MAX } as const;
-/** The field for independent masters, outside Cluster. */
+/** The field for the number of independent masters in a deployment without Cluster. */
 const LONE_MASTERS = { ...MASTERS, max: 50 } as const;
 const COPIES = { name: 'copies', min: 0, max: 5 } as const;
 

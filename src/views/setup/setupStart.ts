@@ -6,8 +6,8 @@ import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { formOf, type SetupForm } from './setupForm.ts';
 
 /**
- * From this size on, a cold start is noticeably slow, because the number of links grows with the
- * square of the node count.
+ * Number of nodes from which a cold start is noticeably slow. The number of cluster bus links grows
+ * with the square of the node count.
  */
 const COLD_IS_SLOW_FROM_NODES = 100;
 

@@ -44,8 +44,8 @@ export function startTimeOf(start: Start, nowUs: number): number | null {
 const inTurn = oneAtATime();
 
 /**
- * The `generation` of the run that was playing when it was paused for sharing, and the number of
- * dialogs that hold it paused.
+ * `interrupted` identifies the run that was playing when it was paused for sharing. `holders`
+ * counts the dialogs that keep it paused.
  */
 let interrupted = 0;
 let holders = 0;
@@ -79,8 +79,8 @@ export function resumeAfterSharing(): void {
 
 /**
  * @param nowUs the run's current time, which is restored afterwards
- * @param isWanted returns false if another start was chosen or the dialog was closed
- * @returns null if the link is no longer wanted
+ * @param isWanted returns false if another start time was chosen or the dialog was closed
+ * @returns null if the link is no longer needed
  */
 export function shareFrom(
   start: Start,

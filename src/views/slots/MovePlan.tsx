@@ -55,7 +55,10 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
   );
 }
 
-/** Shows the cost from a dry run, which is exact as long as nothing else changes. */
+/**
+ * Shows the migration's cost as measured in a dry run, which is exact as long as nothing else
+ * changes.
+ */
 function MigrationCost({ plan: { foresight, count } }: { readonly plan: Plan }) {
   const t = useT();
   if (count === 0 && foresight !== null) return null;

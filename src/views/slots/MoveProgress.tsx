@@ -15,7 +15,7 @@ import { runUntilNext } from '../../store/time/runUntilNext.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './MoveProgress.module.css';
 
-/** Shows an operator job's progress and its controls. */
+/** Shows the progress of a `redis-cli --cluster` job, and its controls. */
 export function MoveProgress({ operator }: { readonly operator: OperatorView }) {
   const t = useT();
   const { transfers, done, state } = operator;
@@ -70,7 +70,10 @@ export function MoveProgress({ operator }: { readonly operator: OperatorView }) 
   );
 }
 
-/** Returns a label such as `A → D`, or the job's name if it has no plan yet or many routes. */
+/**
+ * Returns a label such as `A → D`, or the job's name if it has no plan yet or has many source and
+ * target pairs.
+ */
 export function useWay(operator: OperatorView | null): string {
   const nodes = useRun((run) => run.summary?.nodes);
   const { transfers = [], argv = [] } = operator ?? {};

@@ -53,7 +53,7 @@ export function SlotsToolbar({ moves, chart }: ToolbarProps) {
   );
 }
 
-/** How long a finished job that left no slot open is still reported, in µs. */
+/** How long the result of a finished job stays on screen if it left no slot open, in µs. */
 const RECENT_US = 20_000_000;
 
 /** Reports a migration that was started but not finished. */

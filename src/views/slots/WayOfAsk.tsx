@@ -7,8 +7,8 @@ import { AskPicture } from './AskPicture.tsx';
 import styles from './WayOfAsk.module.css';
 
 /**
- * Shows the four messages by which a client reaches an already migrated key, using a key of this
- * slot if there is one.
+ * Shows the four messages of an ASK redirection to a key that has already been migrated. The
+ * example uses a key of this slot if there is one.
  */
 export function WayOfAsk({ open }: { readonly open: OpenSlot }) {
   const t = useT();

@@ -12,7 +12,10 @@ export type FixStep =
    */
   | { readonly kind: 'elects'; readonly owner: number }
   | { readonly kind: 'carries'; readonly from: number; readonly to: number; readonly keys: number }
-  /** The slot is simply closed, because the migration had moved either none or all of its keys. */
+  /**
+   * The slot's migration state is simply cleared, because the migration had moved either none or
+   * all of its keys.
+   */
   | { readonly kind: 'closes'; readonly at: number }
   | { readonly kind: 'tells'; readonly owner: number }
   /** The repair fails with this redis-cli error. */

@@ -7,11 +7,12 @@ import { historyKeyOf, useRun } from '../../store/run.ts';
 const DEBOUNCE_MS = 250;
 
 /**
- * Returns the dry-run result of an operator command: null while it is being computed, or `unknown`
- * if it cannot be determined.
+ * Returns the dry-run result of a `redis-cli --cluster` command: null while it is being computed,
+ * or `unknown` if it cannot be determined.
  *
  * @param line the arguments joined by spaces, or empty for no query
- * @param stamp recomputes the result when it changes, as a new input to the run also does
+ * @param stamp the result is recomputed when this value changes, and also after each new input to
+ *   the run
  */
 export function useDryRun(line: string, stamp = ''): DryRunResult | 'unknown' | null {
   const deeds = useRun(historyKeyOf);

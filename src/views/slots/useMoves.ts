@@ -14,7 +14,10 @@ export interface Moves {
 }
 
 const CHANGE_MS = 500;
-/** How long a slot with keys is shown. It is shown for longer because most slots are empty. */
+/**
+ * How long the detail view shows a slot that has keys. Such slots are shown for longer because most
+ * slots are empty.
+ */
 const FULL_MS = 1_200;
 const NONE: readonly never[] = [];
 

@@ -18,7 +18,7 @@ export interface DrawnPartition {
   readonly wall: PartitionLine;
 }
 
-/** A line of text below a disc. */
+/** A line of text below a node. */
 export interface Label {
   readonly text: string;
   /** A shorter text for when the full text does not fit. */
@@ -78,7 +78,7 @@ export function shardOf(scene: Scene, node: number): number {
   return scene.summary.nodes[node]?.shard ?? -1;
 }
 
-/** Slow-motion segments in which the nodes agree and vote without involving clients. */
+/** Slow-motion segments in which only the nodes exchange messages, and clients are not involved. */
 const NODES_ALONE: ReadonlySet<SlowSegmentName | null> = new Set([
   'agree',
   'delay',

@@ -24,7 +24,7 @@ import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { PointHead, PointItem, PointMenu, PointRule, PointSub } from '../../ui/PointMenu.tsx';
 
-/** What was under the pointer when the context menu opened, apart from the selection. */
+/** The fault or link that was under the pointer when the context menu opened. */
 export interface MenuTarget {
   /** The ID of a link fault. */
   readonly fault: number | null;

@@ -28,7 +28,10 @@ const WEIGHTY: ReadonlySet<number> = new Set([
 
 interface SpeakingPacket {
   readonly at: number;
-  /** The label, or empty for a copy of the message that goes to an unimportant receiver. */
+  /**
+   * The message's label, or empty if this copy of the message goes to a receiver that is not
+   * relevant to the current phase.
+   */
   readonly says: string;
 }
 
@@ -44,7 +47,8 @@ export function drawBeatWords(scene: Scene): void {
   const loud = speakingPackets(scene).filter(({ says }) => says !== '');
   if (loud.length > LABELS_MAX) return;
   const moving = loud.flatMap(({ at }) => markOf(scene, at) ?? []);
-  // FAIL messages and votes take priority over the suspicions and requests that precede them.
+  // FAIL messages and votes take priority over the failure reports and vote requests that precede
+  // them.
   for (const one of loud.toSorted((a, b) => weightOf(scene, b) - weightOf(scene, a)))
     drawWords(scene, one, moving);
 }
@@ -73,7 +77,10 @@ function speakingPackets(scene: Scene): readonly SpeakingPacket[] {
   return told;
 }
 
-/** Returns a packet's label in this segment, or null if the packet is unrelated to it. */
+/**
+ * Returns a packet's label in the current slow-motion segment, or null if the packet is not
+ * relevant to that segment.
+ */
 function wordsOf(scene: Scene, at: number): string | null {
   const read = (which: number): number => scene.frame.packets[at + which] ?? 0;
   const { say } = scene.words;
@@ -172,7 +179,7 @@ function drawWords(scene: Scene, { at, says }: SpeakingPacket, moving: Box[]): v
   const sides = [
     { x: aside, y: 0 },
     { x: -aside, y: 0 },
-    // Between two discs that nearly touch, the label goes above or below both.
+    // If two nodes nearly touch, place the label above or below both.
     ...[-1, 1, -2, 2, -3, 3, -4, 4].map((times) => ({ x: 0, y: over * times })),
   ];
   const spot = freeSpot(layout, { route, progress, halfX, halfY, sides }, scene.written, moving);

@@ -14,7 +14,8 @@ import { Belief, ENDED, NodeField } from '../../protocol/Frame.ts';
 import { field, type Scene } from './Scene.ts';
 
 /**
- * Maximum angle of a tick. In a small cluster, a tick would otherwise span a third of the circle.
+ * Maximum angular width of a tick, in radians. In a small cluster, a tick would otherwise span a
+ * third of the circle.
  */
 const SPAN_MAX = 0.62;
 

@@ -36,7 +36,8 @@ export function drawClients(scene: Scene): void {
         ? palette.colour.failed
         : (palette.shard[shardMark(shard).hue] ?? palette.colour.ink);
     c.globalAlpha = ok < 0 ? alpha / 4 : alpha;
-    // A failing segment is dashed and thick as well as red.
+    // A failing shard's segment is dashed and thick as well as red, so that it does not depend on
+    // colour alone.
     if (ok === 0) c.setLineDash([3, 2]);
     c.stroke();
     c.setLineDash([]);

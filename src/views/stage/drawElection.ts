@@ -1,6 +1,6 @@
 /**
- * Draws a candidate's election: a clock hand for its delay, then its votes up to the majority
- * notch.
+ * Draws a candidate's election: a clock hand during the election delay, then a gauge of its votes
+ * with a notch at the majority.
  */
 import { electionGauge } from '../../charts/stage/electionGauge.ts';
 import { ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';

@@ -82,7 +82,7 @@ type Pen = Pick<
 
 function strokeLines(c: Pen, scene: Scene): void {
   const count = flowCount(scene);
-  // When individual packets are drawn, the lines only hint at the routes.
+  // When individual packets are drawn, the flow lines are made fainter.
   const hasPackets = scene.isPlaying ? scene.hasSinglePackets : scene.frame.packets.length > 0;
   const quiet = hasPackets ? 0.45 : 1;
   const faint = (count > 400 ? 0.1 : count > 100 ? 0.22 : 0.4) * quiet;

@@ -46,7 +46,8 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
     return drawFlag(scene, name, x, y - radius - ringWidth(radius) - 9);
   const isFilled = (motion.fill[index] ?? 0) > 0.6;
   const isOther = isSeenByOther(scene, index);
-  // Pause bars and the clock hand fill the disc, so the label below shows the name instead.
+  // The pause symbol and the election clock fill the node's circle, so the name is shown in the
+  // label below instead.
   if (!isOther && isCovered(scene, index)) return;
   c.globalAlpha = (motion.appear[index] ?? 1) * Math.max(0.5, dimming(scene, index));
   const size = namePx(radius, layout.wordScale);
@@ -70,12 +71,12 @@ function namePx(radius: number, scale: number): number {
   return Math.max(9, Math.min(radius * 0.56, usual * scale));
 }
 
-/** States that have no symbol in the disc. */
+/** Process states for which no symbol is drawn inside the node's circle. */
 const UNMARKED: readonly number[] = [ProcessState.up, ProcessState.loading, ProcessState.starting];
 
 /**
- * Whether a symbol fills the disc, leaving no space for the name. Votes are drawn around the disc
- * instead.
+ * Whether a symbol fills the node's circle, leaving no space for the name. Votes do not count,
+ * because they are drawn around the circle.
  */
 function isCovered(scene: Scene, index: number): boolean {
   const state = field(scene, index, NodeField.state);

@@ -1,6 +1,6 @@
 /**
- * Draws the link between a replica and its master. The line has a narrow channel that fills in
- * proportion to the replication lag; an unbroken thin line means that the replica is in sync.
+ * Draws the link between a replica and its master. A narrow bar along the line fills in proportion
+ * to the replication lag; a plain thin line means that the replica is in sync.
  */
 import { positionOf, ringWidth } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../protocol/Frame.ts';
@@ -8,7 +8,7 @@ import { dimming } from './pointOfView.ts';
 import { field, type Scene } from './Scene.ts';
 import { shownLag } from '../lagSamples.ts';
 
-/** The lag that fills the channel completely, on a log scale: one megabyte. */
+/** The lag at which the lag bar is full: one megabyte. The bar uses a log scale. */
 const LAG_FULL_BYTES = 1_048_576;
 
 export function drawReplication(scene: Scene): void {

@@ -17,8 +17,8 @@ import { goneIn, watchOf } from './watch.ts';
  */
 const SILENCE_MIN_US = 200_000;
 /**
- * Minimum width at which the notch is labelled. On a phone, the labels below the node give the
- * required count instead.
+ * Minimum drawing width at which a vote gauge's notch is labelled. On a phone, the labels below the
+ * node give the required vote count instead.
  */
 const NOTCH_WIDTH_MIN = 600;
 

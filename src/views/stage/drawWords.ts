@@ -44,8 +44,8 @@ export function drawWords(
 }
 
 /**
- * Returns the width available up to the next label on the same line, a disc in the way, or the
- * edge.
+ * Returns the width available for a label, which is limited by the next label on the same line, by
+ * other nodes and by the edge of the drawing.
  */
 function roomAt(layout: StageLayout, at: Point, top: number): number {
   const widths = layout.places.flatMap(({ x, y, radius }) => {

@@ -20,8 +20,8 @@ const NONE: Labels = new Map();
 const NAMES_MAX = 2;
 
 /**
- * Returns the labels that name each node's suspects. Only suspects that own slots are named, so a
- * master disappears from the labels once it is replaced.
+ * Returns the labels that name the nodes that each node has marked as failing. Only nodes that own
+ * slots are named, so a master disappears from the labels once it is replaced.
  */
 export function suspectLabels(scene: Scene): Labels {
   const { frame, layout, seenBy } = scene;

@@ -96,7 +96,7 @@ function ease(scene: Scene): boolean {
   );
 }
 
-/** Draws the scene, and registers a painter so that an export can draw it again. */
+/** Draws the scene, and registers a draw function so that an export can draw it again. */
 function drawOn(canvas: HTMLCanvasElement, scene: Scene, draw = drawStage): void {
   draw(scene);
   painters.set(canvas, (context) => draw({ ...scene, context, written: [] }));

@@ -14,7 +14,7 @@ import { field, type Scene } from './Scene.ts';
 
 export interface Watch {
   /**
-   * For each master that is marked SDOWN, the Sentinel view that supplies the agreement count drawn
+   * For each master that is marked SDOWN, the view of the Sentinel whose agreement count is drawn
    * around that master.
    */
   readonly accused: readonly SentinelView[];

@@ -71,8 +71,8 @@ function failoverLabel(scene: Scene, view: SentinelView): Label {
 }
 
 /**
- * Labels a master that Sentinels have marked as down. They may be wrong, so a master that is still
- * running is labelled only as considered down.
+ * Labels a master that Sentinels have marked as down. The mark may be a false positive, so if the
+ * master is still running, the label says only that it is considered down.
  */
 function verdict(scene: Scene, view: SentinelView): readonly Label[] {
   const { say } = scene.words;

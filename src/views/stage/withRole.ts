@@ -4,7 +4,10 @@ import { ENDED, NodeField, NodeRole } from '../../protocol/Frame.ts';
 import { isSeenByOther } from './pointOfView.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 
-/** If there is only one line and both do not fit, a problem takes priority over the role. */
+/**
+ * Adds the role to a node's labels. If there is only one line and both texts do not fit, a problem
+ * takes priority over the role.
+ */
 export function withRole(scene: Scene, node: number, labels: readonly Label[]): readonly Label[] {
   const [state] = labels;
   const isServer = field(scene, node, NodeField.role) !== NodeRole.sentinel;

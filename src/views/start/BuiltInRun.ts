@@ -1,4 +1,4 @@
-/** A built-in run on the start sheet, as the app describes it. */
+/** The description of a built-in run that the app passes to the start dialog. */
 import type { RunThumbnail } from '../../protocol/Miniature.ts';
 import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';

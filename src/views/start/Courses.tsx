@@ -117,7 +117,10 @@ interface FoundLesson {
   readonly course: Course;
 }
 
-/** Lists matching lessons by title only, because a matching sentence might reveal the answer. */
+/**
+ * Lists the matching lessons, showing only their titles, because a matching sentence might reveal
+ * an answer.
+ */
 export function FoundLessons({ found }: { readonly found: readonly FoundLesson[] }) {
   const t = useT();
   const say = useLocalized();

@@ -8,10 +8,10 @@ interface GripProps {
   readonly onClose: () => void;
 }
 
-/** A touch that moves this far is a drag, not a tap. */
+/** Minimum distance in px for a touch to count as a drag rather than a tap. */
 const DRAWN_PX = 24;
 
-/** The handle that drags the sheet up, down or closed on a phone. */
+/** The handle for dragging the start dialog up, down or closed on a phone. */
 export function Grip({ isTall, onTall, onClose }: GripProps) {
   const t = useT();
   const touch = useRef({ fromY: 0, isDrawn: false });

@@ -7,8 +7,8 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './StartSheet.module.css';
 
 /**
- * Lists the kinds of input that the page can import. Files can be dropped anywhere; the field is
- * for users who look for a place to paste, and for phones, which can paste only into fields.
+ * Lists the kinds of input that the page can import. Files can be dropped anywhere on the page. The
+ * text field is for users who expect one, and for phones, which can paste only into fields.
  */
 export function ImportSection({ isFound }: { readonly isFound: boolean }) {
   const t = useT();
@@ -38,7 +38,7 @@ export function ImportSection({ isFound }: { readonly isFound: boolean }) {
   );
 }
 
-/** Links to *Many runs*. */
+/** The section that links to the "Many runs" page. */
 export function Decide({ isFound }: { readonly isFound: boolean }) {
   const t = useT();
   return (

@@ -1,5 +1,5 @@
 /**
- * The start sheet's thumbnails. They repeat the adjacent text, so they are hidden from screen
+ * The start dialog's thumbnails. They repeat the adjacent text, so they are hidden from screen
  * readers.
  */
 import type { CSSProperties } from 'react';

@@ -28,7 +28,7 @@ interface StartSheetProps {
 }
 
 /**
- * The sections of the start sheet. On a wide screen, the last two are shown beside the scenarios.
+ * The sections of the start dialog. On a wide screen, the last two are shown beside the scenarios.
  */
 const PARTS = ['scenarios', 'lessons', 'yours', 'bring'] as const;
 type Part = (typeof PARTS)[number];
@@ -36,7 +36,7 @@ type Part = (typeof PARTS)[number];
 const close = (): void => openDialog(null);
 
 /**
- * The start sheet: lessons, scenarios, the user's runs and import options, shown over the running
+ * The start dialog: lessons, scenarios, the user's runs and import options, shown over the running
  * cluster.
  */
 export function StartSheet({ offered, isNarrow }: StartSheetProps) {
@@ -131,7 +131,7 @@ function usePart(isNarrow: boolean): readonly [Part, (part: Part) => void] {
 }
 
 /**
- * Refreshes the list of saved runs, and closes the sheet when a run is opened from a file or link.
+ * Refreshes the list of saved runs, and closes the dialog when a run is opened from a file or link.
  */
 function useVisit(): void {
   useEffect(followOtherTabs, []);

@@ -99,7 +99,7 @@ function OpenRow({ kept }: { readonly kept: SavedRun | undefined }) {
   const t = useT();
   const scenario = useRun((run) => run.setup?.scenario ?? '');
   const second = useRun((run) => Math.floor(run.transport.nowUs / 1_000_000));
-  // Redrawn every second as the run progresses.
+  // The thumbnail is redrawn every second as the run progresses.
   const miniature = miniatureOfOpenRun();
   if (miniature === null) return null;
   return (
@@ -123,7 +123,7 @@ function KeptRow({ run }: { readonly run: SavedRun }) {
   const [nowMs] = useState(Date.now);
   const fileName = `slotscope-${run.name || run.scenario}.json`;
   const open = async (): Promise<void> => {
-    // Read this run before saving the open one, which may evict it.
+    // Read the chosen run's file first, because saving the open run may evict it from storage.
     const text = await fileOfSavedRun(run);
     if (text !== null) await leaveFor(() => openRunFile(new File([text], fileName)));
   };

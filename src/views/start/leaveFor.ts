@@ -4,10 +4,10 @@ import { saveOpenRun } from './saveOpenRun.ts';
 /** Maximum time to wait for unresponsive storage before opening the user's choice. */
 const SAVE_TIMEOUT_MS = 1_000;
 
-/** Closes the sheet, saves the open run, and opens something else. */
+/** Closes the start dialog, saves the open run, and then calls `open`. */
 export async function leaveFor(open: () => Promise<unknown>): Promise<void> {
   openDialog(null);
-  // If the button that opened the sheet kept the focus, Space would reopen it.
+  // If the button that opened the dialog kept the focus, Space would reopen the dialog.
   document.getElementById('main')?.focus();
   await Promise.race([
     saveOpenRun(),

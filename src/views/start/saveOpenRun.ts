@@ -1,6 +1,6 @@
 /**
- * Saves the open run in the browser, immediately after each action and periodically while its
- * effects play out. A built-in run is saved only after the user has changed or named it.
+ * Saves the open run in the browser, immediately after each action and then periodically for a
+ * while. A built-in run is saved only after the user has changed or named it.
  */
 import type { Miniature } from '../../protocol/Miniature.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -13,7 +13,7 @@ import { traceStore } from '../../store/trace.ts';
 import { miniatureOf } from './miniatureOf.ts';
 
 /**
- * Maximum simulated time after the last action that is saved. Opening a run replays it, so a long
+ * Maximum simulated time that is saved after the last action. Opening a run replays it, so a long
  * idle period is left out.
  */
 const AFTERMATH_US = 60_000_000;
@@ -28,7 +28,7 @@ const PERIOD_PER_COST = 50;
 export type IsBuiltIn = (setup: RunSetup, inputs: number) => boolean;
 
 let isOffered: IsBuiltIn = () => true;
-/** The action fingerprint and time of the last saved state. */
+/** A fingerprint of the user's actions, and the simulated time, when the run was last saved. */
 let savedActions = '';
 let savedUs = -1;
 let costMs = 0;
@@ -109,8 +109,8 @@ function isOwn(): boolean {
 }
 
 /**
- * Whether this is an unmodified run from *Many runs*. Such runs are not saved, so that browsing
- * twenty of them does not evict the user's own runs.
+ * Whether this is an unmodified run opened from the "Many runs" results. Such runs are not saved,
+ * so that browsing twenty of them does not evict the user's own runs.
  */
 function isOnlyLookedAt(): boolean {
   const { generation, transport } = runStore.getState();

@@ -15,8 +15,8 @@ const ASIDE_WEIGHT = 4;
 const ALIGNED_PX = 8;
 
 /**
- * The sheet's key handler. Navigable elements have `data-walk`, and typing anywhere goes to the
- * search field.
+ * The start dialog's key handler. Navigable elements have `data-walk`, and typing anywhere goes to
+ * the search field.
  */
 export function walk(event: KeyboardEvent): void {
   const { key, target, currentTarget: sheet } = event;

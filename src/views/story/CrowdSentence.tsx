@@ -67,14 +67,14 @@ function hasRemedy({ diagnosis }: RunState): boolean {
 }
 
 /**
- * How long the screen reader text stays, which is long enough to read it aloud. After that, its
- * counts are stale and the visible sentence has the current counts.
+ * How long the screen reader text is kept, which is long enough to read it aloud. After that its
+ * counts would be stale, and the visible sentence has the current counts.
  */
 const SPOKEN_MS = 3_000;
 
 /**
- * Returns the text to announce to screen readers. It is the sentence at its last phase change, and
- * is cleared after a short time.
+ * Returns the text to announce to screen readers. It is the headline as of the last phase change,
+ * and is cleared after a short time.
  */
 function useSpoken(text: string, turn: string): string {
   const [spoken, setSpoken] = useState({ turn, text });
@@ -96,7 +96,8 @@ interface ToldProps {
 function Told({ text, turn, deed: wanted, label }: ToldProps) {
   const spoken = useSpoken(text, turn);
   const isCured = useRun(hasRemedy);
-  // A script or link has more inputs scheduled, so suggest nothing that could interfere with them.
+  // If a script or link has more inputs scheduled, suggest no action, because it could interfere
+  // with them.
   const deed = useRun((run) => faultsApplied(run).hasMore) || isCured ? null : wanted;
   const offers: Suggestion[] = [];
   const isOfMany = deed !== null && deed.nodes.length > 1;

@@ -35,9 +35,9 @@ const REPAIRS: ReadonlySet<Suggestion['deed']> = new Set([
 ]);
 
 /**
- * Shows why clients fail, and the tested remedy. The obvious repair is shown next to it, and also
- * during the search. If a test shows that the repair loses writes, its button says so and asks for
- * confirmation.
+ * Shows why clients are failing, and the tested remedy. The obvious repair, such as a restart, is
+ * shown next to the remedy and also while the diagnosis is still running. If a test shows that the
+ * repair loses writes, its button says so and asks for confirmation.
  */
 export function DiagnosedHeadline({ told, offers, children }: DiagnosedHeadlineProps) {
   const t = useT();
@@ -83,7 +83,7 @@ function Cure({ trial }: { readonly trial: RemedyResult }) {
   const t = useT();
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    // Leave Enter to any other element that has the focus.
+    // Ignore Enter if another element has the focus.
     const onKeyDown = (event: KeyboardEvent): void => {
       const isOurs =
         event.target === document.body || event.target === button.current?.closest('section');

@@ -16,8 +16,8 @@ interface HeadlineProps {
   /** The result of a what-if simulation, beside the status. */
   readonly note?: ReactNode;
   /**
-   * The buttons, with the primary one last. They are right-aligned, so a new button never moves the
-   * ones after it.
+   * The buttons, with the primary button last. They are right-aligned, so adding a button on the
+   * left does not move the others.
    */
   readonly children?: ReactNode;
 }

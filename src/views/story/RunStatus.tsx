@@ -13,7 +13,9 @@ import styles from './RunStatus.module.css';
 
 const SIZE = '1.1em';
 
-/** The line below the headline: data loss, and the risk that remains. */
+/**
+ * The status line below the headline, which reports lost writes and any remaining failover risk.
+ */
 export function RunStatus({ children }: { readonly children: ReactNode }) {
   return (
     <div className={styles.status}>

@@ -40,7 +40,7 @@ export function SlowMotion() {
   );
 }
 
-/** Shows how much virtual time one second on screen represents. */
+/** Shows how much simulated time one second of playback represents. */
 function Ruler() {
   const t = useT();
   const speed = useRun(({ transport }) => transport.speed);

@@ -99,8 +99,8 @@ function stageOf(run: RunState): string {
 }
 
 /**
- * Returns a key for the parts of a failover's wait that the headline shows. The clock and the
- * Sentinels' once-a-second replies are excluded.
+ * Returns a key for the parts of a failover's waiting state that the headline shows. The clock and
+ * the Sentinels' once-a-second replies are excluded.
  */
 function waitStage(waitingFor: FailoverPhases['waitingFor']): string {
   if (waitingFor === null) return '';

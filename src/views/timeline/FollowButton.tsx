@@ -7,8 +7,8 @@ import { setFollowing, useCamera } from './camera.ts';
 import styles from './FollowButton.module.css';
 
 /**
- * Highlighted while the timeline follows the latest time. Pressing it returns there and resumes;
- * pressing it again stops following.
+ * A button that is highlighted while the timeline follows the latest time. Pressing it jumps to the
+ * latest time and resumes playback; pressing it again stops following.
  */
 export function FollowButton() {
   const t = useT();

@@ -127,8 +127,8 @@ function baseStamp(): string {
   const { headUs, cursorUs } = runClock();
   const { node, hoverNode: hovered, event } = selectionStore.getState();
   const { scrollPx } = cameraStore.getState();
-  // The latest computed time affects the drawing only while it is in view, and the cursor affects
-  // only the roles shown beside the names.
+  // The latest computed time affects the drawing only while it is in view. The cursor affects only
+  // the roles shown beside the node names.
   const head = Math.min(headUs, toUs);
   const roles = Math.floor(cursorUs / 100_000);
   return `${bandsStamp()}/${traceStamp()}/${fromUs}/${toUs}/${head}/${roles}/${node}/${hovered}/${event}/${scrollPx}`;

@@ -1,4 +1,7 @@
-/** Describes a large cluster's timeline bands at a given time. */
+/**
+ * Describes a large cluster's timeline bands (one row per site, and one for shards without a
+ * master) at a given time.
+ */
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { countAt, stuckAt, type CrowdHistory } from '../../charts/history/CrowdHistory.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
@@ -25,7 +28,10 @@ export function bandName({ history: { crowd }, t }: BandMoment, band: number): s
   return site === undefined ? t('timeline.noMaster') : siteName(t, crowd, site);
 }
 
-/** Returns the number of shards that a site serves, or that have no master. */
+/**
+ * Returns the count shown in a timeline band: the shards that a site serves, or the shards that
+ * have no master.
+ */
 export function bandCount({ history, atUs }: BandMoment, band: number): number {
   return sumAt(history.sites[band]?.served ?? [...history.waiting, history.stuckCount], atUs);
 }

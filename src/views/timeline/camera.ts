@@ -26,8 +26,8 @@ export interface Camera {
 const SPAN_LEAST_US = 1_000_000;
 
 /**
- * The fraction of the view given to a what-if simulation, which is drawn to the right of the
- * current time.
+ * The fraction of the timeline's width used for a what-if simulation, which is drawn to the right
+ * of the current time.
  */
 const FUTURE_SHARE = 0.45;
 const SPAN_WITH_FUTURE_US = 40_000_000;
@@ -66,8 +66,8 @@ futureStore.subscribe(({ shown }, former) => {
 if (widening(runStore.getState()) > 1) magnify(runStore.getState().transport.speed);
 
 /**
- * Zooms in at slow speeds and out at fast ones, unless the user has stopped following and chosen a
- * view.
+ * Zooms in at slow playback speeds and out at fast speeds, unless the user has positioned the view
+ * manually.
  */
 function magnify(speed: number): void {
   if (!cameraStore.getState().isFollowing) return;
@@ -137,8 +137,9 @@ export function reveal(atUs: number): void {
 }
 
 /**
- * Brings an event and its causes into view. A view that the user has positioned changes as little
- * as possible. A following view stops following, so that the event stays visible.
+ * Brings an event and its causes into view. If the user has positioned the view, it moves as little
+ * as possible. If the view is following playback, it stops following, so that the event stays
+ * visible.
  */
 export function revealChain(rootUs: number, atUs: number): void {
   if (!cameraStore.getState().isFollowing) return reveal(atUs);

@@ -13,7 +13,7 @@ export interface AxisFacts {
   readonly view: TimeView;
   readonly rows: TimelineRows;
   readonly clock: RunClock;
-  /** The origin of the ticks, or null for the virtual clock. */
+  /** The time from which axis ticks are counted, or null to show absolute simulated time. */
   readonly originUs: number | null;
 }
 
@@ -32,7 +32,10 @@ export function drawAxis(surface: Surface, { view, rows, clock, originUs }: Axis
   }
 }
 
-/** @param originUs the origin of the ticks, or null for the virtual clock */
+/**
+ * @param originUs the time from which axis ticks are counted, or null to show absolute simulated
+ *   time
+ */
 export function axisTicks(view: TimeView, widthPx: number, originUs: number | null) {
   const options = { originUs: originUs ?? 0, isRelative: originUs !== null, gapPx: 92 };
   return timeTicks(view, widthPx, options);

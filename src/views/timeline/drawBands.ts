@@ -17,7 +17,9 @@ import {
 
 /** The data needed to paint the shapes. */
 export interface BandFacts {
-  /** The number of nodes that observe each node, which is the node count minus one. */
+  /**
+   * The number of other nodes that can flag a node as failing, which is the node count minus one.
+   */
   readonly others: number;
   readonly sentinels: number;
   readonly shards: number;
@@ -142,7 +144,8 @@ function drawProcess(surface: Surface, state: number, { x, y, w, h }: Box): void
 }
 
 /**
- * PFAIL grows from the bottom and FAIL from the top with its own texture, so the two stay distinct.
+ * Draws the count of nodes that have set a flag. The PFAIL bar grows from the bottom, and the FAIL
+ * bar grows from the top with its own texture, so that the two stay distinct.
  */
 function drawCount(surface: Surface, { x, y, w, h }: Box, share: number, isFail: boolean): void {
   const { context: c, palette } = surface;
@@ -157,7 +160,7 @@ function drawCount(surface: Surface, { x, y, w, h }: Box, share: number, isFail:
   c.fillRect(x, y + h - height, width, height);
 }
 
-/** Draws a lasting state as a textured box with a coloured edge. */
+/** Draws a state that lasts for a period as a textured box with a coloured edge. */
 function drawPlate(
   { context: c }: Surface,
   { x, y, w, h }: Box,

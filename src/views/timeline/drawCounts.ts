@@ -20,8 +20,8 @@ interface Layer {
 const LAYER_MIN_PX = 2;
 const GAP_PX = 3;
 /**
- * Minimum shard count for a full-height band, so that a single failover does not look like a
- * disaster.
+ * Minimum shard count for a full-height band, so that a single failover does not look like a major
+ * outage.
  */
 const FULL_MIN = 3;
 

@@ -76,7 +76,7 @@ export function drawCell({ context: c, palette }: Surface, x: number, y: number)
 
 const NOTCH_MAX_PX = 12;
 
-/** Draws a notch in the top of the strip for lost acknowledged writes. */
+/** Draws a notch at the top of the client availability row to mark lost acknowledged writes. */
 export function drawNotch(
   { context: c, palette }: Surface,
   x: number,

@@ -1,4 +1,4 @@
-/** Draws the fixed labels of the lanes and client strips, and highlights the selected node. */
+/** Draws the fixed labels of the node rows and client rows, and highlights the selected node. */
 import { laneRow, visibleLanes } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import { processAt, readRole } from '../../charts/timeline/TimelineModel.ts';

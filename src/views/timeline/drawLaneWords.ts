@@ -13,7 +13,9 @@ export interface LaneWords {
   readonly deathBy: (seq: number) => string;
   readonly paused: string;
   readonly powerCut: string;
-  /** The number of nodes that observe each node, which is the node count minus one. */
+  /**
+   * The number of other nodes that can flag a node as failing, which is the node count minus one.
+   */
   readonly others: number;
   readonly sentinels: number;
   readonly leads: string;
@@ -39,7 +41,8 @@ export function drawLaneWords(
   const { context: c, palette } = surface;
   c.textBaseline = 'middle';
   c.textAlign = 'left';
-  // Flag labels take priority. If two labels collide, the state's symbol is enough by itself.
+  // PFAIL and FAIL labels take priority over state labels. If the two collide, the state's symbol
+  // is enough by itself.
   const taken: Taken[] = [];
   for (const at of wideShapes(shapes)) {
     const text = beliefWord(shapes, at, words);
@@ -88,7 +91,7 @@ function beliefWord(shapes: ShapeList, at: number, { others, sentinels }: LaneWo
   if (kind === ShapeKind.odown) return `ODOWN ${count}/${sentinels}`;
   if (kind === ShapeKind.sdown && count * 2 >= sentinels) return `SDOWN ${count}/${sentinels}`;
   // A few partitioned nodes mark every other node PFAIL, so the label is shown only if at least
-  // half of the observers agree.
+  // half of the other nodes have set the flag.
   return kind === ShapeKind.pfail && count * 2 >= others ? `PFAIL ${count}/${others}` : '';
 }
 
@@ -144,7 +147,8 @@ function drawBelow(
 ): void {
   const { context: c, palette, width } = surface;
   const [x0, y0, x1, y1] = boxOf(shapes, at);
-  // The flag strip takes about two fifths of the lane, and the text must fit in the rest.
+  // The strip that shows failure flags takes about two fifths of the lane's height, and the text
+  // must fit in the rest.
   if ((y1 - y0) * 1.6 < BAND_MIN_PX - 1) return;
   c.font = `600 10px ${palette.sans}`;
   const size = c.measureText(text).width;

@@ -175,7 +175,10 @@ function eventKey(kind: PlainKind): EventKey {
   return `timeline.${family}${capital(deed)}` as EventKey;
 }
 
-/** The only place where keys built from codes are cast to the typed string keys. */
+/**
+ * Translates a key that was built from a code. This is the only place in this file where such keys
+ * are cast.
+ */
 function say(t: T, key: EventKey | OtherKey, params: Params): string {
   return (t as (key: string, params: Params) => string)(key, params);
 }

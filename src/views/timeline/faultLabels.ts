@@ -1,6 +1,6 @@
 /**
- * Labels for the fault row. A fault that falls under an earlier fault's label is merged into that
- * label.
+ * Labels for the timeline's fault row. If an earlier fault's label would cover a fault, the two are
+ * merged into one label.
  */
 import { timeToPx, type TimeView } from '../../charts/time/TimeView.ts';
 import type { MarkTrack } from '../../charts/timeline/MarkTrack.ts';

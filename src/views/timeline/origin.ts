@@ -1,6 +1,6 @@
 /**
- * The origin of relative times: the fault at the root of the selected event's chain, if there is
- * one.
+ * Finds the time from which relative times are measured: the fault at the root of the selected
+ * event's causal chain, if there is one.
  */
 import { indexFromSeq } from '../../charts/timeline/traceChain.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';

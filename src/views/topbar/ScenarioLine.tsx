@@ -32,8 +32,8 @@ interface SwitchProps {
 }
 
 /**
- * The selector for a scenario's variants. Each variant is a separate run, which starts from the
- * beginning.
+ * The selector for a scenario's variants. Each variant is a separate run, so selecting one starts
+ * from the beginning.
  */
 function Switch({ scenario: { setting, choices }, run, language }: SwitchProps) {
   const name = setting?.[language] ?? '';

@@ -14,7 +14,8 @@ export function SpeedMenu() {
   const t = useT();
   const isNarrow = useIsNarrow();
   const isLive = useRun((run) => run.isLive);
-  // Hide the speed during slow motion, when it changes constantly and the headline shows it.
+  // Hide the speed during slow motion, because it changes constantly and the headline already shows
+  // it.
   const speed = useRun(({ transport }) => (transport.legsLeft > 0 ? null : transport.speed));
   const pace = useRun(({ transport: { behind, playing, pace: reached } }) =>
     behind && playing ? Math.max(0.001, Number(reached.toPrecision(2))) : null,

@@ -11,7 +11,7 @@ const DECADES = 6;
  */
 export const SPEEDS = [0.001, 0.01, 0.1, 0.5, 1, 2, 10, 100, 0] as const;
 
-/** Position of the fastest, unlimited speed. */
+/** The position of the unlimited speed ("as fast as possible") on the speed scale. */
 export const POSITION_MAX = DECADES * STEPS.length + 1;
 
 /** @returns virtual seconds per wall second; 0 = as fast as possible */

@@ -10,9 +10,12 @@ export interface CrowdShape {
   /** Number of masters. The other nodes are replicas, divided evenly among them. */
   readonly masters: number;
   readonly nodeTimeoutMs: number;
-  /** Number of masters that `mass` kills. */
+  /** Number of masters that are killed in a `mass` experiment. */
   readonly killed?: number;
-  /** How long `mass` waits for the last master to be replaced. Defaults to 16 node timeouts. */
+  /**
+   * How long a `mass` experiment waits for the last master to be replaced. Defaults to 16 node
+   * timeouts.
+   */
   readonly withinMs?: number;
 }
 

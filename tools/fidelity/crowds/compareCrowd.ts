@@ -12,8 +12,8 @@ import { runCrowdTrial } from './crowdTrials.ts';
 
 const RUNS_MAX = 40;
 /**
- * The budget of node pairs per record, because a run's cost grows with the square of its node
- * count.
+ * The total number of node pairs to simulate for each recorded cluster. It limits the number of
+ * runs, because a run's cost grows with the square of its node count.
  */
 const PAIRS = 500_000;
 

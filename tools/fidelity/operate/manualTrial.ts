@@ -1,6 +1,6 @@
 /**
- * Experiment e: CLUSTER FAILOVER (default, FORCE or TAKEOVER) on a healthy master's replica, while
- * a client writes keys sequentially to that master.
+ * The manual failover experiment (recordings e): CLUSTER FAILOVER (default, FORCE or TAKEOVER) on a
+ * healthy master's replica, while a client writes keys sequentially to that master.
  */
 import {
   addPacedWriter,
@@ -30,10 +30,10 @@ export interface ManualOptions extends TrialOptions {
 }
 
 /**
- * Timing that matches the host of the real runs, where the harness got replies after 0.2 to 0.6 ms.
- * That host had two processors and could not handle all messages at once. After TAKEOVER, the old
- * master therefore learned of the promotion early enough for a partial resync in only half of the
- * runs.
+ * Timing that matches the host of the real runs, where the recording harness got replies after 0.2
+ * to 0.6 ms. That host had two processors and could not handle all messages at once. After
+ * TAKEOVER, the old master therefore learned of the promotion early enough for a partial resync in
+ * only half of the runs.
  */
 const MACHINE = { machine: 'recorded', harnessUs: 200, loopbackJitterUs: 300 } as const;
 

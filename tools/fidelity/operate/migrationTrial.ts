@@ -1,6 +1,7 @@
 /**
- * Experiment g: the first master has two replicas and the others have one. The second master or its
- * only replica is killed, and a replica of the first master then migrates to that shard.
+ * The replica migration experiment (recordings g): the first master has two replicas and the others
+ * have one. The second master or its only replica is killed, and a replica of the first master then
+ * migrates to that shard.
  */
 import { giveInput, masterSeenBy, type World } from '../../../src/engine/index.ts';
 import type { RecordedEvent } from '../Recorded.ts';
@@ -20,11 +21,11 @@ import type { OperateRun } from './OperateRun.ts';
 import type { KILLED } from './variants.ts';
 
 export interface MigrationOptions extends TrialOptions {
-  /** The node that the second shard loses. */
+  /** Which node of the second shard is killed. */
   readonly killed: (typeof KILLED)[number];
 }
 
-/** The shard that loses a node, which is the second shard. */
+/** The index of the shard in which a node is killed. */
 const FAILED_SHARD = 1;
 /**
  * The time limit, which is long enough for failure detection, an election and the five-second

@@ -24,8 +24,8 @@ export function operateGroups(
     group.runs.push(scenario === 'reshard' ? withAskShare(run, options) : run);
   }
   return [...groups].map(([name, { options, runs: own }]) => {
-    // How long clients have to find a slot's new owner depends on the speed of the host on which
-    // the real runs were recorded.
+    // The time that clients have to discover a slot's new owner depends on the speed of the
+    // recording host, so use its measured time per slot.
     const slotMs = scenario === 'reshard' ? median(valuesOf(own, 'ms_per_slot')) : 0;
     return { name, options: { ...options, slotMs }, runs: own };
   });

@@ -1,5 +1,6 @@
 /**
- * Experiment f: redis-cli migrates slots from one master to another while clients read and write.
+ * The resharding experiment (recordings f): redis-cli migrates slots from one master to another
+ * while clients read and write.
  */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import {
@@ -41,18 +42,18 @@ export interface ReshardOptions extends TrialOptions {
 
 const CLIENTS = 6;
 /**
- * The clients' pause between operations. The harness's 1 ms timers fired late, so 1.4 ms passed
- * between operations.
+ * The clients' pause between operations. The recording harness's 1 ms timers fired late, so 1.4 ms
+ * passed between operations.
  */
 const THINK_US = 1_350;
 const CONSOLE = 0;
 const LIMIT_US = 600_000_000;
-/** How often the harness polled the number of migrated slots. */
+/** How often the recording harness polled the number of migrated slots. */
 const PROGRESS_POLL_US = 200_000;
 const FINE_US = 1_000;
 /**
- * The interval at which the job may be paused. It is deliberately not a multiple of the time per
- * slot.
+ * The interval at which the reshard job may be paused to imitate a slower machine. It is
+ * deliberately not a multiple of the time per slot.
  */
 const HOLD_US = 7_000;
 const SERIES_MS = 250;

@@ -1,6 +1,6 @@
 /**
- * Experiment e, second part: all masters but one are killed, so that no replica can be elected, and
- * TAKEOVER then promotes their replicas.
+ * The takeover experiment (recordings e): all masters but one are killed, so that no replica can be
+ * elected, and CLUSTER FAILOVER TAKEOVER then promotes their replicas.
  */
 import { clusterStateAt, giveInput } from '../../../src/engine/index.ts';
 import {
@@ -16,12 +16,12 @@ import { logEvents, recordedNames } from './logEvents.ts';
 import type { OperateRun } from './OperateRun.ts';
 
 /**
- * The harness waited this many node timeouts, plus half a second, to confirm that no replica is
- * elected.
+ * The recording harness waited this many node timeouts, plus half a second, to confirm that no
+ * replica is elected.
  */
 const TIMEOUTS_OF_WAITING = 3;
 const WAITING_US = 500_000;
-/** The further delay until the first replica receives the command. */
+/** The additional delay until the first replica receives CLUSTER FAILOVER TAKEOVER. */
 const ORDER_US = 2_000;
 const VIEWS_LIMIT_US = 30_000_000;
 

@@ -2,7 +2,7 @@
 
 /** The options of CLUSTER FAILOVER. `plain` means no option. */
 export const FAILOVER_MODES = ['plain', 'FORCE', 'TAKEOVER'] as const;
-/** The node that a shard loses before a replica migrates to it. */
+/** Which node of a shard is killed before a replica migrates to that shard. */
 export const KILLED = ['replica', 'master'] as const;
 /** The part of the slot map that clients refresh after MOVED. */
 export const REFRESHES = ['slot', 'all'] as const;

@@ -50,7 +50,7 @@ function CrowdField({ crowd }: { readonly crowd: LargeCluster }) {
   );
   const painter = useMemo(() => crowdPainter(crowd, view), [crowd, view]);
   const pen = useStageCanvas(canvas, view, painter);
-  // Dots need only the node fields of a frame.
+  // When nodes are drawn as dots, only the per-node fields of a frame are needed.
   const isEye = useLayout(({ seenBy }) => seenBy >= 0);
   useEffect(
     () => subscribeToSections({ slots: isEye, beliefs: isEye, packets: view.isNear }),

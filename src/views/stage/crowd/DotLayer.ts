@@ -35,8 +35,8 @@ export class DotLayer {
       looks[index] = look;
       return former !== look;
     });
-    // Emphasized marks overlap their neighbours' cells, where they would never be erased, so they
-    // are not cached.
+    // Emphasized dots are not cached, because they overlap their neighbours' cells, where they
+    // would never be erased.
     drawDots(
       { ...scene, context },
       changed.filter(({ index }) => !isLoud(scene, index)),

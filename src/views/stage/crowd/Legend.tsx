@@ -15,7 +15,7 @@ interface LegendProps {
   readonly crowd: LargeCluster;
   /**
    * Whether nodes are drawn as full symbols. The legend keeps its size either way, because this
-   * flag depends on the available space.
+   * flag depends on the space that the legend leaves.
    */
   readonly isNear: boolean;
 }

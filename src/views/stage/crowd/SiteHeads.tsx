@@ -9,7 +9,7 @@ import { describeSite, siteOfGroup } from '../../crowd/describeSite.ts';
 import { siteName } from '../../crowd/siteName.ts';
 import styles from './CrowdStage.module.css';
 
-/** If less of a site than this is visible, its name does not fit. */
+/** Minimum visible width of a site, in px, for its name to be shown. */
 const WIDTH_MIN_PX = 24;
 
 /** Shows each site's name and status above it. A click selects all of its nodes. */

@@ -9,8 +9,8 @@ import { DotLayer } from './DotLayer.ts';
 import { drawCrowd } from './drawCrowd.ts';
 
 /**
- * Up to this many full symbols are redrawn on every frame. With more, they are redrawn ten times a
- * second.
+ * Maximum number of full node symbols that are redrawn on every frame. With more, they are redrawn
+ * ten times a second.
  */
 const SMOOTH_MAX = 60;
 const PERIOD_MS = 100;

@@ -21,7 +21,10 @@ import { drawFlags } from './drawFlags.ts';
 import { drawAroundNodes, drawShortLabels, frameFor, withoutRed } from './drawNear.ts';
 
 const NO_NODES: ReadonlySet<number> = new Set();
-/** Beyond this many selected nodes, they get a shared background instead of individual frames. */
+/**
+ * With more selected nodes than this, the selection gets a shared background instead of an outline
+ * around each node.
+ */
 const FRAMED_MAX = 12;
 /**
  * The inner dot's size as a fraction of the radius. The gap to the outline distinguishes it from a
@@ -115,13 +118,14 @@ function drawMarks(whole: CrowdScene): void {
   encircle(loud, layout.places.filter(isReplaced), palette.colour['ink-2'], [3, 3]);
   drawPackets(loud);
   drawMessages(loud);
-  // Callouts name the selected nodes when their discs are too small for a name.
+  // When the nodes are too small to contain their names, callouts show the names of the selected
+  // nodes.
   drawShortLabels({ ...scene, motion: paleAsHollow(scene), selected: NO_NODES, hovered: null });
   if (whole.beat === null && hasClients) drawNextPacket({ ...loud, frame: whole.frame });
   drawBeatWords(loud);
 }
 
-/** Treats pale discs as hollow, so that their names get a readable colour. */
+/** Treats faded nodes as hollow, so that their names are drawn in a readable colour. */
 function paleAsHollow({ motion, lost }: Scene): StageMotion {
   const fill = motion.fill.map((filled, node) => (lost.has(node) ? 0 : filled));
   return Object.assign(new StageMotion(), motion, { fill });

@@ -1,6 +1,7 @@
 /**
- * Draws callouts with the names of a few nodes in a large cluster: the selection, nodes that need
- * manual action, candidates, and a single waiting master.
+ * Draws callouts with the names of a few nodes in a large cluster: the selected nodes, nodes that
+ * need manual action, election candidates, and a master that is waiting for a failover if it is the
+ * only one.
  */
 import { nodesMarked } from '../../../charts/crowd/exceptions.ts';
 import { NodeMark } from '../../../charts/crowd/ClusterStatus.ts';

@@ -14,7 +14,7 @@ import { drawLabels } from '../drawLabels.ts';
 import { drawSentinels } from '../drawSentinels.ts';
 import { field, type Scene } from '../Scene.ts';
 
-/** Minimum arc length in px, so that one suspect among a thousand nodes is still visible. */
+/** Minimum arc length in px, so that a single suspected node among a thousand is still visible. */
 const ARC_MIN_PX = 3;
 const NO_ROWS = new Float32Array(0);
 const NO_BELIEFS = new Uint8Array(0);
@@ -36,7 +36,7 @@ export function drawShortLabels(scene: Scene): void {
   drawLabels({ ...scene, words: { ...words, ...short } });
 }
 
-/** Draws what surrounds the discs: rings, elections and Sentinel gauges. */
+/** Draws the decorations around the nodes: peer-state rings, elections and Sentinel gauges. */
 export function drawAroundNodes(scene: Scene): void {
   if (scene.isCluster) drawFailureArcs(scene);
   drawElection(scene);
@@ -91,7 +91,7 @@ export interface Traffic {
   readonly hasBadNews: boolean;
 }
 
-/** Returns the frame with only the messages that are worth drawing between these nodes. */
+/** Returns the frame with only the relevant messages between the displayed nodes. */
 export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): FrameView {
   const { frame } = scene;
   const shown = new Set(layout.places.map(({ index }) => index));
