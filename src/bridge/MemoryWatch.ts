@@ -53,7 +53,7 @@ export class MemoryWatch {
     this.heap = heap;
   }
 
-  /** Checks memory usage. Called at the end of every loop iteration. */
+  /** Checks memory usage. Called at the end of every event loop iteration. */
   look(nowMs: number): void {
     if (nowMs - this.lookedMs < LOOK_MS) return;
     this.lookedMs = nowMs;

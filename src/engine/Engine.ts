@@ -1,6 +1,6 @@
 /**
- * The engine's interface for the host: a set of functions that operate on an opaque simulation
- * state.
+ * The engine's interface for the code that runs simulations (`src/host`): a set of functions that
+ * operate on an opaque simulation state.
  *
  * `engineApi.ts` implements it from `engine/index.ts`; the time travel tests use a minimal stub.
  */
@@ -25,7 +25,7 @@ import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import type { DirectiveValidator } from '../protocol/Directives.ts';
 
-/** The fields of the simulation state that the host may read. */
+/** The fields of the simulation state that code outside the engine may read. */
 export interface EngineWorld {
   readonly nowUs: number;
   /** Sequence number of the next trace event. */
@@ -67,7 +67,7 @@ export interface CommandHelp {
   readonly summary: string;
 }
 
-/** The fields of a frame's header that the host supplies. */
+/** The playback state in a frame's header, which the caller supplies. */
 export interface FrameClock {
   readonly headUs: number;
   readonly pace: number;
@@ -89,8 +89,8 @@ export interface Engine {
   runEvents(world: EngineWorld, untilUs: number, maxEvents: number): number;
   /**
    * Identifies the process that failed when `runEvents` or `giveInput` threw an exception and left
-   * the state inconsistent. Returns null if no simulated process is responsible; the host must then
-   * end the run.
+   * the state inconsistent. Returns null if no simulated process is responsible; the caller must
+   * then end the run.
    */
   failureIn(world: EngineWorld, thrown: unknown): Failure | null;
   /** Applies an input. A rejected input changes nothing. */

@@ -1,4 +1,4 @@
-/** The engine's API, as the object of functions that the host calls. */
+/** The engine's API, as one object of functions for the code that runs simulations (`src/host`). */
 import {
   clientSecond,
   commandHelp,

@@ -2,9 +2,10 @@
  * The failure boundary around a process: finds which process was running when the engine threw an
  * exception, and crashes that process.
  *
- * An exception may leave the simulation state half updated, so that state is discarded. The host
- * returns to the previous event and applies a `process.crash` input there. Every replay applies the
- * same input, even if it has a larger stack and would not have thrown.
+ * An exception may leave the simulation state half updated, so that state is discarded. The code
+ * that runs the simulation (`src/host`) returns to the previous event and applies a `process.crash`
+ * input there. Every replay applies the same input, even if it has a larger stack and would not
+ * have thrown.
  */
 import { shorten } from '../base/shorten.ts';
 import type { ProcessCrashInput } from '../protocol/WorldInput.ts';

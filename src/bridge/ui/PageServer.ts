@@ -81,7 +81,7 @@ export class PageServer {
     });
   }
 
-  /** Sends updates to every page. Called at the end of each loop iteration. */
+  /** Sends updates to every page. Called at the end of each event loop iteration. */
   turn(): void {
     for (const page of this.pages) page.turn();
   }

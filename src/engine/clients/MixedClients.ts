@@ -194,7 +194,10 @@ function onError(world: World, index: number, askedAt: number, text: string): vo
   flushConnections(world);
 }
 
-/** Reads the rows of CLUSTER SLOTS: first slot, last slot and the master's address. */
+/**
+ * Parses the reply to CLUSTER SLOTS. Each entry has the first slot, the last slot and the master's
+ * address.
+ */
 function learnMap({ clients }: World, { map }: MixedClient, reply: Reply): void {
   for (const row of reply as readonly (readonly [number, number, readonly [string, number]])[]) {
     const [first, last, [ip, port]] = row;

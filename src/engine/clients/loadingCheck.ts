@@ -34,7 +34,7 @@ export function onLoadingCheckReply(world: World, conn: Connection, reply: Reply
   world.wheel.push(atUs, EventKind.clientTimer, world.clients.process, slot, stampOf(conn));
 }
 
-/** A stamp that distinguishes a connection from a later connection that reuses its table entry. */
+/** A value that distinguishes a connection from a later connection that reuses its table entry. */
 function stampOf({ openedUs }: Connection): number {
   return openedUs % 2 ** 31;
 }

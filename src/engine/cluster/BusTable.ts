@@ -1,10 +1,11 @@
 /**
- * Every node's view of every other node, stored as numeric matrices (planes) with a row for each
- * observing node and a column for each node ID.
+ * Every node's view of every other node, stored as numeric matrices with a row for each observing
+ * node and a column for each node ID.
  *
- * A row is a server process. A column is a node ID, never a process, host or port: a process that
- * restarts without its files gets a second column, and other nodes know both IDs for a while. A row
- * is written only by code that runs for its process.
+ * A row is a server process. A column number is called a node-table index. It stands for a node ID,
+ * never a process, host or port: a process that restarts without its files gets a second column,
+ * and other nodes know both IDs for a while. A row is written only by code that runs for its
+ * process.
  *
  * Times are wall-clock ms of the observing node's host, stored as doubles so that they never wrap.
  * Pong times are split in two. `gossipSec` holds whole seconds, which is the precision of gossip,
@@ -109,7 +110,7 @@ export const NEAR = 4;
 
 /** Offsets of the sent and received counters of a message type in `traffic`. */
 export const Traffic = { sent: 0, received: 1 } as const;
-/** Length of a row in `traffic`: two counters for each message type. */
+/** Number of `traffic` counters for each node: two for each message type. */
 const TRAFFIC = 24;
 
 export interface Identity {
@@ -142,9 +143,12 @@ export interface BusTable {
    * ID describe their sender identically.
    */
   headings: number;
-  /** Counters of sent and received messages, `TRAFFIC` for each row; see `countMessage`. */
+  /**
+   * Counters of sent and received messages, `TRAFFIC` of them for each node; see `countMessage`.
+   */
   traffic: Float64Array;
-  // Each of the following matrices has rows × stride cells.
+  // Each of the following matrices has `rows` × `stride` elements, one for each pair of observing
+  // node and observed node.
   flags: Uint16Array;
   /**
    * Pong times in whole seconds. This matrix has one extra row, which represents a node that knows
@@ -159,7 +163,9 @@ export interface BusTable {
   configEpoch: Float64Array;
   replOffset: Float64Array;
   numSlots: Uint16Array;
-  /** Column of the node's master, or `NONE` if it is a master or its master is unknown. */
+  /**
+   * Node-table index of the node's master, or `NONE` if it is a master or its master is unknown.
+   */
   slaveOf: Int32Array;
   /**
    * Socket of our outbound link to the node, or `NONE`. Values below `NONE` encode an idle link
@@ -224,7 +230,7 @@ export function createBusTable(world: World, rows: number, columns: number): Bus
   };
 }
 
-/** Returns the column of a node ID, creating it on first use. */
+/** Returns the node-table index of a node ID, creating it on first use. */
 export function columnFor(world: World, id: string, process: number): number {
   const { bus } = world;
   const known = bus.columnOfId.get(id);

@@ -30,7 +30,7 @@ export interface Handshake {
   outLink: number;
 }
 
-/** Work deferred to the end of the loop iteration, where it is done in this order. */
+/** Work deferred to the end of the event loop iteration, where it is done in this order. */
 export interface Todo {
   /** Set when the paused master's offset has arrived during a manual failover. */
   manual: boolean;
@@ -72,7 +72,9 @@ export interface ManualFailover {
    * On the replica: the paused master's replication offset, or -1 if it has not been received yet.
    */
   masterOffset: number;
-  /** On the master: the column of the replica that requested the manual failover, or -1. */
+  /**
+   * On the master: the node-table index of the replica that requested the manual failover, or -1.
+   */
   replica: number;
 }
 
@@ -135,13 +137,13 @@ export interface ClusterState {
   state: 'ok' | 'fail';
   /** Number of masters with at least one slot. */
   size: number;
-  /** Column of each slot's owner, or -1 if unassigned. */
+  /** Node-table index of each slot's owner, or -1 if unassigned. */
   owner: Int16Array;
   /** Assigned slots that their owner's heartbeats no longer claim. */
   notClaiming: Uint8Array;
   migratingTo: Map<number, number>;
   importingFrom: Map<number, number>;
-  /** Columns of the known nodes, in the order in which they were added. */
+  /** Node-table indexes of the known nodes, in the order in which they were added. */
   known: number[];
   dict: NodeDict;
   handshakes: Handshake[];
@@ -243,7 +245,10 @@ export interface NodeDict {
 }
 
 export interface DictLayout {
-  /** The node columns in bucket order. Within a bucket's chain, the newest node comes first. */
+  /**
+   * The node-table indexes in hash bucket order. Within a bucket's chain, the newest node comes
+   * first.
+   */
   readonly order: Uint16Array;
   /**
    * One number for each non-empty bucket: its index in `order` in the low 16 bits, and its chain

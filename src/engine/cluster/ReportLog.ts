@@ -13,7 +13,7 @@ const NONE = -1;
 /** Capacity beyond this many records is released after a burst of reports. */
 const RETAINED_CAPACITY = 16;
 
-/** The reports that `takeOut` last removed. A scratch buffer, not part of the state. */
+/** The reports that `takeOut` last removed. A scratch buffer, not part of the simulation state. */
 const taken = new Int32Array(0x1_0000 / 32);
 
 export class ReportLog {
@@ -37,7 +37,7 @@ export class ReportLog {
   private first = 0;
   private next = 0;
 
-  /** @param columns a multiple of 32 */
+  /** @param columns the capacity in nodes, a multiple of 32 */
   constructor(columns: number) {
     this.counts = new Uint16Array(columns);
     this.words = columns >> 5;

@@ -188,8 +188,8 @@ function onExit(world: World, server: ServerState, isSilent: boolean): void {
 }
 
 /**
- * Runs at the end of each loop iteration: advances the election, updates the cluster state and
- * saves the configuration, in this order (rule LK5). Source: cluster.c, clusterBeforeSleep.
+ * Runs at the end of each event loop iteration: advances the election, updates the cluster state
+ * and saves the configuration, in this order (rule LK5). Source: cluster.c, clusterBeforeSleep.
  */
 function clusterBeforeSleep(world: World, server: ServerState): void {
   const { cluster } = server;

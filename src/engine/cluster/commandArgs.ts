@@ -12,7 +12,8 @@ export function guarded(run: (call: Call) => Reply | NoReply): (call: Call) => R
 }
 
 /**
- * The column of the known node with exactly this 40-character ID, or `NONE` if there is none.
+ * The node-table index of the known node with exactly this 40-character ID, or `NONE` if there is
+ * none.
  */
 export function knownColumn(world: World, server: ServerState, id: string): number {
   if (!/^[0-9a-z]{40}$/.test(id)) return NONE;

@@ -67,7 +67,7 @@ interface MadeLayout {
 
 /**
  * Cache of recent layouts, shared by processes that have the same seed and know the same nodes. Not
- * part of the state.
+ * part of the simulation state.
  */
 const latest: MadeLayout[] = [];
 

@@ -2,9 +2,9 @@
  * The fast path of the cluster bus: handles an expected heartbeat at an idle server in one step.
  *
  * Most events in an idle cluster are heartbeats that reach a sleeping receiver and carry no change
- * about their sender. Their effect is predictable: one loop iteration reads the packet, replies if
- * it is a PING, applies its gossip and sleeps again. This module does exactly that, with the same
- * functions and costs. It skips the intermediate queues (the socket's unread segments, the
+ * about their sender. Their effect is predictable: one event loop iteration reads the packet,
+ * replies if it is a PING, applies its gossip and sleeps again. This module does exactly that, with
+ * the same functions and costs. It skips the intermediate queues (the socket's unread segments, the
  * process's ready list and the outbox), which would be filled and emptied within the call. Anything
  * unexpected takes the general path, and a test compares the two.
  */

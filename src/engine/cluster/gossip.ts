@@ -34,8 +34,8 @@ const FAILURE_FLAGS = NodeFlag.pfail | NodeFlag.fail;
 
 /**
  * Marks the nodes that are already in the packet being built: `stamps[column] === stamp`. A scratch
- * buffer, not part of the state. Node-table indexes have 16 bits, so the array has a fixed size,
- * which makes access faster.
+ * buffer, not part of the simulation state. Node-table indexes have 16 bits, so the array has a
+ * fixed size, which makes access faster.
  */
 const stamps = new Int32Array(0x1_0001);
 const STAMP = 0x1_0000;
@@ -46,7 +46,7 @@ function nextStamp(): number {
   return stamp;
 }
 
-/** The combined flags of all entries chosen for the packet. Not part of the state. */
+/** The combined flags of all entries chosen for the packet. Not part of the simulation state. */
 let chosenFlags = 0;
 
 /**
@@ -68,7 +68,7 @@ export function gossipEntriesWanted(knownNodes: number): number {
  * Writes the gossip section of the next heartbeat: its entries, its size, and whether it reports a
  * failure.
  *
- * @param to column of the receiver, or -1 if there are several
+ * @param to node-table index of the receiver, or -1 if there are several
  */
 export function writeGossip(
   world: World,

@@ -21,7 +21,7 @@ export const SET_WORDS = 0x1_0000 / 32;
 
 /**
  * Three node sets for the current heartbeat: reported healthy, reported failing, and omitted. A
- * scratch buffer, not part of the state.
+ * scratch buffer, not part of the simulation state.
  */
 const gossipSets = new Int32Array(3 * SET_WORDS);
 const healthy = gossipSets.subarray(0, SET_WORDS);

@@ -73,7 +73,7 @@ export interface Heading {
   readonly configEpoch: number;
   /** The sender's interned slot set, or its master's if the sender is a replica. */
   readonly slotSet: number;
-  /** Column of the sender's master, or -1 if the sender is a master. */
+  /** Node-table index of the sender's master, or -1 if the sender is a master. */
   readonly master: number;
   readonly flags: number;
   /** The announced address, interned. If it has no IP, the packet's source IP applies. */

@@ -9,7 +9,7 @@ import { processOf } from './BusTable.ts';
 
 /**
  * @param slots in ascending order
- * @param from column of the previous owner, or `NONE` if the slots were unassigned
+ * @param from node-table index of the previous owner, or `NONE` if the slots were unassigned
  */
 export function traceOwnedSlots(
   world: World,

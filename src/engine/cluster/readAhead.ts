@@ -20,7 +20,7 @@ const DEADLINES_LINE = 8;
 
 /**
  * Receives the prefetched values so that the compiler does not remove the reads. Not part of the
- * state.
+ * simulation state.
  */
 let sink = 0;
 
@@ -50,8 +50,8 @@ export function readLink(world: World, server: ServerState, link: number, column
 const SECONDS_LINE = 16;
 
 /**
- * Prefetches a node's `gossipSec` row sequentially. A heartbeat touches most of its cache lines, in
- * random order.
+ * Prefetches a node's table of pong times (`gossipSec`) sequentially. A heartbeat touches most of
+ * its cache lines, in random order.
  */
 export function readGossip({ bus: { gossipSec, stride } }: World, index: number): void {
   const end = Math.imul(index + 1, stride);

@@ -172,7 +172,7 @@ export function flushOutbox(world: World, server: ServerState, cluster: ClusterS
 /**
  * Sends a PING, PONG or MEET with a gossip section. Source: cluster.c, clusterSendPing.
  *
- * @param to column of the receiver, if it is known
+ * @param to node-table index of the receiver, if it is known
  */
 export function sendHeartbeat(
   world: World,

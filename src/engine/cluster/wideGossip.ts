@@ -39,7 +39,8 @@ import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, type BusMessage } from './message.ts'
  * all entries.
  *
  * @param wanted the number of nodes to sample
- * @param to column of the receiver, or -1 if there are several, in which case no entry is omitted
+ * @param to node-table index of the receiver, or -1 if there are several, in which case no entry is
+ *   omitted
  */
 export function writeSampledGossip(
   world: World,
@@ -96,7 +97,7 @@ export function writeSampledGossip(
 
 /**
  * The candidate nodes for a heartbeat's gossip, sized for a tenth of 65,536 nodes. A scratch
- * buffer, not part of the state.
+ * buffer, not part of the simulation state.
  */
 const kept = new Int32Array(0x1_0000 / 10);
 

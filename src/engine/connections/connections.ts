@@ -88,7 +88,8 @@ export function onEveryTick(run: (world: World) => boolean): void {
 }
 
 /**
- * Connections with commands to write. Always empty between events, so it is not part of the state.
+ * Connections with commands to write. Always empty between events, so it is not part of the
+ * simulation state.
  */
 const touched: Connection[] = [];
 afterFailure(() => {

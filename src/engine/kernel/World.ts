@@ -44,7 +44,9 @@ export interface World {
    * hostname resolution.
    */
   nodeFaults: NodeFault[];
-  /** The trace sink is not part of the state. Copies share it, and the hash excludes it. */
+  /**
+   * The trace sink is not part of the simulation state. Copies share it, and the hash excludes it.
+   */
   trace: TraceSink;
 }
 

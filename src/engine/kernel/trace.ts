@@ -2,7 +2,7 @@
  * The typed events of a run, each linked to its cause. They hold codes and numbers, never
  * sentences.
  *
- * Sequence numbers are part of the state, so that a replay produces the same numbers.
+ * Sequence numbers are part of the simulation state, so that a replay produces the same numbers.
  */
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { TraceKind } from '../../protocol/Trace.ts';

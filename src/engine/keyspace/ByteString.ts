@@ -31,10 +31,13 @@ export class ByteString implements Collection {
    */
   private pieces: (Uint8Array | null)[] = [];
   /**
-   * For each chunk, 1 if this copy owns it exclusively and may modify it. Not part of the state.
+   * For each chunk, 1 if this copy owns it exclusively and may modify it. Not part of the
+   * simulation state.
    */
   #owned: Uint8Array = new Uint8Array(0);
-  /** Cached size in an RDB file, or -1 if it must be recomputed. Not part of the state. */
+  /**
+   * Cached size in an RDB file, or -1 if it must be recomputed. Not part of the simulation state.
+   */
   #savedBytes = -1;
 
   /** Creates a string of `size` zero bytes. */

@@ -58,24 +58,25 @@ export class Database {
   private contentBytes = 0;
   /**
    * A token that marks the key records that this copy owns and may modify. Other records are
-   * shared. Not part of the state.
+   * shared. Not part of the simulation state.
    */
   #stamp: object = {};
   /**
-   * Collections that this copy may modify in place. Others are shared. Not part of the state, and
-   * rebuilt as needed.
+   * Collections that this copy may modify in place. Others are shared. Not part of the simulation
+   * state, and rebuilt as needed.
    */
   #owned = new WeakSet<Collection>();
   /**
    * Whether `slotKeys` is shared with a copy and must be cloned before a write. Not part of the
-   * state.
+   * simulation state.
    */
   #sharesSlotKeys = false;
-  /** An index of keys by slot, built on first use. Not part of the state. */
+  /** An index of keys by slot, built on first use. Not part of the simulation state. */
   #slots: SlotIndex | null = null;
   /**
-   * Lookup cache of records by key; not part of the state. A Map uses a string's cached hash,
-   * whereas `keys` hashes it character by character, which takes longer than the rest of a SET.
+   * Lookup cache of records by key; not part of the simulation state. A Map uses a string's cached
+   * hash, whereas `keys` hashes it character by character, which takes longer than the rest of a
+   * SET.
    */
   #found = new Map<string, KeyRecord>();
   /** Lookup cache indexed by a key's numeric ID, such as the n of the workload's `key:<n>`. */

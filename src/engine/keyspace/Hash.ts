@@ -31,7 +31,10 @@ export class Hash implements Collection {
   private fields: ChunkedMap<string> | null = null;
   /** Memory used by the fields and values in the current encoding. */
   private contentBytes = 0;
-  /** Cached RDB size of the listpack, or -1 if it must be recomputed. Not part of the state. */
+  /**
+   * Cached RDB size of the listpack, or -1 if it must be recomputed. Not part of the simulation
+   * state.
+   */
   #savedBytes = -1;
 
   /** @param flat field, value, field, value, … */

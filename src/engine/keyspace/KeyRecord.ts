@@ -23,16 +23,19 @@ export class KeyRecord implements Entry {
   readonly slot: number;
   isRaw: boolean;
   /**
-   * Ownership token of the database that may modify the record. Not part of the state, because it
-   * differs between copies.
+   * Ownership token of the database that may modify the record. Not part of the simulation state,
+   * because it differs between copies.
    */
   #owner: object | null;
   /**
    * Cached string length, or `NO_TEXT`. It avoids a cache miss on the old string for memory
-   * accounting. Not part of the state.
+   * accounting. Not part of the simulation state.
    */
   #length: number;
-  /** The record's index in its database's lookup cache by key number. Not part of the state. */
+  /**
+   * The record's index in its database's lookup cache by key number. Not part of the simulation
+   * state.
+   */
   #number = NO_NUMBER;
 
   constructor(

@@ -19,7 +19,7 @@ export type Visit<V> = (value: V, key: string) => boolean | void;
 export class OrderedMap<V> {
   size = 0;
   private chunks: Chunk<V>[] = [];
-  /** Chunks and values that only this copy holds. Not part of the state. */
+  /** Chunks and values that only this copy holds. Not part of the simulation state. */
   #owned: WeakSet<object> | null = null;
 
   get firstKey(): string | undefined {

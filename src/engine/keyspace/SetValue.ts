@@ -26,7 +26,10 @@ export class SetValue implements Collection {
   private members: ChunkedMap<true> | null = null;
   /** Memory used by the hash table's members. */
   private contentBytes = 0;
-  /** Cached RDB size of the intset, or -1 if it must be recomputed. Not part of the state. */
+  /**
+   * Cached RDB size of the intset, or -1 if it must be recomputed. Not part of the simulation
+   * state.
+   */
   #savedBytes = -1;
 
   /** @param intsetMax the value of `set-max-intset-entries` */

@@ -1,6 +1,6 @@
 /**
  * An index of keys by hash slot, in creation order. It is built when a slot's keys are first
- * requested (for resharding) and maintained from then on. It is not part of the state.
+ * requested (for resharding) and maintained from then on. It is not part of the simulation state.
  */
 import type { ChunkedMap } from '../../base/ChunkedMap.ts';
 import type { Entry } from './Entry.ts';

@@ -40,7 +40,10 @@ export class SortedSet implements Collection {
   private scores: ChunkedMap<number> | null = null;
   /** Size of the listpack's entries or, in a skiplist, of the members alone. */
   private contentBytes = 0;
-  /** Cached RDB size of the listpack, or -1 if it must be recomputed. Not part of the state. */
+  /**
+   * Cached RDB size of the listpack, or -1 if it must be recomputed. Not part of the simulation
+   * state.
+   */
   #savedBytes = -1;
 
   /** @param isPacked whether the new set starts as a listpack */

@@ -1,6 +1,6 @@
 /**
  * Follows a write's key through MIGRATE, RENAME and MOVE. It is an index of the write log that is
- * built on first use and is not part of the state.
+ * built on first use and is not part of the simulation state.
  */
 import { EntryKind, type WriteLog } from './WriteLog.ts';
 

@@ -2,9 +2,9 @@
  * The ledger of acknowledged writes. It determines whether each write is safe, at risk or lost, and
  * why it was lost.
  *
- * Servers report each write that changes a data set (`recordChanges.ts`), and clients report the
- * replies that they get (`acknowledgements.ts`). Every data set, in memory or in a file, records
- * its position in the log of those writes (`server/provenance.ts`). The status of a write can be
+ * Servers report each write that changes a dataset (`recordChanges.ts`), and clients report the
+ * replies that they get (`acknowledgements.ts`). Every dataset, in memory or in a file, records its
+ * position in the log of those writes (`server/provenance.ts`). The status of a write can be
  * derived from these positions at any time (`WriteClassifier.ts`).
  *
  * The ledger never changes what servers or clients do.

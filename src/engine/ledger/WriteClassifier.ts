@@ -5,7 +5,7 @@
  * - *at risk*: the write is held only by a file, or by a node that is down, paused or replaced;
  * - *lost*: no process and no file holds the write.
  *
- * A data set holds a write if its content is the result of that write and later ones, so an
+ * A dataset holds a write if its content is the result of that write and later ones, so an
  * overwritten, expired or evicted key is not a loss. A write to several keys has the worst status
  * of any of them.
  */

@@ -1,10 +1,10 @@
 /**
- * A log of every tracked change to a data set, in execution order across all servers.
+ * A log of every tracked change to a dataset, in execution order across all servers.
  *
- * An entry's *serial* is its index in the log, starting at 1. Each entry belongs to a *history*:
- * the consecutive entries of one server, starting from the data set at the history's parent entry.
- * Histories form a tree, so one serial describes a whole data set: it holds that entry, the earlier
- * entries of the same history, and everything that the parent holds.
+ * An entry's *serial* is its index in the log, starting at 1. Each entry belongs to a branch,
+ * called a *history*: the consecutive entries of one server, starting from the dataset at the
+ * history's parent entry. Histories form a tree, so one serial describes a whole dataset: it holds
+ * that entry, the earlier entries of the same history, and everything that the parent holds.
  *
  * Each entry is four integers, stored in copy-on-write chunks.
  */

@@ -1,7 +1,7 @@
 /**
  * Counts the writes of each status. The counts for a chunk of the write log are cached until
  * something changes that could affect them, so a long run costs no more to count than a short one.
- * The cache is not part of the state.
+ * The cache is not part of the simulation state.
  */
 import type { LedgerSummary } from '../../protocol/Summary.ts';
 import type { UnsafeWrite, WriteLossReason } from '../../protocol/Writes.ts';

@@ -1,6 +1,6 @@
 /**
- * Records changes to data sets in the write log: client writes, and keys moved by MIGRATE, RENAME
- * or MOVE.
+ * Records changes to datasets in the write log: client writes, and keys moved by MIGRATE, RENAME or
+ * MOVE.
  */
 import { KeyCommand } from '../clients/keys.ts';
 import { database } from '../database/keyspaceSlice.ts';

@@ -53,7 +53,7 @@ export interface RoleTerms {
   next: number;
   /** When each process was last seen paused, in virtual ms; -1 if never. */
   pausedMs: number[];
-  /** The write log position of each process's data set when the process last exited. */
+  /** The write log position of each process's dataset when the process last exited. */
   exitPositions: number[];
 }
 

@@ -34,7 +34,7 @@ export const SocketBit = {
   withClients: 2048,
   /** Set on both ends if either belongs to an external client. */
   withOutside: 4096,
-  /** The socket's owner will write to it at the end of the current loop iteration. */
+  /** The socket's owner will write to it at the end of the current event loop iteration. */
   owed: 8192,
 } as const;
 

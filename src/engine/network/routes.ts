@@ -10,8 +10,8 @@ interface Directory {
 }
 
 /**
- * A cache derived from `world.hosts`, and not part of the state. Changing a host's IP replaces the
- * hosts array.
+ * A cache derived from `world.hosts`, and not part of the simulation state. Changing a host's IP
+ * replaces the hosts array.
  */
 const directories = new WeakMap<readonly Host[], Directory>();
 

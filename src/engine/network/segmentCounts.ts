@@ -3,7 +3,7 @@ import { SocketField } from './Network.ts';
 
 /**
  * Cache of the last computed second, which saves a division for each segment. Not part of the
- * state.
+ * simulation state.
  */
 let second = 0;
 let secondEndsUs = 0;

@@ -1,4 +1,4 @@
-/** Row allocation for the connection and segment tables: taking, freeing and growing. */
+/** Allocates and frees the entries of the connection and segment tables, and grows the tables. */
 import {
   ConnState,
   NONE,

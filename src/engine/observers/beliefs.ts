@@ -12,8 +12,9 @@ import { isEstablished } from '../cluster/resting/Link.ts';
 import { clusterAt, columnAt, nodeCountOf } from '../topology/identity.ts';
 
 /**
- * Fills `cells`, which has nodeCount² entries. A process that is not a running cluster node has an
- * unknown view. If an observer knows several node IDs of one process, the current one is used.
+ * Fills the matrix of each node's view of the others, which has nodeCount² entries. A process that
+ * is not a running cluster node has an unknown view. If an observer knows several node IDs of one
+ * process, the current one is used.
  */
 export function fillBeliefs(world: World, cells: Beliefs): void {
   const nodes = nodeCountOf(world);

@@ -15,7 +15,7 @@ interface Search {
 
 /**
  * Each search resumes where it stopped in the previous summary. This cache is not part of the
- * state.
+ * simulation state.
  */
 const searches = new WeakMap<WriteLog, Map<string, Search>>();
 

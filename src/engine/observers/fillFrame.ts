@@ -20,7 +20,7 @@ import { fillNodes } from './nodeFields.ts';
 import { packetsInFlight, type PacketList } from './packets.ts';
 import { fillSlotOwners } from '../topology/slotOwners.ts';
 
-/** The playback state that the host supplies, because the engine does not track it. */
+/** The playback state that the caller supplies, because the engine does not track it. */
 export interface FrameClock {
   readonly headUs: number;
   readonly pace: number;

@@ -1,6 +1,6 @@
 /**
- * Finds which acknowledged writes a data set still holds. It is read-only: no lazy expiry and no
- * LRU update.
+ * Finds which acknowledged writes a dataset still holds. It is read-only: no lazy expiry and no LRU
+ * update.
  */
 import type { World } from '../kernel/World.ts';
 import { keyText, writeOf } from '../clients/keys.ts';

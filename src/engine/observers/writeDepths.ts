@@ -1,7 +1,8 @@
 /**
  * Reports how durable the writes are: in a process's memory, in the kernel's page cache, or on
  * disk. Each level is reported as a time in the master's replication stream, and as the number of
- * writes that each kind of failure would lose. `DEPTH_FIELDS` defines the layout of a row.
+ * writes that each kind of failure would lose. `DEPTH_FIELDS` defines the layout of each node's
+ * result.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import { writtenBack } from '../disk/appending.ts';
@@ -41,7 +42,10 @@ interface Depth {
   readonly syncsUs: readonly number[];
 }
 
-/** Returns rows for the master of `node` (or `node` itself) and all its replicas. */
+/**
+ * Returns the durability values of the master of `node` (or of `node` itself if it is a master) and
+ * of all its replicas.
+ */
 export function writeDepths(world: World, node: number): (readonly number[])[] {
   const own = masterNodeOf(world, node);
   const master = own < 0 ? node : own;

@@ -2,8 +2,8 @@
  * Loads a dataset. The main thread serves its sockets only after every 2 MiB, so replies
  * (`-LOADING`) come in bursts, and no cron runs meanwhile.
  *
- * Each part is loaded in one loop iteration, which then schedules the next. Source: redis 7.0.15,
- * rdb.c, rdbLoadProgressCallback; networking.c, processEventsWhileBlocked.
+ * Each part is loaded in one event loop iteration, which then schedules the next. Source: redis
+ * 7.0.15, rdb.c, rdbLoadProgressCallback; networking.c, processEventsWhileBlocked.
  */
 import { pathOf, readFile } from '../disk/Disk.ts';
 import { wakeProcess, type Process } from '../kernel/Process.ts';

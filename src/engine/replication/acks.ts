@@ -12,7 +12,7 @@ import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { commandOf } from './wire.ts';
 
 /**
- * Queues an ACK of everything executed so far. It is sent when the loop sleeps. Source:
+ * Queues an ACK of everything executed so far. It is sent when the event loop sleeps. Source:
  * replication.c, replicationSendAck.
  */
 export function sendAck(server: ServerState): void {

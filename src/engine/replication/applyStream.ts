@@ -32,7 +32,10 @@ export function readStream(world: World, server: ServerState): void {
   executeQueue(world, server, master);
 }
 
-/** The master whose stream is being read. It has no meaning between events, so it is not part of any state. */
+/**
+ * The master whose stream is being read. It has no meaning between events, so it is not part of the
+ * simulation state.
+ */
 let reading: Client | null = null;
 
 function takeCommands(payload: unknown): void {

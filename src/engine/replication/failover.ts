@@ -123,8 +123,8 @@ function begin(
 }
 
 /**
- * Checks, in each loop iteration and cron, whether the replica has caught up or the timeout has
- * expired. Source: replication.c, updateFailoverStatus.
+ * Checks, in each event loop iteration and cron, whether the replica has caught up or the timeout
+ * has expired. Source: replication.c, updateFailoverStatus.
  */
 export function updateFailoverStatus(world: World, server: ServerState): void {
   const { failover, masterReplOffset, replicas } = server.replication;

@@ -28,7 +28,7 @@ const SYNCS = 3;
 
 /**
  * Saves the configuration and charges the time for it. The file may have a thousand lines and
- * cannot be read before the loop iteration ends, so all changes of one iteration are written
+ * cannot be read before the event loop iteration ends, so all changes of one iteration are written
  * together (`writeConfig`). Source: sentinel.c, sentinelFlushConfig.
  *
  * @returns false if the disk is full

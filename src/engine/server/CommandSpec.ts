@@ -1,7 +1,7 @@
 /**
  * The command table's entry for each command, and the arguments of a handler.
  *
- * To add a command family, add a file that exports `CommandSpec` rows and list it in
+ * To add a command family, add a file that exports `CommandSpec` entries and list it in
  * `engine/assemble.ts`.
  */
 import type { World } from '../kernel/World.ts';

@@ -2,10 +2,10 @@ import type { World } from '../kernel/World.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';
 import type { ServerState } from './ServerState.ts';
 
-/** A listener for changes to data sets. It never affects the server's behaviour. */
+/** A listener for changes to datasets. It never affects the server's behaviour. */
 export interface DataListener {
   /**
-   * Called when a client's command has changed the data set, before its reply is queued and its
+   * Called when a client's command has changed the dataset, before its reply is queued and its
    * effects are propagated.
    */
   readonly onChange: (call: Call, spec: CommandSpec) => void;

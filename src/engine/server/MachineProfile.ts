@@ -1,6 +1,6 @@
 /**
- * The cost of work on one machine, in virtual µs. Fractions accumulate, and a loop iteration ends
- * on a whole µs.
+ * The cost of work on one machine, in virtual µs. Fractions accumulate, and an event loop iteration
+ * ends on a whole µs.
  *
  * These values are properties of the machine, never protocol constants. The profile `recorded` is
  * the 2-core VM on which the real runs were recorded, and the source of each value is given next to
@@ -178,8 +178,8 @@ const PROFILES = { recorded: RECORDED, contended: CONTENDED, typical: TYPICAL, f
 const BY_NUMBER = Object.values(PROFILES);
 
 /**
- * The index by which a server refers to its machine profile. Costs are looked up in every loop
- * iteration, and numbers are cheap to compare.
+ * The index by which a server refers to its machine profile. Costs are looked up in every event
+ * loop iteration, and numbers are cheap to compare.
  */
 export function machineNumber(name: MachineName): number {
   return BY_NUMBER.indexOf(PROFILES[name]);

@@ -96,7 +96,7 @@ export interface ServerState extends ServerSlices {
    * first).
    */
   pendingWrites: Client[];
-  /** Clients to be closed before the loop sleeps because they have too much unread output. */
+  /** Clients to be closed before the event loop sleeps because they have too much unread output. */
   closingClients: Client[];
   /** CPU time used by the current iteration so far, in µs. */
   cpuUs: number;
@@ -164,7 +164,7 @@ declare module '../kernel/World.ts' {
 }
 
 /**
- * The server's current time: the start of this loop iteration plus the CPU time used so far.
+ * The server's current time: the start of this event loop iteration plus the CPU time used so far.
  * Anything that the server sends now leaves at this time.
  */
 export function serverNowUs(server: ServerState): number {

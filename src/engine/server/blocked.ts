@@ -2,8 +2,8 @@
  * Blocked clients. Their commands are queued until they get a reply or their deadline passes.
  *
  * Deadlines are checked when the loop runs, so an idle server replies up to one cron period late
- * (rule TB10). The queued commands of an unblocked client run before the loop sleeps. Source: redis
- * 7.0.15, blocked.c, blockClient, unblockClient, processUnblockedClients,
+ * (rule TB10). The queued commands of an unblocked client run before the event loop sleeps. Source:
+ * redis 7.0.15, blocked.c, blockClient, unblockClient, processUnblockedClients,
  * handleBlockedClientsTimeout.
  */
 import { NOT_WAITING } from '../kernel/Process.ts';
@@ -22,9 +22,9 @@ import { isError, NULL_ARRAY, type Reply } from './Reply.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
 export interface BlockingSlice {
-  /** Ids of blocked clients, oldest first. */
+  /** IDs of blocked clients, oldest first. */
   clients: Set<number>;
-  /** Ids of unblocked clients whose queued commands have not run yet. */
+  /** IDs of unblocked clients whose queued commands have not run yet. */
   unblocked: number[];
 }
 

@@ -26,9 +26,9 @@ export interface BuffersSlice {
    * arguments of incomplete commands.
    */
   queryBytes: number;
-  /** Ids of clients whose memory usage may have changed, or null while this is not tracked. */
+  /** IDs of clients whose memory usage may have changed, or null while this is not tracked. */
   touched: Set<number> | null;
-  /** Ids of clients whose buffers the cron must check. */
+  /** IDs of clients whose buffers the cron must check. */
   unsettled: Set<number>;
   replies: ReplyResizing;
   /** A ring buffer with one entry per second. */

@@ -139,7 +139,7 @@ function readExternal(
 
 /**
  * The client whose commands are being read. It has no meaning between events, so it is not part of
- * the state.
+ * the simulation state.
  */
 let reading: Client | null = null;
 let readingServer: ServerState | null = null;
@@ -179,7 +179,7 @@ export function dropFirst(list: unknown[], count: number): void {
 
 /**
  * A spare empty array that is swapped with a server's `pendingWrites`. It has no meaning between
- * events, so it is not part of the state.
+ * events, so it is not part of the simulation state.
  */
 let spare: Client[] = [];
 afterFailure(() => {

@@ -1,6 +1,6 @@
 /**
- * A server's clock: its host's wall clock, including the CPU time used so far in the current loop
- * iteration.
+ * A server's clock: its host's wall clock, including the CPU time used so far in the current event
+ * loop iteration.
  */
 import { wallMs, wallUs, type Host } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -26,7 +26,7 @@ export function updateClock(world: World, server: ServerState): void {
 
 /**
  * The server's current Unix time in whole ms, like Redis's `mstime()`. It includes the CPU time
- * used so far in this loop iteration.
+ * used so far in this event loop iteration.
  */
 export function serverMs(world: World, server: ServerState): number {
   const process = world.processes[server.process] as Process;
@@ -35,7 +35,7 @@ export function serverMs(world: World, server: ServerState): number {
 
 /**
  * The server's current Unix time in whole µs, like Redis's `ustime()`. It includes the CPU time
- * used so far in this loop iteration.
+ * used so far in this event loop iteration.
  */
 export function serverWallUs(world: World, server: ServerState): number {
   const process = world.processes[server.process] as Process;

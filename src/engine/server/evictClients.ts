@@ -69,7 +69,7 @@ export function updateClientEvictionConfig(server: ServerState): void {
 
 /**
  * Measures the clients whose memory usage may have changed, then evicts clients until the total is
- * below the limit. It runs before commands and before the loop sleeps.
+ * below the limit. It runs before commands and before the event loop sleeps.
  */
 export function evictClients(world: World, server: ServerState): void {
   const { clients } = server.eviction;

@@ -319,7 +319,7 @@ function nextPeriodicLoop({ cronLoops, tickMs }: ServerState): number {
   return next;
 }
 
-/** Ends the loop iteration and puts the process to sleep. */
+/** Ends the event loop iteration and puts the process to sleep. */
 function sleep(world: World, server: ServerState, process: Process): void {
   const end = serverNowUs(server);
   server.stats.cpuUs += server.cpuUs;

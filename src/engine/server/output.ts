@@ -9,7 +9,7 @@ import { replyBytes } from './replyBytes.ts';
 import { logAt, serverNowUs, type ServerState } from './ServerState.ts';
 import { isSilent } from './silence.ts';
 
-/** Queues a reply. It is sent before the loop sleeps. */
+/** Queues a reply. It is sent before the event loop sleeps. */
 export function addReply(server: ServerState, client: Client, reply: Reply): void {
   if (client.replies !== 'on' && isSilent(client.replies)) return;
   addUnsilenced(server, client, reply);
@@ -76,7 +76,7 @@ export function queueWrite(server: ServerState, client: Client): void {
   server.pendingWrites.push(client);
 }
 
-/** Closes a connection before the loop sleeps. Any further output for it is dropped. */
+/** Closes a connection before the event loop sleeps. Any further output for it is dropped. */
 export function closeSoon(server: ServerState, client: Client): void {
   if (client.closeAsap) return;
   client.closeAsap = true;

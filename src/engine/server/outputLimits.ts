@@ -74,7 +74,7 @@ function className(word: string): LimitClass {
 
 /**
  * The limits most recently parsed from the directive's value. This is a cache, not part of the
- * state.
+ * simulation state.
  */
 const known = { value: '', limits: null as Limits | null };
 

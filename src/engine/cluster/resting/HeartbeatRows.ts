@@ -106,8 +106,8 @@ export const Age = { most: 127, failed: 254, untold: 255 } as const;
 
 const NONE = -1;
 /**
- * The initial number of rows. The table shrinks back to this size after a burst that needed more
- * than `KEPT_MAX` rows.
+ * The initial capacity of the heartbeat table. The table shrinks back to this size after a burst of
+ * more than `KEPT_MAX` heartbeats.
  */
 const FEW = 16;
 const KEPT_MAX = 32_768;
@@ -117,9 +117,12 @@ export class HeartbeatRows {
   times = new Float64Array(0);
   ages = new Uint8Array(0);
   voices: (HeartbeatTemplate | null)[] = [];
-  /** Number of rows in use. */
+  /** Number of heartbeats in the table. */
   count = 0;
-  /** Head of the free list. A free row stores the next free row in its `cause` field. */
+  /**
+   * Head of the free list. A free entry stores the index of the next free entry in its `cause`
+   * field.
+   */
   private free = NONE;
 
   take(voice: HeartbeatTemplate): number {

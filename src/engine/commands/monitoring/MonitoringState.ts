@@ -16,7 +16,7 @@ export interface SlowEntry {
 }
 
 export interface MonitoringSlice {
-  /** Ids of clients in MONITOR mode, oldest first. */
+  /** IDs of clients in MONITOR mode, oldest first. */
   monitors: number[];
   /** The slow log, oldest entry first. */
   slowlog: Ring<SlowEntry>;

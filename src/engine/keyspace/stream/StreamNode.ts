@@ -32,7 +32,8 @@ export class StreamNode {
   /** Memory allocated for the listpack. */
   roomBytes: number;
   /**
-   * Cached size in a compressed RDB file, or -1 if it must be recomputed. Not part of the state.
+   * Cached size in a compressed RDB file, or -1 if it must be recomputed. Not part of the
+   * simulation state.
    */
   #savedBytes = -1;
 

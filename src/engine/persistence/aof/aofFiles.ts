@@ -37,7 +37,7 @@ export interface RawFile {
 }
 
 /**
- * Marks that the first `end` bytes of a file hold the data set at write log position `stamp`; see
+ * Marks that the first `end` bytes of a file hold the dataset at write log position `stamp`; see
  * `server/provenance.ts`.
  */
 export interface StampAt {

@@ -1,6 +1,6 @@
 /**
- * Writes the AOF buffer before the loop sleeps, and therefore before any reply is sent. Implements
- * the three fsync policies.
+ * Writes the AOF buffer before the event loop sleeps, and therefore before any reply is sent.
+ * Implements the three fsync policies.
  *
  * With `everysec` a write is postponed while a background fsync is running, for two seconds at
  * most. Then it is done anyway, and the whole server blocks on the disk. Rules AO3-AO7. Source:

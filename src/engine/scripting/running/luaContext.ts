@@ -1,6 +1,6 @@
 /**
  * The current Lua execution context and its cost accounting. The context is empty between events,
- * so it is not part of the state.
+ * so it is not part of the simulation state.
  */
 import { afterFailure } from '../../kernel/failure.ts';
 import type { World } from '../../kernel/World.ts';

@@ -1,6 +1,6 @@
 /**
  * Every command of redis 7.0.15 as COMMAND INFO describes it. Captured from a running server and
- * never edited by hand. `commandRow` builds command table rows from it. The purely descriptive
+ * never edited by hand. `commandRow` builds command table entries from it. The purely descriptive
  * parts are in `commandTexts.table.ts`.
  *
  * Key specs are `flags; begin search; find keys[; notes]`.

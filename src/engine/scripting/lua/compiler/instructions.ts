@@ -54,7 +54,7 @@ function gather(r: Value[], frame: Frame, { registers, isOpen }: List): Value[] 
   return values.concat(frame.results);
 }
 
-/** The register of a captured variable holds its cell. */
+/** The register of a variable that a closure captures holds a `Cell` with the variable's value. */
 const cellIn = (r: Value[], register: number): Cell => r[register] as unknown as Cell;
 
 export function move(to: number, from: number): Instruction {

@@ -5,7 +5,7 @@
 
 export interface Variable {
   readonly name: string;
-  /** Whether a nested function uses the variable, in which case it is stored in a cell. */
+  /** Whether a nested function uses the variable, in which case it is stored in a shared `Cell`. */
   isCaptured: boolean;
 }
 
