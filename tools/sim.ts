@@ -117,7 +117,9 @@ type Result = SwarmResult | WordsResult | WritesResult;
 
 interface Tally {
   readonly failed: number;
-  /** Receives only results of this tally's own kind of run. */
+  /**
+   * Adds one result. It must be called only with results of the kind of run that this tally counts.
+   */
   add(result: Result): string[];
   summary(): string[];
 }

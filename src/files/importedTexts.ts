@@ -85,8 +85,9 @@ export async function importTexts(texts: readonly ImportedText[]): Promise<void>
 }
 
 /**
- * Returns the previously imported texts that the new texts should be merged with. Traffic that is
- * added to an already open run does not describe the deployment.
+ * Returns the previously imported texts that the new texts should be merged with. If the new texts
+ * contain only traffic for an already open run, they are not merged with the texts that described
+ * its deployment.
  */
 function gatheredBefore(texts: readonly ImportedText[]): Gathered {
   const { gathered, isShown, generation } = importedTextsStore.getState();

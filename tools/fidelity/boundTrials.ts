@@ -1,7 +1,7 @@
 /**
- * The stale-master and minority-master experiments (recordings c and d). Clients stay connected to
- * one master while it is paused and resumed, or while it is partitioned from the rest. Measures
- * which writes were acknowledged and which survived.
+ * The stale-master and minority-master experiments. Clients stay connected to one master while it
+ * is paused and resumed, or while it is partitioned from the rest. Measures which writes were
+ * acknowledged and which survived.
  */
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
 import {

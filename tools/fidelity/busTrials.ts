@@ -1,6 +1,6 @@
 /**
- * The cluster bus experiments (recordings h): the heartbeats of an idle cluster, and how new nodes
- * discover each other after MEET.
+ * The cluster bus experiments: the heartbeats of an idle cluster, and how new nodes discover each
+ * other after MEET.
  */
 import {
   giveInput,

@@ -1,6 +1,6 @@
 /**
- * The cluster restart experiment (recordings k): a cluster master without persistence dies and
- * restarts before its failure is detected.
+ * The cluster restart experiment: a cluster master without persistence dies and restarts before its
+ * failure is detected.
  */
 import {
   addPacedWriter,

@@ -1,6 +1,6 @@
 /**
- * The failover experiments (recordings a and b): a master is killed, partitioned or paused, and the
- * phases of the failover are measured.
+ * The failover experiments: a master is killed, partitioned or paused, and the phases of the
+ * failover are measured.
  *
  * As in the recording, two writers run throughout: one on the failed master's slots and one on the
  * other slots.

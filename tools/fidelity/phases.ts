@@ -25,12 +25,12 @@ const READINGS: Readonly<Record<string, Reading>> = {
   elections: 'count',
   vote_denied: 'count',
   other_slots_gap: 'client',
-  // Experiment c: a stale master.
+  // Phases of the stale-master experiment.
   demoted_after_cont: 'client',
   clear_fail_after_cont: 'client',
   first_refusal_after_cont: 'client',
   last_stale_ack_after_cont: 'client',
-  // This phase measures the harness's own wait, max(node-timeout, 1.5 s).
+  // This phase only measures how long the recording harness waited: max(node-timeout, 1.5 s).
   healthy_after_cont: 'machine',
   lost_acked_before_stop: 'count',
   lost_share: 'count',
@@ -39,7 +39,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lost_acked_after_cont: 'machine',
   lost_other: 'count',
   cont: 'machine',
-  // Experiment d: a master on the minority side.
+  // Phases of the experiment with a master on the minority side of a partition.
   minority_pfail_majority: 'log',
   minority_state_fail: 'log',
   first_refusal: 'client',
@@ -55,7 +55,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lost_window_ms: 'machine',
   lost_acked_before_cut: 'count',
   acked_after_heal_by_old: 'count',
-  // Experiment e: manual failovers.
+  // Phases of the manual failover experiment.
   reply: 'client',
   master_paused: 'log',
   offset_received: 'log',
@@ -68,9 +68,10 @@ const READINGS: Readonly<Record<string, Reading>> = {
   client_first_ok_new: 'client',
   autofailovers_before: 'count',
   ok_all_after: 'poll',
-  // This phase measures the harness's own wait.
+  // This phase only measures how long the recording harness waited.
   takeover_at: 'machine',
-  // Experiment f: resharding. Its speed and maximum latency depend on the host.
+  // Phases of the resharding experiment. Its speed and maximum latency depend on the recording
+  // host.
   duration: 'machine',
   ms_per_slot: 'machine',
   ops: 'machine',
@@ -83,14 +84,14 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lat_p50: 'client',
   lat_p99: 'client',
   lat_max: 'machine',
-  // Experiment g: replica migration.
+  // Phases of the replica migration experiment.
   migrate: 'log',
   d_fail_to_migrate: 'log',
   d_promoted_to_migrate: 'log',
   view_first: 'poll',
   view_all: 'poll',
   synced: 'log',
-  // Experiment h: CLUSTER MEET.
+  // Phases of the CLUSTER MEET experiment.
   meet_cmds: 'machine',
   first_node_knows_all: 'poll',
   median_node_knows_all: 'poll',
@@ -99,7 +100,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   all_epochs_distinct: 'poll',
   meet_msgs_sent: 'count',
   ping_msgs_sent: 'count',
-  // Experiment i: replication.
+  // Phases of the partial resync and full sync experiments.
   connect_attempts: 'count',
   resync_after_heal: 'poll',
   caught_up_after_heal: 'poll',
@@ -109,23 +110,24 @@ const READINGS: Readonly<Record<string, Reading>> = {
   recv_start: 'poll',
   load_start: 'poll',
   sync_done: 'poll',
-  // Experiment k: replicas that are emptied when their master restarts without data.
+  // Phases of the experiment in which replicas are emptied because their master restarts without
+  // data.
   replica1_empty_after_kill: 'poll',
   replica2_empty_after_kill: 'poll',
   empty_after_restart: 'poll',
-  // Experiment i: replication lag, by the replica's offset and by its acknowledged offset.
+  // Replication lag, measured by the replica's own offset and by its acknowledged offset.
   replica_behind_ms_med: 'poll',
   acked_behind_ms_med: 'poll',
   acked_behind_ms_max: 'poll',
-  // Experiments i and k: writes lost in a crash.
+  // Writes lost in the crash experiments.
   lost_ms: 'client',
-  // Experiment k: a cluster master that restarts empty.
+  // Phases of the experiment in which a cluster master restarts without data.
   failovers: 'count',
   keys_after_master: 'count',
   keys_after_replica: 'count',
   state_ok_at_restarted: 'log',
   first_write_ok: 'client',
-  // Experiment j: Sentinel failovers.
+  // Phases of the Sentinel failover experiment.
   sdown_first: 'log',
   sdown_last: 'log',
   odown_first: 'log',
@@ -144,7 +146,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   tries: 'count',
   aborted: 'count',
   old_master_reattached_after_restart: 'poll',
-  // Experiment j: split brain.
+  // Phases of the Sentinel split-brain experiment.
   last_ack_by_old: 'client',
   convert_to_slave_after_heal: 'log',
   old_is_replica_after_heal: 'poll',

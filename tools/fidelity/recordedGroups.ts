@@ -10,7 +10,8 @@ import { isSentinelScenario } from './sentinel/runSentinelTrial.ts';
 import { sentinelGroups } from './sentinel/sentinelGroups.ts';
 
 /**
- * Returns a recording's groups. Stale-master files have one per factor, and bus files one per row.
+ * Splits a recording into groups of runs with the same options. Stale-master files have one group
+ * per pause length, and cluster bus files have one group per recorded run.
  */
 export function groupsOf(
   fileName: string,

@@ -19,7 +19,7 @@ import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD, type MachineName, type RunSetup } from '../../src/protocol/RunSetup.ts';
 
-/** The interval at which the harness polled every node. */
+/** The interval at which the recording harness polled every node. */
 export const POLL_US = 20_000;
 /**
  * The median one-way loopback latency and its jitter, in µs, on the host where the real runs were
@@ -29,15 +29,16 @@ const LOOPBACK_US = 30;
 const LOOPBACK_JITTER_US = 12;
 
 /**
- * Maximum random delay of the fault, so that it does not always hit the writers at the same point.
+ * Maximum random delay of the fault, so that it does not always occur at the same point in the
+ * writers' cycle.
  */
 export const FAULT_PHASE_US = 20_000;
 
 /**
- * The delay in µs between the recorder's timestamp for a heal and its effect, because the command
- * that removes the firewall rules has to start first. It was measured with iptables on a similar
- * machine and load (minimum 9 ms, median 26 ms). The recordings agree with real runs healed with
- * this delay, but not with runs healed at the timestamp.
+ * The delay in µs between the recorded timestamp of a heal and its effect, because the command that
+ * removes the firewall rules has to start first. It was measured with iptables on a similar machine
+ * and load (minimum 9 ms, median 26 ms). The recordings agree with real runs healed with this
+ * delay, but not with runs healed at the timestamp.
  */
 export const HEALING_US = 26_000;
 
@@ -52,11 +53,14 @@ export interface TrialOptions {
   readonly loopbackUs?: number;
   /** The distance from the median loopback latency to the 90th percentile, in µs. */
   readonly loopbackJitterUs?: number;
-  /** One-way latency between the harness and a node, in µs. */
+  /** One-way latency between the recording harness and a node, in µs. */
   readonly harnessUs?: number;
   readonly config?: Readonly<Record<string, string>>;
   readonly start?: 'formed' | 'strangers';
-  /** The bus experiments were recorded on a less loaded machine than the failovers. */
+  /**
+   * The machine profile. The cluster bus experiments were recorded on a less loaded machine than
+   * the failovers.
+   */
   readonly machine?: MachineName;
 }
 
@@ -133,7 +137,7 @@ export function startTrial(setup: RunSetup): Trial {
 
 const HEALTH_LIMIT_US = 120_000_000;
 
-/** Runs until every node reports cluster_state:ok, as the harness did. */
+/** Runs until every node reports cluster_state:ok, as the recording harness did. */
 export function runUntilHealthy({ world }: Trial): void {
   const limit = world.nowUs + HEALTH_LIMIT_US;
   while (!isHealthy(world) && world.nowUs < limit) advance(world, POLL_US);

@@ -3,11 +3,12 @@
  * and memory use with an earlier commit.
  *
  * For each benchmark, three processes take turns of a few hundredths of a second: the earlier
- * commit, the current one, and the earlier one again. Their turn-by-turn ratios are barely affected
- * by other load on the machine. JIT results vary by a few percent between processes, so all three
- * are restarted a dozen times. The output shows medians: the current speed relative to the earlier
- * commit (1.1 = a tenth faster), and the noise between the two earlier processes. A benchmark is
- * flagged if it is more than 3 % slower and the loss exceeds the noise.
+ * commit, the current commit, and the earlier commit again. Their turn-by-turn ratios are barely
+ * affected by other load on the machine. JIT results vary by a few percent between processes, so
+ * all three are restarted a dozen times. The output shows two medians: the current speed relative
+ * to the earlier commit (1.1 = 10 % faster), and the measurement noise, which is the difference
+ * between the two processes that run the earlier commit. A benchmark is flagged if it is more than
+ * 3 % slower and the slowdown exceeds the noise.
  */
 import { spawn } from 'node:child_process';
 import { cpSync } from 'node:fs';
@@ -20,7 +21,7 @@ import { ROOT } from '../../scripts/run.mjs';
 const WORKER = 'tools/benchmarks/benchTurns.ts';
 const WORK = 'tools/benchmarks';
 const ROUNDS = 12;
-/** Turns that are discarded while the JIT is still compiling. */
+/** Number of initial measurements that are discarded because the JIT is still compiling. */
 const WARM_UP = 40;
 /**
  * Matches benchmarks that take a minute to start in an earlier commit. They get only one round, and

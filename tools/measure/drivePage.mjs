@@ -2,11 +2,17 @@
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** A page expression for the run's clock in seconds, parsed from `h:mm:ss.s` or a shorter form. */
+/**
+ * A JavaScript expression, evaluated in the page, that returns the run's clock in seconds. It
+ * parses `h:mm:ss.s` or a shorter form.
+ */
 export const SECONDS = `(document.querySelector('[data-testid="clock"]')?.textContent ?? '').trim().split(':')
   .reduce((sum, part) => sum * 60 + Number.parseFloat(part), 0)`;
 
-/** A page expression for whether all phases of the failover on the timeline have ended. */
+/**
+ * A JavaScript expression, evaluated in the page, that is true once all phases of the failover on
+ * the timeline have ended.
+ */
 export const IS_FAILOVER_OVER = `(document.querySelector('[data-phase]') !== null &&
   document.querySelector('[data-phase]:not([data-state="done"], [data-state="skipped"])') === null)`;
 

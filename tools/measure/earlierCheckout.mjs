@@ -6,8 +6,8 @@ import { ROOT } from '../../scripts/run.mjs';
 const OUTPUT_BYTES_MAX = 1 << 30;
 
 /**
- * Modules that the current measurement code imports, each with its path in releases up to engine
- * version 3 and the exports to forward.
+ * Modules that the current measurement code imports but that have moved. Each entry has the current
+ * path, the path in releases up to engine version 3, and the exports to forward.
  */
 const MOVED_MODULES = [
   ['src/engine/engineApi.ts', 'src/host/engineDoor.ts', '{ engineDoor as engineApi }'],

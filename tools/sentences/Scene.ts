@@ -1,6 +1,6 @@
 /**
- * One point in a run, with the headline that the page shows and the actual behaviour, which is
- * determined in copies of the simulation.
+ * One point in a run, with the headline that the page shows there. Its methods determine the actual
+ * behaviour by running copies of the simulation.
  */
 import { beliefAt } from '../../src/base/Beliefs.ts';
 import { must } from '../../src/base/assert.ts';
@@ -37,8 +37,8 @@ import { isBreaking, troubleIn } from '../../src/analysis/story/troubleIn.ts';
 
 const SECOND_US = 1_000_000;
 /**
- * A headline that says that a master cannot be replaced is false if the master is replaced within
- * this time.
+ * How far ahead to simulate. A headline that says that a master cannot be replaced is false if the
+ * master is replaced within this time.
  */
 const AHEAD_US = 30 * SECOND_US;
 /** The reply timeout, which is longer than a running, reachable node takes to reply. */

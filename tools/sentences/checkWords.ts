@@ -30,13 +30,13 @@ export interface WrongSentence {
 
 const HALTS = 11;
 /**
- * The code under which diagnoses are counted. One per run is enough, because each replays the run
- * many times.
+ * The code under which diagnosis checks are counted. Only one diagnosis is checked per run, because
+ * each replays the run many times.
  */
 const DIAGNOSIS = 'diagnosis';
 /**
- * A sentence counts as wrong only if it is still shown after this time, because state takes time to
- * propagate and the page updates ten times a second.
+ * A headline counts as wrong only if it is still shown after this time, because state takes time to
+ * propagate and the page updates only ten times a second.
  */
 const PROPAGATION_US = 500_000;
 
@@ -50,7 +50,7 @@ const GENERATORS: readonly ((seed: number) => Swarm)[] = [
   drawTrees,
 ];
 
-/** In every thirteen runs of any kind, two also get password faults and one gets a slow network. */
+/** Out of every thirteen runs, two also get password faults and one gets a slow network. */
 const EXTRA_FAULTS_EVERY = 13;
 const EXTRA_FAULTS: Readonly<Record<number, (swarm: Swarm) => Swarm>> = {
   0: withPasswords,

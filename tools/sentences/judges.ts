@@ -81,8 +81,8 @@ const refusesWrites: FailoverJudge = (scene, { master }) =>
   scene.answerOf(master, SOON_US) === 'OK' ? `${scene.nameOf(master)} takes a write` : null;
 
 /**
- * Checks that the master is never replaced. A headline whose reason has an end time does not state
- * that, so it passes.
+ * Checks that the master is never replaced. The check is skipped if the headline describes a wait
+ * that has a known end time.
  */
 const isNeverReplaced: FailoverJudge = (scene, { master, waitingFor }) =>
   (waitingFor?.untilUs ?? -1) >= 0 ? null : nobodyReplaces(scene, master);
@@ -97,15 +97,19 @@ function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
   return heir < 0 ? null : `${scene.nameOf(heir)} replaces it within 30 s`;
 }
 
-/** Checks that the candidate makes no progress by waiting, or none before the stated time. */
+/**
+ * Checks that the candidate replica stays blocked, either permanently or until the time that the
+ * headline states.
+ */
 const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
   const candidate = waitingFor?.candidate ?? -1;
-  // This block ends as soon as a FAIL message arrives, which can happen at any time.
+  // The replica stops being blocked for this reason as soon as a FAIL message arrives, which can
+  // happen at any time.
   if (waitingFor?.block === 'masterNotFail')
     return scene.doubters(master, 'fail').includes(candidate)
       ? 'it holds its master for failed'
       : null;
-  // The replica's data counts as fresh again when it closes a silent link (cluster.c,
+  // The replica's data counts as fresh again when it closes an unresponsive master link (cluster.c,
   // clusterHandleSlaveFailover: repl_down_since).
   const isLinked = waitingFor?.block === 'dataTooOld' && scene.isLinked(candidate);
   const untilUs = isLinked ? scene.linkEndsUs(candidate) : (waitingFor?.untilUs ?? -1);
@@ -166,7 +170,7 @@ const hasRejoined: FailoverJudge = (scene, { master }) => {
 
 const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   ...STATE_JUDGES,
-  // Cluster failovers in progress
+  // Headlines for Cluster failovers in progress.
   deadUnnoticed: all(isDead, isUnnoticed),
   cutUnnoticed: all(isUnnoticed, takesWrites),
   silentUnnoticed: all(isUnnoticed),
@@ -182,7 +186,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   apart: all(isNeverReplaced),
   noReplica: all(isNeverReplaced),
   alone: all(isNeverReplaced),
-  // Sentinel failovers in progress
+  // Headlines for Sentinel failovers in progress.
   sdownDead: all(isDead, isUnnoticed),
   sdownCut: all(isUnnoticed),
   sdownSilent: all(isUnnoticed),
@@ -190,7 +194,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   barred: all(isNeverReplaced),
   barredReplica: all(isNeverReplaced),
   misjudged: all(runs),
-  // Finished failovers
+  // Headlines for finished failovers.
   returned: all(runs),
   won: all(winnerServes, hasLostItsSlots),
   replaced: all(winnerServes, hasLostItsSlots),
@@ -202,7 +206,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   hasty: all(winnerServes, runs),
   emptied: all(runs, hasNothing),
   rejoined: all(hasRejoined),
-  // States without a failover
+  // Headlines for states without a failover.
   whole: isWhole,
   unsettled: (scene) =>
     scene.unserved() > 0 || scene.haveClientsFailed(MOMENT_US)
@@ -228,7 +232,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
     const heir = master < 0 ? -1 : scene.heirAfterDeath(master);
     return heir < 0 ? null : `once it is dead, ${scene.nameOf(heir)} replaces it within 30 s`;
   },
-  // Persistent problems
+  // Headlines for persistent problems.
   notServed: (scene) => {
     const { nodes = [] } = scene.story.cause ?? {};
     return nodes.some((node) => scene.answerOf(node, SOON_US) !== 'OK')

@@ -1,10 +1,10 @@
-/** Checks for the sentences about links, replicas, migrating slots and Sentinel activity. */
+/** Checks for the headlines about links, replicas, migrating slots and Sentinel activity. */
 import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
 import type { LinkFault } from '../../src/protocol/WorldInput.ts';
 import { isUp } from '../../src/analysis/story/storyNodes.ts';
 import { ALL_SLOTS, type Scene } from './Scene.ts';
 
-/** A time that is longer than any message takes in a random run. */
+/** An upper bound on the delivery time of any message in a randomized test. */
 const SOON_US = 200_000;
 
 const isInForce =
@@ -23,7 +23,7 @@ function viewsOf({ story, summary, nodes }: Scene): readonly SentinelView[] {
   );
 }
 
-/** Checks the Sentinel that the sentence names. */
+/** Checks a condition on the Sentinel that the headline names. */
 const named =
   (holds: (view: SentinelView) => boolean, otherwise: string) =>
   (scene: Scene): string | null => {

@@ -9,7 +9,7 @@ import { drawSwarm, type Swarm } from './drawSwarm.ts';
 
 /** The earliest time for an operation. All nodes are serving by this time. */
 const START_US = 3_000_000;
-/** The console for operator jobs. Other consoles are for single commands. */
+/** The console ID for `redis-cli --cluster` jobs. Other consoles are for single commands. */
 export const OPERATOR = 1;
 const ORDERS = 2;
 
@@ -26,13 +26,13 @@ export function drawOperated(seed: number): Swarm {
       continue;
     }
     for (const input of drawOperation(dice, swarm)) operations.push({ atUs, input });
-    // The operator's job either crashes or is left to finish.
+    // The `redis-cli --cluster` job is either interrupted or left to finish.
     if (!chance(dice, 40)) continue;
     const crashUs = atUs + below(dice, pick(dice, [20_000, 200_000, 2_000_000]));
     operations.push({ atUs: crashUs, input: { type: 'console.interrupt', console: OPERATOR } });
   }
   const inputs = [...swarm.inputs, ...operations].toSorted((a, b) => a.atUs - b.atUs);
-  // A repair uses DEBUG to compare the values of keys that two masters have.
+  // `redis-cli --cluster fix` uses DEBUG to compare the values of keys that exist on two masters.
   const config = { ...swarm.setup.config, 'enable-debug-command': 'yes' };
   return { ...swarm, setup: { ...swarm.setup, config }, inputs, isOperated: true };
 }
@@ -119,7 +119,7 @@ function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
 /** An unused address from the documentation range. */
 const UNUSED_IP = '192.0.2.1';
 
-/** Only one operator job runs at a time, so a new one interrupts the previous one. */
+/** Only one `redis-cli --cluster` job runs at a time, so a new job interrupts the previous job. */
 function reshard(dice: Dice, { hosts, processes }: Swarm['setup'], masters: number): WorldInput[] {
   const from = below(dice, masters);
   const to = (from + 1 + below(dice, masters - 1)) % masters;

@@ -12,7 +12,10 @@ import { below, chance, pick, type Dice } from './Dice.ts';
 import { drawStorm, type Storm } from './drawStorm.ts';
 import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
 
-/** A Sentinel makes any correction within one failover-timeout plus a few rounds of INFO. */
+/**
+ * Time allowed for convergence, in failover timeouts. A Sentinel corrects any misconfigured node
+ * within one failover-timeout plus a few rounds of INFO.
+ */
 const FAILOVER_TIMEOUTS_OF_REST = 5;
 
 export function drawSentinels(seed: number): Swarm {

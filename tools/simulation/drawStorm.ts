@@ -17,8 +17,8 @@ import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type Dice } from './Dice.ts';
 
 /**
- * By this time in µs, the cluster is healthy and serving, including the 2 s delay of restarted
- * masters.
+ * Earliest time of a fault, in µs. By then the cluster is healthy and serving, after the 2 s delay
+ * that a newly started master waits.
  */
 const START_US = 3_000_000;
 
@@ -28,8 +28,8 @@ export interface Storm {
 }
 
 /**
- * The fault for each result of a die roll. Each row of the fault table lists the results that
- * select it.
+ * The fault type for each value of the random integer that selects a fault. Each row of the fault
+ * table lists the values that select it.
  */
 const FACES: readonly FaultType[] = FAULT_TYPES.flatMap((type) => {
   const { storm } = FAULT_ROWS[type];

@@ -21,7 +21,10 @@ export interface Swarm {
   readonly calmAtUs: number;
   /** Extra time in ms that the deployment needs to converge, beyond what a cluster needs. */
   readonly restMs?: number;
-  /** The run migrates slots, so any left open must be repaired after the faults. */
+  /**
+   * Set if the run migrates slots, in which case any slots left open must be repaired after the
+   * faults.
+   */
   readonly isOperated?: true;
 }
 
@@ -56,7 +59,7 @@ function drawConfig(dice: Dice, nodeTimeoutMs: number): Record<string, string> {
     'cluster-require-full-coverage': pick(dice, ['yes', 'yes', 'no']),
     'cluster-replica-validity-factor': pick(dice, ['10', '10', '10', '0', '1']),
     // A repl-timeout below the ping period would always break the link. The default of 60 s is also
-    // avoided, because a replica would wait beyond the quiet period for a master that lost power.
+    // avoided, because a replica whose master lost power would still be waiting when the test ends.
     ...pick(dice, [
       { 'repl-timeout': '30', 'repl-ping-replica-period': '10' },
       { 'repl-timeout': '30', 'repl-ping-replica-period': '1' },

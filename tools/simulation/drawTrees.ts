@@ -12,11 +12,13 @@ import { below, chance, pick, type Dice } from './Dice.ts';
 import { drawStorm, type Storm } from './drawStorm.ts';
 import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
 
-/** The time scale of the faults in ms, and a tenth of the time allowed for convergence. */
+/**
+ * The time scale of the faults, in ms. The time allowed for convergence is ten times this value.
+ */
 const SCALE_MS = 2_000;
 /**
- * When to send the final commands. Nodes restarted at the end of the faults have loaded their files
- * by then; the commands are sent twice in case one was still loading.
+ * When to send the final REPLICAOF commands. Nodes restarted at the end of the faults have normally
+ * loaded their files by then; the commands are sent twice in case a node was still loading.
  */
 const LAST_ORDERS_US = [6_000_000, 12_000_000];
 

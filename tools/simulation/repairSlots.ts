@@ -38,8 +38,8 @@ export function withIds(world: World, input: WorldInput): WorldInput {
 }
 
 /**
- * Returns the node or, if it is now a master with a replica, that replica, because only a replica
- * can take over.
+ * Returns the node to run a manual failover on: the given node or, if it is now a master with a
+ * replica, that replica.
  */
 function replicaOf(world: World, node: number): number {
   if (masterSeenBy(world, node, node) !== node) return node;

@@ -63,7 +63,7 @@ export function runSwarm(
 /** Like `runSwarm`, but for a random run that was generated or modified elsewhere. */
 export function runDrawn(swarm: Swarm, tell?: (line: string) => void): SwarmResult {
   const sentinels = swarm.setup.processes.filter(isSentinel).length;
-  // The output of redis-cli goes to the trace, too.
+  // Tracing is also needed for operator runs, because redis-cli's output is written to the trace.
   const isTraced = tell !== undefined || sentinels > 0 || swarm.isOperated === true;
   const sink = createTraceSink(isTraced);
   const world = createWorld(swarm.setup, sink);

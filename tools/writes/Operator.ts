@@ -26,7 +26,10 @@ export class Operator {
     this.deployment = deployment;
   }
 
-  /** A fault may be rejected, such as a restart on a machine without power. */
+  /**
+   * Injects a random fault. The engine may reject it, for example a restart on a machine without
+   * power.
+   */
   injectFault(): void {
     const { dice, live } = this;
     const all = [...live.ports().keys()];

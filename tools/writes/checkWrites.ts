@@ -1,8 +1,8 @@
 /**
- * An independent check of the ledger. An application writes to a random deployment during faults,
- * migrations and failovers, and keeps its own record of acknowledged writes. That record is
- * compared with the nodes' data, and the result is compared with what the library, the page and
- * `slotscope try` report.
+ * An independent check of the write ledger, which tracks lost and at-risk writes. An application
+ * writes to a random deployment during faults, migrations and failovers, and keeps its own record
+ * of acknowledged writes. That record is compared with the nodes' data, and the result is compared
+ * with what the library, the page and `slotscope try` report.
  */
 import { measureRuns } from '../../src/analysis/experiments/measureRuns.ts';
 import { must } from '../../src/base/assert.ts';

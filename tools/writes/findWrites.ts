@@ -95,8 +95,8 @@ export function answeringMasters(
       const key = keys[at] as string;
       const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;
       if (!(reply instanceof Error)) found.get(key)?.push(index);
-      // The real owner may be this master, which rejects the read, and a master that does answer
-      // may belong to another cluster.
+      // This master may be the key's real owner even though it rejects the read, while a master
+      // that does answer may belong to another cluster.
       else if (reply.message === 'CLUSTERDOWN The cluster is down') found.delete(key);
       if (port === undefined) continue;
       const target = live.ports().indexOf(Number(port));
@@ -104,7 +104,8 @@ export function answeringMasters(
         found.get(key)?.push(target);
     }
   }
-  // A Sentinel may announce a promotion during the reads. The others will adopt the highest epoch.
+  // A Sentinel may announce a promotion during the reads. Use the highest config epoch, which the
+  // other Sentinels will adopt.
   const views = live.sentinels();
   const epoch = Math.max(...views.map(({ configEpoch }) => configEpoch));
   const named = views.filter((one) => one.configEpoch === epoch).map(({ address }) => address);

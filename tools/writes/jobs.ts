@@ -16,7 +16,7 @@ export interface Trace {
 export interface JobCommand {
   readonly argv: readonly string[];
   /**
-   * How to detect the write in a dataset. It is present if at least one entry of every list
+   * How to detect the write in a dataset. The write is present if at least one entry of every list
    * matches. Empty if the command never changes anything.
    */
   readonly effects: readonly (readonly Trace[])[];

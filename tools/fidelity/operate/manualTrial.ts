@@ -1,6 +1,6 @@
 /**
- * The manual failover experiment (recordings e): CLUSTER FAILOVER (default, FORCE or TAKEOVER) on a
- * healthy master's replica, while a client writes keys sequentially to that master.
+ * The manual failover experiment: CLUSTER FAILOVER (default, FORCE or TAKEOVER) on a healthy
+ * master's replica, while a client writes keys sequentially to that master.
  */
 import {
   addPacedWriter,

@@ -1,7 +1,7 @@
 /**
- * The replica migration experiment (recordings g): the first master has two replicas and the others
- * have one. The second master or its only replica is killed, and a replica of the first master then
- * migrates to that shard.
+ * The replica migration experiment: the first master has two replicas and the others have one. The
+ * second master or its only replica is killed, and a replica of the first master then migrates to
+ * that shard.
  */
 import { giveInput, masterSeenBy, type World } from '../../../src/engine/index.ts';
 import type { RecordedEvent } from '../Recorded.ts';

@@ -1,6 +1,6 @@
 /**
- * The resharding experiment (recordings f): redis-cli migrates slots from one master to another
- * while clients read and write.
+ * The resharding experiment: redis-cli migrates slots from one master to another while clients read
+ * and write.
  */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import {

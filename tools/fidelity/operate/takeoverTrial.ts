@@ -1,6 +1,6 @@
 /**
- * The takeover experiment (recordings e): all masters but one are killed, so that no replica can be
- * elected, and CLUSTER FAILOVER TAKEOVER then promotes their replicas.
+ * The takeover experiment: all masters but one are killed, so that no replica can be elected, and
+ * CLUSTER FAILOVER TAKEOVER then promotes their replicas.
  */
 import { clusterStateAt, giveInput } from '../../../src/engine/index.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * Experiment i: a master crashes under a write load and the most up-to-date replica takes over.
- * Measures the acknowledged writes that are lost.
+ * The master crash experiment: a master crashes under a write load and the most up-to-date replica
+ * takes over. Measures how many acknowledged writes are lost.
  */
 import { giveInput, type World } from '../../../src/engine/index.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
@@ -59,8 +59,8 @@ export function runCrashTrial(
 const WINDOW_MS = 50;
 
 /**
- * Returns the name of the phase that measures losses. It differs where the recording was limited by
- * the TCP window.
+ * Returns the name of the metric for lost writes. A different name is used for the runs in which
+ * the TCP window limited the real replication stream.
  */
 export function lossPhase({
   latencyMs,

@@ -1,7 +1,7 @@
 /**
- * Experiment i: a replica's link is interrupted for a while under steady writes. With `reset`, the
- * connection is closed and new ones are refused until the end, so the replica reconnects from its
- * cron. With `drop`, packets are dropped and TCP retransmits them.
+ * The interrupted replication experiment: a replica's link is interrupted for a while under steady
+ * writes. With `reset`, the connection is closed and new connections are refused until the end, so
+ * the replica reconnects from its cron. With `drop`, packets are dropped and TCP retransmits them.
  */
 import { giveInput, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
@@ -15,8 +15,8 @@ const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 
 /** The warm-up time. In the recording, the replication stream had been running for two seconds. */
 const WARM_US = 2_000_000;
 /**
- * The replica counts as caught up within this many bytes, which are normally in flight under this
- * load.
+ * The replica counts as caught up if it lags by at most this many bytes, which is the amount
+ * normally in flight under this load.
  */
 const EQUAL_BYTES = 1_000;
 const RESYNCED = /^(Successful partial resynchronization|Full resync from master)/;

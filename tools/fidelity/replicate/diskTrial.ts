@@ -1,6 +1,6 @@
 /**
- * Experiment k: a server crashes under a write load and restarts. Measures what its files still
- * hold.
+ * The persistence experiment: a server crashes under a write load and restarts. Measures how many
+ * writes its files still hold.
  */
 import { giveInput, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
@@ -30,7 +30,8 @@ export function runDiskTrial(
   const { seed, kept, crash, writeRate } = options;
   const trial = createStandaloneTrial({ seed, masters: 1, replicas: 0, config: CONFIGS[kept] });
   const { world, below } = trial;
-  // Save points count from the server's start, so restart it at a random point within a second.
+  // Save intervals count from the server's start, so restart the server at a random point within a
+  // second.
   giveInput(world, { type: 'node.kill', node: NODE });
   giveInput(world, { type: 'node.restart', node: NODE, files: 'lost' });
   advance(world, STARTED_US);

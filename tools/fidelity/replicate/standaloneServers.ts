@@ -1,4 +1,7 @@
-/** Standalone servers as used in the replication experiments, whose logs were recorded. */
+/**
+ * Creates the standalone servers for the replication experiments, configured like the real servers
+ * whose logs were recorded.
+ */
 import { giveInput, type World } from '../../../src/engine/index.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
@@ -24,7 +27,8 @@ const STARTED_US = 3_000_000;
 export function createStandaloneTrial(options: StandaloneOptions): Trial {
   const { seed, masters, replicas: replicasPerMaster, config, workload, latencyMs = 0 } = options;
   const counted = countedSetup(
-    // Two or three processes put little load on the machine.
+    // Use the profile of an unloaded host, because two or three processes put little load on the
+    // machine.
     { seed, latencyMs, machine: 'recorded' },
     {
       topology: { masters, replicasPerMaster, emptyNodes: 0, start: 'formed', mode: 'standalone' },
@@ -64,7 +68,10 @@ export function loggedMs(world: World, node: number, line: RegExp, fromUs: numbe
   return found === undefined ? null : stampMs(found[0], fromUs);
 }
 
-/** Polls as often as the harness did. Returns whole ms since `fromUs`, or null after a minute. */
+/**
+ * Polls as often as the recording harness did. Returns whole ms since `fromUs`, or null after a
+ * minute.
+ */
 export function pollMs(world: World, fromUs: number, isThere: () => boolean): number | null {
   const endUs = world.nowUs + 60_000_000;
   while (!isThere() && world.nowUs < endUs) advance(world, POLL_US);

@@ -1,4 +1,4 @@
-/** Experiment i: an empty server is made a replica of a master with many keys. */
+/** The full sync experiment: an empty server is made a replica of a master with many keys. */
 import { nodeStatuses, type World } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';

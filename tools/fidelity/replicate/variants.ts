@@ -1,5 +1,6 @@
 /**
- * The full sync method: through the master's disk, or diskless with a delay of this many seconds.
+ * The full sync method: disk-based, or diskless with the number of seconds in the name as
+ * repl-diskless-sync-delay.
  */
 export const SYNCS = ['disk', 'diskless0', 'diskless5'] as const;
 /**

@@ -1,6 +1,6 @@
 /**
- * Experiment k: a master without persistence dies, a watchdog restarts it with no data, and its
- * replicas then sync the empty dataset.
+ * The empty restart experiment: a master without persistence dies, a watchdog restarts it with no
+ * data, and its replicas then sync the empty dataset.
  */
 import { giveInput } from '../../../src/engine/index.ts';
 import type { Phases } from '../Recorded.ts';

@@ -12,7 +12,7 @@ import {
 import { NO_WORKLOAD, type WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { advance } from '../trialWorld.ts';
 
-/** The number of keys in one of the ledger's tables. */
+/** The size of the key space, which equals the capacity of one table in the write ledger. */
 const KEY_SPACE = 65_536;
 const WRITERS: WorkloadSetup = {
   ...NO_WORKLOAD,
@@ -33,7 +33,7 @@ export function startWriting(world: World, own: Partial<WorkloadSetup>): void {
   giveInput(world, { type: 'workload.set', workload: { ...WRITERS, ...own } });
 }
 
-/** The point from which writes are counted. */
+/** The time and the acknowledged write count at which a measurement starts. */
 export interface Begun {
   readonly atUs: number;
   readonly acked: number;

@@ -55,11 +55,11 @@ const STARTED_US = 2_000_000;
 const START_GAP_US = 8_000;
 
 /**
- * Restarts all processes at once, as the harness did. This matters for two reasons. The Sentinels'
- * PINGs are still nearly synchronized shortly afterwards, so either all Sentinels detect a frozen
- * master within 0.2 s of each other, or one detects it a second before the others. The nodes' crons
- * also stay synchronized, so a master that waits for its replicas times out a whole number of
- * seconds after their last acknowledgement.
+ * Restarts all processes at once, as the recording harness did. This matters for two reasons.
+ * First, the Sentinels' PINGs are still nearly synchronized shortly afterwards, so either all
+ * Sentinels detect a frozen master within 0.2 s of each other, or one detects it a second before
+ * the others. Second, the nodes' crons stay synchronized, so a master that waits for its replicas
+ * times out a whole number of seconds after their last acknowledgement.
  */
 function startTogether({ world, below }: Trial): void {
   const nodes = [...world.shared.processes.keys()];
@@ -79,7 +79,7 @@ function isSettled(world: World, { masters, replicas, sentinels }: DeploymentOpt
 }
 
 /**
- * Polls as often as the harness did, for at most a minute.
+ * Polls as often as the recording harness did, for at most a minute.
  *
  * @returns whether the condition became true
  */

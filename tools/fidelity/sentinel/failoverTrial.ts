@@ -1,6 +1,6 @@
 /**
- * Experiment j: a master is killed or frozen, and its Sentinels replace it. A killed master
- * restarts some time after all Sentinels have switched, and is made a replica.
+ * The Sentinel failover experiment: a master is killed or frozen, and its Sentinels replace it. A
+ * killed master restarts some time after all Sentinels have switched, and is made a replica.
  */
 import { giveInput } from '../../../src/engine/index.ts';
 import type { SentinelEvent } from '../../../src/protocol/sentinel/events.table.ts';
@@ -22,9 +22,9 @@ export interface SentinelFailoverOptions extends DeploymentOptions {
   readonly fault: 'kill' | 'stop';
 }
 
-/** The harness restarted the master this long after all Sentinels had switched. */
+/** The recording harness restarted the master this long after all Sentinels had switched. */
 const AFTER_SWITCH_US = 3_500_000;
-/** The harness stopped listening this long after the master's return. */
+/** The recording harness stopped collecting events this long after the master restarted. */
 const LAST_EVENTS_US = 100_000;
 
 export function runSentinelFailover(options: SentinelFailoverOptions): SentinelRun {

@@ -1,12 +1,15 @@
 /**
- * Computes when the recording's client can write again. That client asks each Sentinel in turn for
- * the master's address and tries to write to it. It affects no other measurement, so its result is
- * derived from the trace instead of being simulated.
+ * Computes when the client used in the recording could write again. That client asks each Sentinel
+ * in turn for the master's address and tries to write to that address. It affects no other
+ * measurement, so its result is derived from the trace instead of being simulated.
  */
 import { isSentinel } from '../../../src/protocol/deployment.ts';
 import { stampMs, type Trial } from '../trialWorld.ts';
 
-/** The interval between attempts, inferred from the times between promotion and the first write. */
+/**
+ * The interval between the client's attempts, inferred from the recorded times between promotion
+ * and the first write.
+ */
 const PAUSE_US = 20_000;
 /** The client's reply timeout. A frozen master accepts the connection but does not reply. */
 const TIMEOUT_US = 300_000;

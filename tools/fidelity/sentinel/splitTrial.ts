@@ -1,7 +1,7 @@
 /**
- * Experiment j, split brain: a master and its clients are partitioned for 20 s while the Sentinels
- * promote one of its replicas, and the partition then heals. The writes that the old master
- * acknowledged meanwhile are lost when it becomes a replica.
+ * The Sentinel split-brain experiment: a master and its clients are partitioned for 20 s while the
+ * Sentinels promote one of its replicas, and the partition then heals. The writes that the old
+ * master acknowledged in the meantime are lost when it becomes a replica.
  */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import {
