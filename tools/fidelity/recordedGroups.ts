@@ -11,7 +11,8 @@ import { sentinelGroups } from './sentinel/sentinelGroups.ts';
 
 /**
  * Splits a recording into groups of runs with the same options. Stale-master files have one group
- * per pause length, and cluster bus files have one group per recorded run.
+ * per pause length, and cluster bus files have one per combination of node count, node timeout and
+ * topology.
  */
 export function groupsOf(
   fileName: string,
