@@ -81,7 +81,7 @@ function linkInputs(
   const to = second.filter((node) => !from.includes(node));
   if (to.length === 0 && !clients && fields['addedUs'] !== 0) {
     const text =
-      'No node is left for the second side. Name the smaller side first, as in "cut A from all".';
+      'No node is left for the other side of the partition. Name the smaller side first, as in "cut A from all".';
     throw new InputError('emptySide', text, { a, b });
   }
   if (type === 'link.cut') return [{ type, from, to, ...fields, clients }];

@@ -23,7 +23,7 @@ const FAULTS = {
     offers: {
       kill: {
         name: 'Kill',
-        signal: 'SIGKILL: the process ends immediately and its connections are reset',
+        signal: 'SIGKILL: the process ends immediately and its connections close',
         keys: 'K',
         toolbar: 'word',
         icon: 'skull',

@@ -60,7 +60,7 @@ test('listening for other machines prints a warning about protected mode', async
   // An unknown directive makes the bridge exit immediately.
   const { text } = await outcomeOf(['--host', '0.0.0.0', '--config', 'nonsense=1']);
 
-  expect(text).toMatch(/^bridge: protected mode denies clients from other machines; give .*\n/);
+  expect(text).toMatch(/^bridge: protected mode denies clients from other machines; use .*\n/);
   expect(text.split('\n')).toHaveLength(3);
 });
 
