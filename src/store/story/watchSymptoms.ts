@@ -2,6 +2,7 @@
  * Requests a diagnosis when clients of the open run show symptoms, and again after each action or
  * after some time. The diagnosis is computed in the background while the run continues.
  */
+import { isLasting } from '../../analysis/story/findings.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
@@ -46,7 +47,7 @@ function consider(run: RunState): void {
   const { summary, setup, diagnosis, transport } = run;
   const deeds = historyKeyOf(run);
   const { nowUs } = transport;
-  const isOfNow = asked?.deeds === deeds && nowUs >= asked.atUs;
+  const isOfNow = asked?.deeds === deeds && nowUs >= asked.atUs && !isOutdated(run);
   if (!isOfNow) {
     asked = null;
     if (diagnosis !== null) runStore.setState({ diagnosis: null });
@@ -82,6 +83,20 @@ function consider(run: RunState): void {
     if (asked === own && !isWorse) runStore.setState({ diagnosis: known });
   };
   void requestWhatIfs('diagnosis', hear);
+}
+
+/**
+ * The cost of undoing a fault changes when a replica is promoted. For example, restarting an empty
+ * master loses writes only before that. A lasting problem keeps its diagnosis, because repeated
+ * failovers may be the problem.
+ */
+function isOutdated({ diagnosis, summary, transport }: RunState): boolean {
+  if (diagnosis?.isComplete !== true || isLasting(diagnosis)) return false;
+  return (
+    summary?.failovers.some(
+      ({ wonAtUs }) => wonAtUs > diagnosis.atUs && wonAtUs <= transport.nowUs,
+    ) ?? false
+  );
 }
 
 /**

@@ -138,3 +138,35 @@ test('each partial result of the first search is shown as it arrives', () => {
   tell({ toTry: 3 });
   expect(runStore.getState().diagnosis).toMatchObject({ toTry: 3, isComplete: false });
 });
+
+function promoteAt(second: number): void {
+  const { transport } = runStore.getState();
+  const failovers = [{ wonAtUs: second * 1_000_000, waitingFor: null }] as never;
+  runStore.setState({
+    summary: { ...emptySummary, clients: SUFFERING, failovers },
+    transport: { ...transport, nowUs: second * 1_000_000 },
+  });
+}
+
+test('a promotion discards the tested cost of undoing a fault, and tests it again', () => {
+  open([KILLED]);
+  passTo(12);
+  passTo(13);
+  tell({ atUs: 13_000_000, isComplete: true });
+  promoteAt(14);
+
+  expect(runStore.getState().diagnosis).toBeNull();
+  expect(asked).toEqual([13_000_000, 14_000_000]);
+});
+
+test('a promotion does not discard the diagnosis of repeated failovers', () => {
+  const harm = { kind: 'restless', amount: 3, answer: '', node: -1 } as const;
+  open([KILLED]);
+  passTo(12);
+  passTo(13);
+  tell({ atUs: 13_000_000, harm, passesAfterUs: -1, isComplete: true });
+  promoteAt(14);
+
+  expect(runStore.getState().diagnosis?.harm).toEqual(harm);
+  expect(asked).toEqual([13_000_000]);
+});
