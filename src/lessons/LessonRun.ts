@@ -135,8 +135,8 @@ export class LessonRun {
   }
 
   /**
-   * Applies one line of an action now. Its later steps, such as the end of `pause A for 3 s`, are
-   * scheduled.
+   * Applies one fault or command of a lesson action now, and schedules any follow-up, such as the
+   * resume in `pause A for 3 s`.
    */
   async give(line: string): Promise<void> {
     const { setup, inputs, atUs: nowUs } = this.place;

@@ -80,8 +80,8 @@ let lastSerial = -1;
 let former = new Float64Array(0);
 
 /**
- * Called by the frame loop to read frames that arrive after their summary, which happens when the
- * host has no free frame buffer.
+ * If the host has no free frame buffer, it sends a summary first and its frame later. The frame
+ * loop calls this function to read such late frames.
  */
 export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial: number): void {
   if (serial === lastSerial) return;

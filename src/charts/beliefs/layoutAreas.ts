@@ -36,8 +36,8 @@ const ROW_PX_MIN = 5;
 
 /**
  * Orders the chart's columns, one per node, from left to right. Each band of columns holds the
- * nodes of one location. Within a band, the nodes that are suspected as part of a large group come
- * last.
+ * nodes of one location. Nodes that observers suspect together with many others come last in their
+ * band, so that they form one block.
  */
 export function orderBands(
   bands: readonly (readonly number[])[],

@@ -70,10 +70,7 @@ export function gossipExcludedFlags({ cronRanUs, loopStartUs }: ServerState): nu
 
 /** Added to `gossipSec` while a ping is pending, so that gossip cannot update the pong time. */
 export const PENDING = 0x40000000;
-/**
- * The lowest `gossipSec` value of a peer with a pending ping. The values of all other peers are
- * lower.
- */
+/** A `gossipSec` value at or above this threshold means that a ping to the peer is pending. */
 export const PENDING_MIN = 0x20000000;
 /** The `gossipSec` value of an unknown node. It is lower than any gossiped time. */
 export const UNKNOWN_NODE_SEC = -0x40000000;

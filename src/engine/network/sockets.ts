@@ -231,9 +231,8 @@ export function closeSocket(world: World, socket: number, atUs = world.nowUs): v
   if (!peerOpen) return freeConnection(net, socket >> 1);
   const isEstablished =
     net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state] === ConnState.established;
-  // During the handshake, the initiator may abort and free the connection's table entry. The
-  // acceptor must keep the entry, because the initiator still uses it, so its kernel replies with a
-  // reset.
+  // If the initiator aborts during the handshake, the connection's table entry is freed. If the
+  // acceptor aborts, the initiator still needs the entry, so the acceptor's kernel sends a reset.
   const isInitiator = (socket & 1) === 0;
   if (!isEstablished && isInitiator) return freeConnection(net, socket >> 1);
   if (net.words[socket * SOCKET_FIELDS + SocketField.heldHead] !== NONE) return;

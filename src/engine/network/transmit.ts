@@ -146,8 +146,8 @@ function launch(world: World, socket: number, seg: number, atUs: number): void {
 }
 
 /**
- * Replies with a reset to data for a closed socket. For external clients the reset follows the data
- * sent earlier, so that they do not lose an error message. Differs from Redis: within the
+ * Sends a TCP reset when data arrives for a closed socket. For external clients the reset follows
+ * the data sent earlier, so that they do not lose an error message. Differs from Redis: within the
  * simulation the reset is instant and overtakes that data.
  */
 function answerWithReset(world: World, socket: number): void {

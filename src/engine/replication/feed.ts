@@ -164,7 +164,7 @@ function segmentFrom(
 
 function buildSegment(backlog: Backlog, from: number, end: number): StreamPayload {
   const first = backlog.entries.at(from - backlog.firstSeq) as Command;
-  // Most segments have one command, and a one-element literal is the smallest array.
+  // Most segments hold one command, and an array literal allocates no spare capacity.
   const commands = [first];
   let { bytes } = first;
   for (let seq = from + 1; seq < end && bytes < SEGMENT_BYTES; seq++) {

@@ -120,9 +120,8 @@ const IDLE = IdlePhase.beforeSleep | IdlePhase.cron;
  */
 export const IDLE_BEFORE_SLEEP = IdlePhase.beforeSleep;
 /**
- * A bit of `ServerState.idle` that marks a cluster node with no failure flags or deferred work
- * (`quietNode.ts`). It is cleared by cron ticks that run all tasks and by socket events other than
- * data.
+ * Set in `ServerState.idle` when a cluster node has no failure flags or deferred work
+ * (`quietNode.ts`). A full cron run clears it, as does any socket event other than data.
  */
 export const QUIET = 4;
 /**

@@ -10,7 +10,9 @@ import styles from './ReplayField.module.css';
 interface ReplayFieldProps {
   /** The parsed replay, or null if there is none. */
   readonly parsed: ReturnType<typeof parseReplay> | null;
-  /** Whether there is a replay, which may come from the run that the form started from. */
+  /**
+   * Whether a replay is set, including one inherited from the run that was used to fill the form.
+   */
   readonly hasReplay: boolean;
   /** Whether the target is a Cluster, which has only database 0. */
   readonly isCluster: boolean;

@@ -88,8 +88,8 @@ const NODES_ALONE: ReadonlySet<SlowSegmentName | null> = new Set([
 ]);
 
 /**
- * Returns the clients' opacity: faint when they are not involved in the current segment, and 0 if
- * there are none.
+ * Returns the clients' opacity: faint when the failover phase being shown does not involve them,
+ * and 0 if there are no clients.
  */
 export function clientsAlpha({ summary, beat }: Pick<Scene, 'summary' | 'beat'>): number {
   if (summary.clients.clients === 0 && summary.externalConnections === undefined) return 0;

@@ -19,7 +19,7 @@ import { useSpokenCursor } from '../useSpokenCursor.ts';
 
 /**
  * A thin strip that shows the whole run: where events happened, and which part the timeline shows.
- * Clicking, dragging or using the keys seeks the run, and the timeline follows.
+ * Clicking, dragging or pressing keys moves the time cursor, and the timeline follows.
  */
 export function TimelineMinimap() {
   const t = useT();

@@ -12,8 +12,8 @@ import type { WorkerPort } from '../WorkerLink.ts';
 import { Playback } from './Playback.ts';
 
 /**
- * How far ahead of the recording's playback the engine is asked to simulate. It covers the time
- * that the engine needs to catch up, plus a small margin.
+ * While the worker loads, the page plays a recording of the first seconds. The engine then seeks
+ * this far past the time on screen, so that it is ready before the recording gets there.
  */
 const LEAD_MS = 150;
 /**
