@@ -76,12 +76,14 @@ export function remediesOf(
   look: Observers,
 ): readonly Proposal[] {
   const scene = sceneOf(world, setup, look);
+  const [restarts, undos] = [returns(scene), ends(scene)];
   const proposals = [
     WAIT,
     ...[...(cause?.named ?? []), ...(cause?.chain ?? [])].flatMap((one) => remediesFor(one, scene)),
-    ...undoAll(scene),
-    ...returns(scene),
-    ...ends(scene),
+    // The first restart covers all dead nodes.
+    ...undoAll([...undos, ...restarts.slice(0, 1)]),
+    ...restarts,
+    ...undos,
     ...(harm.kind === 'abandoned' ? forcedFailovers(harm.node, scene) : []),
     ...(scene.isCluster ? clusterCommands(scene) : aloneCommands(scene)),
   ];
@@ -212,16 +214,8 @@ function ends({ summary, states, setup }: Scene): readonly Proposal[] {
   const { faults, nodeFaults, nodes } = summary;
   const nodesIn = (state: NodeState): readonly NodeIndex[] =>
     [...states.keys()].filter((node) => states[node] === state);
-  const hostOf = (node: NodeIndex): number | string => setup.processes[node]?.host ?? `of ${node}`;
-  const onePerHost = new Map(
-    nodesIn('off')
-      .toReversed()
-      .map((node) => [hostOf(node), node]),
-  );
   const inputs: readonly WorldInput[] = [
-    ...[...onePerHost.values()]
-      .toReversed()
-      .map((node) => ({ type: 'host.powerOn', node }) as const),
+    ...onePerHost(nodesIn('off'), setup).map((node) => ({ type: 'host.powerOn', node }) as const),
     ...nodesIn('paused').map((node) => ({ type: 'node.resume', node }) as const),
     ...nodeFaults.flatMap(({ type, node }) => {
       const by = FAULT_ROWS[type].undoneBy;
@@ -237,11 +231,16 @@ function ends({ summary, states, setup }: Scene): readonly Proposal[] {
   ];
 }
 
+/** The first of these nodes on each host. A node that joined later has a host of its own. */
+function onePerHost(nodes: readonly NodeIndex[], { processes }: RunSetup): readonly NodeIndex[] {
+  const hosts = nodes.map((node) => processes[node]?.host);
+  return nodes.filter((_, at) => hosts[at] === undefined || hosts.indexOf(hosts[at]) === at);
+}
+
 /**
  * Proposes undoing all active faults at once, because undoing only one of them may not be enough.
  */
-function undoAll(scene: Scene): readonly Proposal[] {
-  const repairs = [...ends(scene), ...returns(scene).slice(0, 1)];
+function undoAll(repairs: readonly Proposal[]): readonly Proposal[] {
   if (repairs.length < 2) return [];
   return [{ remedy: { kind: 'undoAll' }, inputs: repairs.flatMap(({ inputs }) => inputs) }];
 }

@@ -83,7 +83,7 @@ function one(draw: Draw): Argv {
   return kind < 88 ? move(draw) : end(draw);
 }
 
-/** Commands for another database are wrapped in SELECTs there and back. */
+/** A command for another database is sent between two SELECTs, which switch to it and back. */
 function next(draw: Draw): readonly Argv[] {
   if (draw.chance(3)) return [['SWAPDB', database(draw), database(draw)]];
   if (draw.chance(1)) return [['FLUSHDB'], ['DBSIZE']];
