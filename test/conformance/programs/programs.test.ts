@@ -6,6 +6,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { RealClient } from '../RealServer.ts';
 import { beeQueue } from './beeQueue.ts';
+import { ignoreUnawaitedCommands } from './ignoreUnawaitedCommands.ts';
 import { rateLimiterFlexible, rateLimitRedis } from './limiters.ts';
 import { redisSemaphore, redlock } from './locks.ts';
 import { TAG, type Client, type Program } from './Program.ts';
@@ -68,6 +69,8 @@ function runAll(
   };
   return new Map(programs.map((program, at) => [program, run(program, readiness[at])]));
 }
+
+ignoreUnawaitedCommands();
 
 describe.each([
   ['real', 'Sentinels', watchedServers, PROGRAMS],
