@@ -9,9 +9,9 @@ import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
 import type { ConsoleCommand, WorldInput } from '../protocol/WorldInput.ts';
 
 export interface Rejection {
-  /** 0-based index of the input among all applied inputs. */
+  /** 0-based index of the rejected input among all inputs applied to the simulation. */
   readonly input: number;
-  /** The reason in English, or the server's own error. */
+  /** Why the input was rejected: an English explanation, or the server's own error reply. */
   readonly text: string;
   /** Set if the input took effect only partly. */
   readonly isPartial?: true;
@@ -29,9 +29,9 @@ interface PendingCommand {
   readonly isProgram: boolean;
   /** Whether the target node was running when the command was sent. */
   readonly isNodeUp: boolean;
-  /** The job's most recent output. */
+  /** The most recent output of the `redis-cli --cluster` job that this command started. */
   output: string;
-  /** Input indices of the lines typed while the job was running. */
+  /** Input indices of the console lines that were entered while this command's job was running. */
   readonly typed: number[];
 }
 
@@ -84,7 +84,8 @@ export class RejectionLog {
     const unfinished = this.pending.flatMap((command) => {
       if (command.isProgram)
         return PROMPT.test(command.output) ? [rejectionOf(command.input, AT_PROMPT)] : [];
-      // A console sends one command at a time.
+      // A console sends one command at a time, so only its oldest pending command can be blocking
+      // on the server.
       const first = this.pending.find((one) => one.console === command.console && !one.isProgram);
       const isAtWork = first === command && command.isNodeUp && WAITING.test(command.name);
       return isAtWork ? [] : [rejectionOf(command.input, 'the command got no reply')];
@@ -93,7 +94,8 @@ export class RejectionLog {
   }
 
   private noteCommand(input: number, { console, argv }: ConsoleCommand, isNodeUp: boolean): void {
-    // A running job reads the line as the answer to its next prompt.
+    // If a job such as `redis-cli --cluster` is running on this console, it reads the line as the
+    // answer to its next prompt.
     const program = this.pending.find((one) => one.console === console && one.isProgram);
     if (program !== undefined) return void program.typed.push(input);
     const name = argv[0]?.toLowerCase() ?? '';
@@ -104,8 +106,8 @@ export class RejectionLog {
   private noteEnd({ input, output, typed }: PendingCommand, reply: ConsoleReply): void {
     const { hasFailed, isAborted, unreadLines = 0 } = reply;
     const refusal = rejectionOf(input, errorLine(output));
-    // Interrupting a job with a fault may be the point of the experiment, but a job that fails on
-    // its own is an error.
+    // A redis-cli job that aborts after a fault counts only as partly rejected, because
+    // interrupting it may be the point of the experiment. A job that fails on its own is an error.
     const wasDisturbed = this.hasFault || this.inputs > input + 1 + typed.length;
     if (isAborted && wasDisturbed) this.refusals.push({ ...refusal, isPartial: true });
     else if (isAborted || hasFailed) this.refusals.push(refusal);

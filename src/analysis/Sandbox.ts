@@ -33,7 +33,10 @@ export interface SandboxTrace {
 }
 
 export interface SandboxStart {
-  /** The trace so far. If absent, the sandbox has only its own events. */
+  /**
+   * The trace events recorded before the sandbox starts. If absent, the sandbox's trace contains
+   * only the events that it produces itself.
+   */
   readonly trace?: SandboxTrace;
   /**
    * Number of events that the simulation has processed since it was created. A crash can be
@@ -81,8 +84,8 @@ export class Sandbox {
   }
 
   /**
-   * Returns a sandbox that continues from here with the same trace, but without the scheduled
-   * inputs, replies and rejections.
+   * Returns a copy of this sandbox at the current time. The copy has the same trace, but no
+   * scheduled inputs, console replies or rejected inputs.
    */
   fork(): Sandbox {
     const trace = listTrace([...this.eventsFrom(0)]);
@@ -95,7 +98,7 @@ export class Sandbox {
     this.nextInput = 0;
   }
 
-  /** Applies an input now. */
+  /** Applies an input (a fault or a command) at the current simulated time. */
   apply(input: WorldInput): Result<null, RequestError> {
     const result = this.engine.giveInput(this.world, input);
     const isUp = (node: number): boolean =>
@@ -170,7 +173,10 @@ export class Sandbox {
   }
 }
 
-/** A trace backed by a plain array, which it takes ownership of. */
+/**
+ * Returns a trace store backed by `events`. The store appends to that array, so the caller must not
+ * modify it afterwards.
+ */
 export function listTrace(events: TraceEvent[]): SandboxTrace {
   let past: TracePast | null = null;
   return {

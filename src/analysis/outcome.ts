@@ -1,6 +1,7 @@
 /**
- * Defines the outcome of a run for the page, Many runs, `slotscope try`, lessons and the diagnosis:
- * outages, unnecessary failovers, and writes that are lost or at risk.
+ * Defines the outcome of a run: its outages, unnecessary failovers, and writes that are lost or at
+ * risk. The web UI, the "Many runs" experiments, `slotscope try`, lessons and the diagnosis all use
+ * this definition.
  *
  * The engine reports the underlying data in the run's summary. The status of each write is decided
  * in `engine/ledger/WriteClassifier.ts`, so the control port and the library list the same writes
@@ -35,9 +36,7 @@ export interface Outcome {
   readonly lossReason: WriteLossReason | null;
 }
 
-/**
- * A reply that was in flight at the time of the fault can still reach its client this much later.
- */
+/** How long after a fault a reply that was already in flight can still reach its client. */
 const IN_FLIGHT_US = 100_000;
 const DOWN_US = 1_000_000;
 

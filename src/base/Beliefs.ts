@@ -1,12 +1,13 @@
 /**
- * Every node's view of every other node, as stored in a frame. A cell is a `Belief` plus a bit for
- * the state of the link.
+ * Every node's view of every other node, as stored in a UI frame. Each cell of this matrix holds a
+ * `Belief` (how the observing node sees the subject node) plus a bit for the state of the link
+ * between them.
  *
  * A small run stores the full matrix, one byte per cell and one row per observer. A large run
- * stores only the cells that differ from "healthy and connected": first `HEAD` words per observer,
- * which give the offset and length of its list, then the lists. Nodes with the same view share a
- * list, so the size grows with the amount of disagreement and not with the square of the node
- * count.
+ * stores only the cells that differ from "healthy and connected", as one list per observer. The
+ * array then starts with `HEAD` 16-bit words per observer, which give the offset and length of its
+ * list, and the lists follow. Nodes with the same view share a list, so the size grows with the
+ * amount of disagreement and not with the square of the node count.
  */
 export type Beliefs = Uint8Array | Uint16Array;
 
@@ -18,14 +19,16 @@ export const TRUSTED = 9;
 export const UNKNOWN = 0;
 
 /**
- * A list entry is one 16-bit word: the subject's index above the four bits of the cell. Lists are
+ * Number of bits in a cell value. Each entry of an observer's sparse list is one 16-bit word, with
+ * the subject node's index in the high bits and the cell value in the low four bits. Lists are
  * sorted.
  */
 export const CELL_BITS = 4;
 const CELL_MASK = 15;
 
 /**
- * Header words per observer: the low and high halves of its list's offset, and the list's length.
+ * Number of 16-bit header words per observing node in the sparse format: the low and high halves of
+ * the offset of that node's list, and the list's length.
  */
 export const HEAD = 3;
 /**
@@ -34,7 +37,10 @@ export const HEAD = 3;
  */
 export const NO_LIST = 0xffff;
 
-/** Returns the observer's view of the subject. A node has no cell for itself. */
+/**
+ * Returns the matrix cell that holds the `observer` node's view of the `subject` node. A node has
+ * no cell for itself.
+ */
 export function beliefAt(
   beliefs: Beliefs,
   nodeCount: number,
@@ -55,7 +61,7 @@ export function beliefAt(
   return TRUSTED;
 }
 
-/** Returns the offset of an observer's list. */
+/** Returns the offset in `words` at which the observing node's sparse list starts. */
 export function startOf(words: Uint16Array, observer: number): number {
   return (words[observer * HEAD] ?? 0) + ((words[observer * HEAD + 1] ?? 0) << 16);
 }

@@ -36,8 +36,8 @@ interface Chunk<V> {
   readonly table: SmallTable<V>;
   readonly packed: Packed<V> | null;
   /**
-   * The cached result of `sum`, or -1 if the chunk was written since. Shared between copies, like
-   * the entries.
+   * This chunk's cached contribution to `ChunkedMap.sum`, or -1 if the chunk has been written since
+   * it was computed. Copies of the map share it, as they share the entries.
    */
   sum: number;
 }
@@ -171,7 +171,8 @@ export class ChunkedMap<V> {
   }
 
   /**
-   * Packs the chunks that this map no longer shares with `present`, a later copy of it.
+   * Converts to compact form the chunks that this map no longer shares with `present`, which is a
+   * later copy of this map.
    *
    * @param twins maps chunks that are already packed to their packed form, so that copies keep
    *   sharing them
@@ -240,8 +241,8 @@ export class ChunkedMap<V> {
   }
 
   /**
-   * Performs one step of linear hashing: adds a chunk, and moves into it those entries of the next
-   * chunk to split that now hash to the new chunk.
+   * Performs one step of linear hashing: appends a new chunk, and splits the existing chunk that is
+   * next in turn by moving the entries that now hash to the new chunk.
    */
   private split(): void {
     const added = this.chunks.length;

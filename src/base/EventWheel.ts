@@ -32,8 +32,9 @@ const BITS1 = BITS0 + SLOT_BITS;
 const RECORDS = (BITS1 + SLOT_BITS + 7) & ~7;
 
 /**
- * An event is identified by the offset of its record. The fields are: kind, a, b, c, the next event
- * in its list, its µs since `start1` while in level 1, and its index in `times` and `payloads`.
+ * Layout of an event's record in `cells`. An event is identified by the offset of its record. The
+ * fields are: the kind, the three arguments a, b and c, the next event in the same list, the due
+ * time in µs since `start1` (while in level 1), and the event's index in `times` and `payloads`.
  */
 const RECORD = 8;
 const NEXT = 4;
@@ -49,7 +50,9 @@ export class EventWheel {
   a = 0;
   /** The payload of the last popped event. */
   payload: unknown = undefined;
-  /** The record of the last popped event. The next push may overwrite it. */
+  /**
+   * Offset in `cells` of the last popped event's record. The next push may overwrite that record.
+   */
   private last = RECORDS;
 
   private cells = new Int32Array(RECORDS);
@@ -184,8 +187,8 @@ export class EventWheel {
   }
 
   /**
-   * Refills an empty level 0 from level 1 or the overflow list, if they may hold an event due at or
-   * before `until`.
+   * Refills the empty level 0 of the timing wheel from level 1 or the overflow list, if they may
+   * hold an event due at or before `until`.
    */
   private advance(until: number): boolean {
     const { cells } = this;
@@ -230,7 +233,10 @@ export class EventWheel {
     return true;
   }
 
-  /** Inserts an event that is due after the range of level 0. */
+  /**
+   * Inserts an event that is due too late for level 0 of the timing wheel into level 1 or the
+   * overflow list.
+   */
   private fileLater(event: number, time: number): void {
     const { cells } = this;
     const ahead = time - this.start1;
@@ -263,7 +269,7 @@ export class EventWheel {
   }
 }
 
-/** Appends an event to the list of its slot. */
+/** Appends an event to the linked list of a timing-wheel slot. */
 function append(cells: Int32Array, lists: number, bits: number, slot: number, event: number): void {
   const at = lists + slot * 2;
   if (cells[at] === NONE) {

@@ -1,6 +1,6 @@
 /** Writes rows as CSV (RFC 4180) in a form that spreadsheets read correctly. */
 
-/** Null and NaN are written as empty cells. */
+/** The value of a CSV cell. Null and NaN are written as empty cells. */
 export type Cell = string | number | null;
 /** The first row names the columns. */
 export type Rows = readonly (readonly Cell[])[];

@@ -101,7 +101,7 @@ export function digestText(digest: Digest): string {
   return text;
 }
 
-/** 40 lower-case hex digits. */
+/** Formats the digest as 40 lower-case hex digits. */
 export function digestHex(digest: Digest): string {
   let text = '';
   for (const word of digest) text += (word >>> 0).toString(16).padStart(8, '0');

@@ -6,7 +6,7 @@
 
 const BLOCK_BYTES = 64;
 const ROUNDS = 64;
-/** The last byte is followed by an end marker and the 8-byte total length. */
+/** Minimum padding after the message: a one-byte end marker and the 8-byte total length. */
 const END_BYTES = 9;
 
 /** Returns the first 32 bits of the fractional part of a prime's root. */
@@ -26,7 +26,8 @@ function firstPrimes(count: number): number[] {
 }
 
 /**
- * Uses integer arithmetic because JavaScript engines may differ in the last digit of a cube root.
+ * Returns the first 32 bits of the fractional part of a prime's cube root. Uses integer arithmetic,
+ * because JavaScript engines may differ in the last digit of a floating-point cube root.
  */
 function cubeRootFraction(prime: number): number {
   const wanted = BigInt(prime) << 96n;

@@ -1,7 +1,8 @@
 /**
- * A set of up to 4096 timing-wheel slots with fast lookup of the minimum, stored in `SLOT_BITS`
- * cells starting at `at`. It is a three-level bitmap: 128 words of slots, four words that mark the
- * non-zero words, and one word that marks the non-zero groups.
+ * A set of up to 4096 timing-wheel slots with fast lookup of the lowest slot. It occupies
+ * `SLOT_BITS` elements of an Int32Array, starting at index `at`. It is a three-level bitmap: 128
+ * words with one bit per slot, four words that mark which of those words are non-zero, and one word
+ * that marks which of the four are non-zero.
  */
 
 export const SLOTS = 4_096;

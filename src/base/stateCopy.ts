@@ -113,9 +113,9 @@ function isSelfCopying(value: object): value is SelfCopying {
 }
 
 /**
- * Hashes the state to 16 hex digits. The hash depends on contents and not on object identity,
- * because a copied simulation has its own copies of objects that the original shares with the code
- * that supplied them.
+ * Hashes the state to 16 hex digits. The hash depends on contents and not on object identity, so
+ * that a simulation and its copy have the same hash. Identity can differ between them, because the
+ * original may share objects with the code that supplied them.
  */
 export function hashState(state: object): string {
   const hasher = new StateHasher();

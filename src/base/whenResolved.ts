@@ -1,4 +1,4 @@
-/** The result of work that is usually synchronous but sometimes has to wait for the system. */
+/** The result of an operation that is usually synchronous but sometimes asynchronous. */
 
 export type Awaitable<T> = T | Promise<T>;
 

@@ -13,7 +13,7 @@ import { Listeners } from './Listeners.ts';
 import { Loop } from './Loop.ts';
 import { Starts } from './Starts.ts';
 
-/** Called at the end of each iteration of the loop. */
+/** Callback that runs at the end of each iteration of the real-time simulation loop. */
 type OnTurn = () => void;
 
 export class BridgeServer {
@@ -56,8 +56,8 @@ export class BridgeServer {
   }
 
   /**
-   * Closes all connections and routes the ports to the nodes of another simulation. Rejects as
-   * `open` does.
+   * Closes all client connections and routes the ports to the nodes of another simulation. Rejects
+   * with a readable message if a port cannot be opened.
    */
   replaceWorld(world: LiveWorld, clock: Clock): Promise<void> {
     for (const connection of this.connections.values()) connection.destroy();

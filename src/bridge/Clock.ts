@@ -46,8 +46,8 @@ export class Clock {
   }
 
   /**
-   * The offset that a host's wall clock must add to virtual time to show real time plus all
-   * fast-forwarded time, in µs.
+   * Returns the offset in µs to add to virtual time, so that the simulated hosts' wall clocks show
+   * real time plus all fast-forwarded time.
    */
   wallOffsetUs(): number {
     return wallMs() * 1_000 + this.leaptUs - (this.startWallUs + this.nowUs());

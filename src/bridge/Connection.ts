@@ -10,7 +10,7 @@ import type { OutsideInput } from '../protocol/WorldInput.ts';
 
 /** Maximum number of bytes that may wait in the socket's write buffer. */
 const WRITTEN_BYTES_MAX = 1_048_576;
-/** Small chunks are joined into one write of about this size. */
+/** Small chunks of reply data are joined into one socket write of about this many bytes. */
 const JOINED_BYTES_MAX = 131_072;
 
 export class Connection {
@@ -20,7 +20,8 @@ export class Connection {
   private queue: string[] = [];
   private queuedBytes = 0;
   /**
-   * Bytes that the simulation has produced and that have not been reported back to it as written.
+   * Number of reply bytes from the simulation whose write to the socket has not yet been reported
+   * back to the simulation.
    */
   private unreportedBytes = 0;
   /**

@@ -9,8 +9,8 @@ interface Door {
   port: number;
   server: Server | null;
   /**
-   * Time of the last attempt to reopen the port, in ms. `told` is the last error that was reported
-   * for the port.
+   * `triedMs` is the time of the last attempt to reopen the port. `told` is the last error that was
+   * reported to the user for this port.
    */
   triedMs: number;
   told: string;
@@ -45,8 +45,8 @@ export class Listeners {
   }
 
   /**
-   * Opens each listener that is not already on its port. Tries all ports, then rejects with the
-   * first error, if any.
+   * Makes every node listen on its port in `ports`, skipping nodes that already do. Tries all
+   * ports, then rejects with the first error, if any.
    */
   async openAll(ports: readonly number[]): Promise<void> {
     for (const [node, door] of this.doors.entries())

@@ -4,8 +4,8 @@
  * produced.
  *
  * One iteration handles everything that arrived in one round of Node's event loop, as redis-server
- * handles one epoll result. The lead over the wall clock is bounded, so clients experience the
- * simulated CPU costs.
+ * handles one epoll result. The simulation can run ahead of the wall clock only by a bounded
+ * amount, so the simulated CPU cost of commands shows up as real latency for clients.
  */
 import type { LiveWorld } from '../host/live/LiveWorld.ts';
 import type { OutsideEvent } from '../protocol/Outside.ts';
@@ -23,7 +23,7 @@ export interface LoopListener {
 
 /** Maximum number of events to process between two reads of the clock. */
 const EVENTS_PER_LOOK = 512;
-/** An iteration yields to socket I/O after this time. */
+/** Maximum real time for one loop iteration, after which the loop yields to socket I/O. */
 const SLICE_MS = 8;
 /**
  * The simulation normally runs ahead of the wall clock by at most `LEAD_US`, and by at most
@@ -32,19 +32,22 @@ const SLICE_MS = 8;
 const LEAD_US = 1_000;
 const LEAD_US_MAX = 5_000;
 /**
- * The minimum virtual time that an iteration may run ahead to produce replies, even if that exceeds
- * `LEAD_US`.
+ * A loop iteration may always advance the simulation by at least this much virtual time to produce
+ * replies, even if that puts it more than `LEAD_US` ahead of the wall clock.
  */
 const AHEAD_US_MIN = 300;
 const STEP_US = 32;
-/** Interval between iterations if input has arrived within the last `BUSY_MS`. */
+/**
+ * The loop waits `BUSY_WAIT_MS` between iterations if client input has arrived within the last
+ * `BUSY_MS`, and `IDLE_WAIT_MS` otherwise.
+ */
 const BUSY_WAIT_MS = 1;
 const BUSY_MS = 20;
 const IDLE_WAIT_MS = 10;
 /**
- * The number of event loop rounds that an in-process client needs to read a reply, react, and have
- * its next request read. `EXCHANGE_ROUNDS_MAX` bounds the wait for a client that never stops
- * sending.
+ * Traffic is considered finished after `QUIET_ROUNDS` event loop rounds without any. An in-process
+ * client needs that many rounds to read a reply, react, and have its next request read.
+ * `EXCHANGE_ROUNDS_MAX` bounds the wait for a client that never stops sending.
  */
 const QUIET_ROUNDS = 3;
 const EXCHANGE_ROUNDS_MAX = 12;
@@ -54,8 +57,8 @@ export class LoopStopped extends Error {}
 
 export class Loop {
   /**
-   * Whether the loop's timer keeps the process alive. The bridge's sockets are unreferenced, so
-   * nothing else does.
+   * Whether the loop's timer keeps the Node process alive. The bridge calls `unref()` on its
+   * sockets, so they do not keep it alive.
    */
   keepsProcessAlive = true;
   private world: LiveWorld;

@@ -20,13 +20,13 @@ export interface Heap {
 
 const LOOK_MS = 100;
 /**
- * Above this fraction of the heap, a full garbage collection (about a second) is run to measure the
- * live data.
+ * When heap usage exceeds this fraction of the limit, a full garbage collection (which takes about
+ * a second) is run to measure the live data.
  */
 const CLOSE = 0.8;
 /**
- * Fractions of the heap: `FULL` is the limit for live data, and usage must grow by `GROWTH` before
- * it is measured again.
+ * Both values are fractions of the heap limit. The heap counts as full when live data exceeds
+ * `FULL`. After a measurement, usage must grow by `GROWTH` before live data is measured again.
  */
 const FULL = 0.75;
 const GROWTH = 0.1;
@@ -40,7 +40,7 @@ export class MemoryWatch {
   /** Live bytes at the last measurement. */
   private knownBytes = 0;
 
-  /** @param leavePast returns attached pages that have been rewound to the live state */
+  /** @param leavePast makes each attached web UI that has been rewound show the live state again */
   constructor(
     world: LiveWorld,
     say: (text: string) => void,
@@ -60,8 +60,8 @@ export class MemoryWatch {
     const limitBytes = this.heap.limitBytes();
     const worthBytes = Math.max(limitBytes * CLOSE, this.knownBytes + limitBytes * GROWTH);
     if (this.heap.usedBytes() < worthBytes || !this.isFull()) return;
-    // Checkpoints retain overwritten values and the data of dead nodes. Attached pages that have
-    // been rewound hold such copies too.
+    // Drop the history before killing a node, because checkpoints retain overwritten values and the
+    // data of dead nodes. An attached web UI that has been rewound holds such copies too.
     this.leavePast();
     this.world.history.forgetPast(this.world.world);
     if (this.isFull()) this.killLargest();

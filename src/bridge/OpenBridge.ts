@@ -1,6 +1,6 @@
 /**
- * A running bridge: a live simulation, its nodes' ports, the control port and the page server. Both
- * the command and the library use it.
+ * A running bridge: a live simulation, its nodes' ports, the control port and the web UI's server.
+ * Both the command-line tool and the test library use it.
  */
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
@@ -23,8 +23,8 @@ import { PageServer } from './ui/PageServer.ts';
 import '../engine/lua.ts';
 
 /**
- * Path of the built page, relative to a bundle. Bundles are in a subfolder of .build/node, both in
- * a checkout and in the package.
+ * Path of the built web UI, relative to the bundle that contains this code. Bundles are in a
+ * subfolder of .build/node, both in a checkout and in the npm package.
  */
 const PAGE = '../../../dist';
 
@@ -145,7 +145,7 @@ export class OpenBridge {
 
   private async openServices(): Promise<void> {
     const { host, controlPort, uiPort, token } = this.options;
-    /** Without a token, the control port and the page listen on loopback only. */
+    /** Without an access token, the control port and the web UI listen on loopback only. */
     const ownHost = token !== null || isLoopback(host) ? host : '127.0.0.1';
     if (controlPort !== null) {
       const control = new ControlServer(this.context, token);

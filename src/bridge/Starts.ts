@@ -20,8 +20,8 @@ export class Starts {
   private readonly act: Act;
   private readonly doors: Listeners;
   /**
-   * The most recently queued start. Starts run one at a time, so that two starts of one node do not
-   * compete for its port.
+   * Promise for the most recently queued node start. Node starts run one at a time, so that two
+   * starts of the same node do not compete for its port.
    */
   private last: Promise<unknown> = Promise.resolve();
 
@@ -81,8 +81,8 @@ export class Starts {
   private async open(node: number, wanted: number | undefined) {
     if (wanted !== undefined) return [wanted, await this.doors.listen(node, wanted)] as const;
     const ports = this.act((world) => world.ports());
-    // The search cannot go beyond port 65535. If that port is taken, the OS or the simulation
-    // reports the conflict.
+    // The search for a free port cannot go beyond 65535. If that port is taken, the OS or the
+    // simulation reports the conflict.
     const first = Math.min(Math.max(...ports) + 1, PORT_MAX);
     for (let port = first; ; port++) {
       const isLast = port === first + TRIES || port >= PORT_MAX;

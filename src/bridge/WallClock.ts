@@ -8,12 +8,15 @@
 import { wallMs } from './realTime.ts';
 
 /**
- * Safety margin added to the offset, because samples never hit the exact moment of a millisecond
- * tick.
+ * Safety margin added to the wall-clock offset. The measured offset is always slightly too small,
+ * because Date.now() is never sampled exactly when its millisecond changes.
  */
 const AHEAD_US = 250;
 const AHEAD_US_MAX = 1_000;
-/** Samples are collected for this long before the clocks are set back. */
+/**
+ * The nodes' clocks are set back only after clock samples over this long a period have all shown
+ * them to be too far ahead.
+ */
 const WINDOW_MS = 1_000;
 
 export class WallClock {

@@ -12,7 +12,10 @@ export function isLoopback(address: string | undefined): boolean {
   return plain === '::1' || (isIP(plain) === 4 && plain.startsWith('127.'));
 }
 
-/** Compares in constant time, so the timing reveals nothing about either token. */
+/**
+ * Compares two access tokens in constant time, so that the timing reveals nothing about either
+ * token.
+ */
 export function sameToken(shown: string, wanted: string): boolean {
   return timingSafeEqual(digest(shown), digest(wanted));
 }

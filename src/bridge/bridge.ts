@@ -34,7 +34,8 @@ async function main(): Promise<void> {
   };
   process.on('SIGINT', end);
   process.on('SIGTERM', end);
-  // The parent process has exited without sending a signal.
+  // Shut down on `disconnect`, which means that the parent process has exited without sending a
+  // signal.
   process.on('disconnect', end);
   const warning = tooFewFiles(nodeCount(options));
   if (warning !== null) say(warning);

@@ -13,7 +13,10 @@ const MB = 1_048_576;
  * take 1.6 times as much heap as they would take memory in Redis; long values have less overhead.
  */
 const DATA_SHARE = 0.5;
-/** Minimum `maxmemory` per node. In a large cluster, usually only a few nodes are filled. */
+/**
+ * Minimum `maxmemory` per node. In a large cluster this overcommits the heap, which is acceptable
+ * because usually only a few nodes are filled.
+ */
 const NODE_MB_MIN = 100;
 
 /**

@@ -27,7 +27,10 @@ export interface Options {
   /** The Sentinel settings, or null unless the mode is `sentinel`. */
   readonly sentinels: SentinelCounts | null;
   readonly nodeTimeoutMs: number;
-  /** `settled`: the cluster has run for an hour; `cold`: all nodes boot at once. */
+  /**
+   * How the cluster starts. `settled` starts it as if it had already run for an hour; `cold` boots
+   * all nodes at once.
+   */
   readonly start: 'settled' | 'cold';
   /** Number of sites (data centres); 1 means that all nodes are in the same site. */
   readonly sites: number;
@@ -41,7 +44,7 @@ export interface Options {
   readonly cpu: 'real' | 'free';
   /** The control port, or null if there is none. */
   readonly controlPort: number | null;
-  /** The port on which the page is served, or null if it is not served. */
+  /** The port on which the web UI is served, or null if it is not served. */
   readonly uiPort: number | null;
   readonly token: string | null;
 }
@@ -215,7 +218,7 @@ function readSentinels(mode: Mode, values: Values): SentinelCounts | null {
   const majority = Math.floor(count / 2) + 1;
   return {
     count,
-    // A quorum larger than the number of Sentinels could never be reached.
+    // Limit the quorum to the number of Sentinels, because a larger quorum could never be reached.
     quorum: whole('--quorum', one('--quorum') ?? String(majority), 1, count),
     downAfterMs: whole('--down-after', one('--down-after') ?? '2000', 1, DOWN_AFTER_MS_MAX),
     ...(failoverTimeout !== undefined && {

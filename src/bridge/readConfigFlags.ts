@@ -23,7 +23,8 @@ export function readConfigFlags(values: readonly string[]): Directives {
 }
 
 function directivesIn(typed: string): readonly Directive[] {
-  // Node replaces each byte that is not valid UTF-8 with U+FFFD.
+  // Node replaces each byte of a command-line argument that is not valid UTF-8 with U+FFFD, so that
+  // character indicates invalid input.
   if (typed.includes('\uFFFD'))
     throw new InputError('badConfig', `${shortened(typed)}: the value is not valid UTF-8`);
   // The shell has already removed any quotes from a `name=value` pair, so the value is taken

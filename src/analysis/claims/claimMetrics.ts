@@ -17,7 +17,7 @@ export interface ClaimMetric {
 }
 
 export const CLAIM_METRICS = {
-  /** The failure detection timeout. */
+  /** The configured failure detection timeout. */
   timeout: { unit: 'us', read: timeoutUs },
   /** The client outage during the last failover. */
   outage: {
@@ -27,9 +27,12 @@ export const CLAIM_METRICS = {
       return failover && outageDuringUs(facts.summary, failover);
     },
   },
-  /** Time from the fault until a node first suspected the master. */
+  /** Time from the fault until a node first suspected that the master had failed. */
   silence: { unit: 'us', read: silenceUs },
-  /** Time from the first suspicion to the first acknowledged write. */
+  /**
+   * Time from when a node first suspected that the master had failed until the first acknowledged
+   * write after the failover.
+   */
   rest: {
     unit: 'us',
     read: (facts) => {
@@ -73,7 +76,7 @@ export const CLAIM_METRICS = {
   },
   /** PINGs and PONGs per second across all nodes, averaged over the run. */
   heartbeats: { unit: 'count', read: heartbeatsPerSecond },
-  /** Size of one heartbeat. */
+  /** Size in bytes of one cluster bus heartbeat (PING or PONG). */
   heartbeat: { unit: 'bytes', read: ({ summary }) => summary.bus?.heartbeatBytes ?? null },
   /** Heartbeat bytes per node per second. */
   gossip: {
@@ -108,12 +111,12 @@ export const CLAIM_METRICS = {
   },
   /** Successful client commands in the last full second. */
   rate: { unit: 'count', read: ({ summary }) => summary.clients.okPerSecond },
-  /** Number of running operator jobs. */
+  /** Number of running operator jobs, such as `redis-cli --cluster reshard`. */
   programs: {
     unit: 'count',
     read: ({ summary }) => summary.operators.filter(({ state }) => state !== 'ended').length,
   },
-  /** Number of slots that the last operator job has yet to migrate. */
+  /** Number of slots that the most recent slot migration job has yet to migrate. */
   left: {
     unit: 'count',
     read: ({ summary }) => {

@@ -6,10 +6,14 @@ import type { CauseFactor } from '../../protocol/Diagnosis.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
 /**
- * The kinds of cause, from most to least informative: a timeout shorter than the response time, the
- * way an action was performed, a setting, an unusual action, a machine failure, and a missing node
- * or safeguard. Any machine can fail, so a machine failure is reported only if nothing else
- * explains the symptom.
+ * The kinds of root cause, from most to least informative:
+ *
+ * `relation` is a timeout shorter than the response time. `manner` is the way an action was
+ * performed, such as restarting a node without its files. `setting` is a configuration value.
+ * `deed` is an unusual user action. `loss` is a machine failure. `lack` is a missing node or
+ * safeguard.
+ *
+ * Any machine can fail, so a machine failure is reported only if nothing else explains the symptom.
  */
 export const CAUSE_PRIORITY = ['relation', 'manner', 'setting', 'deed', 'loss', 'lack'] as const;
 export type CausePriority = (typeof CAUSE_PRIORITY)[number];

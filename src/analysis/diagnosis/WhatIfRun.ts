@@ -19,7 +19,10 @@ export interface WhatIfRun {
   readonly since?: { readonly world: EngineWorld; readonly setup: RunSetup };
 }
 
-/** A sandbox that is only forked, never advanced. All inputs up to its time have been applied. */
+/**
+ * A saved simulation state. It is a sandbox that is never advanced, only forked to start what-if
+ * runs. All inputs up to its time have been applied.
+ */
 export type Snapshot = Sandbox;
 
 export interface Played {
@@ -33,7 +36,7 @@ export interface Played {
  */
 const SNAPSHOT_GAP_US = 5_000_000;
 
-/** Plays a run from its start. */
+/** Simulates a run from its start until `untilUs`, taking snapshots along the way. */
 export function* playRun(engine: Engine, run: WhatIfRun, untilUs: number): Steps<Played> {
   const { setup, since, inputs } = run;
   const end = since ? Sandbox.ofWorld(engine, since.world) : Sandbox.ofSetup(engine, setup);
@@ -51,8 +54,8 @@ export function* playRun(engine: Engine, run: WhatIfRun, untilUs: number): Steps
 }
 
 /**
- * Plays the rest of a run, starting from a snapshot of a run with the same history up to that
- * point.
+ * Simulates the rest of a run, starting from a snapshot. The snapshot must come from a run whose
+ * history was identical up to the snapshot's time.
  */
 export function* resumeRun(
   from: Snapshot,

@@ -15,7 +15,7 @@ import { settingCandidates } from './settingCandidates.ts';
 import type { Observers } from '../../engine/Engine.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
-/** Ordinary failures that can hit any machine. */
+/** Input types for ordinary failures, which can happen to any machine. */
 const LOSSES: ReadonlySet<string> = new Set([
   'node.kill',
   'node.pause',
@@ -53,8 +53,8 @@ function deedCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
       group,
       isLoss(group) && !exceedsFaultTolerance(setup.processes, nodesOf(group)),
     );
-    // If the group has only two or three faults, make each a separate candidate, because only one
-    // of them may be the cause.
+    // If only two or three similar faults were grouped together, make each a separate candidate
+    // cause, because a single one of them may be responsible.
     if (group.length === 1 || group.length > 3) return [all];
     return group.map((episode) => candidateOf([episode], isLoss([episode])));
   });
@@ -109,8 +109,8 @@ function groupAlike(episodes: readonly Episode[]): readonly (readonly Episode[])
 }
 
 /**
- * Returns the key by which similar inputs are grouped into one action. Each MEET stays separate,
- * because it matters which two nodes it joins.
+ * Returns the key by which similar inputs are grouped into one user action. Each CLUSTER MEET gets
+ * its own key, because it matters which two nodes it joins.
  */
 function kindOf(input: WorldInput): string {
   if (input.type !== 'console.command') return input.type;

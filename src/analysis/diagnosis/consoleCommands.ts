@@ -10,7 +10,7 @@ import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
  * when the user runs them.
  */
 const CONSOLE = 0;
-/** The prefix of the Sentinel directive, before the master's name. */
+/** The start of Sentinel's down-after-milliseconds directive. The master's name follows it. */
 export const DOWN_AFTER = 'sentinel down-after-milliseconds ';
 /** The prefix of an ACL user directive, and the rules that grant all permissions. */
 export const USER = 'user ';
@@ -21,7 +21,7 @@ export function consoleCommand(node: NodeIndex, line: string, console = CONSOLE)
   return { type: 'console.command', console, node, argv, follow: false };
 }
 
-/** The command that changes a directive while the server runs. */
+/** Returns the command (CONFIG SET or ACL SETUSER) that changes a directive on a running server. */
 export function configSet(name: string, value: string): string {
   if (name.startsWith(USER))
     return `ACL SETUSER ${quoteArgument(name.slice(USER.length))} ${value}`;

@@ -67,8 +67,9 @@ export function* diagnose(
 }
 
 /**
- * Returns the worst symptom that is present both now and later. A recurring symptom also counts if
- * it appears only later, because it may have just begun.
+ * Returns the worst symptom that is present in both measurements, `now` and `later`. A recurring
+ * symptom, such as repeated failovers, also counts if it is present only in `later`, because it may
+ * have just begun.
  */
 function lastingSymptom(now: Impact, later: Impact): Symptom | null {
   const lasting = symptomsIn(now).find((one) => amountOf(later, one) > 0);
@@ -118,7 +119,10 @@ function refusedProgram({ look }: Engine, world: EngineWorld): ActiveCause | und
   return look.summarize(world, []).causes.find(({ stops }) => stops === 'program');
 }
 
-/** Errors that the client can avoid by connecting differently. */
+/**
+ * Errors that an external client can avoid by connecting differently: in cluster mode, or to
+ * another node.
+ */
 const MISDIRECTED: ReadonlySet<string> = new Set<ExternalClientCause>([
   'notFollowing',
   'writingReplica',

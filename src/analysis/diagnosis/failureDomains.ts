@@ -12,8 +12,9 @@ export interface Loss {
 }
 
 /**
- * Sorted by number of masters and then of processes, so that the most important domains come first
- * if not all can be tested.
+ * Returns the deployment's failure domains, sorted by how many masters and then how many processes
+ * they contain. The most important domains come first, because there may not be time to test all of
+ * them.
  */
 export function failureDomains(
   setup: RunSetup,
@@ -36,7 +37,8 @@ export function failureDomains(
   const sites = nodesBySite(setup, cards.length).map((nodes) =>
     nodes.filter((node) => running.includes(node)),
   );
-  // A node that was added later has its own machine.
+  // A node that was added during the run has no host in the setup, so treat it as being on a
+  // machine of its own.
   const cutPower = (nodes: readonly NodeIndex[]): readonly WorldInput[] =>
     groups(nodes, (node) => hostOf(node) ?? `${node}`).map(([node = -1]) => ({
       type: 'host.powerCut',

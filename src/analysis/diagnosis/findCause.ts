@@ -1,7 +1,8 @@
 /**
- * Finds the cause of a symptom by minimization. Each action and setting is removed in turn, latest
- * first, and stays removed if the symptom remains. The remaining factors are all necessary, and the
- * least expected one is reported as the cause.
+ * Finds the root cause of a symptom by elimination. Each user action and setting is removed from
+ * the run in turn, latest first, and stays removed if the symptom still occurs without it. The
+ * remaining factors are all necessary for the symptom, and the most unusual one is reported as the
+ * cause.
  */
 import type { Cause, Symptom } from '../../protocol/Diagnosis.ts';
 import type { Engine } from '../../engine/Engine.ts';
@@ -51,8 +52,8 @@ export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | nul
 }
 
 /**
- * Finds the cause when only ordinary failures remain: either too many happened at once, or the
- * deployment lacked a node or a safeguard.
+ * Finds the root cause when the only contributing factors are ordinary machine failures. Either too
+ * many of them happened at once, or the deployment lacked a node or a safeguard.
  */
 function* findMissingPart(
   engine: Engine,
@@ -74,7 +75,11 @@ function* findMissingPart(
   return null;
 }
 
-/** @returns null if the changed run is not possible */
+/**
+ * Measures the client impact of the run with the candidate causes in `left` removed.
+ *
+ * @returns null if the changed run cannot be simulated
+ */
 function* measureWithout(
   engine: Engine,
   { run, played }: CauseSearch,
@@ -107,8 +112,8 @@ const CHANCE_LOSSES = 5;
 const CHANCE_FRACTION = 0.1;
 
 /**
- * Whether the symptom is gone, no other symptom has appeared instead, and clients still wrote at
- * least half as much as before.
+ * Whether a what-if run prevented the symptom: the symptom is gone, no other symptom has appeared
+ * instead, and clients still wrote at least half as much as in the original run.
  */
 function isPrevented(was: Impact, now: Impact, harm: Symptom): boolean {
   const unsafe = ({ writes }: Impact): number => writes.lost + writes.atRisk;

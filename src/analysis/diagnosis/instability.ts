@@ -28,7 +28,7 @@ const WINDOW_US = 30_000_000;
  * result of two separate faults.
  */
 const REPETITIONS_MIN = 3;
-/** Instability counts as over after this long without a recurrence. */
+/** Repeated failovers or link flapping count as over once they have not recurred for this long. */
 const STABLE_US = 15_000_000;
 /** Source: redis 7.0.15, cluster.h, CLUSTER_MF_TIMEOUT. */
 const MANUAL_FAILOVER_US = 5_000_000;

@@ -19,7 +19,10 @@ export interface Impact extends Service, Instability {
   readonly openSlots: readonly number[];
 }
 
-/** Any failover may lose this many writes, because replication is asynchronous. */
+/**
+ * Number of lost writes that is considered normal for any failover, because replication is
+ * asynchronous.
+ */
 const EXPECTED_LOSSES = 15;
 
 export function* measureImpact(setup: RunSetup, at: Snapshot): Steps<Impact> {
@@ -69,7 +72,10 @@ export function startsAsReplica({ processes }: RunSetup, node: NodeIndex): boole
   return typeof conf === 'object' && conf.replicaOf !== undefined;
 }
 
-/** Returns the size of a symptom in a measurement. */
+/**
+ * Returns the magnitude of a symptom in an impact measurement, such as the number of unserved slots
+ * or lost writes.
+ */
 export function amountOf(measure: Impact, { kind, node, amount }: Symptom): number {
   switch (kind) {
     case 'unserved':
@@ -89,7 +95,7 @@ export function amountOf(measure: Impact, { kind, node, amount }: Symptom): numb
     case 'flapping':
     case 'abandoned':
       return measure[kind]?.times ?? 0;
-    // What-if simulations do not include external clients.
+    // What-if simulations do not include external clients, so they never show this symptom.
     case 'refused':
       return 0;
   }

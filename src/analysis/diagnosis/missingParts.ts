@@ -18,7 +18,10 @@ const PROTECTIONS: readonly (readonly [name: string, value: string])[] = [
   ['cluster-require-full-coverage', 'no'],
   ['cluster-replica-validity-factor', '0'],
 ];
-/** Above this size, adding a replica to each master would make the run much larger. */
+/**
+ * Above this node count, the diagnosis does not test adding a replica to each master, because that
+ * would make the simulation much larger.
+ */
 const NODES_MAX = 40;
 
 export function missingParts({ setup, inputs, since }: WhatIfRun): readonly Candidate[] {
@@ -79,7 +82,10 @@ function parts(setup: RunSetup): readonly Candidate[] {
   ];
 }
 
-/** Adds a process on a new machine, where its port cannot be in use. */
+/**
+ * Returns the setup with a copy of the process `like` added. The copy runs on a new machine, so
+ * that its port cannot already be in use.
+ */
 function withProcess(setup: RunSetup, like: ProcessSetup, at: number): RunSetup {
   const host = setup.hosts.length;
   const process: ProcessSetup = { ...like, name: `${like.name}+${at}`, host };

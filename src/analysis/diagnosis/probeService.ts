@@ -7,15 +7,18 @@ import { Sandbox, type Steps } from '../Sandbox.ts';
 export interface Service {
   /** Number of slots that do not accept writes. */
   readonly unserved: number;
-  /** The first word of the most common error, or empty if the probes get no reply. */
+  /**
+   * The first word of the most common error reply to the probe writes, such as `CLUSTERDOWN`, or
+   * empty if the probes got no reply.
+   */
   readonly answer: string;
 }
 
 interface Probe {
   readonly group: number;
   /**
-   * `OK`, the first word of an error, empty for a broken connection, or null if there is no reply
-   * yet.
+   * The result of the probe write: `OK`, the first word of an error reply, an empty string for a
+   * broken connection, or null if there is no reply yet.
    */
   word: string | null;
 }
@@ -72,7 +75,10 @@ export function* probeService(engine: Engine, world: EngineWorld): Steps<Service
   );
 }
 
-/** `(error) CLUSTERDOWN The cluster is down` → `CLUSTERDOWN`. */
+/**
+ * Returns the first word of a reply, such as `CLUSTERDOWN` for `(error) CLUSTERDOWN The cluster is
+ * down`.
+ */
 export function firstWord(text: string): string {
   return text.replace('(error) ', '').split(' ', 1)[0] ?? '';
 }

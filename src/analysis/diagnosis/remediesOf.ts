@@ -35,7 +35,11 @@ interface Scene extends Standing {
   readonly dead: readonly NodeIndex[];
 }
 
-/** Up to this many nodes, a remedy is also proposed for each node individually. */
+/**
+ * Limits the remedies that are proposed node by node. Individual restarts are proposed only if at
+ * most this many nodes are dead, and a takeover is proposed for at most this many unsynced
+ * replicas.
+ */
 const FEW = 4;
 
 export const WAIT: Proposal = { remedy: { kind: 'wait' }, inputs: [] };
@@ -80,7 +84,8 @@ export function remediesOf(
   const proposals = [
     WAIT,
     ...[...(cause?.named ?? []), ...(cause?.chain ?? [])].flatMap((one) => remediesFor(one, scene)),
-    // The first restart covers all dead nodes.
+    // The first proposal in `restarts` restarts all dead nodes, so it is the only one that "undo
+    // all" needs.
     ...undoAll([...undos, ...restarts.slice(0, 1)]),
     ...restarts,
     ...undos,
@@ -177,7 +182,7 @@ function longerTimeouts(
   }));
 }
 
-/** Reverts a command on each node where it was run. */
+/** Proposes reverting a console command on each node where it was run. */
 function revertCommands(inputs: readonly WorldInput[], scene: Scene): readonly Proposal[] {
   const typedIn = inputs.flatMap((input) => (input.type === 'console.command' ? [input] : []));
   const { argv = [] } = typedIn[0] ?? {};
@@ -209,7 +214,10 @@ function returns({ dead }: Scene): readonly Proposal[] {
   return [...together, ...(dead.length <= FEW ? dead.map((node) => restart([node])) : [])];
 }
 
-/** Undoes each active fault other than a kill: pauses, power cuts, disk, clock and DNS faults, and network faults. */
+/**
+ * Proposes undoing each active fault other than a kill: pauses, power cuts, disk, clock and DNS
+ * faults, and network faults.
+ */
 function ends({ summary, states, setup }: Scene): readonly Proposal[] {
   const { faults, nodeFaults, nodes } = summary;
   const nodesIn = (state: NodeState): readonly NodeIndex[] =>
@@ -231,7 +239,10 @@ function ends({ summary, states, setup }: Scene): readonly Proposal[] {
   ];
 }
 
-/** The first of these nodes on each host. A node that joined later has a host of its own. */
+/**
+ * Returns one node per host: the first of the given nodes on that host. A node that was added
+ * during the run has a host of its own.
+ */
 function onePerHost(nodes: readonly NodeIndex[], { processes }: RunSetup): readonly NodeIndex[] {
   const hosts = nodes.map((node) => processes[node]?.host);
   return nodes.filter((_, at) => hosts[at] === undefined || hosts.indexOf(hosts[at]) === at);
@@ -261,7 +272,8 @@ function clusterCommands(scene: Scene): readonly Proposal[] {
     ...set('cluster-require-full-coverage', 'no', scene),
     ...takeOvers(uncopied.slice(0, FEW)),
     ...(others.length > 0 ? [meet, ...command(fix, [first])] : []),
-    // Needed if a key exists on both sides of an open slot.
+    // `--cluster-replace` is needed if a key exists on both the source and the target of an
+    // interrupted slot migration.
     ...(scene.openSlots.length > 0 ? command(`${fix} --cluster-replace`, [first]) : []),
   ];
 }
@@ -309,7 +321,7 @@ function following(master: NodeIndex, { summary }: Scene): string {
   return `REPLICAOF ${summary.nodes[master]?.ip} ${summary.nodes[master]?.port}`;
 }
 
-/** Promotes a replica and points its siblings at it. */
+/** Proposes promoting a replica and making the other replicas of its master replicate from it. */
 function promote(node: NodeIndex, scene: Scene): Proposal {
   const { servers, follows } = scene;
   const siblings = servers.filter((other) => other !== node && follows[other] === follows[node]);

@@ -1,6 +1,7 @@
 /**
- * Returns the number of what-if simulations allowed per search (for causes, remedies or failures).
- * Larger deployments get fewer, because each simulation takes longer.
+ * Returns how many what-if simulations each stage of the diagnosis may run (finding the cause,
+ * testing remedies, or testing single failures). Larger deployments get fewer, because each
+ * simulation takes longer.
  */
 export function runBudget(nodes: number): number {
   if (nodes <= 40) return 24;

@@ -15,8 +15,8 @@ import { DOWN_AFTER, ALL_PERMISSIONS, USER } from './consoleCommands.ts';
 /** Directives that define a node's identity and its master. */
 const IDENTITY = new Set(['cluster-enabled', 'replicaof', 'port', 'bind']);
 /**
- * Directives that protect data or enable debugging commands. They are considered as causes only if
- * clients get the corresponding error.
+ * Directives that protect data or enable debugging commands. One of them is considered as a cause
+ * only if clients get the error that it produces, such as NOREPLICAS for `min-replicas-to-write`.
  */
 const PROTECTION =
   /^(?:appendonly yes|min-replicas|requirepass|masterauth|masteruser|enable-|repl-diskless-sync-delay)/;
@@ -85,8 +85,9 @@ function ownValues(setup: RunSetup, { answer }: Impact, look: Observers): readon
 }
 
 /**
- * Returns a candidate for each ACL user that grants it all permissions and keeps its passwords.
- * Permissions are usually restricted on purpose, so other settings rank higher as causes.
+ * Returns one candidate cause per ACL user. The candidate is tested by granting the user all
+ * permissions while keeping its passwords. Permissions are usually restricted on purpose, so other
+ * settings rank higher as causes.
  */
 function userRights(setup: RunSetup): readonly Candidate[] {
   return [...directivesOf(setup)]

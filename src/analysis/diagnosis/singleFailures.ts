@@ -21,13 +21,16 @@ const SECOND_US = 1_000_000;
  */
 const SETTLING_US = 30 * SECOND_US;
 const SETTLING_STEP_US = 5 * SECOND_US;
-/** Upper limit on the observation time, however long the timeouts are. */
+/**
+ * Upper limit on how long the simulation is observed after each injected failure, however long the
+ * configured timeouts are.
+ */
 const OBSERVATION_US_MAX = 180 * SECOND_US;
 
 /**
- * Observation time for a large cluster, in node timeouts. Marking a node FAIL takes up to two
- * timeouts; the replicas of a failed site's masters then split the vote and retry four timeouts
- * later.
+ * How long a large cluster is observed after an injected failure, in multiples of the node timeout.
+ * Marking a node FAIL takes up to two timeouts. When a whole site fails, the replicas of its
+ * masters then split the vote and retry four timeouts later.
  */
 const LARGE_CLUSTER_TIMEOUTS = 7;
 
@@ -81,8 +84,8 @@ function* settle(engine: Engine, run: WhatIfRun, askedUs: number): Steps<Present
 }
 
 /**
- * Returns the observation time: twice the longest failure detection timeout, more in a large run,
- * and at least 30 s.
+ * Returns how long to observe the simulation after an injected failure: twice the longest failure
+ * detection timeout (more in a large cluster), and at least 30 s.
  */
 function longEnoughUs({ look }: Engine, world: EngineWorld): number {
   const { sentinels } = look.summarize(world, []);
@@ -99,7 +102,10 @@ function longEnoughUs({ look }: Engine, world: EngineWorld): number {
   return Math.min(OBSERVATION_US_MAX, Math.max(OBSERVATION_US, seconds * SECOND_US));
 }
 
-/** Sorts by impact. Ties go to the smaller failure domain. */
+/**
+ * Orders failure results by their impact on clients, worst first. If the impact is equal, the
+ * smaller failure domain comes first.
+ */
 function worstFirst(a: DomainFailureResult, b: DomainFailureResult): number {
   return (
     b.unserved - a.unserved ||

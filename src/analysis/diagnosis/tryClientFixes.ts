@@ -10,12 +10,12 @@ import type { Steps } from '../Sandbox.ts';
 const WRITES = 300;
 const POLL_US = 100_000;
 const TIMEOUT_US = 10_000_000;
-/** Maximum number of other nodes to try, masters first. */
+/** Maximum number of alternative nodes to try connecting the client to. Masters are tried first. */
 const OTHERS_MAX = 3;
 
 /**
- * Tests the client's current behaviour at `node` first, then a cluster-mode client, then other
- * nodes.
+ * Simulates an external client in several configurations: as it is now (connected to `node`), in
+ * cluster mode, and connected to other nodes.
  */
 export function* tryClientFixes(
   engine: Engine,

@@ -7,7 +7,10 @@ import { RespReader } from '../../engine/RespReader.ts';
 
 export interface UserAction {
   readonly timed: TimedInput;
-  /** The input itself or, for a real client's command, the equivalent console command. */
+  /**
+   * The action as a simulation input. A command sent by a real client is converted to the
+   * equivalent console command.
+   */
   readonly deed: WorldInput;
 }
 
@@ -18,10 +21,16 @@ const HARMLESS =
 const OPERATING =
   /^(?:config set|acl (?:set|del)user|client pause|replicaof|slaveof|failover|shutdown|flush(?:all|db)|cluster (?:meet|forget|failover|replicate|reset|setslot|flushslots|(?:add|del)slots)|sentinel (?:set|failover|remove|reset))/i;
 const MAY_OPERATE = /^\*\d+\r\n\$\d+\r\n(?:c[lo]|acl|repl|slave|f[al]|sh|sen)/i;
-/** Administrative commands are short, so longer data is skipped. */
+/**
+ * Client data longer than this is not searched for administrative commands, because those commands
+ * are short.
+ */
 const COMMAND_BYTES_MAX = 4_096;
 
-/** Whether an input is routine traffic from external clients or the bridge's clock. */
+/**
+ * Whether an input is routine rather than a user action: traffic from an external client, or a
+ * clock update from the bridge.
+ */
 export function isTraffic({ type }: WorldInput): boolean {
   return type.startsWith('outside.') || type === 'clock.set';
 }

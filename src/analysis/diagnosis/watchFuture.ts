@@ -17,8 +17,8 @@ const RECHECK_S = 10;
 /** The tolerated error rate. Redirections and an occasional late reply are not an outage. */
 const ERRORS_MAX = 0.05;
 /**
- * Maximum number of trace events to show. A longer trace comes from a cluster with too many nodes
- * for a readable timeline.
+ * Maximum number of trace events in the timeline of a what-if result. A longer trace comes from a
+ * cluster with too many nodes for a readable timeline.
  */
 const EVENTS_MAX = 3_000;
 const LARGE_CLUSTER_EVENTS_MAX = 20_000;

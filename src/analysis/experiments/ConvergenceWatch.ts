@@ -6,7 +6,7 @@ import type { Standing } from '../../engine/index.ts';
 import type { Sandbox } from '../Sandbox.ts';
 import { delayedEffectUs } from './delayedEffectUs.ts';
 
-/** A run from its first fault to its end. */
+/** The observations of one experiment run, from its first fault to its end. */
 export interface ObservedRun {
   readonly first: RunSummary;
   readonly last: RunSummary;
@@ -27,11 +27,14 @@ const TIMEOUT_MARGIN_US = 30 * SECOND_US;
 /** Maximum time to wait for a slot migration job. */
 const MIGRATION_TIMEOUT_US = 3_600 * SECOND_US;
 /**
- * Mean number of writes per shard to wait for. At this mean, the chance that a shard gets no write
- * is 1 in 20,000.
+ * Mean number of writes per shard that must be sent before a lack of errors is trusted. With this
+ * mean, the chance that a given shard receives no write is 1 in 20,000.
  */
 const WRITES_PER_SHARD = 10;
-/** Below this command rate, a second without traffic can be normal. */
+/**
+ * Below this many client commands per second, a second without any traffic can be normal and does
+ * not indicate an outage.
+ */
 const BUSY_PER_SECOND = 10;
 
 export class ConvergenceWatch {
@@ -39,11 +42,11 @@ export class ConvergenceWatch {
   private readonly first: RunSummary;
   private readonly standing: Standing;
   private readonly noticeUs: number;
-  /** Maximum time for an active fault to affect clients. */
+  /** Upper bound on how long an active fault can take to affect clients. */
   private readonly effectUs: number;
   /**
-   * Maximum time for a console command to affect clients. For example, a command can stall a
-   * replica while every node stays up.
+   * Upper bound on how long a console command can take to affect clients. For example, a command
+   * can stall a replica while every node stays up.
    */
   private readonly commandEffectUs: number;
   /**
@@ -53,8 +56,8 @@ export class ConvergenceWatch {
   private readonly samplingUs: number;
   private readonly lastInputUs: number;
   /**
-   * Time between the earliest input whose effect the nodes may not have detected yet and the last
-   * input.
+   * Length of the period, ending at the last input, that contains the inputs whose effects the
+   * nodes may not have detected yet.
    */
   private readonly spanUs: number;
   private readonly joining: number;

@@ -1,6 +1,6 @@
 /**
- * The work needed to answer a question of the "Many runs" panel: the simulation runs, followed by
- * an optional worst-case search.
+ * An experiment of the "Many runs" panel: a set of simulation runs, followed by an optional search
+ * for the worst-case faults.
  */
 import { ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -15,7 +15,7 @@ export interface Experiment {
   readonly search: WorstSearch | null;
 }
 
-/** Parses the question and plans its runs without executing them. */
+/** Parses an experiment's definition (`Question`) and plans its runs without executing them. */
 export function planExperiment(question: Question): Result<Experiment, RequestError> {
   const many = ManyRuns.of(question);
   if (!many.ok) return many;

@@ -20,7 +20,10 @@ export interface PlayedRun {
   readonly figures: RunMetrics;
 }
 
-/** A complete run that the page can open. */
+/**
+ * One run of an experiment, with the setup and all inputs that the web UI needs to open and replay
+ * it.
+ */
 export interface WholeRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];

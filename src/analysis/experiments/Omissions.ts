@@ -8,17 +8,17 @@ import type { WrittenInput } from './planRuns.ts';
 
 export interface Omission {
   /**
-   * The kind of omission.
+   * The kind of problem.
    *
-   * - `refused`: a line of the case had no effect.
+   * - `refused`: a line of the fault scenario had no effect.
    * - `partlyRefused`: a line took effect only partly.
    * - `noCommand`: no command succeeded before the first fault.
    * - `noWrite`: commands succeeded before the first fault, but no write did.
    */
   readonly kind: 'refused' | 'partlyRefused' | 'noCommand' | 'noWrite';
   /**
-   * The line as written, and the server's error in the run with the lowest seed. Both are empty if
-   * the problem is in the workload.
+   * The rejected fault line as the user wrote it, and the server's error from the run with the
+   * lowest seed. Both are empty if the problem is in the workload.
    */
   readonly line: string;
   readonly text: string;
@@ -48,7 +48,9 @@ export class Omissions {
     }
   }
 
-  /** Returns the omissions in an order that is independent of when the runs finished. */
+  /**
+   * Returns the recorded problems, in an order that does not depend on which runs finished first.
+   */
   list(): readonly Omission[] {
     return [...this.found]
       .toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))

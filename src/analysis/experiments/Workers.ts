@@ -3,7 +3,7 @@ import type { Answer, RequestError } from '../../protocol/messages.ts';
 
 /** A pool that executes runs: the page's Web Workers or Node's worker threads. */
 export interface Workers {
-  /** Number of plans that can run concurrently. */
+  /** Number of workers, each of which executes one run plan at a time. */
   readonly count: number;
   readonly measure: (plan: RunPlan) => Promise<Answer<readonly RunMetrics[]>>;
 }

@@ -32,7 +32,10 @@ export interface Finding extends Losses {
   readonly middle: PlayedRun;
 }
 
-/** A mitigation that was tested against the worst sequence. */
+/**
+ * A mitigation, such as `appendonly yes`, that was tested against the fault sequence that lost the
+ * most writes.
+ */
 export interface Mitigation extends Losses {
   readonly settings: string;
 }
@@ -44,7 +47,10 @@ export const SEARCH_SEEDS = 9;
  */
 const EXTENDED = 4;
 const FINALISTS = 4;
-/** A fault is removed from a sequence if this fraction of the loss remains without it. */
+/**
+ * When a fault sequence is minimized, a fault is dropped if at least this fraction of the write
+ * loss still occurs without it.
+ */
 const LOSS_FRACTION_MIN = 0.9;
 const SEQUENCES_PER_PLAN = 6;
 const MITIGATIONS = [
@@ -58,7 +64,10 @@ export class WorstSearch {
   /** `tried` counts the fault sequences tested, and `done` counts the finished runs. */
   tried = 0;
   done = 0;
-  /** The findings, worst first, or null until the search has finished. */
+  /**
+   * The fault sequences that lost the most writes, worst first, or null until the search has
+   * finished.
+   */
   findings: readonly Finding[] | null = null;
   cures: readonly Mitigation[] = [];
   private readonly question: Question;
@@ -66,7 +75,8 @@ export class WorstSearch {
   private readonly known = new Map<string, RunMetrics>();
 
   /**
-   * Creates a search on the question's base deployment, without any of the settings being compared.
+   * Creates a worst-case search on the experiment's base deployment, without any of the settings
+   * that the experiment compares.
    */
   static of(question: Question): Result<WorstSearch, RequestError> {
     return reading(() => new WorstSearch(question));
@@ -130,8 +140,9 @@ export class WorstSearch {
         ).slice(0, FINALISTS),
       );
       if (length === 1) shard = Math.max(0, sorted[0]?.[0]?.shard ?? 0);
-      // A harmless first fault may set up the worst case, so extend every fault in the most
-      // vulnerable shard and every fault that is not tied to a shard.
+      // A first fault that is harmless on its own may enable the worst case. So try a second fault
+      // after every fault in the most vulnerable shard, and after every fault that is not tied to a
+      // shard.
       const heads =
         length === 1
           ? rows.filter(([one]) => one?.shard === shard || one?.shard === -1)
@@ -231,7 +242,10 @@ interface Wanted {
   readonly settings: string;
 }
 
-/** The search ranks faults by the writes that are lost or at risk. */
+/**
+ * Returns the number of writes in a run that are lost or at risk. The search ranks fault sequences
+ * by this number.
+ */
 function unsafeOf(run: PlayedRun | undefined): number {
   return run === undefined ? 0 : run.figures.lost + run.figures.atRisk;
 }

@@ -25,8 +25,8 @@ export type Topic = (typeof TOPICS)[number];
 
 interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
   /**
-   * The modes that the question applies to. A deployment in another mode is replaced by the default
-   * deployment of the first mode.
+   * The deployment modes (such as cluster or Sentinel) that the question applies to. If the current
+   * deployment is in another mode, the default deployment of the first listed mode is used instead.
    */
   readonly modes?: readonly Mode[];
   readonly hasSites?: true;
@@ -115,7 +115,8 @@ export function builtInQuestion(
   const { modes, hasSites, given = '', cases, costs = [], ...rest } = ASKED[topic](setup);
   const mode = modes === undefined || modes.includes(modeOf(setup)) ? '' : `mode ${modes[0]}`;
   const sites = hasSites && setup.network.sites === undefined ? 'sites 2; site-latency 10' : '';
-  // Without a workload, no writes could be lost or fail.
+  // Add a default workload if the setup has no clients, because otherwise no write could fail or be
+  // lost.
   const clients = setup.workload.clients > 0 ? '' : 'clients 8; rate 300; reads 50; value-bytes 64';
   const settings = [mode, given, sites, clients].filter((text) => text !== '').join('; ');
   const deployed = deployedBy({ setup, given: settings });
@@ -158,7 +159,9 @@ function timeoutOf(setup: RunSetup): string {
   return modeOf(setup) === 'sentinel' ? 'down-after-milliseconds' : 'cluster-node-timeout';
 }
 
-/** A requirement that writes resume within the time of one failover, plus a margin. */
+/**
+ * Returns the requirement that writes resume within the duration of one failover, plus a margin.
+ */
 function recoveryRequirement(setup: RunSetup): Requirement {
   const atMost = Math.max(10, Math.ceil(detectionMsOf(setup) / 500));
   return { figure: 'outage', atMost, percent: 95, case: null };

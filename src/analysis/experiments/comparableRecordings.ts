@@ -7,7 +7,10 @@ import type { FaultLine } from '../../formats/faults/readFaults.ts';
 import { RECORDED_OUTAGES } from './recordedOutages.table.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 
-/** Directives that affect when writes resume. The recordings use none of them. */
+/**
+ * Directives that affect how soon writes resume after a fault. The recordings of real Redis use
+ * none of them, so a setup that sets one is not comparable.
+ */
 const OF_FAILOVER =
   /^(?:min-(?:replicas|slaves)-|hz$|(?:replica|slave)-priority|cluster-(?!enabled|node-timeout))/;
 /**

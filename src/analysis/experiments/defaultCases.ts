@@ -11,7 +11,8 @@ import type { Case } from '../../formats/questions/Question.ts';
 
 interface DefaultCase {
   /**
-   * May contain the placeholders `{master}`, `{replica}`, `{newcomer}`, `{site}` and `{seconds}`.
+   * The scenario's fault lines, which may contain the placeholders `{master}`, `{replica}`,
+   * `{newcomer}`, `{site}` and `{seconds}`.
    */
   readonly faults: readonly string[];
   readonly figure: MetricName;

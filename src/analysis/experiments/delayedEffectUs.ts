@@ -7,7 +7,7 @@ import { currentName } from '../../formats/settings/directives.ts';
 import { INITIAL_VALUES } from '../../formats/settings/initialValues.table.ts';
 
 const SECOND_US = 1_000_000;
-/** Redis's longest default save point. */
+/** The longest interval among Redis's default `save` points, in seconds. */
 const SAVE_S_MAX = 3_600;
 
 /** @param writesPerSecond the write rate of the whole deployment */

@@ -1,7 +1,7 @@
 /**
- * Executes the runs of a plan and returns their metrics. Their common prefix is simulated once, and
- * each run stops as soon as it converges, because simulating an idle minute takes longer than
- * simulating the failover.
+ * Executes the runs of a plan and returns their metrics. The part before the first fault is the
+ * same in all of them, so it is simulated once. Each run stops as soon as it converges, because
+ * simulating an idle minute takes longer than simulating the failover.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
@@ -67,8 +67,9 @@ function play(engine: Engine, plan: RunPlan): readonly RunMetrics[] {
   const common = Sandbox.ofSetup(engine, plan.setup);
   common.schedule(plan.before);
   finish(common.runTo(plan.faultUs));
-  // The last script can reuse the shared sandbox, unless earlier inputs would shift the indices of
-  // its rejections.
+  // The last fault script can run in the shared sandbox instead of a fork. This is not done if the
+  // sandbox has already applied inputs, because they would shift the input indices reported for
+  // rejected faults.
   const isReusable = (index: number): boolean =>
     index === plan.scripts.length - 1 && plan.before.length === 0;
   return plan.scripts.map((script, index) =>

@@ -17,7 +17,7 @@ import { readSettings, type Deployment } from '../../formats/settings/readSettin
 import { checkSiteLatency } from '../../formats/settings/withSites.ts';
 import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
 
-/** One of a question's alternative configurations, after parsing. */
+/** One of the configurations that an experiment compares, after parsing. */
 export interface ReadChoice extends Deployment {
   /** The faults of each scenario, with node names resolved against this configuration's nodes. */
   readonly cases: readonly (readonly FaultLine[])[];
@@ -33,7 +33,7 @@ const SECOND_US = 1_000_000;
 const SERVING_US = 5 * SECOND_US;
 /** Sentinels discover replicas from the master's INFO, which they poll every 10 s. */
 const INFO_US = 10 * SECOND_US;
-/** Redis's defaults. */
+/** Redis's defaults for cluster-node-timeout and repl-diskless-sync-delay. */
 const NODE_TIMEOUT_MS = 15_000;
 const SYNC_DELAY_S = 5;
 /**
@@ -63,7 +63,10 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
   });
 }
 
-/** Plans the runs of one seed. The part before the first fault does not depend on the faults. */
+/**
+ * Plans the runs of one seed, one per fault list. They share the part before the first fault, which
+ * does not depend on the faults.
+ */
 export function planRuns(
   deployment: Deployment,
   lists: readonly (readonly FaultLine[])[],
@@ -88,7 +91,8 @@ export function planRuns(
 }
 
 /**
- * Returns the script that `planRuns` builds from these lines, with the source line of each input.
+ * Returns the timed inputs that `planRuns` builds from these fault lines, each with the line that
+ * it came from.
  */
 export function linesOfInputs(lines: readonly FaultLine[], seed: number): readonly WrittenInput[] {
   return timed(lines, 0, seed);

@@ -1,4 +1,7 @@
-/** The metrics of a measured run, from its summaries at the first fault and at the end. */
+/**
+ * Computes the metrics of an experiment run from two summaries: one taken at the first fault and
+ * one at the end.
+ */
 import type { RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { lengthUs, outcomeOf } from '../outcome.ts';

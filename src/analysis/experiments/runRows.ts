@@ -8,14 +8,14 @@ import type { WorstSearch } from './WorstSearch.ts';
 type Row = readonly (string | number)[];
 
 /**
- * `at_risk` is the last column, so that the other columns keep their positions for existing
- * scripts.
+ * The metrics that are exported before `at_risk`. That metric is the last CSV column, so that the
+ * other columns keep the positions that existing scripts rely on.
  */
 const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk');
 
 /**
- * The first row is the header. An outage that had not ended is reported with its observed length
- * and with 0 in the `back` column.
+ * Returns one spreadsheet row per finished run, after a header row. An outage that had not ended is
+ * reported with its observed length and with 0 in the `back` column.
  *
  * @param only the index of a single fault scenario to export; defaults to all
  */

@@ -13,7 +13,10 @@ const FAULT_SYNTAX = {
   powerOff: ['power off #', 'power on #'],
   pause: ['pause #', 'resume #'],
   isolate: ['cut # from all', 'heal'],
-  /** A supervisor restarts the node immediately. */
+  /**
+   * This fault needs no undo action, because the node restarts immediately, as it would under a
+   * process supervisor.
+   */
   restart: ['restart #', null],
 } as const;
 
@@ -21,7 +24,7 @@ export type FaultKind = keyof typeof FAULT_SYNTAX;
 
 export interface SearchFault {
   readonly act: FaultKind;
-  /** A node's name, or `site 2`. */
+  /** The target of the fault: a node's name, or a site such as `site 2`. */
   readonly who: string;
   /** The node's shard, or -1 if it has none. */
   readonly shard: number;
@@ -30,7 +33,10 @@ export interface SearchFault {
 
 export type FaultSequence = readonly SearchFault[];
 
-/** In larger deployments, the first few shards are taken as representative. */
+/**
+ * The search injects faults into at most this many shards. In larger deployments, these first
+ * shards are taken as representative.
+ */
 const SHARDS_TRIED = 6;
 const UNDONE_AFTER_S = 30;
 

@@ -7,7 +7,10 @@ import { distributionOf, type Distribution } from '../../formats/questions/metri
 import type { ManyRuns } from './ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 
-/** The timeouts to test, spaced more closely where the result changes. */
+/**
+ * The node timeouts to test. They are spaced more closely in the range where the results change
+ * most.
+ */
 export const TIMEOUTS_MS = [
   100, 200, 300, 500, 750, 1_000, 1_250, 1_500, 2_000, 3_000, 5_000, 10_000, 15_000,
 ] as const;

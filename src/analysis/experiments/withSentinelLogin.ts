@@ -11,9 +11,10 @@ import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 type Login = Readonly<Partial<Record<'auth-pass' | 'auth-user', string>>>;
 
 /**
- * Whether the experiment leaves the Sentinels' credentials unspecified. Returns false if a compared
- * configuration sets `sentinel auth-pass`, or if the base deployment already has Sentinels and a
- * password. In that case a missing `auth-pass` is part of the test.
+ * Whether the Sentinels' credentials should be filled in automatically, because the experiment does
+ * not specify them. Returns false if a compared configuration sets `sentinel auth-pass`. Also
+ * returns false if the base deployment already has Sentinels and a password, because a missing
+ * `auth-pass` is then part of what is being tested.
  */
 export function leavesSentinelLoginOpen(base: RunSetup, choices: readonly RunSetup[]): boolean {
   if (base.processes.some(isSentinel) && loginOf(base)['auth-pass'] !== undefined) return false;

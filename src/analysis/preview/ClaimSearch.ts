@@ -23,7 +23,7 @@ export class ClaimSearch {
   private fromReply = 0;
   /** Events before this sequence number have been checked. */
   private seenSeq: number;
-  /** Number of checked events that could match the current condition. */
+  /** Number of trace events checked so far that could match the condition being waited for. */
   private candidates = 0;
   private checkedUs = -Infinity;
 
@@ -51,8 +51,8 @@ export class ClaimSearch {
       this.replies.push(...replies);
       const hasNews = sandbox.world.traceSeq > seq || replies.length > 0;
       if (!this.isDue(claim, hasNews) || !this.holds(claim)) continue;
-      // The page seeks in whole microseconds, so process the remaining events of the current
-      // microsecond.
+      // The UI's timeline can seek only to whole microseconds, so process the remaining events of
+      // the current microsecond.
       yield* sandbox.runTo(sandbox.nowUs);
       this.beginNext();
       return true;

@@ -21,8 +21,8 @@ export interface StoryFacts {
   readonly selected: NodeIndex | null;
   readonly isCluster: boolean;
   /**
-   * Whether a script or shared link has more inputs scheduled. If so, no action is suggested that
-   * could interfere with them.
+   * Whether a script or shared link has more inputs scheduled. If so, the headline suggests no
+   * action that could interfere with those inputs.
    */
   readonly isScripted: boolean;
   /** Whether this run has had any fault, and whether it has had a partition. */

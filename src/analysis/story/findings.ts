@@ -9,7 +9,7 @@ import type { StoryCode } from './StoryCode.ts';
 
 /**
  * Symptoms that persist until an operator acts. Lost writes and a replaced master are excluded
- * because they are past events, and a broken replica because it does not affect clients.
+ * because they are past events. A broken replica is excluded because it does not affect clients.
  */
 const ACUTE: ReadonlySet<SymptomKind> = new Set(['unserved', 'restless', 'flapping', 'abandoned']);
 
@@ -51,7 +51,10 @@ export function isHeadlineFromDiagnosis(
   return needsRemedy(diagnosis) && diagnosis?.cause !== null && !SELF_EXPLANATORY.has(code);
 }
 
-/** Returns the what-if result for exactly this suggested action. */
+/**
+ * Returns the result of the what-if simulation that tested this suggested action, or undefined if
+ * it was not tested.
+ */
 export function trialOf(
   { deed, node }: Suggestion,
   { trials, repairs }: Diagnosis,

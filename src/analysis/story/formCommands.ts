@@ -29,8 +29,8 @@ export function formCommands(
   if (first === undefined) return [];
   switch (step) {
     case 'meet':
-      // A config epoch can be set only while a node knows no other nodes. Distinct epochs avoid
-      // epoch collisions.
+      // Set the config epochs before CLUSTER MEET, because an epoch can be set only while a node
+      // knows no other nodes. Giving each node a distinct epoch avoids epoch collisions.
       return [
         ...nodes.map((node) => ({ node, line: `CLUSTER SET-CONFIG-EPOCH ${node + 1}` })),
         ...nodes.slice(1).map((node) => ({ node, line: `CLUSTER MEET ${first.ip} ${first.port}` })),

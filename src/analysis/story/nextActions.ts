@@ -31,8 +31,8 @@ export function suggestionsOf(
 }
 
 /**
- * Whether nodes time out too early or use outdated peer addresses. In these cases only the
- * diagnosis can find a remedy.
+ * Whether nodes wrongly consider their peers down, because a timeout is too short or the peers'
+ * addresses are outdated. In these cases only the diagnosis can find a remedy.
  */
 function isMisled({ summary }: StoryFacts): boolean {
   return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');

@@ -38,7 +38,8 @@ export function outcomeChanges(
 }
 
 /**
- * Lists the masters of `one` that are missing from `other` or have a different slot count there.
+ * Formats the masters in outcome `one` that are not masters in outcome `other`, or that have a
+ * different slot count there.
  */
 function formatMasters(
   one: RunOutcome,

@@ -54,7 +54,8 @@ export function sentinelCode(
 }
 
 /**
- * A replaced master that is still running keeps accepting writes until a Sentinel reconfigures it.
+ * Returns the headline code for a Sentinel failover that has ended. Note that a replaced master
+ * that is still running keeps accepting writes until a Sentinel reconfigures it.
  */
 function codeOfEnd(
   { outcome, writeOkAtUs, unrest }: SentinelFailover,

@@ -15,7 +15,10 @@ interface Service {
   readonly isCluster: boolean;
 }
 
-/** Whether a partition separates a node from the clients, which are always on the `to` side. */
+/**
+ * Whether a network partition separates a node from the clients. In a `LinkFault`, the clients are
+ * always on the `to` side.
+ */
 function isCutFromClients(faults: readonly LinkFault[], node: NodeIndex): boolean {
   return faults.some(({ kind, clients, from }) => kind === 'cut' && clients && from.includes(node));
 }
@@ -40,7 +43,8 @@ export function hasUnservedKeys(service: Service): boolean {
   const isWritable = writableNodes(service);
   const serving = nodes.filter((_, node) => isWritable(node));
   if (isCluster) return serving.reduce((sum, { slots }) => sum + slots, 0) < SLOT_COUNT;
-  // Sentinels direct new clients to the new master after a failover.
+  // A replaced master no longer blocks writes, because Sentinels direct new clients to the new
+  // master.
   for (const { outcome, master } of summary.failovers)
     if (outcome === 'won') blocked.delete(master);
   return serving.length === 0 || blocked.size > 0;
@@ -57,8 +61,8 @@ function blockedNodes({ causes }: Service['summary']): Set<NodeIndex> {
 }
 
 /**
- * Whether a cause makes writes fail. A cause that produces no error reply, such as CLIENT PAUSE,
- * only delays writes.
+ * Whether an active problem (`ActiveCause`) makes writes fail. A problem that produces no error
+ * reply, such as CLIENT PAUSE, only delays writes.
  */
 function failsWrites({ id }: ActiveCause): boolean {
   const row = CAUSE_ROWS[id];
@@ -75,14 +79,18 @@ export function isAnyClientRejected({ nodes, summary, isCluster }: Service): boo
   return (isCluster && isWaiting) || areClientsFailing(summary.clients);
 }
 
-/** Checks recent errors too, because a shard whose reads succeed may still reject every write. */
+/**
+ * Whether the clients' commands are failing. Recent errors count as well as each shard's last
+ * result, because a shard whose reads succeed may still reject every write.
+ */
 export function areClientsFailing({ shardOk, errorsLately }: RunSummary['clients']): boolean {
   return shardOk.includes(0) || errorsLately > 0;
 }
 
 /**
- * Returns why a master that is not yet suspected is unresponsive. The original fault may no longer
- * be the reason, because a partitioned node can also be killed.
+ * Returns why a master is unresponsive, for the period before any node suspects it. The current
+ * state is checked as well as the original fault, because a partitioned node may since have been
+ * killed.
  */
 export function silenceOf(
   { faultKind, master }: Pick<FailoverPhases, 'faultKind' | 'master'>,

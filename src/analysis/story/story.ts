@@ -36,7 +36,9 @@ export interface Story {
   readonly code: StoryCode | null;
   /** The failover that the headline describes. */
   readonly failover: FailoverPhases | null;
-  /** The client outage during that failover, or null if it is ongoing. */
+  /**
+   * Duration of the client outage during the described failover, or null if the outage is ongoing.
+   */
   readonly outageUs: number | null;
   /**
    * The node that the headline is about if there is no failover. If an old master has rejoined as a
@@ -53,7 +55,7 @@ export interface Story {
   /** Whether every master rejects commands during the failover, even for keys in its own slots. */
   readonly isNobodyServing: boolean;
   /**
-   * Whether some keys cannot be written although the headline reports a recovery or a harmless
+   * Whether some keys cannot be written even though the headline reports a recovery or a harmless
    * event.
    */
   readonly isPartlyUnserved: boolean;
@@ -128,7 +130,8 @@ function isClusterDown(nodes: readonly StoryNode[]): boolean {
 }
 
 /**
- * Finds a cluster-wide problem, which takes priority because it explains the resulting failovers.
+ * Returns the headline topic for a cluster-wide problem, such as a timeout that is too short. It
+ * takes priority over failovers, because it explains why they happen.
  */
 function clusterWideTopic({ summary, nodes }: StoryFacts): Topic | null {
   const cause = summary.causes.find(({ stops }) => stops === 'trust');
@@ -148,7 +151,8 @@ function aboutFailover(facts: StoryFacts, failover: FailoverPhases | null): Topi
   if (failover !== null) {
     const cause = writeRejectionOf(facts, failover.master);
     const code = codeOf(failover, facts, cause !== null);
-    // The promoted replica may itself have been replaced since.
+    // Look up the rejoined node's current master, because the replica that was promoted in this
+    // failover may itself have been replaced since.
     const node = code === 'rejoined' ? (facts.nodes[failover.master]?.master ?? -1) : -1;
     const outageUs = outageDuringUs(facts.summary, failover);
     return { failover, outageUs, code, node, cause: code === 'replacedRefusing' ? cause : null };
@@ -183,8 +187,8 @@ function isServed(nodes: readonly StoryNode[]): boolean {
 }
 
 /**
- * Finds events since the last failover that do not trigger a failover. Returns null if there is
- * nothing to report.
+ * Returns the headline topic for an event since the last failover that does not trigger a failover,
+ * such as a replica going down. Returns null if there is nothing to report.
  */
 function minorEventTopic(facts: StoryFacts, last: FailoverPhases | null): Topic | null {
   const { nodes, summary, isCluster } = facts;
@@ -219,7 +223,9 @@ function withoutSentinel(facts: StoryFacts, last: FailoverPhases | null, node: N
   );
 }
 
-/** Reports a cluster merge until the next fault. */
+/**
+ * Returns the headline topic for two clusters that have merged. It is shown until the next fault.
+ */
 function merging({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
   const merger = summary.mergers.at(-1);
   const sinceUs = Math.max(last?.faultAtUs ?? -1, ...summary.faults.map((fault) => fault.sinceUs));
@@ -297,13 +303,13 @@ function codeOf(
 }
 
 /**
- * A partitioned master stops serving at about the time that the others mark it PFAIL, which is
- * before it can be replaced.
+ * Returns the headline code for a replaced master that is running. A partitioned master stops
+ * serving at about the time that the other nodes mark it PFAIL, which is before it can be replaced.
  */
 function codeOfReturned({ isMaster, isClusterOk, slots }: StoryNode): StoryCode {
   if (!isMaster) return 'rejoined';
-  // The node restarted without its files. A replaced master that still had its files would claim
-  // its slots until it learned of the failover.
+  // A replaced master without slots must have restarted without its files. With its files, it would
+  // still claim its slots until it learned of the failover.
   if (slots === 0) return 'emptied';
   return isClusterOk ? 'split' : 'minority';
 }

@@ -1,4 +1,4 @@
-/** The page's suggestions for the next action. */
+/** The actions that the UI's status headline can suggest as the user's next step. */
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';

@@ -6,7 +6,10 @@ import type { ControlContext } from './ControlContext.ts';
 export interface ControlCommand {
   /** The arguments, as shown in the usage error. */
   readonly syntax: string;
-  /** The lines that COMMANDS prints, one for each form: `KILL port - what it does`. */
+  /**
+   * The help lines that the COMMANDS control command prints for this command, one per syntax
+   * variant, such as `KILL port - <description>`.
+   */
   readonly forms: readonly string[];
   /** Minimum and maximum number of arguments. */
   readonly words: readonly [number, number];

@@ -22,7 +22,8 @@ export function applyFault(context: ControlContext, step: FaultStep): Awaitable<
     return replyTo(context.act((world) => inputs.flatMap((one) => changeNetwork(world, one))));
   if (inputs.length === 1)
     return whenResolved(context.give(first), (outcome) => replyTo([outcome]));
-  // Each node must reopen its port. If one fails, the others still start.
+  // Start the nodes independently, because each must reopen its port. If one fails to, the others
+  // still start.
   if (first.type === 'node.restart' || first.type === 'host.powerOn')
     return Promise.all(inputs.map(async (input) => context.give(input))).then(replyTo);
   // Apply the inputs together, so that all nodes fail at the same virtual time.
@@ -30,8 +31,9 @@ export function applyFault(context: ControlContext, step: FaultStep): Awaitable<
 }
 
 /**
- * Selects the inputs that can be applied. A node in the wrong state is an error if it was named
- * explicitly, and is skipped if it is only part of a site or of `all`.
+ * Selects the inputs of a fault command that can be applied. A node in the wrong state (for
+ * example, already dead) is an error if the command named it explicitly. It is skipped if the
+ * command only covers it as part of a site or of `all`.
  */
 function applicable(world: LiveWorld, { inputs, isCollective }: FaultStep): readonly WorldInput[] {
   const nodes = world.nodes();
@@ -50,17 +52,19 @@ function replyTo(outcomes: readonly Outcome[]): RespReply {
 
 function changeNetwork(world: LiveWorld, input: WorldInput): readonly Outcome[] {
   if (input.type === 'link.heal') return heal(world, input.fault);
-  // Ignore a duplicate partition, because it would remain after the first one is healed.
+  // Ignore a network partition that already exists, because the duplicate would remain after the
+  // original is healed.
   if (input.type === 'link.cut' && world.faults().some((one) => isSameCut(one, input))) return [];
   if (input.type !== 'link.slow' && input.type !== 'outside.slow') return [world.give(input)];
-  // New added latency replaces any earlier latency between the same groups.
+  // Latency that is added between two groups of nodes replaces any latency that was added between
+  // the same groups earlier.
   const [from, to] = input.type === 'link.slow' ? [input.from, input.to] : [input.nodes, []];
   const earlier = world.faults().filter((one) => one.kind === 'slow' && isBetween(one, from, to));
   for (const { id } of earlier) world.give({ type: 'link.heal', fault: id });
   return input.addedUs === 0 ? [] : [world.give(input)];
 }
 
-/** Healing everything succeeds even if there is nothing to heal. */
+/** Removes one network fault, or all of them. Removing all succeeds even if there are no faults. */
 function heal(world: LiveWorld, fault: number | 'all'): readonly Outcome[] {
   const outcome = world.give({ type: 'link.heal', fault });
   if (fault === 'all') {

@@ -11,7 +11,7 @@ export function beliefText(view: SentinelView, names: Names): string {
   const { name, address, quorum, replicas, peers, epoch, votedFor, voteUntilUs, step } = view;
   const others = [...replicas, ...peers];
   const down = others.filter(({ isDown }) => isDown).map(({ node }) => node);
-  // A vote in a finished election is no longer relevant.
+  // Show the Sentinel's vote only while its election is in progress.
   const hasVoted = votedFor >= 0 && voteUntilUs >= 0;
   const words = [
     `${name} at ${names([address])} ${stateOf(view)} quorum ${quorum}`,

@@ -21,8 +21,8 @@ function log(context: ControlContext, [port, lines = '50']: readonly string[]): 
 }
 
 /**
- * An alias for STATUS and LOG. redis-cli prints the reply to INFO line by line, but quotes other
- * text replies on a terminal.
+ * The INFO control command, an alias for STATUS and LOG. It exists because redis-cli prints the
+ * reply to INFO line by line, but quotes other text replies on a terminal.
  */
 function info(context: ControlContext, [word = 'STATUS', ...words]: readonly string[]): RespReply {
   const name = word.toUpperCase();

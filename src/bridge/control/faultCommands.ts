@@ -65,7 +65,8 @@ function commandNamed(name: string): ControlCommand {
 }
 
 /**
- * Applies a fault in any syntax that lessons and questions accept. Throws a `Refusal`.
+ * Parses and applies a fault, in any syntax that lessons and experiments accept. Throws a `Refusal`
+ * if the fault is invalid.
  *
  * @param usage the error for text that is not a fault
  */
@@ -102,7 +103,8 @@ function lineOf(argv: readonly string[]): string {
   const directivesAt = argv.findIndex((arg) => arg.startsWith('--'));
   return argv
     .map((arg, at) => {
-      // An empty argument is usually an unset variable: `HEAL ""` must not heal everything.
+      // An empty argument is quoted rather than dropped. It usually comes from an unset shell
+      // variable, and `HEAL ""` must not heal everything.
       if (arg.trim() !== '' && (directivesAt < 0 || at < directivesAt)) return textOf(arg);
       return /^[\w./:-]+$/.test(arg) ? arg : `"${arg.replaceAll(/["\\]/g, '\\$&')}"`;
     })

@@ -17,8 +17,8 @@ function ownerOf(world: LiveWorld, key: string): number {
 }
 
 /**
- * The master that the Sentinels with the newest config epoch report. Without Sentinels, it is the
- * only running master.
+ * Returns the master that the Sentinels with the newest config epoch report. In a deployment
+ * without Sentinels, returns the only running master.
  */
 function masterOf(world: LiveWorld, name: string | undefined): number {
   if (hasSlots(world.setup)) throw new Refusal('in a cluster, use OWNER key to find a master');

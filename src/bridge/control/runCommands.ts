@@ -13,7 +13,7 @@ import { writeData, writeLines } from './unsafeWrites.ts';
 import type { ControlCommand } from './ControlCommand.ts';
 import { statusText } from './statusText.ts';
 
-/** The URL at which `npx slotscope` serves the page, unless that port is taken. */
+/** The URL at which `npx slotscope` serves the web UI, unless that port is taken. */
 const OWN_PAGE = 'http://127.0.0.1:4173/';
 const WRITES_SHOWN = 20;
 

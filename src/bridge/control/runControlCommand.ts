@@ -110,7 +110,8 @@ function plainly(reply: RespReply): unknown {
 function orderOf([word = '', ...words]: readonly string[]): Pick<ControlCommand, 'run' | 'data'> {
   const name = word.toUpperCase();
   const order = Object.hasOwn(CONTROL_COMMANDS, name) ? CONTROL_COMMANDS[name] : undefined;
-  // The fault parser accepts synonyms that the command table does not list.
+  // Pass an unknown command to the fault parser, which accepts synonyms that the command table does
+  // not list.
   if (order === undefined)
     return { run: (context) => runFault(context, [word, ...words], unknown(word)) };
   const [fewest, most] = order.words;

@@ -48,7 +48,7 @@ export class TestWorld implements Api.World {
       if (/^(RESTART|RESET)$/i.test(sent[0] ?? '')) await this.status();
       return answer;
     } catch (thrown) {
-      // Create the error here, so that its stack trace includes the calling test.
+      // Rethrow as a new error, so that the stack trace includes the calling test.
       throw new Error(`slotscope: ${(thrown as Error).message}`);
     }
   }

@@ -6,8 +6,8 @@ import { unknownWordError } from '../../base/nearestWord.ts';
 import type { WorldOptions } from './slotscope.d.ts';
 
 /**
- * Options that must be booleans, because any value other than `true` would silently count as
- * `false`.
+ * Options whose values are checked to be booleans. Without this check, any value other than `true`
+ * would silently count as `false`.
  */
 const BOOLEAN_OPTIONS = ['oneWay', 'withoutFiles', 'ownProcess'];
 

@@ -42,8 +42,8 @@ export function flagsOf(mode: Mode, options: WorldOptions): readonly string[] {
   const { config: given, password, ownProcess: _own, port = 0, ...rest } = options;
   const config = directivesIn(given);
   const { replicas = mode === 'standalone' ? 0 : 1 } = options as ServerOptions;
-  // A replica that fails to authenticate retries without a delay, which would keep the simulation
-  // busy during every wait.
+  // Reject a configuration in which replicas cannot authenticate to their master. They would retry
+  // without a delay, which would keep the simulation busy during every wait.
   if (replicas > 0 && !isSet(password) && config['requirepass'] && !config['masterauth'])
     throw new TypeError(
       'slotscope: replicas need masterauth when requirepass is set; the password option sets both',

@@ -18,8 +18,8 @@ export const startServer: typeof Api.startServer = (options) =>
   start(SingleWorld, 'standalone', options);
 
 /**
- * Extra time allowed for convergence at startup. Nodes run for 30 s before their ports open, so
- * only unusual timeouts need this.
+ * Extra simulated time allowed for the deployment to converge at startup. Nodes have already run
+ * for 30 s when their ports open, so this is needed only with unusual timeouts.
  */
 const LATE_MS = 120_000;
 

@@ -40,7 +40,8 @@ export interface WorldOptions {
   /** Opens the control port for other programs. Pass a port number, or `true` for any free port. */
   readonly controlPort?: number | boolean | undefined;
   /**
-   * Serves the page, attached to this simulation. Pass a port number, or `true` for any free port.
+   * Serves the web UI, attached to this simulation. Pass a port number, or `true` for any free
+   * port.
    */
   readonly ui?: number | boolean | undefined;
   /**
@@ -172,7 +173,7 @@ export interface LostWrite {
 }
 
 export interface NodeInfo extends Address {
-  /** The node's name in the page, such as `A`, `A/1` or `S1`. */
+  /** The node's name in the web UI, such as `A`, `A/1` or `S1`. */
   name: string;
   /** State of the process. `off` means that its host is powered off. */
   state: 'up' | 'paused' | 'dead' | 'off';
@@ -234,7 +235,7 @@ export interface World extends AsyncDisposable {
   readonly nodes: Address[];
   /** The control port, or null unless the `controlPort` option is set. */
   readonly controlPort: number | null;
-  /** The URL of the page, or null unless the `ui` option is set. */
+  /** The URL of the web UI, or null unless the `ui` option is set. */
   readonly pageUrl: string | null;
 
   /**
@@ -336,8 +337,8 @@ export interface World extends AsyncDisposable {
   /** Returns the last lines of the node's log. Default: 50 lines. */
   log(node: NodeRef, lines?: number): Promise<string>;
   /**
-   * Returns a URL that replays this run in the page. `page` defaults to the URL at which `npx
-   * slotscope` serves the page.
+   * Returns a URL that replays this run in the web UI. `page` defaults to the URL at which `npx
+   * slotscope` serves the web UI.
    */
   link(page?: string): Promise<string>;
   /**

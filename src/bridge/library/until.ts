@@ -13,8 +13,8 @@ const STEP_MS_MIN = 100;
 /** Each fast-forward step is 1/20 of the time skipped so far. */
 const STEP_SHARE = 20;
 /**
- * Real time to wait for a pending condition before advancing again. Also the polling interval in
- * the grace period.
+ * Real time to wait for the caller's async condition to resolve before fast-forwarding again. It is
+ * also the polling interval during the final real-time grace period.
  */
 const PATIENCE_MS = 10;
 

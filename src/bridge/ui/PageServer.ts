@@ -1,5 +1,5 @@
 /**
- * Serves the page over HTTP, and lets it attach to the simulation through a WebSocket.
+ * Serves the web UI over HTTP, and lets it attach to the simulation through a WebSocket.
  *
  * Without a token, only this machine has access. With a token, every client must present it. The
  * Host and Origin headers are checked, so another website cannot attach from the user's browser.
@@ -86,7 +86,10 @@ export class PageServer {
     for (const page of this.pages) page.turn();
   }
 
-  /** Returns every attached page that has been rewound to the live state. */
+  /**
+   * Makes each attached browser page that has been rewound show the live state of the simulation
+   * again.
+   */
   follow(): void {
     for (const page of this.pages) page.follow();
   }

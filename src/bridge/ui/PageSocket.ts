@@ -1,6 +1,6 @@
 /**
- * The WebSocket of one attached page. It carries the worker's messages as JSON and frames as binary
- * data. An invalid message closes only this socket.
+ * The WebSocket of one attached browser page. It carries the messages of the simulation worker
+ * protocol as JSON, and display frames as binary data. An invalid message closes only this socket.
  */
 import type { RawData, WebSocket } from 'ws';
 import { LiveViewer } from '../../host/live/LiveViewer.ts';
@@ -30,7 +30,8 @@ export class PageSocket {
     };
     this.viewer = new LiveViewer(port, world);
     socket.on('message', (data, isBinary) => this.receive(data, isBinary));
-    // On an invalid WebSocket frame, `ws` closes the connection and a `close` event follows.
+    // Ignore the error: on an invalid WebSocket frame, `ws` closes the connection and a `close`
+    // event follows.
     socket.on('error', () => {});
     socket.on('close', () => {
       this.viewer.close();
@@ -66,7 +67,8 @@ export class PageSocket {
       return this.socket.send(JSON.stringify(message));
     const { buffer } = message.payload;
     const [bytes = 0] = new Float64Array(buffer, FrameHeader.byteLength * 8, 1);
-    // Return the buffer to the pool only after it has been sent, because it will be overwritten.
+    // Return the frame buffer to the pool only after it has been sent, because the pool reuses it
+    // for a later frame.
     this.socket.send(Buffer.from(buffer, 0, bytes), { binary: true }, () =>
       this.viewer.pool.giveBack(buffer),
     );

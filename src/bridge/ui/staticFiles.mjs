@@ -54,7 +54,8 @@ export function sendFile({ path, size, type }, request, response) {
     'Content-Type': type,
     ...(encoding ? { 'Content-Encoding': encoding.name } : { 'Content-Length': size }),
     Vary: 'Accept-Encoding',
-    // File names under assets/ contain a hash of their content.
+    // Files under assets/ can be cached indefinitely, because their names contain a hash of their
+    // content.
     'Cache-Control': /^[^?]*\/assets\//.test(request.url ?? '')
       ? 'max-age=31536000, immutable'
       : 'no-cache',

@@ -1,4 +1,4 @@
-/** Formats the results of an experiment as text or JSON, using the same sentences as the page. */
+/** Formats the results of an experiment as text or JSON, using the same sentences as the web UI. */
 import { isolate } from '../../base/isolate.ts';
 import { addStrings, translatorFor, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';

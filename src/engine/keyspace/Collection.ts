@@ -1,6 +1,6 @@
 /**
- * A value of a collection type. Its elements are in chunks that copies share, and the keyspace
- * provides a private copy for writing (see `Database.writable`).
+ * A value of a collection type. Its elements are stored in chunks that are shared between copies of
+ * the simulation. Before modifying a collection, get a private copy from `Database.writable`.
  */
 export interface Collection {
   /** The name that TYPE prints. */

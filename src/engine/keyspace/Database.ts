@@ -24,19 +24,22 @@ const CLUSTER_ENTRY_BYTES = 48;
 const FOUND_MAX = 131_072;
 
 /**
- * The shared, read-only `slotKeys` of all databases that never had a key. It saves 65 MB with a
- * thousand nodes.
+ * An all-zero, read-only `slotKeys` array, shared by all databases that have never had a key.
+ * Sharing it saves 65 MB with a thousand nodes.
  */
 const NO_SLOT_KEYS = new Int32Array(SLOT_COUNT);
 
 export class Database {
   readonly index: number;
   /**
-   * The records by key. They are modified in place, so `keys.sum` must not be used: it would miss
-   * their changes.
+   * The key records, by key name. Records are modified in place, so `keys.sum` must not be used:
+   * its cached per-chunk sums would miss those changes.
    */
   keys = new ChunkedMap<KeyRecord>();
-  /** Expiry times in wall-clock ms of the keys that have a TTL, for sampling. */
+  /**
+   * Expiry times, in wall-clock ms, of the keys that have a TTL. They are kept in a separate map so
+   * that such keys can be sampled.
+   */
   expires = new ChunkedMap<number>();
   /** Bucket counts of the hash tables for keys and for expiry times (see `mainTable.ts`). */
   keyBuckets = 0;
@@ -183,7 +186,10 @@ export class Database {
     return made;
   }
 
-  /** The table may grow even for an existing key, because Redis expands it before the lookup. */
+  /**
+   * Stores a key's expiry time. The expires table may grow even if the key is already in it,
+   * because Redis expands the table before looking up the key.
+   */
   private setExpire(key: string, expireMs: number): void {
     if (this.expires.size >= this.expireBuckets)
       this.expireBuckets = bucketsToAdd(this.expireBuckets, this.expires.size, this);
@@ -353,7 +359,8 @@ export class Database {
   }
 
   /**
-   * Compacts the data that this database no longer shares with `present`, a later copy.
+   * Converts to a compact form the key records that this database no longer shares with `present`,
+   * which is a later copy of it.
    *
    * @returns whether anything was compacted
    */
@@ -375,7 +382,10 @@ export class Database {
     return twin;
   }
 
-  /** Copies the keys into a new database with or without slot counts. */
+  /**
+   * Copies the keys into a new database, which tracks key counts by slot only if `isCluster` is
+   * set.
+   */
   private refilled(isCluster: boolean): Database {
     const fresh = new Database(this.index, isCluster);
     for (const [key, entry] of this.keys.entries())

@@ -128,7 +128,7 @@ export class IntSet {
     const { items } = this;
     let low = 0;
     let high = items.length;
-    // Sets are often filled in order.
+    // Check the end first, because sets are often filled in ascending order.
     if (high > 0 && compare(items[high - 1] as Integer, value) < 0) return ~high;
     while (low < high) {
       const middle = (low + high) >>> 1;

@@ -10,8 +10,8 @@ import { stringBytes } from './memory.ts';
 /** The placeholder for the cached length of a value that is not a JavaScript string. */
 const NO_TEXT = -1;
 /**
- * Marks a record that is not in the lookup cache by key number. The value is greater than every
- * valid cache index.
+ * Marks a record that is not in the database's lookup cache for numbered keys (see
+ * `Database.getNumbered`). The value is greater than every valid cache index.
  */
 const NO_NUMBER = 0x3fff_ffff;
 
@@ -28,13 +28,14 @@ export class KeyRecord implements Entry {
    */
   #owner: object | null;
   /**
-   * Cached string length, or `NO_TEXT`. It avoids a cache miss on the old string for memory
-   * accounting. Not part of the simulation state.
+   * Cached length of a string value, or `NO_TEXT`. When the value is overwritten, memory accounting
+   * uses it instead of reading the old string, which avoids a CPU cache miss. Not part of the
+   * simulation state.
    */
   #length: number;
   /**
-   * The record's index in its database's lookup cache by key number. Not part of the simulation
-   * state.
+   * The record's index in its database's lookup cache for numbered keys (see
+   * `Database.getNumbered`). Not part of the simulation state.
    */
   #number = NO_NUMBER;
 

@@ -21,7 +21,9 @@ const HEADER_BYTES = 16 + 48;
 export class List implements Collection {
   readonly type = 'list';
   readonly encoding = 'quicklist';
-  /** The node size limit; see `effectiveFill`. */
+  /**
+   * The size limit of a quicklist node, derived from list-max-listpack-size (see `effectiveFill`).
+   */
   readonly fill: number;
   private nodes = new ListNodes();
 
@@ -101,13 +103,13 @@ export class List implements Collection {
     return element;
   }
 
-  /** Requires 0 <= index < size. */
+  /** Returns the element at `index`. Requires 0 <= index < size. */
   get(index: number): string {
     const place = this.nodes.find(index);
     return this.nodes.nodeAt(place).elements[place.at] as string;
   }
 
-  /** Requires 0 <= index < size. */
+  /** Replaces the element at `index`. Requires 0 <= index < size. */
   set(index: number, element: string): void {
     const place = this.nodes.find(index);
     const old = this.nodes.nodeAt(place).elements[place.at] as string;

@@ -132,8 +132,8 @@ export class ListNodes {
   }
 
   /**
-   * Splits a block. At the end of the list the first part stays full, so that repeated pushes
-   * produce full blocks.
+   * Splits a block of quicklist nodes in two. At the end of the list, the first block stays full
+   * instead of keeping half, so that repeated pushes produce full blocks.
    */
   private halve(at: number, isAtEnd: boolean): void {
     const block = this.writable(at);
@@ -167,14 +167,14 @@ export class ListNodes {
     return block + 1 < this.blocks.length ? { block: block + 1, node: 0, at: 0 } : null;
   }
 
-  /** How many nodes come before this one. */
+  /** Returns the 0-based index of this quicklist node within the whole list. */
   ordinal({ block, node }: ListPosition): number {
     let before = node;
     for (let i = 0; i < block; i++) before += (this.blocks[i] as Block).nodes.length;
     return before;
   }
 
-  /** The position of the node with this ordinal. */
+  /** Returns the position of the quicklist node with this 0-based index in the whole list. */
   placeOf(ordinal: number): ListPosition | null {
     let block = 0;
     let node = ordinal;

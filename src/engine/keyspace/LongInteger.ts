@@ -25,7 +25,7 @@ export class LongInteger implements Collection {
     return OBJECT_BYTES;
   }
 
-  /** One length byte plus the digits. */
+  /** Size in an RDB file: one length byte plus the digits. */
   get rdbBytes(): number {
     return 1 + this.text.length;
   }

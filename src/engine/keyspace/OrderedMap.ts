@@ -19,7 +19,10 @@ export type Visit<V> = (value: V, key: string) => boolean | void;
 export class OrderedMap<V> {
   size = 0;
   private chunks: Chunk<V>[] = [];
-  /** Chunks and values that only this copy holds. Not part of the simulation state. */
+  /**
+   * The chunks and values that are not shared with another copy of the map, and so may be modified
+   * in place. Not part of the simulation state.
+   */
   #owned: WeakSet<object> | null = null;
 
   get firstKey(): string | undefined {

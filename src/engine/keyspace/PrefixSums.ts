@@ -4,8 +4,8 @@
  */
 export class PrefixSums {
   /**
-   * With 1-based `i`, tree[i] is the sum of the sizes from index i minus its lowest bit up to, but
-   * excluding, index i.
+   * The Fenwick tree array, indexed from 1. With `b` as the lowest set bit of `i`, tree[i] is the
+   * sum of the sizes of chunks i - b to i - 1.
    */
   private readonly tree: Int32Array;
 
@@ -36,8 +36,8 @@ export class PrefixSums {
   }
 
   /**
-   * The index of the chunk that holds a position, and the offset within it. The position must
-   * exist.
+   * Returns the index of the chunk that holds the element at a given overall position, and the
+   * element's offset within that chunk. The position must exist.
    */
   find(place: number): [number, number] {
     const { tree } = this;

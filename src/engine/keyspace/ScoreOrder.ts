@@ -1,10 +1,11 @@
 /**
- * Members sorted by score and then by bytes, in copy-on-write chunks of at most 128.
+ * The members of a sorted set, ordered by score and then bytewise, in copy-on-write chunks of at
+ * most 128 members.
  *
- * Each chunk has two parallel arrays, and another array holds the first score of every chunk, so a
- * lookup is two binary searches. Ranks come from a Fenwick tree of the chunk sizes, which is
- * rebuilt on demand after the chunks change. Source: redis 7.0.15, t_zset.c, zslInsert, zslGetRank
- * (which use a skiplist with spans).
+ * Each chunk has parallel arrays of scores and members, and another array holds the first score of
+ * every chunk, so a lookup is two binary searches. Ranks come from a Fenwick tree of the chunk
+ * sizes, which is rebuilt on demand after the chunks change. Source: redis 7.0.15, t_zset.c,
+ * zslInsert, zslGetRank (which use a skiplist with spans).
  */
 import { assert } from '../../base/assert.ts';
 import { PrefixSums } from './PrefixSums.ts';
@@ -103,7 +104,10 @@ export class ScoreOrder {
     return this.before(at) + partition(scores.length, (i) => isLow(scores[i] as number));
   }
 
-  /** Like `countBelow`, by the members' bytes. It is meaningful only if all scores are equal. */
+  /**
+   * Like `countBelow`, but for lexicographic ranges: counts the leading members that satisfy
+   * `isLow`. The result is meaningful only if all scores are equal.
+   */
   countBelowLex(isLow: (member: string) => boolean): number {
     const { chunks } = this;
     const at = partition(chunks.length, (i) => isLow((chunks[i] as Chunk).members[0] as string));

@@ -38,7 +38,10 @@ export class SortedSet implements Collection {
   private order = new ScoreOrder();
   /** Scores by member; null while a listpack is small enough for linear search. */
   private scores: ChunkedMap<number> | null = null;
-  /** Size of the listpack's entries or, in a skiplist, of the members alone. */
+  /**
+   * Size in bytes of the listpack's entries or, in the skiplist encoding, of the member strings
+   * alone.
+   */
   private contentBytes = 0;
   /**
    * Cached RDB size of the listpack, or -1 if it must be recomputed. Not part of the simulation
@@ -163,7 +166,7 @@ export class SortedSet implements Collection {
     this.isPacked = true;
     this.#savedBytes = -1;
     this.contentBytes = 0;
-    // Adding zero turns -0 into 0.
+    // Adding zero turns a score of -0 into 0, which is how a listpack stores it.
     this.order = ScoreOrder.of(
       members,
       scores.map((score) => score + 0),

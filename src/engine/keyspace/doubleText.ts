@@ -8,11 +8,15 @@
 /** The maximum digits of `%.17g`, which are enough for every double to round-trip. */
 const DIGITS = 17;
 /**
- * A value that lies exactly halfway between two 17-digit numbers has 18 digits, and therefore at
- * most 25 binary places.
+ * Scale factor for detecting possible rounding ties. A double that lies exactly halfway between two
+ * 17-digit decimals has 18 significant digits, and therefore at most 25 binary places, so
+ * multiplying it by 2^25 gives an integer.
  */
 const HALFWAY_SCALE = 2 ** 25;
-/** Enough digits to distinguish an exact tie from a nearby number. */
+/**
+ * Number of digits to print in order to distinguish an exact rounding tie from a number that is
+ * merely close to one.
+ */
 const DIGITS_EXACT = 60;
 
 /** Formats a double as `%.17g` does, including `inf`, `-inf` and `-0`. */

@@ -2,11 +2,11 @@
  * Redis's glob patterns: `*`, `?`, `[a-z]`, `[^…]` and `\` escapes. Pattern and text are binary
  * strings.
  *
- * After a mismatch only the last star needs to consume more, because it can absorb whatever an
- * earlier star could. So there is a single backtracking point and no recursion. Source: redis
- * 7.0.15, util.c, stringmatchlen. Its quirks are kept (a star does not match an empty text,
- * unclosed classes, a trailing backslash, case-sensitive escapes in a class, ranges of signed
- * bytes), and so is the nesting limit of Debian's build (CVE-2024-31228).
+ * After a mismatch, the matcher retries only the most recent `*` with one more character, because
+ * that star can match anything that an earlier star could. So there is a single backtracking point
+ * and no recursion. Source: redis 7.0.15, util.c, stringmatchlen. Its quirks are kept (a star does
+ * not match an empty text, unclosed classes, a trailing backslash, case-sensitive escapes in a
+ * class, ranges of signed bytes), and so is the nesting limit of Debian's build (CVE-2024-31228).
  */
 
 const STAR = 42;
@@ -55,7 +55,8 @@ export function matchGlob(pattern: string, text: string, ignoreCase = false): bo
       read = ++retryRead;
     } else return false;
   }
-  // If the text ended too early here, backtracking to a later position cannot help.
+  // The text has ended, so it matches only if the rest of the pattern is empty or all stars.
+  // Backtracking cannot help, because it would leave even less text.
   return (text.length === 0 ? at : skipStars(pattern, at)) === pattern.length;
 }
 
@@ -94,7 +95,10 @@ function matchClass(pattern: string, from: number, code: number, ignoreCase: boo
   return isIn === isNegated ? -1 : Math.min(at + 1, pattern.length);
 }
 
-/** The range's ends are ordered as signed bytes before their case is folded. */
+/**
+ * Whether a byte is within a range such as `[a-z]`. As in Redis, the two ends are ordered as signed
+ * bytes before their case is folded.
+ */
 function isInRange(a: number, b: number, code: number, ignoreCase: boolean): boolean {
   const first = signed(a) <= signed(b) ? a : b;
   const last = first === a ? b : a;

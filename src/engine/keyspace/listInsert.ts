@@ -51,8 +51,9 @@ function split(
 }
 
 /**
- * Tries these merges in order: the two nodes before, the two after, the previous with the centre,
- * and the centre with the next.
+ * Merges small quicklist nodes around the node at index `center`. It tries these pairs in order:
+ * the two nodes before the centre node, the two after it, the previous node with the centre node,
+ * and the centre node with the next.
  */
 function mergeAround(nodes: ListNodes, fill: number, center: number): void {
   let at = center;

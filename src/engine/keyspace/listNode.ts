@@ -1,10 +1,11 @@
 /**
- * A quicklist node: the elements that Redis stores in one listpack, and the limits on their number.
+ * A quicklist node: the elements that Redis stores in one listpack, and the limits on the node's
+ * size.
  *
- * Limits from -1 to -5 select a size in bytes, and others are element counts. An element larger
- * than the limit gets its own node. Differs from Redis: plain nodes, for elements of 1 GB and more,
- * do not exist. Source: redis 7.0.15, quicklist.c, _quicklistNodeAllowInsert,
- * _quicklistNodeAllowMerge, quicklistSetFill.
+ * A list-max-listpack-size from -1 to -5 selects a maximum size in bytes, and any other value is a
+ * maximum element count. An element larger than the limit gets its own node. Differs from Redis:
+ * plain nodes, for elements of 1 GB and more, do not exist. Source: redis 7.0.15, quicklist.c,
+ * _quicklistNodeAllowInsert, _quicklistNodeAllowMerge, quicklistSetFill.
  */
 import { encodeListpack, LISTPACK_FRAME_BYTES, listpackEntryBytes } from './listpack.ts';
 import { allocated } from './memory.ts';

@@ -37,7 +37,10 @@ function integerBytes(text: string): number {
   return value >= -2_147_483_648 && value <= 2_147_483_647 ? 5 : 9;
 }
 
-/** As in Redis's source, the limits are one below the full ranges of 14, 21 and 28 bits. */
+/**
+ * Returns the size of an entry's back-length field. As in Redis's source, the thresholds are one
+ * below the full ranges of 14, 21 and 28 bits.
+ */
 function backLengthBytes(bytes: number): number {
   if (bytes <= 127) return 1;
   if (bytes < 16_383) return 2;

@@ -31,7 +31,10 @@ const HEXADECIMAL = /^([+-]?)0x([0-9a-f]*)\.?([0-9a-f]*)(?:p([+-]?\d+))?$/i;
 const INFINITY = /^[+-]?inf(inity)?$/i;
 
 const ZERO: LongDouble = { mantissa: 0n, exponent: 0 };
-/** The sign is irrelevant, because infinite values are always rejected. */
+/**
+ * Represents both positive and negative infinity. The sign is irrelevant, because commands always
+ * reject infinite values.
+ */
 const INFINITE: LongDouble = { mantissa: 1n, exponent: Infinity };
 
 export function isInfinite(value: LongDouble): boolean {

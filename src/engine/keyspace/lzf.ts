@@ -13,12 +13,15 @@ const OFFSET_MAX = 8192;
 const REFERENCE_MAX = 264;
 /** Number of comparisons in liblzf's unrolled loop. */
 const UNROLLED = 16;
-/** Lengths below this fit in the first byte of a reference. */
+/**
+ * A back reference whose encoded length is below this value stores the length in its first byte.
+ * Longer ones need an extra byte.
+ */
 const SHORT_RUN = 7;
 
 /**
- * The last position of each hashed triple. Positions keep counting across calls, so the table needs
- * no reset.
+ * For each hash of three consecutive bytes, the position at which they were last seen. Positions
+ * keep counting up across calls, so the table does not need to be cleared.
  */
 const table = new Float64Array(1 << TABLE_BITS);
 let base = 1;
@@ -79,7 +82,10 @@ function compress(text: string, start: number, room: number): number {
   return op + 3 > room ? 0 : finish(text, at, op, literals);
 }
 
-/** Ends the current literal run. An empty run releases its control byte. */
+/**
+ * Ends the current run of literal bytes by writing its length into its control byte. If the run is
+ * empty, the byte reserved for that is given back. Returns the new output position.
+ */
 function closeLiterals(op: number, literals: number): number {
   if (literals === 0) return op - 1;
   out[op - literals - 1] = literals - 1;
@@ -119,8 +125,8 @@ function tripleHash(text: string, at: number): number {
 }
 
 /**
- * Returns an earlier, reachable position of the same three bytes, or -1. Also records the current
- * position.
+ * Returns an earlier position with the same three bytes that is within back-reference distance, or
+ * -1. Also records the current position in the hash table.
  */
 function findMatch(text: string, at: number, start: number): number {
   const hash = tripleHash(text, at);
@@ -134,9 +140,9 @@ function findMatch(text: string, at: number, start: number): number {
 }
 
 /**
- * The length of a match whose first three bytes are known to be equal. If the maximum length
- * exceeds sixteen, liblzf's unrolled loop compares the next sixteen bytes without checking it. A
- * match may therefore exceed the maximum by two.
+ * Returns the length of a match whose first three bytes are known to be equal. If the maximum match
+ * length exceeds sixteen, liblzf's unrolled loop compares the next sixteen bytes without checking
+ * that maximum. This is reproduced here, so a match may exceed the maximum by two bytes.
  */
 function runLength(text: string, from: number, at: number): number {
   const max = Math.min(REFERENCE_MAX, text.length - at - 2);

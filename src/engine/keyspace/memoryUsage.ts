@@ -47,7 +47,7 @@ const SKIPLIST_NODE_BYTES = 48 + 16 / 3;
 export function memoryUsage(key: string, { value, isRaw, slot }: Entry, samples: number): number {
   const own = DICT_ENTRY_BYTES + (slot < 0 ? 0 : SLOT_LINK_BYTES) + sdsBytes(key.length);
   if (typeof value === 'object') return own + Math.floor(objectComputeSize(value, samples));
-  // MEMORY USAGE also counts the object of a shared integer.
+  // MEMORY USAGE counts the robj of an integer value even if it is a shared small integer.
   return own + (typeof value === 'number' ? OBJECT_BYTES : valueBytes(value, isRaw));
 }
 

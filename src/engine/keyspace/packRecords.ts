@@ -9,23 +9,32 @@ import type { Packed } from '../../base/ChunkedMap.ts';
 import { NO_EXPIRE, type Value } from './Entry.ts';
 import { KeyRecord } from './KeyRecord.ts';
 
-/** Strings that can be regenerated from a number, so that only the number needs to be stored. */
+/**
+ * A family of strings that can each be regenerated from a number, such as the values that the
+ * simulated workload writes. A checkpoint then needs to store only the number.
+ */
 export interface NumberedTexts {
-  /** The string's number, an integer below 2^32 - 1; -1 if it is not one of these strings. */
+  /**
+   * Returns the number from which the string can be regenerated (an integer below 2^32 - 1), or -1
+   * if the string cannot be regenerated.
+   */
   numberOf(text: string): number;
   textOf(number: number, length: number): string;
 }
 
 const numbered: { texts: NumberedTexts | null } = { texts: null };
 
-/** Registers the generator that can rebuild most of a keyspace's strings from their numbers. */
+/**
+ * Registers the functions that convert between generated strings and their numbers, so that
+ * checkpoints can store most string values as numbers.
+ */
 export function recallTextsWith(texts: NumberedTexts): void {
   numbered.texts = texts;
 }
 
 /**
- * Offsets of a packed record's fields. `slot` has `isRaw` as its lowest bit, and `seq` has 32 bits
- * (0 means that there is no record).
+ * Offsets of the fields within a packed key record. The `slot` field also holds `isRaw` in its
+ * lowest bit. The `seq` field has 32 bits, and 0 in it means that there is no record.
  */
 const RecordField = { lru: 0, seq: 1, slot: 2, text: 3, length: 4 } as const;
 const RECORD_FIELDS = 5;

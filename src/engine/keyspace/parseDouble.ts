@@ -5,7 +5,10 @@
  */
 import { cString } from '../../base/cString.ts';
 
-/** Most scores have this form and need no further checks. */
+/**
+ * Matches a plain decimal number. Most scores have this form, so it is a fast path that needs no
+ * further checks.
+ */
 const PLAIN = /^-?\d{1,15}(?:\.\d{1,20})?$/;
 const SPACES = /^[ \t\n\v\f\r]+/;
 const DECIMAL = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?/i;

@@ -12,8 +12,8 @@ import type { Entries } from '../../base/SmallTable.ts';
 export type Below = (bound: number) => number;
 
 /**
- * Number of positions that are sampled in a chunk. Chunks split early enough that only hash
- * collisions can make one larger than this.
+ * Number of positions within a chunk from which one is picked at random. Chunks split early enough
+ * that only hash collisions can give a chunk more entries than this.
  */
 const CHUNK_POSITIONS = 256;
 

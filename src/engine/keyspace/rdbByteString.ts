@@ -60,7 +60,10 @@ function packedBytes(value: Pieced): number {
   return bytes;
 }
 
-/** Cache of the compressed form of the most recently requested run of zeros. */
+/**
+ * Caches the LZF-compressed form of an all-zero chunk, for the most recently requested chunk
+ * length.
+ */
 const zeros = { length: 0, packed: '' };
 
 /**

@@ -29,7 +29,8 @@ export function reencoded(value: Collection, limits: RdbLimits): Collection {
 function reencodedHash(hash: Hash, { hashEntries, hashValue }: RdbLimits): Hash {
   const isPacked = hash.table === null;
   if (isPacked === hash.size <= hashEntries) return hash;
-  // Long fields do not convert an existing listpack, but they keep a hash table from becoming one.
+  // When a hash is loaded, long fields or values do not convert a listpack to a hash table. They do
+  // prevent a hash table from being converted to a listpack.
   const value = isPacked ? Infinity : hashValue;
   const made = Hash.of(hash.flat(), { entries: hashEntries, value });
   return made.encoding === hash.encoding ? hash : made;

@@ -1,6 +1,6 @@
 /**
- * The parts of scripting that need Lua, as one object of functions. The page loads it when the
- * first script arrives. Commands that only read stored scripts do not need it.
+ * The scripting operations that need the Lua interpreter. The web UI loads the interpreter on
+ * demand, when the first script arrives. Commands that only read stored scripts do not need it.
  */
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/Result.ts';

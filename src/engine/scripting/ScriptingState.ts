@@ -44,7 +44,10 @@ export interface Library {
   readonly functions: readonly LibraryFunction[];
 }
 
-/** The progress of an EXEC whose script had to continue in a later event. */
+/**
+ * The progress of a MULTI/EXEC transaction that is suspended because one of its scripts did not
+ * finish within one simulation event.
+ */
 export interface ExecProgress {
   readonly commands: readonly Command[];
   done: number;
@@ -80,7 +83,10 @@ export interface ScriptRun {
   isKilled: boolean;
   /** End of the latest time slice, in µs. */
   turnEndUs: number;
-  /** The commands to propagate, kept between the script's time slices. */
+  /**
+   * The commands that the script has produced for replicas and the AOF so far. They are saved here
+   * between the script's time slices.
+   */
   effects: Effects | null;
   /**
    * Estimated size of the commands to propagate, and the dataset's growth after the script's first

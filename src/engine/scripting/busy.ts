@@ -53,8 +53,9 @@ function shownName({ commandName, record: { name, isEval } }: ScriptRun): string
 }
 
 /**
- * Reports in the trace that a script is blocking the server, once the server has missed a cron
- * tick. The script's duration is not known yet.
+ * Emits a trace event to report that a script is blocking the server, once it has run long enough
+ * for the server to miss a serverCron tick. The event has no duration, because the script has not
+ * finished yet.
  */
 export function noteScriptSlow(world: World, server: ServerState, run: ScriptRun): void {
   if (run.isTold || world.nowUs - run.record.startUs < BUSY_US) return;

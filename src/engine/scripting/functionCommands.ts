@@ -64,7 +64,10 @@ function dump({ server }: Call): Reply {
   return withFooter(rdbLibraries(libraryCodes(server), server.numbers['rdbcompression'] !== 0));
 }
 
-/** Differs from Redis: the format of the 7.0 release candidates is not supported. */
+/**
+ * FUNCTION RESTORE. Differs from Redis: payloads in the format of the 7.0 release candidates are
+ * not supported.
+ */
 function restore(call: Call): Reply {
   const { server, argv } = call;
   if (argv.length > 4) return subcommandSyntaxError(argv);

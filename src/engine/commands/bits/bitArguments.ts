@@ -22,8 +22,8 @@ export interface FieldType {
 }
 
 /**
- * Parses a bit offset: 0..2^32-1 with the default proto-max-bulk-len. Only commands from our master
- * may exceed that.
+ * Parses a bit offset, which ranges from 0 to 2^32-1 with the default proto-max-bulk-len. Only
+ * commands replicated from this server's master may exceed that.
  *
  * @param width the field's width in bits, so that `#n` means the n-th field; 0 disallows `#`
  */
@@ -40,7 +40,7 @@ export function readBitOffset(call: Call, word: string, width = 0): number | Err
 export function readFieldType(word: string): FieldType | ErrorReply {
   const isSigned = word.startsWith('i');
   if (!isSigned && !word.startsWith('u')) return BAD_TYPE;
-  // The number ends at a zero byte, as C strings do.
+  // Redis parses the bit width as a C string, so anything after a zero byte is ignored.
   const bits = parseInteger64(cString(word.slice(1)));
   if (bits === null || bits < 1n || bits > (isSigned ? 64n : 63n)) return BAD_TYPE;
   return { isSigned, bits: Number(bits) };

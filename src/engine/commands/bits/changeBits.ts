@@ -26,7 +26,10 @@ export interface Change {
   readonly bytes: ByteString;
   /** Whether the key is new or its string was extended. */
   readonly hasGrown: boolean;
-  /** Number of changes. If it is 0, no notification is sent and nothing is propagated. */
+  /**
+   * Number of modifications that the command made. If it is 0, no keyspace notification is sent and
+   * nothing is propagated.
+   */
   count: number;
 }
 
@@ -61,7 +64,10 @@ function bytesToChange(call: Call, key: string, old: Entry | undefined): ByteStr
   return bytesOf(old.value as StringValue);
 }
 
-/** Stores the bytes at a key that was missing or held an ordinary string. */
+/**
+ * Stores the modified bytes at a key that did not exist or did not already hold a chunked
+ * `ByteString`.
+ */
 function store(call: Call, key: string, old: Entry | undefined, bytes: ByteString): void {
   const db = selected(call);
   const value = storedBytes(bytes);

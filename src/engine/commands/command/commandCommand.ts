@@ -98,7 +98,7 @@ function describeAll(call: Call): Reply {
   return topLevel(table).map((spec) => describe(table, spec));
 }
 
-/** COMMAND INFO. Like DOCS, it accepts names such as `get` or `config|get`. */
+/** COMMAND INFO. Like COMMAND DOCS, it accepts names such as `get` or `config|get`. */
 function info(call: Call): Reply {
   if (call.argv.length === 2) return describeAll(call);
   const table = tableOf(call);

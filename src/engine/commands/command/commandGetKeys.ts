@@ -10,7 +10,10 @@ import { commandRow } from '../../server/table/commandRow.ts';
 import { hasKeys, keyUses } from '../../server/table/keyUses.ts';
 import type { SpecKey } from '../../server/table/movableKeys.ts';
 
-/** Looks up the command that starts at the third argument, or returns an error. */
+/**
+ * Looks up the command named by the third argument, as in `COMMAND GETKEYS <command> <args>`, or
+ * returns an error.
+ */
 function namedCommand(call: Call): CommandSpec | ErrorReply {
   const words = call.argv.slice(2);
   const spec = commandOf(call.server, words);

@@ -38,7 +38,7 @@ function checkOomScores(value: string): Result<string> {
 
 const ADJUSTMENTS = ['no', 'yes', 'relative', 'absolute'];
 
-/** `relative` is a synonym for `yes`. */
+/** Validates oom-score-adj. The value `relative` is a synonym for `yes`. */
 function checkAdjustment(value: string): Result<string> {
   const word = value.toLowerCase();
   if (ADJUSTMENTS.includes(word)) return ok(word === 'relative' ? 'yes' : word);
@@ -73,7 +73,10 @@ function checkTitle(value: string): Result<string> {
     : fail('template format is invalid or contains unknown variables');
 }
 
-/** The only directory that exists in the simulation is the process's working directory. */
+/**
+ * Validates the `dir` directive. The only directory that exists in the simulation is the process's
+ * working directory.
+ */
 function checkFolder(value: string, current: string): Result<string> {
   return value === current ? ok(value) : fail('No such file or directory');
 }
@@ -160,7 +163,7 @@ const network = remarked(
   text('unixsocketperm', '0', { ...FIXED, check: checkMode }),
 );
 
-/** TLS cannot be enabled, because there are no certificates. */
+/** Rejects any value that enables TLS, because the simulated server has no certificates. */
 function refuseTls(value: string): string | null {
   if (value === 'no' || value === '0') return null;
   return 'Unable to update TLS configuration. Check server logs.';

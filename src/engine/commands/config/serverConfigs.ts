@@ -56,7 +56,7 @@ function refuseClients(value: string): string | null {
   );
 }
 
-/** The port cannot be changed, because the simulation assigns it. */
+/** Rejects CONFIG SET port, because the simulation assigns the ports. */
 function refusePort(): string {
   return 'Unable to listen on this port. Check server logs.';
 }

@@ -127,7 +127,7 @@ function runUnblock(call: Call): Reply {
   const id = readInteger(argv[2] as string);
   if (typeof id !== 'number') return id;
   const client = server.clients.get(id);
-  // A postponed client is waiting for a pause to end, so it cannot be unblocked.
+  // CLIENT UNBLOCK does not apply to a postponed client, which is waiting for CLIENT PAUSE to end.
   if (client === undefined || client.blocked === null || client.blocked.kind === 'postponed')
     return 0;
   const waited = client.blocked.call;

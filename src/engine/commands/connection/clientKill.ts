@@ -24,7 +24,10 @@ interface Filters {
   address: string | null;
   local: string | null;
   type: ClientType | null;
-  /** Filter by ACL user. The link to our master has no user. */
+  /**
+   * The ACL user whose clients are killed, or null for any. A replica's connection to its master
+   * has no user.
+   */
   user: string | null;
   skipMe: boolean;
 }

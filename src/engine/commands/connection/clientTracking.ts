@@ -45,8 +45,8 @@ const OFF_FIRST =
   'before disabling tracking for this client, and then re-enabling it with a different mode.';
 
 /**
- * Why these options conflict with each other or with the client's current ones; null if they do
- * not.
+ * Returns why these CLIENT TRACKING options conflict with each other or with the client's current
+ * tracking options, or null if they do not.
  */
 function conflictOf(
   { flags, prefixes }: TrackingOptions,
@@ -64,8 +64,9 @@ function conflictOf(
 }
 
 /**
- * Finds overlapping prefixes. `isTaken` means that Redis returns the error but still enables
- * tracking. That happens if two of the new prefixes overlap and neither is the first.
+ * Checks the BCAST prefixes of CLIENT TRACKING for overlaps. `isTaken` means that Redis returns the
+ * error but still enables tracking, which happens if two of the new prefixes overlap and neither is
+ * the first.
  */
 function collisionOf(
   prefixes: readonly string[],

@@ -20,7 +20,8 @@ import { REDIS_VERSION } from '../../server/version.ts';
 function ping(call: Call): Reply {
   const { argv, client } = call;
   if (argv.length > 2) return wrongArity('ping');
-  // A subscribed RESP2 client could not distinguish a simple reply from a message.
+  // Reply with an array to a subscribed RESP2 client, because it expects everything that it
+  // receives to have the format of a pub/sub message.
   if (client.subscriptions !== null && client.resp === 2) return ['pong', argv[1] ?? ''];
   return argv.length === 2 ? (argv[1] as string) : PONG;
 }

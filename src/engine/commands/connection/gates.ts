@@ -60,8 +60,8 @@ function loadingGate(call: Call, spec: CommandSpec): ErrorReply | null {
 }
 
 /**
- * The `isIdle` predicate of the pre-command checks that never reject simple key-value commands from
- * ordinary clients.
+ * An `isIdle` predicate that is always true. It is for the pre-command checks that never reject
+ * simple key-value commands from ordinary clients, so that the fast path can skip them.
  */
 const always = (): boolean => true;
 

@@ -2,6 +2,9 @@
  * Distinguishes local from remote connections. Protected mode and the protected commands trust the
  * loopback interface.
  *
+ * Differs from Redis: when the web UI is connected to the bridge, commands entered in its console
+ * count as local.
+ *
  * Differs from Redis: when the page is connected to the bridge, commands entered in its console
  * count as local. Source: redis 7.0.15, networking.c, clientAcceptHandler, islocalClient; server.c,
  * allowProtectedAction.
@@ -31,7 +34,10 @@ function isLoopback(address: string): boolean {
   return address.startsWith('127.') || address.startsWith('[::1]') || address.startsWith('::1');
 }
 
-/** Whether the directive (`yes`, `local` or `no`) allows this client. */
+/**
+ * Whether a directive such as `enable-debug-command`, whose value is `yes`, `local` or `no`, allows
+ * this client.
+ */
 export function isAllowed({ world, server, client }: Call, directive: string): boolean {
   const allowed = configText(server, directive);
   if (allowed !== 'local') return allowed === 'yes';

@@ -76,7 +76,10 @@ function sdslen({ argv }: Call, entry: Entry): Reply {
   return { simple: facts.join(', ') };
 }
 
-/** The real server prints the structure to its standard output. */
+/**
+ * Builds DEBUG LISTPACK or QUICKLIST. Only the reply is simulated; the real server also prints the
+ * structure to its standard output.
+ */
 function printed(what: string, isOne: (entry: Entry) => boolean): DebugCommand['run'] {
   return about((_call, entry) =>
     isOne(entry)

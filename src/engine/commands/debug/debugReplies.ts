@@ -41,7 +41,7 @@ function protocol(call: Call): Reply {
   return Object.hasOwn(REPLIES, type) ? (REPLIES[type] as Reply) : UNKNOWN_TYPE;
 }
 
-/** Returns the argument as an error, without adding an error code. */
+/** DEBUG ERROR: replies with its argument as an error, without adding an error code. */
 function debugError(call: Call): Reply {
   return error((call.argv[2] as string).replace(/[\r\n]/g, ' '));
 }

@@ -76,7 +76,10 @@ function populate(call: Call): Reply {
   return OK;
 }
 
-/** Propagates the command to replicas unchanged, so their data may diverge. */
+/**
+ * DEBUG REPLICATE: propagates the given command to replicas without executing it, so their data may
+ * diverge from the master's.
+ */
 function replicate(call: Call): Reply {
   propagateNow(call.world, call.server, call.client.db, call.argv.slice(2));
   return OK;
@@ -117,7 +120,10 @@ function crashAndRecover(call: Call): Reply | NoReply {
   return NO_REPLY;
 }
 
-/** Differs from Redis: packets of the given type are not dropped. */
+/**
+ * DEBUG DROP-CLUSTER-PACKET-FILTER. Differs from Redis: the command is accepted, but cluster bus
+ * packets of the given type are not dropped.
+ */
 function packetFilter({ argv }: Call): Reply {
   const type = readInteger(argv[2] as string);
   return typeof type === 'number' ? OK : type;
@@ -130,7 +136,7 @@ const MATCHED = { simple: 'Apparently Redis did not crash: test passed' };
 
 const SIZES = 'bits:64 robj:16 dictentry:24 sdshdr5:1 sdshdr8:3 sdshdr16:5 sdshdr32:9 sdshdr64:17 ';
 
-/** Configures how the cron resizes reply buffers. */
+/** DEBUG REPLYBUFFER: configures how serverCron resizes the clients' reply buffers. */
 function replyBuffer(call: Call): Reply {
   const { buffers } = call.server;
   const [, word = '', what = '', value = ''] = call.argv;
@@ -155,7 +161,10 @@ function clientEviction({ server }: Call): Reply {
   return text === null ? error('ERR maxmemory-clients is disabled.') : { format: 'txt', text };
 }
 
-/** The simulated configuration file always stores every directive. */
+/**
+ * DEBUG CONFIG-REWRITE-FORCE-ALL. It is the same as CONFIG REWRITE here, because the simulated
+ * configuration file always stores every directive.
+ */
 function rewriteAll({ world, server }: Call): Reply {
   return saveConfig(world, server)
     ? OK

@@ -62,7 +62,9 @@ export function verbatim(text: string): Reply {
   return { format: 'txt', text };
 }
 
-/** In cluster mode the other databases exist but are empty. */
+/**
+ * DEBUG HTSTATS. In cluster mode, databases other than 0 are valid arguments but are always empty.
+ */
 function htstats(call: Call): Reply {
   const { server, argv } = call;
   const index = readInteger(argv[2] as string);

@@ -66,8 +66,8 @@ export function withFooter(bytes: string): string {
 }
 
 /**
- * Serializes a value, or returns null if it exceeds the maximum string length. Differs from Redis:
- * such a payload is rejected.
+ * Serializes a value for DUMP, or returns null if the result would exceed the maximum length of a
+ * JavaScript string. Differs from Redis, which can dump such a value.
  */
 function bodyOf(value: Value, isCompressed: boolean): string | null {
   if (!(value instanceof ByteString) || value.size <= TEXT_BYTES_MAX)
@@ -100,9 +100,9 @@ function decode(server: ServerState, payload: string): Value | null {
 interface RestoreOptions {
   isReplacing: boolean;
   isAbsolute: boolean;
-  /** Idle time in seconds, or -1 if not given. */
+  /** RESTORE's IDLETIME option in seconds, or -1 if it was not given. */
   idle: number;
-  /** LFU counter, or -1 if not given. */
+  /** RESTORE's FREQ option (the LFU counter), or -1 if it was not given. */
   frequency: number;
 }
 

@@ -43,7 +43,8 @@ export function cellsFor(shape: Shape): Cell[] {
   let cell = cellOf(longitude, latitude, step);
   if (step > 1 && !coversWithNeighbours(cell, bounds)) cell = cellOf(longitude, latitude, --step);
   const own = boundsOf(cell);
-  // If the geohash grid is coarse, all neighbouring cells are searched.
+  // If the geohash grid is very coarse, search all eight neighbouring cells. Otherwise skip the
+  // neighbours that lie outside the bounding box.
   const isCoarse = step < 2;
   const wanted = AROUND.filter(
     ([east, north]) =>
@@ -78,7 +79,7 @@ function stepsFor(radiusM: number, latitude: number): number {
   if (radiusM === 0) return STEP_MAX;
   let step = -1;
   for (let metres = radiusM; metres < MERCATOR_MAX_M; metres *= 2) step++;
-  // Meridians converge towards the poles.
+  // Cells get narrower towards the poles, so use a coarser precision at high latitudes.
   const north = Math.abs(latitude);
   if (north > 66) step--;
   if (north > 80) step--;

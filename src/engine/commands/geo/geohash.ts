@@ -80,7 +80,7 @@ export function interleave({ column, row }: Cell): bigint {
   return (BigInt(high >>> 0) << 26n) | BigInt(low);
 }
 
-/** Spreads 14 bits to the even bit positions. */
+/** Moves each of the low 14 bits of `value` to an even bit position: bit i goes to bit 2i. */
 function spread(value: number): number {
   let bits = value;
   bits = (bits | (bits << 8)) & 0x00ff00ff;

@@ -164,7 +164,8 @@ function readStoreOption(
 }
 
 /**
- * Parses an option for the centre or the area. Each has two forms, of which only one may be used.
+ * Parses a GEOSEARCH option for the centre (FROMMEMBER or FROMLONLAT) or the area (BYRADIUS or
+ * BYBOX). Only one option of each pair may be used.
  */
 function readSearchOption(
   search: Search,

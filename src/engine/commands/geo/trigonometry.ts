@@ -68,12 +68,22 @@ export function sineFrom(x: number, quarters: number): Pair {
   return quadrant < 2 ? value : negated(value);
 }
 
-/** @param x radians; exact to the last bit within a few turns, NaN for infinities */
+/**
+ * Returns the sine, correct to the last bit for angles within a few full rotations, or NaN for an
+ * infinite angle.
+ *
+ * @param x the angle in radians
+ */
 export function sine(x: number): number {
   return sineFrom(x, 0).high;
 }
 
-/** @param x radians; exact to the last bit within a few turns, NaN for infinities */
+/**
+ * Returns the cosine, correct to the last bit for angles within a few full rotations, or NaN for an
+ * infinite angle.
+ *
+ * @param x the angle in radians
+ */
 export function cosine(x: number): number {
   return sineFrom(x, 1).high;
 }
@@ -96,7 +106,7 @@ function rootOf(square: number): Pair {
   return { high, low: (square - whole - rest) / (2 * high) };
 }
 
-/** Refines an approximate result with one step of Newton's method. */
+/** Computes the arc sine by refining the result of `Math.asin` with one step of Newton's method. */
 function arcSineOf(x: Pair): Pair {
   const near = Math.asin(x.high);
   const value = sineFrom(near, 0);

@@ -81,7 +81,10 @@ function addRest(text: string, from: number): void {
   multiply();
 }
 
-/** HLL_P and HLL_Q: the number of hash bits for the index and for the run. */
+/**
+ * HLL_P and HLL_Q in Redis: the number of hash bits that select the register, and the number of
+ * remaining bits in which the run of zeros is counted.
+ */
 const INDEX_BITS = 14;
 const RUN_BITS = 50;
 

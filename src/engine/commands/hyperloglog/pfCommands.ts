@@ -159,7 +159,7 @@ function numberReply(value: bigint): Reply {
 
 interface Union {
   readonly registers: Uint8Array;
-  /** Whether any source was dense. */
+  /** Whether any of the merged HyperLogLogs used the dense encoding. */
   readonly isDense: boolean;
 }
 
@@ -196,8 +196,8 @@ function pfmerge(call: Call): Reply {
 }
 
 /**
- * Encodes the union for the target. It stays sparse if the target was sparse, no source was dense,
- * and the result fits.
+ * Encodes the result of PFMERGE for the destination key. It stays sparse if the destination was
+ * sparse, no source was dense, and the result fits in `bytesMax`.
  */
 function mergedText(target: string, { registers, isDense }: Union, bytesMax: number): string {
   const dense = (): string => withBody(target, Encoding.dense, denseBody(registers));

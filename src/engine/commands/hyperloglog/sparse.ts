@@ -13,7 +13,10 @@ const XZERO_RUN_MAX = 16_384;
 const VALUE_RUN_MAX = 4;
 /** The largest value that VAL can encode. */
 const VALUE_MAX = 32;
-/** Number of opcodes that are examined for adjacent runs to merge. */
+/**
+ * Number of opcodes to examine after a register update, when looking for adjacent runs of the same
+ * value to merge.
+ */
 const MERGE_OPCODES = 5;
 
 export function emptySparse(): string {
@@ -52,8 +55,8 @@ function runOf(value: number, run: number): string {
 }
 
 /**
- * Merges a sparse HyperLogLog into `registers` by taking the maximum. Returns false if the run
- * lengths do not add up.
+ * Merges a sparse HyperLogLog into `registers` by taking the maximum of each register. Returns
+ * false if it is corrupt, meaning that its run lengths do not add up to the number of registers.
  */
 export function raiseFromSparse(text: string, registers: Uint8Array): boolean {
   let index = 0;

@@ -109,7 +109,10 @@ function fragmentationLines(used: number): string[] {
   ];
 }
 
-/** A client's memory is counted only once the cron has visited it. */
+/**
+ * Minimum age of a client whose memory is included in INFO memory. Redis counts a client's memory
+ * only after clientsCron has visited it.
+ */
 const COUNTED_US = 100_000;
 
 function normalClients(server: ServerState): number {

@@ -81,7 +81,10 @@ function clientLines(world: World, server: ServerState): string[] {
   ];
 }
 
-/** A fallback for the persistence section. The persistence extension replaces it. */
+/**
+ * The lines of INFO persistence for a server without the persistence extension. That extension
+ * replaces this section with its own.
+ */
 function persistenceLines(_world: World, server: ServerState): string[] {
   return [
     `loading:${server.isLoading ? 1 : 0}`,
@@ -129,7 +132,10 @@ function statsLines(_world: World, server: ServerState): string[] {
   ];
 }
 
-/** Some tests assemble servers without the eviction extension. */
+/**
+ * Returns INFO's lines about exceeding maxmemory. They are zero for a server without the eviction
+ * extension, which some tests create.
+ */
 function evictionLines(server: ServerState): string[] {
   const hasEviction = server.eviction !== undefined;
   const { total, current } = hasEviction ? exceededMs(server) : { total: 0, current: 0 };

@@ -56,8 +56,8 @@ export function createMetrics(server: ServerState, sinceUs = server.startedUs): 
 }
 
 /**
- * Takes a sample every 100 ms. Ticks in which no counter changed are skipped, and a skipped sample
- * counts as zero.
+ * Samples the counters for INFO's instantaneous rates every 100 ms. A serverCron tick in which no
+ * counter changed is skipped, and its sample counts as zero.
  */
 export function sampleMetrics(_world: World, server: ServerState): void {
   if ((server.idle & COUNTED) !== 0) return;
@@ -73,8 +73,8 @@ export function sampleMetrics(_world: World, server: ServerState): void {
   metrics.taken[metrics.latest % SAMPLES] = metrics.latest;
   const nowUs = serverNowUs(server);
   const elapsedMs = Math.floor((nowUs - metrics.sampledUs) / 1000);
-  // Fields are read by name, because dynamic lookups would take longer than the rest of this
-  // function.
+  // The counters are read by literal property name instead of in a loop, because dynamic lookups
+  // would take longer than the rest of this function.
   sample(metrics, 0, stats.commandsProcessed, elapsedMs);
   sample(metrics, 1, stats.netInputBytes, elapsedMs);
   sample(metrics, 2, stats.netOutputBytes, elapsedMs);

@@ -31,6 +31,6 @@ export const serverCommandsExtension: ServerExtension = {
     server.metrics = createMetrics(server);
     server.config.set('port', String(world.processes[server.process]?.port ?? 0));
   },
-  // The rates are sampled before all other cron tasks.
+  // Sample INFO's instantaneous rates before all other serverCron tasks.
   cron: [{ at: CronOrder.clients - 1, step: sampleMetrics }],
 };

@@ -45,7 +45,8 @@ function parseConditions(argv: readonly string[]): Conditions | ErrorReply {
 }
 
 /**
- * Whether the conditions allow `whenMs`. A key without an expiry counts as having an infinite TTL.
+ * Whether the NX, XX, GT and LT options allow setting the expiry time to `whenMs`. A key without an
+ * expiry counts as having an infinite TTL.
  */
 function allows(conditions: Conditions, entry: Entry, whenMs: number): boolean {
   const { expireMs } = entry;

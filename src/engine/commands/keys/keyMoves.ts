@@ -113,7 +113,8 @@ function copy(call: Call): Reply {
     dbDelete(server, target, to);
   }
   const { value } = entry;
-  // The copy of a shared integer is a separate object.
+  // As in Redis, copying a shared small integer creates a separate, unshared object, which `isRaw`
+  // records.
   const isRaw = entry.isRaw || typeof value === 'number';
   addKey(call, target, to, duplicate(value), { ...entry, isRaw }, freshAccess(server));
   signalModifiedKey(call.server, target, to);

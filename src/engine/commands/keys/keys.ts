@@ -41,8 +41,8 @@ function del(call: Call, isLazy: boolean): Reply {
 }
 
 /**
- * DEL handles expiry like a read. On a replica, an expired key is not removed by the lookup and
- * still counts as present.
+ * Looks up a key for DEL, which applies the same expiry rules as a read. On a replica, the lookup
+ * does not remove an expired key, so it still counts as present.
  */
 function lookupToDelete(call: Call, key: string): Entry | undefined {
   const db = selected(call);

@@ -35,8 +35,8 @@ const FREQUENCY_UNTRACKED = error(
 );
 
 /**
- * The lookup counts as a hit or miss, but it does not update the access time or send a `keymiss`
- * notification.
+ * Builds an OBJECT subcommand. Its key lookup counts as a keyspace hit or miss, but does not update
+ * the access time or send a `keymiss` notification.
  */
 function inspect(look: (call: Call, entry: Entry) => Reply): CommandSpec['run'] {
   return (call) => {

@@ -18,12 +18,14 @@ import { error, type ErrorReply } from '../../server/Reply.ts';
 export const PICKS_MAX = 2 ** 22;
 
 /**
- * Sampling with retries on collision is used if the collection is at least this many times larger
- * than the count.
+ * If a collection has at least this many times as many elements as were requested, distinct
+ * elements are sampled by picking at random and retrying on duplicates.
  */
 export const PICK_ABOVE = 3;
 
-/** A random number function that uses the server's own stream. */
+/**
+ * Returns a function that generates random integers from this server's own random number stream.
+ */
 export function serverRandom({ world, server }: Call): Below {
   return (bound) => nextBelow(world.random, server.random, bound);
 }

@@ -34,7 +34,10 @@ function scan(call: Call): Reply {
   return [String(next), found.filter((key) => isWanted(call, key, options))];
 }
 
-/** Applies the filters after the iteration. An expired key that matches the pattern is deleted. */
+/**
+ * Applies SCAN's MATCH and TYPE filters to a key that the iteration returned. An expired key that
+ * matches the pattern is deleted.
+ */
 function isWanted(call: Call, key: string, { pattern, type }: ScanOptions): boolean {
   if (!passesPattern(pattern, key)) return false;
   if (type !== null && typeOf(call, key) !== type) return false;

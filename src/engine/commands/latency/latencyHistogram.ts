@@ -26,8 +26,8 @@ export function latencyHistogram({ server, argv }: Call): Reply {
 }
 
 /**
- * Each reported range ends with the internal bucket that contains its power of two, so 32.768 µs is
- * reported as 33.
+ * Builds one command's latency histogram. Each reported range extends to the end of the internal
+ * histogram bucket that contains its power-of-two limit, so a limit of 32.768 µs is reported as 33.
  */
 function distributionOf(stats: CallStats): Reply {
   const steps = new Map<number, number>();

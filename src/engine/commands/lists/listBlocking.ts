@@ -93,7 +93,7 @@ function moveOrWait(call: Call, move: ListMove, command: readonly string[]): Rep
   return moved;
 }
 
-/** Serves a blocked client after the list has been created. */
+/** Serves a client that is blocked on a list key, once that key holds a list. */
 function serve(
   call: Call,
   key: string,

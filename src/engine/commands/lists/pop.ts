@@ -101,7 +101,10 @@ export function popFirst(call: Call, { keys, end, count }: ManyPop): Reply | und
   return undefined;
 }
 
-/** The command that is propagated to replicas and the AOF. */
+/**
+ * Returns the command, LPOP or RPOP, as which a pop from this end is propagated to replicas and the
+ * AOF.
+ */
 export function popCommand(end: ListEnd): 'LPOP' | 'RPOP' {
   return end === 'head' ? 'LPOP' : 'RPOP';
 }

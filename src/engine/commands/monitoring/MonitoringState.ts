@@ -8,7 +8,7 @@ export interface SlowEntry {
   readonly unix: number;
   /** Duration in virtual µs. */
   readonly durationUs: number;
-  /** The command's arguments, truncated. */
+  /** The command's arguments, truncated to the slow log's limits on argument count and length. */
   readonly argv: readonly string[];
   /** The client's `ip:port` and name. */
   readonly address: string;

@@ -1,7 +1,7 @@
 /**
  * Emits a trace event for a slow command as soon as it starts blocking the server. Redis logs such
- * a command only after it has finished, but the page must be able to show why a node is
- * unresponsive right now.
+ * a command only after it has finished, but the UI must be able to show why a node is unresponsive
+ * right now.
  */
 import { runsScript, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
 import { emit } from '../../kernel/trace.ts';
@@ -20,7 +20,7 @@ export const SHOWN_MAX = 40;
  * been charged.
  */
 export function noteBusy({ world, server, argv }: Call, spec: CommandSpec, lastsUs: number): void {
-  // A slow script emits its own event while it runs.
+  // Scripts are skipped here, because a slow script emits its own trace event while it runs.
   if (lastsUs < BUSY_US || runsScript(spec)) return;
   const words = redactedArguments(spec.name, argv).slice(0, 4).join(' ').slice(0, SHOWN_MAX);
   emit(world, server.process, 'node.busy', { command: words, lastsUs });

@@ -1,7 +1,8 @@
 /**
- * Records the first key of a server's recent commands, so that the page can show hot keys. Redis
+ * Records the first key of a server's recent commands, so that the UI can show hot keys. Redis
  * tracks key frequency only under an LFU policy, and the simulated server never reads this record.
- * It is part of the simulation state so that it is available after any seek.
+ * It is part of the simulation state, so that it is still available after the user seeks to another
+ * time.
  */
 import { ownCopy } from '../../../base/ownCopy.ts';
 import { keyPositions } from '../../server/commandKeys.ts';

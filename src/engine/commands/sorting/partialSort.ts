@@ -22,7 +22,8 @@ export function partialSort<T>(items: T[], compare: Compare<T>, first: number, l
     const [from, count] = part;
     const isOutside =
       (last < from && first < from) || (first >= from + count && last >= from + count);
-    // The top-level array is always partitioned, even if the range lies outside it.
+    // Skip a partition that lies outside the requested range. As in Redis, the whole array is
+    // always partitioned once, even if the range lies outside it.
     if (isOutside && count !== items.length) continue;
     if (count < INSERTION_BELOW) sortByInsertion(items, compare, from, count);
     else parts.push(...split(items, compare, from, count));

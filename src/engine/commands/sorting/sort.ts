@@ -55,7 +55,10 @@ function isSortable(value: Value): value is Sortable {
 
 interface Found {
   readonly value: Sortable;
-  /** Whether an out-of-range number was parsed, which leaves `errno` set. */
+  /**
+   * Whether loading the collection parsed an out-of-range number. In Redis that leaves `errno` set,
+   * which makes SORT's later number conversions fail.
+   */
   readonly isSpoilt: boolean;
 }
 
@@ -103,8 +106,8 @@ interface Weighed {
 }
 
 /**
- * Computes the sort keys. Returns null if a weight is not a number, or if `errno` is set and a
- * weight is not stored as an integer.
+ * Computes the sort key of each element. Returns null if a weight is not a number. Also returns
+ * null if `isSpoilt` (Redis's `errno` is still set) and a weight is not stored as an integer.
  */
 function weigh(
   call: Call,
@@ -212,8 +215,8 @@ function sort(call: Call, mayStore: boolean): Reply {
   const found = sortableAt(call, call.argv[1] as string);
   if ('error' in found) return found;
   const { value } = found;
-  // A stored result must be identical on replicas, whose hash table order differs. A script may
-  // also store the result.
+  // Sort a set alphabetically if the result may be stored, by STORE or by a script. A stored result
+  // must be identical on replicas, where the set's hash table order differs.
   const mayBeStored = options.store !== null || isScriptClient(call.client);
   if (!options.isSorted && value instanceof SetValue && mayBeStored)
     Object.assign(options, { isSorted: true, isAlpha: true, by: null });

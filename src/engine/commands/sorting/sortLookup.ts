@@ -16,7 +16,8 @@ import { isConstant } from './sortOptions.ts';
  * none.
  */
 export function lookupBy(call: Call, pattern: string): (element: string) => string | null {
-  // As in C, the searches stop at a zero byte, but the bytes after it are still part of the names.
+  // Redis treats the pattern as a C string when it searches for `*` and `->`, so the search stops
+  // at a zero byte. The bytes after it are still part of the key and field names.
   const seen = cString(pattern);
   if (seen === '#') return (element) => element;
   if (isConstant(pattern)) return () => null;

@@ -28,8 +28,8 @@ export interface SortOptions {
 }
 
 /**
- * Rejects patterns where they could refer to keys in other slots, or to keys that the user may not
- * read.
+ * Rejects a BY or GET pattern in cluster mode, where it could refer to keys in other slots, and for
+ * ACL users that may not read every key.
  */
 function refusePattern(call: Call, option: 'BY' | 'GET'): ErrorReply | null {
   const denied = `ERR ${option} option of SORT denied`;

@@ -18,7 +18,8 @@ export const UNDELIVERED = ID_MAX;
 /** @param after `UNDELIVERED`, or the ID after which to read the consumer's history */
 export function deliver(work: GroupWork, after: StreamId, count: number, isNoAck: boolean): Reply {
   const { key, groupName, consumer } = work;
-  // Without NOACK, the first XCLAIM creates the consumer on a replica.
+  // A new consumer must be propagated explicitly only with NOACK. Otherwise the first propagated
+  // XCLAIM creates it on the replicas.
   if (seeConsumer(work) && isNoAck)
     work.effects.push(['XGROUP', 'CREATECONSUMER', key, groupName, consumer]);
   return after === UNDELIVERED

@@ -81,8 +81,9 @@ function readCount(word: string, option: string): number | ErrorReply {
 }
 
 /**
- * Without LIMIT, approximate trimming (`~`) removes at most as many entries as fit in a hundred
- * stream nodes, subject to the limits below.
+ * Without LIMIT, approximate trimming (`~`) removes at most as many entries as fit in this many
+ * stream nodes. The two constants below give the limit when nodes have no entry limit, and the
+ * overall maximum.
  */
 const NODES_AT_ONCE = 100;
 const LIMIT_WITHOUT_NODE_SIZE = 10_000;

@@ -103,8 +103,9 @@ function readWantedId(word: string): WantedId | ErrorReply {
 }
 
 /**
- * Differs from Redis: if `5-*` finds the sequence numbers exhausted, Redis returns one of two
- * errors, depending on a stale `errno`.
+ * Returns the ID for the new entry, or an error. Differs from Redis: if an ID such as `5-*` has no
+ * sequence numbers left, the error here is always the same, whereas Redis returns one of two errors
+ * depending on a stale `errno`.
  */
 function decideId(call: Call, wanted: WantedId, { lastId }: Stream): StreamId | ErrorReply {
   if (lastId === ID_MAX) return EXHAUSTED;

@@ -21,8 +21,9 @@ const ATTEMPTS_FACTOR = 10;
 /** The largest COUNT that Redis accepts: LONG_MAX divided by the 16 bytes of an ID. */
 const COUNT_MAX = 2n ** 59n - 1n;
 /**
- * Redis preallocates an array for the IDs that it may drop. Differs from Redis: here the allocation
- * fails only if it exceeds a 47-bit address space, which would fail on every machine.
+ * Maximum COUNT for which XAUTOCLAIM's array of deleted IDs, which Redis preallocates, can be
+ * allocated. Differs from Redis: here the allocation fails only if it exceeds a 47-bit address
+ * space, which would fail on every machine.
  */
 const RESERVABLE_IDS = 2 ** 43;
 const OUT_OF_MEMORY = error(
@@ -66,7 +67,10 @@ function readSweep(argv: readonly string[]): Sweep | ErrorReply {
   return sweep;
 }
 
-/** Returns the next cursor (0-0 at the end), the claimed entries and the dropped IDs. */
+/**
+ * Runs XAUTOCLAIM's scan. Returns the next cursor (0-0 at the end), the claimed entries, and the
+ * IDs of pending entries that had been deleted from the stream.
+ */
 function runSweep(work: GroupWork, { how, start, count }: Sweep): Reply {
   const attempts = count * ATTEMPTS_FACTOR;
   const ids = work.group.pending.list((_delivery, id) => id, attempts + 1, start);

@@ -21,8 +21,8 @@ import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import { storedValue } from '../../keyspace/storedValue.ts';
 
 /**
- * Adds an amount that a double represents exactly. Near the limits, it falls back to BigInt
- * arithmetic.
+ * Increments a key by an amount that a double represents exactly. If the result is too large for a
+ * double to hold exactly, it falls back to BigInt arithmetic.
  */
 function add(call: Call, amount: number): Reply {
   const key = call.argv[1] as string;

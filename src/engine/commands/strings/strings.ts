@@ -113,8 +113,8 @@ function writeInPlace(
     return signalModifiedKey(call.server, db, key);
   }
   const expireMs = old?.expireMs ?? NO_EXPIRE;
-  // Appending to a JavaScript string copies nothing, so the value can remain a string at any
-  // length.
+  // An append does not need the chunked `ByteString` form at any length, because concatenating
+  // JavaScript strings does not copy them.
   if (isAppended) return setKey(call, key, old, textOf(held) + patch, expireMs, true);
   const bytes = bytesOf(held);
   bytes.write(offset, patch);

@@ -22,7 +22,7 @@ export interface Window {
   readonly offset: number;
   /** Maximum number of members. A negative number means all. */
   readonly limit: number;
-  /** Whether the offset and limit count from the end of the range. */
+  /** Whether the offset and limit are counted from the end of the range (the REV option). */
   readonly isReverse: boolean;
 }
 
@@ -123,9 +123,10 @@ export const byLex: RangeKind = (min, max) => {
 };
 
 /**
- * A listpack is scanned from one end, so the result is defined even if scores differ. The scan
- * finds the first member within the near bound, skips the offset without checks, and then takes
- * members until one is beyond the far bound.
+ * Resolves a lexicographic range on a listpack-encoded sorted set, as Redis does by scanning from
+ * one end. This gives a defined result even if the members' scores differ. The scan finds the first
+ * member that satisfies the starting bound, skips LIMIT's offset without checking bounds, and then
+ * takes members until one is beyond the other bound.
  */
 function walkPacked(zset: SortedSet, range: LexRange, window: Window): Run {
   const { offset, limit, isReverse } = window;

@@ -58,7 +58,7 @@ function zpop(end: End): CommandSpec['run'] {
     if (entry === undefined || count === 0) return [];
     const popped = pop(call, key, entry, end, count);
     const { members, scores } = popped;
-    // Without a count the pair is flat in RESP3 as well.
+    // Without a count argument, the member and score are returned as a flat array even in RESP3.
     if (argv.length < 3 && client.resp === 3)
       return [members[0] as string, scoreReply(scores[0] as number)];
     return pairsReply(call, members, scores);
@@ -105,7 +105,7 @@ function readCount(argv: readonly string[], from: number): number | ErrorReply {
   return count;
 }
 
-/** The command that propagates a pop. */
+/** Returns the ZPOPMIN or ZPOPMAX command as which a pop is propagated to replicas and the AOF. */
 export function popCommand(end: End, key: string, count: number | null): string[] {
   const words = [end === 'min' ? 'ZPOPMIN' : 'ZPOPMAX', key];
   return count === null ? words : [...words, String(count)];

@@ -202,8 +202,9 @@ export class Stream implements Collection {
   }
 
   /**
-   * Scans each node from its start, because after XSETID deleted entries may have greater IDs than
-   * later ones.
+   * Visits the entries with IDs from `start` to `end`. Each node is scanned from its beginning
+   * instead of by binary search, because after XSETID a deleted entry may have a greater ID than
+   * the entries that follow it.
    */
   private walk(start: StreamId, end: StreamId, visit: VisitEntry): void {
     this.nodes.each((node) => {

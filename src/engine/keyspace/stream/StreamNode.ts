@@ -73,7 +73,8 @@ export class StreamNode {
     const fields = this.masterFields;
     const isSame =
       pairs.length === 2 * fields.length && fields.every((field, at) => field === pairs[2 * at]);
-    // Share the field name strings, because there may be a million entries.
+    // Reuse the node's field name strings instead of keeping each entry's own copies, to save
+    // memory in streams with millions of entries.
     if (isSame) for (let at = 0; at < fields.length; at++) pairs[2 * at] = fields[at] as string;
     this.add(id, pairs, isSame ? SAME_FIELDS : 0);
   }

@@ -10,7 +10,7 @@ export type StreamId = string;
 
 /**
  * One half of a stream ID: the milliseconds or the sequence number. It is a number if a double
- * holds it exactly. Never stored in the state.
+ * holds it exactly, and otherwise a bigint. This type is never stored in the simulation state.
  */
 export type Half = number | bigint;
 

@@ -11,7 +11,10 @@ import { Cell, Frame, LuaFunction, LuaTable, Machine, Thread } from './values.ts
 type Part = LuaTable | LuaFunction | Cell | Frame | Thread | Machine;
 type Fields = Record<string, unknown>;
 
-/** Whether a value belongs to a single Lua state, unlike code and the library tables. */
+/**
+ * Whether a value is an object that belongs to a single Lua state. Compiled code and the built-in
+ * library tables are shared by all Lua states.
+ */
 function isOwn(value: unknown): value is Part {
   if (value instanceof LuaTable || value instanceof LuaFunction || value instanceof Thread)
     return value.id >= FIRST_OWN_ID;
@@ -54,7 +57,8 @@ export class LuaState {
   private isNanPositive = false;
 
   /**
-   * Loads this Lua state's counters into the global `meter`, which accounts for work and memory.
+   * Loads this Lua state's counters into the global `meter` object, which counts interpreter steps
+   * and memory for whichever Lua state is running.
    */
   enter(steps: number): void {
     meter.left = steps;
@@ -126,8 +130,8 @@ export class LuaState {
   }
 
   /**
-   * Together with `length`, lets `hashState` enumerate all contents. Each object is represented by
-   * its index.
+   * Iterates over the whole Lua state so that `hashState` can hash it, together with `length`.
+   * References to objects are replaced by their indices in traversal order.
    */
   *[Symbol.iterator](): Iterator<unknown> {
     const places = new Map<unknown, number>();

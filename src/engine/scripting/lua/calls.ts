@@ -110,7 +110,8 @@ function pushFrame(machine: Machine, proto: Proto, registers: Value[], nesting: 
 }
 
 /**
- * Pushes a frame for a library function that calls back into Lua.
+ * Pushes a call frame for a library function that calls back into Lua, such as `pcall` or
+ * `table.sort`. The frame runs the instructions in `steps`.
  *
  * @returns null, which the library function must return
  */
@@ -120,8 +121,8 @@ export function enterSteps(machine: Machine, steps: Proto, registers: Value[]): 
 }
 
 /**
- * Builds the instructions of a library function that calls back into Lua, for a frame that
- * `enterSteps` pushes.
+ * Builds the instruction sequence that implements a library function that calls back into Lua.
+ * `enterSteps` runs it in a new call frame.
  */
 export function stepsOf(code: readonly Instruction[], catchAt = -1): Proto {
   const nothing = { lines: [], callNames: new Map(), registers: NONE, parameters: 0 };

@@ -126,7 +126,7 @@ export function pow(x: number, y: number): number {
   return expOf(Math.abs(rough) > EXP_LIMIT ? pair(rough) : multiply(logarithm, pair(y)));
 }
 
-/** Below this magnitude, the odd functions in this file equal their argument. */
+/** Below this magnitude of x, functions such as sinh(x) and asin(x) equal x in double precision. */
 const TINY = 1e-9;
 
 /**
@@ -160,7 +160,8 @@ export function tanh(x: number): number {
 /** The angle of the point (x, y). Requires y >= 0, magnitudes not much above 1, and not both 0. */
 function angleOf(y: Pair, x: Pair): Pair {
   if (x.high < 0) return add(PI, negated(angleOf(y, negated(x))));
-  // Adding the point's distance from the origin to its x coordinate halves the angle.
+  // Halve the angle three times so that the series converges quickly. Adding a point's distance
+  // from the origin to its x coordinate halves its angle.
   let right = x;
   for (let halvings = 0; halvings < 3; halvings++)
     right = add(right, root(add(multiply(right, right), multiply(y, y))));

@@ -47,7 +47,10 @@ export class Emitter {
     return label;
   }
 
-  /** The register of a constant. As in Lua, whichever of 0 and -0 comes first is used for both. */
+  /**
+   * Returns the register that holds a constant, allocating it on first use. As in Lua, 0 and -0
+   * share one constant, whose sign is that of the first one used.
+   */
   constant(value: Value): number {
     const register = this.constants.get(value) ?? this.registers.push(value) - 1;
     this.constants.set(value, register);

@@ -94,7 +94,8 @@ function prefixOf(suffix: Suffix): Expression {
 }
 
 /**
- * Compiles a chain such as `a.b.c(d):e()` in a loop, because it nests to the left without limit.
+ * Compiles a chain of field accesses and calls, such as `a.b.c(d):e()`. It uses a loop instead of
+ * recursion, because the syntax tree of such a chain can be arbitrarily deep.
  */
 function compileSuffixes(out: Emitter, to: number, last: Suffix): void {
   const chain = [{ suffix: last, into: to }];
@@ -117,7 +118,8 @@ function compileSuffixes(out: Emitter, to: number, last: Suffix): void {
 }
 
 /**
- * Compiles a chain such as `a + b + c + …` in a loop, because it nests to the left without limit.
+ * Compiles a chain of binary operators, such as `a + b + c + …`. It uses a loop instead of
+ * recursion, because the syntax tree of such a chain can be arbitrarily deep.
  */
 function compileChain(out: Emitter, to: number, last: Binary): void {
   const chain = [last];

@@ -105,7 +105,10 @@ export function makeTable(to: number, items: number, fields: number): Instructio
   return (r) => (r[to] = newTable(items, fields));
 }
 
-/** Stores a constructor's list items after the first `before` items. */
+/**
+ * Builds the instruction that stores a batch of a table constructor's list items, at the indices
+ * that follow the `before` items already stored.
+ */
 export function fillTable(register: number, before: number, list: List): Instruction {
   return (r, frame) => {
     const table = r[register] as LuaTable;
@@ -188,7 +191,10 @@ export function jumpIf(register: number, truth: boolean, label: Label): Instruct
 /** Number of interpreter steps that one execution of the `spin` instruction is charged. */
 const SPIN_STEPS = 250_000;
 
-/** Implements `while true do end` by charging its time without doing the work. */
+/**
+ * The instruction for an empty infinite loop (`while true do end`). It charges the time of many
+ * iterations at once instead of executing them.
+ */
 export const spin: Instruction = (_r, frame) => {
   frame.pc--;
   meter.left -= SPIN_STEPS;

@@ -4,7 +4,8 @@
  *
  * Lua retries a failed repetition from each later position within the same run of matching
  * characters, which takes quadratic time for a pattern such as `(.-)%s*$`. Here those retries are
- * charged to the script but not executed. Source: Lua 5.1.5, lstrlib.c.
+ * skipped, but their cost is still added to the script's simulated run time. Source: Lua 5.1.5,
+ * lstrlib.c.
  */
 import { cString } from '../../../../base/cString.ts';
 import { meter, partOf, spend, spendUncomputed } from '../meter.ts';
@@ -21,7 +22,10 @@ const POSITION = -2;
  * crashes when its C stack is full.
  */
 const CHOICES_MAX = 200_000;
-/** Minimum length of a failed repetition that is cached. Shorter repetitions are cheap to retry. */
+/**
+ * A failed repetition (such as `%s*`) is cached only if it spans at least this many characters.
+ * Shorter ones are cheap to retry.
+ */
 const LONG_RUN = 256;
 
 interface Capture {
@@ -35,8 +39,9 @@ interface Repetition {
   readonly item: number;
   readonly end: number;
   /**
-   * Text positions for the rest of the pattern: the first possible start, the last known start, and
-   * the start being tried.
+   * Positions in the text at which the part of the pattern after this repetition can start: `from`
+   * is the first possible one, `last` is the last one found so far, and `at` is the one being
+   * tried.
    */
   readonly from: number;
   last: number;
@@ -52,7 +57,10 @@ type Choice =
   | { readonly kind: 'opened' }
   | { readonly kind: 'closed'; readonly capture: Capture };
 
-/** Positions from which a repetition is known to fail, and the average cost of trying one. */
+/**
+ * A range of text positions from which a repeated pattern item is known to fail, and the average
+ * number of interpreter steps that one attempt costs.
+ */
 interface FailedRun {
   readonly from: number;
   readonly last: number;

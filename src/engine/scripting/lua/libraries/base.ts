@@ -126,8 +126,8 @@ const COLLECTOR_ANSWERS: Readonly<Record<string, () => Value>> = {
 };
 
 /**
- * Differs from Redis: JavaScript collects the garbage, so the options have no effect and weak
- * tables keep their entries.
+ * Lua's `collectgarbage`. Differs from Redis: the JavaScript engine collects the garbage, so the
+ * options have no effect and weak tables keep their entries.
  */
 function collectgarbage(args: Value[], m: Machine): Value[] {
   const order = optionAt(m, args, 1, Object.keys(COLLECTOR_ANSWERS), 'collect');

@@ -5,7 +5,10 @@
 import type { Machine, Native, Value } from '../values.ts';
 import { library, numberAt } from './arguments.ts';
 
-/** Adding this to a number leaves the nearest integer in the lowest bits of the sum. */
+/**
+ * Adding this constant to a double rounds it to the nearest integer and leaves that integer in the
+ * lowest bits of the sum's binary representation.
+ */
 const ROUNDER = 2 ** 52 + 2 ** 51;
 const sum = new DataView(new ArrayBuffer(8));
 

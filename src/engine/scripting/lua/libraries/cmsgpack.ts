@@ -15,8 +15,8 @@ const NESTING_MAX = 16;
 const VALUE_STEPS = 10;
 
 /**
- * MessagePack type markers. The markers of one family are consecutive, and each doubles the size of
- * the following value.
+ * MessagePack type markers. Markers for the same type in different sizes (such as uint 8, 16, 32
+ * and 64) are consecutive, and each has twice the size of the previous one.
  */
 const Mark = {
   smallMap: 0x80,
@@ -38,9 +38,11 @@ const Mark = {
 const byte = String.fromCharCode;
 
 /**
- * Encodes a number with the shortest marker of a family that can hold it.
+ * Encodes a number as a marker followed by the value, using the smallest size of the type that can
+ * hold it.
  *
- * @param firstSize the value size of the family's first marker
+ * @param firstMark the marker for the type's smallest size
+ * @param firstSize that size in bytes
  */
 function marked(firstMark: number, firstSize: number, value: number): string {
   let [mark, size] = [firstMark, firstSize];
@@ -176,8 +178,8 @@ class Unpacker {
 }
 
 /**
- * Without a limit or offset, returns all values. Otherwise the first result is the offset of the
- * remaining bytes, or -1 if there are none.
+ * Decodes MessagePack values. Without a limit or offset, returns all of them. Otherwise the values
+ * are preceded by the offset of the remaining bytes, which is -1 if none remain.
  */
 function unpack(args: Value[], m: Machine, limit: number, offset: number): Value[] {
   const bytes = textAt(m, args, 1);

@@ -19,7 +19,10 @@ interface Conversion {
 
 const CONVERSION = /%%|%([-+ #0]*)(\d{0,2})(?:\.(\d{0,2}))?([^]?)/g;
 const FLAGS_MAX = 5;
-/** A string of at least this length is copied unchanged, including zero bytes. */
+/**
+ * As in Lua, `%s` without a precision copies a string of at least this length unchanged, including
+ * any zero bytes.
+ */
 const LONG_TEXT = 100;
 const CONVERSION_STEPS = 40;
 

@@ -10,7 +10,10 @@ import { runNested, type Nested } from './runNested.ts';
 
 export interface DecodeSettings {
   readonly decodeDepth: number;
-  /** 1 to accept every number format that C parses. */
+  /**
+   * cjson's `decode_invalid_numbers` setting: 1 accepts every number format that C parses, such as
+   * hexadecimal and `inf`.
+   */
   readonly decodesInvalid: number;
 }
 
@@ -39,7 +42,10 @@ const UNICODE =
 const NUMBER = /[-+.\w]+/y;
 const NOT_JSON = /^(?:\+|-?(?:0[x\d]|inf|nan))/i;
 const TOKEN_STEPS = 8;
-/** Free Lua stack slots that each table needs. Source: json_decode_descend. */
+/**
+ * Number of free Lua stack slots that decoding a JSON array or object requires. Source:
+ * json_decode_descend.
+ */
 const LIST_SLOTS = 2;
 const OBJECT_SLOTS = 3;
 

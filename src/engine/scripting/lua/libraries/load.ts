@@ -1,6 +1,6 @@
 /**
- * Chunks that a script compiles itself. Redis reads every chunk as text, so bytecode is a syntax
- * error.
+ * `load` and `loadstring`, with which a script compiles Lua code at run time. Redis reads all such
+ * code as source text, so bytecode is a syntax error.
  */
 import { callNested, enterSteps, leave, stepsOf } from '../calls.ts';
 import { compile } from '../compiler/compile.ts';
@@ -44,7 +44,9 @@ const READING = stepsOf([
   },
 ]);
 
-/** Differs from Redis: an error in the reader is raised instead of returned. */
+/**
+ * Lua's `load`. Differs from Redis: an error in the reader function is raised instead of returned.
+ */
 export function load(args: Value[], m: Machine): null {
   const source = textAt(m, args, 2, '=(load)');
   return enterSteps(m, READING, [undefined, functionAt(m, args, 1), source, '']);

@@ -22,7 +22,10 @@ function unary(compute: (x: number) => number, steps = SERIES_STEPS): Native {
   };
 }
 
-/** Wraps a function for which glibc returns a positive NaN. */
+/**
+ * Wraps a math function for which glibc returns NaN with a positive sign, so that the result prints
+ * as `nan` instead of `-nan`.
+ */
 function withPositiveNan(native: Native): Native {
   return (args, m, self) => {
     const results = native(args, m, self);
@@ -33,7 +36,8 @@ function withPositiveNan(native: Native): Native {
 
 function binary(compute: (x: number, y: number) => number): Native {
   return (args, m) => {
-    // C evaluates the last argument first, so its error is reported first.
+    // Read the second argument first. In Redis's compiled C code the last argument is evaluated
+    // first, so its error is the one that is reported.
     const [y, x] = [numberAt(m, args, 2), numberAt(m, args, 1)];
     spend(SERIES_STEPS);
     return [computed(compute(x, y), x, y)];

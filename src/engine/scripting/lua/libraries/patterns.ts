@@ -55,8 +55,8 @@ export function gmatch(args: Value[], m: Machine): Value[] {
 }
 
 /**
- * The registers of `gsub`. `done` is the output for the input up to `copied`, and the search
- * continues at `from`.
+ * The registers in the call frame of `string.gsub`. `done` holds the output produced for the input
+ * up to position `copied`, and `from` is the position at which the search continues.
  */
 const Register = {
   result: 0,
