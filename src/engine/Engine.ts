@@ -42,7 +42,8 @@ export interface HistorySink {
   events: TraceEvent[];
   isOn: boolean;
   /**
-   * Replies to console commands, numbered within the run so that replayed ones can be recognized.
+   * Replies to console commands. Each has a sequence number, so that a reply that is produced again
+   * during a replay can be recognized as a duplicate.
    */
   replies: NumberedReply[];
 }
@@ -55,8 +56,8 @@ export interface NumberedReply {
 export interface Weight {
   readonly bytes: number;
   /**
-   * The files that copies of the simulation may share, with their sizes. Each file counts only
-   * once.
+   * The simulated files that copies of the simulation may share, each with its size in bytes. A
+   * shared file must be counted only once in a memory estimate.
    */
   readonly files: ReadonlyMap<unknown, number>;
 }
@@ -67,7 +68,10 @@ export interface CommandHelp {
   readonly summary: string;
 }
 
-/** The playback state in a frame's header, which the caller supplies. */
+/**
+ * The playback state that the caller supplies for the header of a frame (the data that the page
+ * needs for one redraw).
+ */
 export interface FrameClock {
   readonly headUs: number;
   readonly pace: number;
@@ -77,8 +81,8 @@ export interface FrameClock {
 
 export interface Engine {
   /**
-   * The engine version (`ENGINE_VERSION`), which identifies the simulated behaviour with which a
-   * run was recorded.
+   * The engine version (`ENGINE_VERSION`). Saved runs store it, to identify the version of the
+   * simulated behaviour that produced them.
    */
   readonly version: number;
   createWorld(setup: RunSetup, sink: HistorySink): EngineWorld;
@@ -98,7 +102,8 @@ export interface Engine {
   /** @param sink receives the copy's events; defaults to the original's sink */
   copyWorld(world: EngineWorld, sink?: HistorySink): EngineWorld;
   /**
-   * Compacts stored checkpoints. `past` lists the checkpoints that lead to `present`, latest first.
+   * Reduces the memory use of stored checkpoints. `past` lists the checkpoints that precede the
+   * state `present`, latest first.
    */
   packPast(past: Iterable<EngineWorld>, present: EngineWorld): void;
   hashWorld(world: EngineWorld): string;
@@ -114,7 +119,10 @@ export interface Observers {
   wasStep(world: EngineWorld, by: 'message' | 'tick'): boolean;
   /** Arrival time of the next node-to-node message, or Infinity if none is in flight. */
   nextArrivalUs(world: EngineWorld): number;
-  /** Fills a frame for the page. `take` must return a buffer of at least the requested size. */
+  /**
+   * Fills a frame, the binary data from which the UI draws the current state. `take` must return a
+   * buffer of at least the requested size.
+   */
   fillFrame(
     world: EngineWorld,
     wants: ViewSubscription,
@@ -124,8 +132,9 @@ export interface Observers {
   /** Metrics of the workload's clients for the last full second. */
   clientSecond(world: EngineWorld): ClientSecond;
   /**
-   * Builds the run's summary. `trace` holds all retained events of this branch of the run; a plain
-   * list is assumed to end at the current time. For `streamsOf`, see `ViewSubscription`.
+   * Builds the run's summary. `trace` holds all retained trace events of the current timeline; if
+   * it is an array, it is assumed to end at the current time. `streamsOf` is documented in
+   * `ViewSubscription`.
    */
   summarize(
     world: EngineWorld,
@@ -142,8 +151,8 @@ export interface Observers {
   inspectNode(world: EngineWorld, node: NodeIndex, topic: InspectTopic): InspectAnswer;
   inspectSlot(world: EngineWorld, key: string, seenBy: NodeIndex): SlotAnswer;
   /**
-   * The result of a dry run of an operator tool such as `redis-cli --cluster`, and the current
-   * owners of these slots.
+   * Reports the result of a dry run of an operator tool such as `redis-cli --cluster`, and the
+   * current owners of the slots in `slots`.
    */
   operatorFate(
     world: EngineWorld,
@@ -151,8 +160,8 @@ export interface Observers {
     slots: readonly number[],
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
   /**
-   * Groups slots by the owner that each node has on record. For each group, it gives a sample key
-   * and a node, with which the caller can test a write.
+   * Groups together the slots that have the same owners in the nodes' slot tables. For each group,
+   * returns a sample key and a node, so that the caller can test whether a write succeeds.
    */
   slotFates(world: EngineWorld): readonly SlotFate[];
   countWrites(world: EngineWorld): LedgerSummary;

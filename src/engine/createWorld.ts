@@ -62,7 +62,8 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   startClients(world, clientHost);
   addExternalClients(world, setup);
   startSettled(world);
-  // Give the initial state the same memory layout as its copies (see `withCopyLayout`).
+  // Return a copy, so that the initial state has the same object layout in the JavaScript engine as
+  // later copies (see `withCopyLayout`).
   return copyState(world, largeArraysOf(world));
 }
 

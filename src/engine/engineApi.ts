@@ -31,8 +31,8 @@ import {
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import type { Engine } from './Engine.ts';
 
-// The methods of `Engine` accept any simulation that this object has created. The engine's own
-// functions have stricter types.
+// The implementation of `Engine`. Its methods declare the opaque `EngineWorld` type and must be
+// given a simulation that this object created; the underlying functions take the full `World` type.
 export const engineApi: Engine = {
   version: ENGINE_VERSION,
   createWorld,

@@ -23,7 +23,10 @@ import { currentCommand } from './server/propagation.ts';
 import type { ServerState } from './server/ServerState.ts';
 
 export interface Failure {
-  /** Number of events that the failed call had already handled, or null if an input failed. */
+  /**
+   * Number of events that the failed call of `runEvents` had already handled, or null if the
+   * exception came from applying an input.
+   */
   readonly handled: number | null;
   /** Time of the failed event, in µs. */
   readonly atUs: number;
@@ -36,7 +39,7 @@ export interface Failure {
 /** Limits for the reported arguments. The length matches what a crashed redis-server prints. */
 const ARGUMENTS_MAX = 16;
 const ARGUMENT_BYTES_MAX = 128;
-/** Maximum length of the command text in the event's description. */
+/** Maximum length of the command text in the trace event of a crash. */
 const COMMAND_CHARS_MAX = 40;
 
 /**
@@ -76,8 +79,8 @@ const OF_PROCESSES: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * The process responsible for an event that was handled outside any event loop: by a fast path, or
- * as a timer or a process start.
+ * The process responsible for the current event if it was handled outside any event loop, as
+ * happens on a fast path, for a timer, or when a process starts.
  */
 function ownerOfEvent({ wheel, net }: World): number | null {
   if (OF_PROCESSES.has(wheel.kind)) return wheel.a;

@@ -16,7 +16,10 @@ export interface Credentials {
   readonly password: string;
 }
 
-/** Commands that clients and operators send, the most important first. */
+/**
+ * Commands that the simulated clients and operator tools need permission to run, the most important
+ * first.
+ */
 const NEEDED: Readonly<Record<NodeKind, readonly string[]>> = {
   server: [
     'SET key:0 x',
@@ -64,8 +67,8 @@ export function chooseCredentials(kind: NodeKind, directives: Directives): Crede
 }
 
 /**
- * All plain-text passwords in the configuration. They are tried on all users, because after CONFIG
- * REWRITE the default user's line has only the hash of `requirepass`.
+ * All plain-text passwords in the configuration. Each password is tried for every user, because
+ * after CONFIG REWRITE the default user's line holds only the hash of `requirepass`.
  */
 function plainPasswords(directives: Directives): readonly string[] {
   const rules = userLines(directives).flatMap(([, text]) => splitWords(text) ?? []);
@@ -84,8 +87,8 @@ function passwordOf(user: AclUser, passwords: readonly string[]): string | null 
 }
 
 /**
- * Ranks a user by which of the commands in `NEEDED` it may run; higher is better. A default user
- * that needs no password and may run the first of them is always preferred.
+ * Ranks an ACL user by which of the commands in `NEEDED` it may run; higher is better. The default
+ * user always ranks highest if it needs no password and may run the first of those commands.
  */
 function rankOf(kind: NodeKind, user: AclUser): number {
   const allowed = NEEDED[kind].map((line) => mayRun(kind, user, line.split(' ')));

@@ -26,7 +26,7 @@ function aclFileLocation(world: World, server: ServerState): readonly [host: num
   return [host, pathOf(server.process, configText(server, 'aclfile'))];
 }
 
-/** `user NAME …`, as ACL LIST prints it. */
+/** Formats a user as the line `user NAME …` that ACL LIST prints. */
 export function userLine({ kind }: ServerState, user: AclUser): string {
   return `user ${user.name} ${describeUser(kind, user)}`;
 }
@@ -114,7 +114,10 @@ function refuseLine(
   return users.has(name) ? `WARNING: Duplicate user '${name}' found on line ${line}. ` : null;
 }
 
-/** Parses one user. Reports every unknown command, but only the first of any other errors. */
+/**
+ * Parses one `user` line of the ACL file. Reports every unknown command, but only the first of any
+ * other errors.
+ */
 function readUser(
   book: RuleBook,
   [, name = '', ...words]: readonly string[],

@@ -14,9 +14,9 @@ import { mayDoAll, type AclUser } from './AclUser.ts';
 import { checkAllUserCommandPerm, type Denial } from './permissions.ts';
 
 /**
- * Whether a client is exempt from permission checks, which is true of the link to our master.
- * Commands loaded from an AOF bypass the pre-command checks, but the commands inside their
- * transactions are checked.
+ * Whether a client is exempt from permission checks. Only the replication link to this server's
+ * master is exempt. The AOF client is not: its commands bypass the pre-command checks, but the
+ * commands inside its transactions are checked.
  */
 function isFree({ kind, id }: Client): boolean {
   return kind === 'master' && id !== AOF_CLIENT_ID;
@@ -74,8 +74,8 @@ export function refusalInExec(call: Call, spec: CommandSpec): ErrorReply | null 
 }
 
 /**
- * True if no connected client needs permission checks. A new user, or a new client of a restricted
- * user, calls `markActive`, so that this is evaluated again.
+ * True if no connected client needs permission checks. Adding a user, or connecting as a restricted
+ * user, calls `markActive`, which causes this condition to be evaluated again.
  */
 function isIdle(server: ServerState): boolean {
   if (server.acl.isFree) return true;

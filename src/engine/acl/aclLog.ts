@@ -14,7 +14,7 @@ import type { LogEntry } from './AclState.ts';
  * Redis).
  */
 const GROUPING_WINDOW_MS = 60_000;
-/** Number of recent entries that are searched for a match. */
+/** Number of recent ACL log entries that are searched for one that matches a new denial. */
 const ENTRIES_SEARCHED = 10;
 
 export type Refused = Pick<LogEntry, 'reason' | 'context' | 'object' | 'username'>;

@@ -72,8 +72,8 @@ export function loadUsers(world: World, server: ServerState): void {
 }
 
 /**
- * Returns the blank user to which the rules of a `user` line are applied. The default user already
- * exists, so it is reset.
+ * Returns the blank user to which the rules of a `user` line in the configuration are applied. The
+ * default user already exists, so `reset` is applied to it instead.
  */
 function firstUser(server: ServerState, book: RuleBook, name: string): AclUser {
   if (name !== DEFAULT_NAME) return newUser(book, name);
@@ -95,7 +95,10 @@ function loadLine(world: World, server: ServerState, name: string, text: string)
   return true;
 }
 
-/** Applies a line's rules. The error holds the invalid rule and the reason. */
+/**
+ * Applies the ACL rules of one `user` line. On failure, the error holds the invalid rule and the
+ * reason.
+ */
 function readRules(
   book: RuleBook,
   user: AclUser,
@@ -114,7 +117,10 @@ function disabled(name: string): string {
   );
 }
 
-/** Stores the users as lines of the configuration file, unless they come from an ACL file. */
+/**
+ * Stores the ACL users as `user` lines for the configuration file, unless they come from an ACL
+ * file.
+ */
 export function keepUsers(server: ServerState): void {
   const others = Object.entries(server.fileLines).filter(([name]) => !name.startsWith(PREFIX));
   const users = configText(server, 'aclfile') === '' ? usersInOrder(server) : [];

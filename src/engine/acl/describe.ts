@@ -65,9 +65,9 @@ export function describeChannels(channels: readonly string[] | null): string {
 }
 
 /**
- * Describes the allowed commands: `+@all` or `-@all`, then the best matching categories, then
- * individual commands. Each chosen rule is applied at once, to track which commands still need a
- * rule.
+ * Describes a selector's allowed commands as ACL rules: `+@all` or `-@all`, then the best matching
+ * categories, then individual commands. Each chosen rule is applied to a working copy of the
+ * permissions, to track which commands still need a rule.
  */
 export function describeCommands(kind: NodeKind, { commands, firstWords }: Selector): string {
   if (commands === ALL_COMMANDS) return '+@all';

@@ -78,7 +78,11 @@ function mayRun(kind: NodeKind, selector: Selector, spec: CommandSpec, words: Wo
   return allowed.some((word) => word.toLowerCase() === first);
 }
 
-/** @param uses the access flags from the command's key spec */
+/**
+ * Whether a selector's key patterns allow the given kinds of access to a key.
+ *
+ * @param uses the access flags from the command's key spec
+ */
 function mayUse({ keys }: Selector, key: string, uses: readonly string[]): boolean {
   return keys === null || patternsFor(keys, uses).some(({ pattern }) => matchGlob(pattern, key));
 }

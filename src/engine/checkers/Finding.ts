@@ -36,8 +36,8 @@ export type ExceptionName =
    */
   | 'addressTaken'
   /**
-   * A slot owner disappeared before a partitioned node learned about it. Nodes announce only their
-   * own slots.
+   * A slot owner's node ID ceased to exist before a partitioned node learned that it owned the
+   * slots. The partitioned node never finds out, because nodes announce only their own slots.
    */
   | 'unheardOwner'
   /**

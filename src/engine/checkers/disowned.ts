@@ -2,9 +2,10 @@ import type { World } from '../kernel/World.ts';
 import { members } from './members.ts';
 
 /**
- * Finds a node whose slot table has an owner for a slot that no running master claims. Returns -1
- * if there is no such node. Masters announce only the slots they own, never those they gave up, so
- * other nodes do not notice. redis-cli does notice, because it asks each master for its own slots.
+ * Finds a node whose slot table lists an owner for a slot that no running master claims. Returns -1
+ * if there is no such node. Such an entry persists because masters announce only the slots they
+ * own, never those they gave up. redis-cli detects the mismatch, because it asks each master for
+ * its own slots.
  */
 export function findMemberWithDisownedSlot(world: World): number {
   const all = members(world).filter(({ isStranger }) => !isStranger);

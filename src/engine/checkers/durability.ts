@@ -9,11 +9,11 @@ import { KeyField } from '../ledger/LedgerKeys.ts';
 import { storedWrite } from '../ledger/staleReads.ts';
 
 /**
- * For each key, the sequence number of its newest acknowledged write, if that write came after
- * `since`.
+ * For each key, returns the sequence number of its newest acknowledged write if that write is newer
+ * than `since`, and otherwise the write in `held`.
  *
- * @param held the writes that the server held at `since`; an earlier write may already have been
- *   lost
+ * @param held for each key, the write whose value the server held at `since`; an acknowledged write
+ *   from before `since` may already have been lost
  */
 export function ackedWrites(
   world: World,
@@ -36,7 +36,11 @@ export function heldWrites(world: World, node: number, keySpace: number): readon
   return keys.map((key) => (server ? Math.max(0, storedWrite(world, server, key)) : 0));
 }
 
-/** @param promised the result of `ackedWrites` before the server stopped */
+/**
+ * Checks that a restarted server still has the writes that its fsync policy guarantees.
+ *
+ * @param promised the result of `ackedWrites` before the server stopped
+ */
 export function checkDurability(
   world: World,
   node: number,

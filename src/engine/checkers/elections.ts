@@ -55,8 +55,9 @@ export function checkElections(
 }
 
 /**
- * Returns the votes for the winner in the election's epoch and in later epochs. Redis counts the
- * votes of the current epoch, which an election for another master may have raised in the meantime.
+ * Returns the votes for an election's winner in the election's epoch and in later epochs. Later
+ * epochs are included because Redis counts the votes of the current epoch, which an election for
+ * another master may have raised in the meantime.
  */
 function votesFor(
   told: readonly TraceEvent[],

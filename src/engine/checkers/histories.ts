@@ -22,8 +22,8 @@ export function checkHistories(world: World): Finding[] {
   forEachLink(world, (replica, master, names) => {
     const mine = replica.replication;
     const theirs = master.replication;
-    // After a master restarts, the replica still considers the closed link to be up for a short
-    // time.
+    // Skip stale links: after a master restarts, the replica considers its closed replication link
+    // to be up for a short time.
     if (mine.masterId !== theirs.replId || !isFed(replica, master)) return;
     const [offset, end] = [replicationOffset(replica), replicationOffset(master)];
     if (offset > end) findings.push(broken('histories', `${names}: ${offset} is beyond ${end}`));
@@ -32,9 +32,9 @@ export function checkHistories(world: World): Finding[] {
 }
 
 /**
- * Runs after convergence. Also checks that master and replica have the same replication ID, that
- * the replica lacks only the bytes in flight (a PING), and that both backlogs hold the same
- * commands.
+ * Runs `checkHistories` on a converged system. Also checks that master and replica have the same
+ * replication ID, that the replica lacks only the bytes in flight (a PING), and that both backlogs
+ * hold the same commands.
  */
 export function checkConvergedHistories(world: World): Finding[] {
   const findings = checkHistories(world);

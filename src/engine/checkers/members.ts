@@ -1,4 +1,7 @@
-/** Collects each cluster member's own view for the checkers, without modifying the simulation. */
+/**
+ * Collects each cluster node's own view of the cluster for the invariant checkers, without
+ * modifying the simulation.
+ */
 import { cellOf, NONE, processOf } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';

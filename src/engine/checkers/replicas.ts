@@ -62,7 +62,10 @@ function firstDifference(master: ServerState, replica: ServerState): string | nu
   return null;
 }
 
-/** A master that loses a slot deletes its keys only locally, so replicas keep them (rule SL7). */
+/**
+ * Whether a key belongs to a slot that this master no longer owns. A master that loses a slot
+ * deletes its keys only locally, so its replicas keep them (rule SL7 in the cluster's SPEC.md).
+ */
 function isLeftBehind({ cluster }: ServerState, key: string): boolean {
   return Boolean(cluster) && cluster?.owner[keySlot(key)] !== cluster?.myself;
 }

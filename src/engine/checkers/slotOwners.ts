@@ -38,8 +38,8 @@ export function checkSlotOwners(world: World): Finding[] {
 }
 
 /**
- * Whether either master knows the other's epoch. `elections.ts` checks that no two masters are
- * elected in the same epoch.
+ * Whether either of two masters knows the other's config epoch. The separate invariant that no two
+ * masters are elected in the same epoch is checked in `elections.ts`.
  */
 function knowEachOthersEpoch({ bus }: World, one: Member, other: Member): boolean {
   const knows = (who: Member, whom: Member): boolean =>

@@ -73,7 +73,10 @@ function ownersIn(member: Member): Set<number> {
   return owners;
 }
 
-/** The reason why Redis cannot elect another owner, or null if it can. */
+/**
+ * The reason why Redis cannot elect a replacement for a slot owner that no longer exists, or null
+ * if it can.
+ */
 function whyNotReplaced(
   world: World,
   known: readonly Member[],
@@ -95,8 +98,8 @@ function whyNotReplaced(
 }
 
 /**
- * Whether the node's process restarted with a new ID before this member marked the old ID as
- * failed.
+ * Whether the process of node `column` restarted with a new node ID before `member` marked the old
+ * ID as failed.
  */
 function hasLostAddress(world: World, member: Member, column: number): boolean {
   const flags = world.bus.flags[cellOf(world.bus, member.process, column)] as number;
@@ -147,7 +150,7 @@ function checkRoles(world: World, known: readonly Member[]): Finding[] {
   for (const { column, master } of known) {
     if (master < 0 || isAlive(world, master)) continue;
     const owns = known.some(({ cluster }) => cluster.owner.includes(master));
-    // `checkOwners` handles missing masters that own slots.
+    // Skip a missing master that owns slots, because `checkOwners` reports it.
     if (owns) continue;
     const detail = `${nameOf(world, column)} follows ${nameOf(world, master)}, which is gone`;
     findings.push(excepted('views', 'masterWithoutSlots', detail));

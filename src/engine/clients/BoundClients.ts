@@ -21,9 +21,9 @@ import { connectClient } from './logins.ts';
  */
 const PAUSE_US = 5_000;
 /**
- * A closed-loop client's pause after a reply. In the real experiments, the clients shared one
- * JavaScript thread with the monitoring code, and twenty clients together made about 1,900 writes a
- * second.
+ * How long a closed-loop client pauses after a reply. The value reproduces the rate measured on
+ * real Redis, where twenty clients shared one JavaScript thread with the monitoring code and
+ * together made about 1,900 writes per second.
  */
 const THINK_US = 10_000;
 const VALUE_BYTES = 16;
@@ -69,11 +69,13 @@ export interface BoundOptions {
   readonly toSlot: number;
   readonly closedLoop: number;
   readonly pipelining: number;
-  /** The n of the group's first key, `key:<n>`. Groups must not share keys. */
+  /** The number n in the name of the group's first key, `key:<n>`. Groups must not share keys. */
   readonly firstKey: number;
 }
 
-/** Adds a group of clients and starts them. Returns the group's index. */
+/**
+ * Adds and starts a group of clients that stay connected to one node. Returns the group's index.
+ */
 export function addBoundClients(world: World, options: BoundOptions): number {
   const { bound, boundGroups } = world.clients;
   const { endpoint, fromSlot, toSlot, firstKey, closedLoop, pipelining } = options;
@@ -171,7 +173,7 @@ onTimer(TimerKind.bound, (world, index, step) => {
 // These clients have no timeout, so they wait indefinitely for a paused server.
 serveConnections(ConnUse.bound, { onReply, onDown, timeoutUs: 0 });
 
-/** Returns a group with the outcomes of its writes. */
+/** Returns a group of clients, including the outcomes of its writes. */
 export function boundGroup(world: World, group: number): BoundGroup {
   return world.clients.boundGroups[group] as BoundGroup;
 }

@@ -95,7 +95,7 @@ export interface DiscoveryPolicy {
    */
   readonly order: 'next' | 'first' | 'good' | 'all';
   readonly question: 'address' | 'master' | 'masters';
-  /** Flags that make the client reject a reported master. */
+  /** Sentinel flags (such as `s_down`) that make the client reject a reported master. */
   readonly refuses: readonly string[];
   /** The connect timeout and the reply timeout for connections to a Sentinel, in ms. */
   readonly dialMs: number;
@@ -103,8 +103,8 @@ export interface DiscoveryPolicy {
   /** The retry policy for a Sentinel that does not reply. */
   readonly again: Retry;
   /**
-   * The retry policy for when a full pass over the Sentinels finds no master. If only one pass is
-   * allowed, the command fails as if the connection had been refused.
+   * The retry policy for when none of the Sentinels reports a master. If the policy allows only one
+   * pass over the Sentinels, the command fails as if the connection had been refused.
    */
   readonly rounds: Retry;
   /**
@@ -112,16 +112,24 @@ export interface DiscoveryPolicy {
    * reply is accepted.
    */
   readonly proof: 'ROLE' | 'INFO' | 'HELLO' | 'none';
-  /** The policy for querying and reconnecting while the role check fails. */
+  /**
+   * The retry policy for when the reported master fails the role check: the client queries Sentinel
+   * again and reconnects.
+   */
   readonly unproven: Retry;
   /**
    * The Sentinel events that the client subscribes to. After an event, the client asks for the
    * master's address again and disconnects from the old master if the address has changed.
    */
   readonly hears: 'nothing' | 'switch' | 'changes';
-  /** Whether all commands wait during discovery, even if their client still has a connection. */
+  /**
+   * Whether all commands are held back during master discovery, even those of clients that still
+   * have a connection.
+   */
   readonly holds: boolean;
-  /** Whether a READONLY error triggers discovery before the next command. */
+  /**
+   * Whether a READONLY error makes the client ask Sentinel for the master before its next command.
+   */
   readonly leavesReplicas: boolean;
 }
 
@@ -137,6 +145,8 @@ export interface Library {
 }
 
 /**
+ * Computes the delay before a retry, in µs.
+ *
  * @param n the number of failures so far, starting at 1
  * @param draw returns a random number below its argument
  */

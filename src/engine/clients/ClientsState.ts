@@ -13,7 +13,10 @@ import type { ConnectionTable } from '../connections/ConnectionTable.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 
 export interface ClientsState extends ConnectionTable {
-  /** Random stream for routing and slot map refreshes. Workloads have their own streams. */
+  /**
+   * Index of the random number stream for routing and slot map refreshes. Workloads have separate
+   * streams.
+   */
   readonly stream: number;
   /** Sequence number of the next write, which is embedded in the written value. */
   nextWrite: number;
@@ -28,8 +31,9 @@ declare module '../kernel/World.ts' {
 }
 
 /**
- * Picks a random known endpoint, other than `avoid` if possible. If the pick is a Sentinel that a
- * console connected to, the next endpoint is used instead, because a Sentinel has no data.
+ * Picks a random known endpoint, other than `avoid` if possible. Sentinels that a console has
+ * connected to are also in the endpoint list; they hold no data, so the next endpoint is used
+ * instead.
  */
 export function anyEndpoint(world: World, avoid: number): number {
   const { endpoints, stream } = world.clients;

@@ -45,11 +45,14 @@ export type PacedOutcome =
 export interface PacedWriter {
   readonly stream: number;
   /**
-   * The keys that are written round-robin, each as the n of `key:<n>`. `owners` holds the endpoint
-   * that is assumed to serve each key.
+   * The keys that are written round-robin, each stored as the number n in `key:<n>`. `owners` holds
+   * the endpoint that the writer assumes serves each key.
    */
   readonly keys: readonly number[];
-  /** Interval between the starts of two writes, provided that the first has been answered. */
+  /**
+   * Interval between the starts of two consecutive writes, in µs. The second write also waits for
+   * the reply to the first.
+   */
   readonly pauseUs: number;
   owners: number[];
   /** Index in `keys` of the current write. */
@@ -131,7 +134,10 @@ function tryAt(world: World, index: number, endpoint: number): void {
   arm(world, index, TIMEOUT_US);
 }
 
-/** The writer keeps a single connection, to the target of its last write. */
+/**
+ * Returns the writer's connection to an endpoint. The writer keeps only one connection open, to the
+ * target of its last write.
+ */
 function connectionTo(world: World, index: number, endpoint: number): Connection {
   const { clients } = world;
   const writer = clients.paced[index] as PacedWriter;
@@ -203,7 +209,10 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
   retryElsewhere(world, conn.owner);
 }
 
-/** Handles the end of a pause or the timeout of an attempt. */
+/**
+ * Handles the writer's timer, which marks either the end of the pause between attempts or the
+ * timeout of an attempt.
+ */
 function onPacedTimer(world: World, index: number, step: number): void {
   const { clients } = world;
   const writer = clients.paced[index] as PacedWriter;
@@ -222,8 +231,8 @@ function onPacedTimer(world: World, index: number, step: number): void {
 }
 
 onTimer(TimerKind.paced, onPacedTimer);
-// The writer uses its own timer, which is more precise than the periodic timeout check of the
-// connections.
+// Disable the connection table's periodic timeout check, because the writer has its own, more
+// precise timer.
 serveConnections(ConnUse.paced, { onReply, onDown, timeoutUs: 0 });
 
 /** Returns the outcome and end time of each of a writer's attempts. */

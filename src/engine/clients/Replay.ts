@@ -65,18 +65,20 @@ export interface ReplayClient {
   startedUs: number;
   /** Slot of the current command's first key. */
   slot: number;
-  /** Connection for each endpoint index; -1 or missing if there is none. */
+  /**
+   * The client's connection to each endpoint, by endpoint index; -1 or missing if there is none.
+   */
   conns: number[];
   step: number;
   databases?: ReplayDatabases;
 }
 
 export interface Replay {
-  /** Immutable, so copies of the simulation share it. */
+  /** The recorded commands. They are immutable, so copies of the simulation share them. */
   shared: { readonly commands: readonly ReplayCommand[] };
   /** Start time of the replay, or `WAITING` if the cluster is not serving yet. */
   startedUs: number;
-  /** Number of commands that have become due. */
+  /** Number of recorded commands whose scheduled time has been reached. */
   next: number;
   clients: ReplayClient[];
   generation: number;
@@ -241,7 +243,8 @@ function backOff(world: World, index: number): void {
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason, tags: readonly number[]): void {
-  // Read these fields first, because a slot map refresh may reuse this connection entry.
+  // Copy the connection's fields first, because a slot map refresh may reuse this entry of the
+  // connection table.
   const { owner, endpoint } = conn;
   const client = world.clients.replay.clients[owner];
   if (client === undefined) return;

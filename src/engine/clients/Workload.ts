@@ -38,7 +38,7 @@ export interface Workload {
   isStarted: boolean;
   /** Interval between a client's batches at the target rate, in µs; 0 for no delay. */
   intervalUs: number;
-  // The following arrays are indexed by operation.
+  // The key number of each operation. This array and the following ones are indexed by operation.
   key: Int32Array;
   isWrite: Uint8Array;
   tries: Uint8Array;
@@ -51,12 +51,16 @@ export interface Workload {
   startedUs: Float64Array;
   /** For a write whose WAIT is still pending, the index of its connection plus one; otherwise 0. */
   waited: Int32Array;
-  // The following arrays are indexed by client.
+  // The number of unfinished operations in each client's current batch. This array and the
+  // following ones are indexed by client.
   left: Int32Array;
   dueUs: Float64Array;
   /** For each client, the operations that are waiting to be retried. */
   waiting: number[][];
-  /** Connection for each endpoint index; -1 or missing if there is none. */
+  /**
+   * For each client, its connection to each endpoint, by endpoint index; -1 or missing if there is
+   * none.
+   */
   conns: number[][];
 }
 
@@ -114,7 +118,8 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
   armTick(world, clients);
   const { isLoaded } = clients.cache;
   if (isLoaded) startClients(world);
-  // A slot map that was loaded before the replicas were in sync does not list them.
+  // Also refresh for clients that read from replicas, because a slot map that was loaded before the
+  // replicas were in sync does not list them.
   if (!isLoaded || (setup.readFromReplicas && !isSameShape)) requestRefresh(world, -1);
   flushConnections(world);
 }
@@ -164,7 +169,10 @@ function abandonOp(world: World, op: number): void {
   if (load.isWrite[op] === 1) writeObserver.current.abandoned(world, load.write[op] as number);
 }
 
-/** Starts the clients once the first slot map has arrived, staggered over one interval. */
+/**
+ * Starts the clients once the first slot map has arrived. Their start times are staggered over one
+ * interval between batches.
+ */
 function startClients(world: World): void {
   const { load, process } = world.clients;
   if (load.isStarted || load.setup.clients === 0) return;

@@ -15,7 +15,8 @@ import { writeObserver } from './writeObserver.ts';
 /** Schedules a client's next batch, either now or when the target rate allows. */
 export function scheduleBatch(world: World, client: number): void {
   const { load, process } = world.clients;
-  // Batches missed during an outage are skipped, because a closed loop does not burst.
+  // Batches that were missed during an outage are skipped, because a closed-loop client does not
+  // send a burst to catch up.
   const due = Math.max(world.nowUs, (load.dueUs[client] as number) + load.intervalUs);
   load.dueUs[client] = due;
   const at = Math.ceil(due);

@@ -13,7 +13,8 @@ const BUILT_IN_POLICY: ClientPolicy = {
   lost: { tries: 16, pause: SHORTLY, refreshes: true },
   resends: 'reads',
   redirections: 16,
-  // Pausing gives two nodes that redirect to each other time to agree.
+  // Pause after this many redirections, so that two nodes that redirect to each other have time to
+  // agree on the slot's owner.
   redirectionsPause: 8,
   replies: {
     TRYAGAIN: { tries: 16, pause: SHORTLY },
@@ -29,8 +30,8 @@ const BUILT_IN_POLICY: ClientPolicy = {
 };
 
 /**
- * The policies of the built-in clients, which look for a responsive server even without Cluster.
- * Clients with the `fixed` policy use only one address.
+ * The policies of the built-in client, which looks for a responsive server even without Cluster.
+ * With the `fixed` policy, it uses only one address.
  */
 export const BUILT_IN_CLIENT: Library & { readonly fixed: ClientPolicy } = {
   cluster: BUILT_IN_POLICY,

@@ -108,7 +108,8 @@ function aggregateText({ shape, list }: Items, prefix: string, resp: 2 | 3): str
   let text = '';
   for (let i = 0; i < list.length; i += step) {
     const number = String(i / step + 1).padStart(width);
-    // The caller has already printed the first line's prefix, which contains an index.
+    // Skip the indentation of the first element, because the caller has already printed that line's
+    // prefix with the parent's index.
     text += `${i === 0 ? '' : prefix}${number}${SEPARATOR[shape]} `;
     text += terminalText(list[i] as Reply, inner, resp);
     if (shape === 'hash')

@@ -33,7 +33,7 @@ import { connectClient } from './logins.ts';
 const SERVER_CLOSED = 'Error: Server closed the connection';
 const NOT_SENT = { hasFailed: true } as const;
 
-/** Commands after which redis-cli only listens. */
+/** Commands after which redis-cli only prints incoming messages. */
 const SUBSCRIBING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe']);
 const READING = 'Reading messages... (press Ctrl-C to quit)';
 
@@ -110,7 +110,8 @@ function beginCommand(world: World, session: ConsoleSession): void {
     return endCommand(world, session);
   const wanted = endpointAt(world.clients, ip, process.port);
   if (session.isListening) stopListening(world, session);
-  // After a redirection, the session stays on the new node until the user selects another.
+  // Switch nodes only if the user selected a different one. After a redirection, the session
+  // otherwise stays on the node that it was redirected to.
   if (input.node !== session.askedNode && wanted !== session.endpoint)
     moveTo(world, session, wanted);
   session.askedNode = input.node;

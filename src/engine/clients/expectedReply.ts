@@ -1,8 +1,8 @@
 /**
- * The fast path for replies. Clients use no CPU time and are never busy, so data that reaches an
- * otherwise empty client socket is read immediately. This skips the queues of the socket and the
- * process, which would be filled and emptied within the same call. A test compares this path with
- * the general path.
+ * The fast path for replies to the simulated clients. These clients use no CPU time and are never
+ * busy, so data that reaches an otherwise empty client socket is read immediately. This skips the
+ * socket's receive queue and the process's ready queue, which would be filled and emptied within
+ * the same call. A test compares this path with the general path.
  */
 import type { World } from '../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';

@@ -39,8 +39,8 @@ interface ExternalConnection {
   /** Whether the external client was asked to pause sending. */
   isFull: boolean;
   /**
-   * Progress of the half-close. Once the client has finished sending, FIN follows the waiting
-   * bytes.
+   * Progress of the TCP half-close. Once the client has finished sending, a FIN is sent after the
+   * bytes in `waiting`.
    */
   end: 'open' | 'wanted' | 'sent';
   /** Bytes sent to the client that it has not yet confirmed reading. */
@@ -181,7 +181,8 @@ function handle(world: World, outside: ExternalClientsState, socket: number): vo
   readReplies(world, conn, found);
   if ((bits & SocketBit.reset) !== 0) return breakOff(world, outside, conn, false);
   if ((bits & SocketBit.eof) === 0) return;
-  // Replies that the client cannot accept yet must be delivered before the connection ends.
+  // Keep the connection open while the socket holds replies that the external client has not been
+  // able to accept yet.
   if (hasUnread(world.net, socket)) return;
   forget(world, outside, conn);
   emitExternalEvent(world, { kind: 'end', conn });

@@ -46,8 +46,8 @@ interface OpenInterruption {
 const STALL_US = 100_000;
 const STALL_FACTOR = 4;
 /**
- * Grace period at startup, when clients may connect to a replica first. If their first write
- * succeeds within this period, the earlier errors do not count as an outage.
+ * Grace period at startup, when clients may connect to a replica before they find the master. If
+ * their first write succeeds within this period, the earlier errors do not count as an outage.
  */
 const STARTUP_US = 1_000_000;
 /**

@@ -45,8 +45,8 @@ function remember(key: number): void {
 }
 
 /**
- * The index of `key:<n>` in the servers' key lookup caches, which is n itself; undefined if n is
- * too large to be cached.
+ * Returns the index under which servers cache lookups of `key:<n>`. The index is n itself, or
+ * undefined if n is too large to be cached.
  */
 function numberOfKey(key: number): number | undefined {
   return key < CACHED_KEYS ? key : undefined;
@@ -124,7 +124,10 @@ export const ASKING: Command = { argv: ['ASKING'], bytes: 16 };
 /** Sent once on a connection that reads from a replica. */
 export const READONLY: Command = { argv: ['READONLY'], bytes: 18 };
 
-/** Builds a new command each time, because reading a cached one would cause a CPU cache miss. */
+/**
+ * Builds the GET command for a key. Commands are not cached, because allocating a new one is
+ * cheaper than the CPU cache miss of reading an old one.
+ */
 export function getCommand(key: number): Command {
   return new KeyCommand(key, NO_WRITE, 0, 13 + bulkBytes(keyLength(key)));
 }
@@ -161,8 +164,8 @@ const HALF = 36 ** 3;
 const halves: string[] = [];
 
 /**
- * Builds a value of exactly `bytes` bytes that begins with the write's sequence number. Shorter
- * values keep the number's last digits.
+ * Builds a value of exactly `bytes` bytes that begins with the write's sequence number. If the
+ * value is too short for the whole number, it holds only the last digits.
  */
 export function valueOf(write: number, bytes: number): string {
   const high = half(Math.floor(write / HALF) % HALF);
@@ -196,9 +199,9 @@ let lastFiller = -1;
 let lastTails: Tails = { filler: '', texts: [] };
 
 /**
- * Returns the suffix of a value. Values with the same suffix share its memory, because JavaScript
- * engines concatenate long strings by reference. A value's characters are not read while `writeIn`
- * has it cached.
+ * Returns the cached suffix of a workload value. Values with the same suffix share its memory,
+ * because JavaScript engines concatenate long strings by reference. `writeIn` avoids reading the
+ * characters of a value that it finds in its cache.
  */
 function tail(number: number, filler: number): string {
   if (filler !== lastFiller) chooseTails(filler);
@@ -262,7 +265,7 @@ function fillerOf(length: number): string {
 /** Powers of 36 by exponent. They are precomputed because every SET of a short value needs one. */
 const POWERS = Array.from({ length: IDENTITY + 1 }, (_, exponent) => 36 ** exponent);
 
-/** Number of distinct writes that values of this length can encode. */
+/** Number of distinct write sequence numbers that a value of this length can encode. */
 export function identitiesOf(valueBytes: number): number {
   return POWERS[Math.min(IDENTITY, valueBytes)] as number;
 }

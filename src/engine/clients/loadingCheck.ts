@@ -24,7 +24,10 @@ export function startLoadingCheck(world: World, conn: Connection): void {
   if (server?.isLoading !== false) sendAhead(world, conn, INFO);
 }
 
-/** An error reply also ends the check, and the waiting commands are then sent normally. */
+/**
+ * Handles the INFO reply of the loading check. An error reply also ends the check, and the waiting
+ * commands are then sent normally.
+ */
 export function onLoadingCheckReply(world: World, conn: Connection, reply: Reply): void {
   const info = bulkText(reply) ?? '';
   if (!/^loading:1/m.test(info)) return releaseCommands(world, conn);

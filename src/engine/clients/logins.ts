@@ -40,7 +40,10 @@ export function loginsOf({ config, processes }: RunSetup): Logins {
   return { servers, sentinels };
 }
 
-/** Opens a connection of the clients' process. Its first command is AUTH if the deployment needs a login. */
+/**
+ * Opens a connection from the simulated clients to an endpoint. Its first command is AUTH if the
+ * deployment requires a login.
+ */
 export function connectClient(
   world: World,
   use: number,

@@ -187,7 +187,10 @@ function quantileUs(latency: Uint32Array, share: number): number {
   return classMiddleUs(latency.length - 1);
 }
 
-/** The master that each group of clients is using. Masters without clients are omitted. */
+/**
+ * For each monitored master that has clients, the node that those clients currently use as the
+ * master.
+ */
 function masterPaths(world: World): readonly MasterPath[] {
   const { searches, cache, load } = world.clients;
   if (searches[0]?.name === '') return [];

@@ -36,11 +36,16 @@ import { writeObserver } from './writeObserver.ts';
 import { connectClient } from './logins.ts';
 import { onLoadingCheckReply, startLoadingCheck } from './loadingCheck.ts';
 
-/** Delay before a retry after an unusable redirection address or a redirection loop. */
+/**
+ * Delay before retrying an operation that was redirected to an unusable address or is in a
+ * redirection loop.
+ */
 const REDIRECTED: Pause = { fixed: 100 };
 /** How often a pending retry checks whether the slot map has been refreshed, in µs. */
 const POLL_US = 5_000;
-/** The highest number that `tries` can hold. */
+/**
+ * Maximum value of an operation's retry counter, which is stored in one byte (`Workload.tries`).
+ */
 const TRIES_COUNTED = 255;
 
 /** Sends an operation to the node that serves its slot according to the slot cache. */
@@ -148,7 +153,11 @@ function onError(world: World, conn: Connection, op: number, text: string): void
   backOff(world, op, retry.pause, tries);
 }
 
-/** @returns the operation's number of failures so far */
+/**
+ * Adds `by` to an operation's failure count.
+ *
+ * @returns the operation's number of failures so far
+ */
 function countTry({ clients: { load } }: World, op: number, by: number): number {
   const tries = Math.min((load.tries[op] as number) + by, TRIES_COUNTED);
   load.tries[op] = tries;
@@ -184,7 +193,8 @@ function onRedirect(
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason, tags: readonly number[]): void {
-  // Read these fields first, because a slot map refresh may reuse this connection entry.
+  // Copy the connection's fields first, because a slot map refresh may reuse this entry of the
+  // connection table.
   const { owner, endpoint, index } = conn;
   const { load } = world.clients;
   const mine = load.conns[owner];
@@ -213,8 +223,8 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   const { dials = 1, giveUpMs = Infinity } = lost;
   const hasLeft = reason === 'closed' || reason === 'timeout';
   const before = load.tries[op] as number;
-  // Several consecutive connection attempts count as one retry. Losing an established connection
-  // counts as a whole retry.
+  // In some libraries, several (`dials`) failed connection attempts together count as one retry.
+  // Losing an established connection always counts as a full retry.
   const tries = countTry(world, op, hasLeft ? dials - (before % dials) : 1);
   const isTimeout = reason === 'timeout' || reason === 'connectTimeout';
   noteError(world, failedCommand(world, op), isTimeout);
@@ -227,7 +237,11 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   backOff(world, op, lost.pause, tries / dials);
 }
 
-/** @param tries the number of failures so far; some clients wait longer after each */
+/**
+ * Schedules the retry of a failed operation.
+ *
+ * @param tries the number of failures so far; some client libraries wait longer after each failure
+ */
 function backOff(world: World, op: number, pause: Pause, tries: number): void {
   const { load } = world.clients;
   const client = clientOf(load, op);

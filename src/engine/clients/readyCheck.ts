@@ -28,7 +28,10 @@ export function whenServing(run: (world: World) => void): void {
   begin = run;
 }
 
-/** Checks immediately, and repeats until the cluster is ready or another replay is started. */
+/**
+ * Checks immediately whether the cluster serves requests, and repeats the check until it does or
+ * another replay is started.
+ */
 export function awaitService(world: World): void {
   askAt(world, world.clients.replay.generation, world.nowUs);
 }
@@ -53,6 +56,8 @@ function ask(world: World, generation: number): void {
 }
 
 /**
+ * Sends the ready check to one master.
+ *
  * @param place index of the master in the slot map
  * @param isAnySure whether an earlier master reported that it is ready
  */

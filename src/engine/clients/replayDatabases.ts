@@ -8,8 +8,8 @@ import type { World } from '../kernel/World.ts';
 import { commandBytes, type Command } from '../server/Command.ts';
 
 /**
- * The database state of a client that has selected a database other than 0. Other clients have no
- * such record.
+ * The selected databases of a replayed client. Only clients that have selected a database other
+ * than 0 have this record.
  */
 export interface ReplayDatabases {
   wanted: number;

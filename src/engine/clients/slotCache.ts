@@ -158,8 +158,8 @@ function retryLater(world: World, askedAt: number): void {
 }
 
 /**
- * Parses `[start, end, [ip, port, …] of the master, of each replica …]`. Returns false if the reply
- * lists no owner.
+ * Parses the reply to CLUSTER SLOTS into the slot cache. Each range has its first and last slot,
+ * the master's address and the replicas' addresses. Returns false if the reply lists no owner.
  */
 function learnSlots(world: World, ranges: readonly Reply[], askedAt: number): boolean {
   const { cache } = world.clients;
@@ -201,8 +201,8 @@ function learnStandalone(world: World, reply: Reply, askedAt: number): boolean {
   if (!isStandalone) return false;
   cache.isStandalone = true;
   cache.slots.fill(0);
-  // A library is configured with one master's address. The built-in client uses the server that
-  // replied.
+  // A real client library is configured with one master's address (endpoint 0). The built-in client
+  // uses whichever server replied.
   const master = world.clients.load.setup.library === undefined ? askedAt : 0;
   cache.groups = [{ master, replicas: [] }];
   return true;
@@ -211,7 +211,7 @@ function learnStandalone(world: World, reply: Reply, askedAt: number): boolean {
 /**
  * Stores a master that was discovered through Sentinel.
  *
- * @param place index of the master's search
+ * @param place index of the master in `ClientsState.searches`
  */
 export function learnMaster(world: World, place: number, found: SlotGroup): void {
   const { cache, searches } = world.clients;
@@ -221,8 +221,8 @@ export function learnMaster(world: World, place: number, found: SlotGroup): void
 }
 
 /**
- * Stores a set of independent masters. Traffic that belongs to no particular client goes to the
- * first.
+ * Stores several independent (non-Cluster) masters in the slot cache. Commands that are not tied to
+ * one of these masters go to the first.
  */
 function learnGroups(world: World, groups: SlotGroup[]): void {
   const { cache } = world.clients;
@@ -242,7 +242,10 @@ export function learnReplicas(world: World, place: number, replicas: readonly nu
   if (group !== undefined) groups[place] = { master: group.master, replicas };
 }
 
-/** Clears the slot map, because the new clients use a different discovery method. */
+/**
+ * Clears the slot map. Called when the workload switches to clients that discover their master in a
+ * different way.
+ */
 export function forgetSlots({ clients: { cache } }: World): void {
   cache.isLoaded = false;
   cache.isStandalone = false;

@@ -7,7 +7,10 @@
  */
 import type { World } from '../kernel/World.ts';
 
-/** `unheard` means that no reply will arrive, although the command may have been applied. */
+/**
+ * The outcome of a command as its client sees it. `unheard` means that no reply will arrive,
+ * although the command may have been applied.
+ */
 export type ReplayEnd = 'acked' | 'refused' | 'unheard';
 
 export interface WriteObserver {

@@ -40,11 +40,11 @@ export const NodeFlag = {
   migrateTo: 256,
   noFailover: 512,
   /**
-   * Internal flag: the node has no slots and refuses connections, so its link exists only during
-   * our cron ticks (`Link.refused`).
+   * Internal flag: the node has no slots and refuses connections, so our link to it exists only
+   * during the cron tick that tries to connect (`Link.refused`).
    */
   refused: 0x2000,
-  /** Internal flag: the node has neither a link nor slots, so gossip sections exclude it. */
+  /** Internal flag: the node has no slots and no link from us, so gossip sections exclude it. */
   untold: 0x4000,
   /** Internal flag: the node is in this server's node table. */
   known: 0x8000,
@@ -62,7 +62,8 @@ export const GOSSIP_SKIPPED = NodeFlag.myself | NodeFlag.pfail;
 const GOSSIP_EXCLUDED = NodeFlag.handshake | NodeFlag.noaddr | NodeFlag.untold;
 
 /**
- * The flags that exclude a node from gossip right now. Between cron ticks they include `refused`.
+ * The node flags that currently exclude a node from gossip. Between cron ticks they include
+ * `refused`, because there is then no link to a node that refuses connections.
  */
 export function gossipExcludedFlags({ cronRanUs, loopStartUs }: ServerState): number {
   return cronRanUs < loopStartUs ? GOSSIP_EXCLUDED | NodeFlag.refused : GOSSIP_EXCLUDED;
@@ -72,10 +73,10 @@ export function gossipExcludedFlags({ cronRanUs, loopStartUs }: ServerState): nu
 export const PENDING = 0x40000000;
 /** A `gossipSec` value at or above this threshold means that a ping to the peer is pending. */
 export const PENDING_MIN = 0x20000000;
-/** The `gossipSec` value of an unknown node. It is lower than any gossiped time. */
+/** The `gossipSec` (last pong time) of an unknown node. It is lower than any gossiped time. */
 export const UNKNOWN_NODE_SEC = -0x40000000;
 
-/** `gossipSec` of a known node for which no pong has been recorded yet. */
+/** The `gossipSec` (last pong time) of a known node for which no pong has been recorded yet. */
 export const NO_PONG = 1 - PENDING_MIN;
 
 /**
@@ -89,8 +90,8 @@ export const NONE = -1;
 /** Offsets of the per-peer fields in the `BusTable.near` array. */
 export const Near = {
   /**
-   * Wall-clock ms of the last directly received pong, or the pong time from before a pending ping;
-   * see `pongMsOf`.
+   * Wall-clock ms of the last pong received directly from the peer. While a ping is pending, this
+   * holds the pong time from before that ping, which may have come from gossip; see `pongMsOf`.
    */
   pongMs: 0,
   /** Send time of the pending ping, or 0 if there is none. */
@@ -111,13 +112,13 @@ export const Traffic = { sent: 0, received: 1 } as const;
 const TRAFFIC = 24;
 
 export interface Identity {
-  /** 40 lower-case hex digits. */
+  /** The node ID: 40 lower-case hex digits. */
   readonly id: string;
   /** The process that has, or had, this node ID. */
   readonly process: number;
   /**
-   * The address on which the node listened when it got its ID. It is immutable, so gossip entries
-   * can omit it.
+   * The interned address on which the node listened when it got its ID. It never changes, so gossip
+   * entries can omit the address unless the node has moved.
    */
   readonly home: number;
 }
@@ -148,8 +149,8 @@ export interface BusTable {
   // node and observed node.
   flags: Uint16Array;
   /**
-   * Pong times in whole seconds. This matrix has one extra row, which represents a node that knows
-   * no other node.
+   * The last pong time of each peer, in whole seconds since `baseSec`. This matrix has one extra
+   * row, which represents an observer that knows no other node.
    */
   gossipSec: Int32Array;
   /**
@@ -237,8 +238,8 @@ export function columnFor(world: World, id: string, process: number): number {
   const home = internAddress(bus.addresses, listenAddressOf(world, process));
   bus.identities.push({ id, process, home });
   bus.columnOfId.set(id, column);
-  // The other nodes do not know the new node yet, so they can no longer use the heartbeat fast path
-  // (`QUIET`).
+  // The other nodes do not know the new node yet, so clear their `QUIET` flag, which allows the
+  // heartbeat fast path.
   for (const server of world.servers) if (server !== null) server.idle &= ~QUIET;
   return column;
 }
@@ -247,7 +248,7 @@ export function nodeId(world: World, column: number): string {
   return world.bus.identities[column]?.id ?? '';
 }
 
-/** A node's address in a process's view. */
+/** The address that `process` has on record for the node with node-table index `column`. */
 export function addressOf(bus: BusTable, process: number, column: number): Address {
   return bus.addresses.rows[bus.address[process * bus.stride + column] as number] as Address;
 }
@@ -278,7 +279,7 @@ export function clearRow(bus: BusTable, row: number): void {
   bus.traffic.fill(0, row * TRAFFIC, (row + 1) * TRAFFIC);
 }
 
-/** @param way `Traffic.sent` or `received` */
+/** Counts a bus message for CLUSTER INFO. `way` is `Traffic.sent` or `Traffic.received`. */
 export function countMessage({ traffic }: BusTable, row: number, type: number, way: number): void {
   const at = row * TRAFFIC + type * 2 + way;
   traffic[at] = (traffic[at] as number) + 1;
@@ -336,8 +337,8 @@ export function notePacketReceived(bus: BusTable, cell: number, ms: number, offs
 /** Records the reply to our ping at the given wall-clock ms. */
 export function notePong(bus: BusTable, cell: number, ms: number): void {
   const near = cell * NEAR;
-  // The stored pong time was gossiped by a node whose clock is ahead, so the next ping is scheduled
-  // too late and must be rescheduled.
+  // The stored pong time can be later than now if it was gossiped by a node whose clock is ahead.
+  // The next ping would then be scheduled too late, so make the cron check this peer again.
   if (ms < (bus.near[near + Near.pongMs] as number)) touchDue(bus, cell);
   bus.near[near + Near.pongMs] = ms;
   bus.near[near + Near.pingSentMs] = 0;
@@ -351,8 +352,8 @@ export function pongSecondOf(bus: BusTable, cell: number): number {
 }
 
 /**
- * Makes the next cron tick check this peer and the others in its chunk, because a timeout may now
- * be due earlier.
+ * Makes the next cron tick check this peer and the other peers in the same chunk of the node table,
+ * because a timeout may now be due earlier.
  */
 export function touchDue(bus: BusTable, cell: number): void {
   bus.dueMs[Math.floor(cell / CHUNK)] = 0;

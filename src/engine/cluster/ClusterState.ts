@@ -14,8 +14,8 @@ import type { HeartbeatTemplate } from './resting/HeartbeatRows.ts';
 /** A node that is known only by its address, because its ID has not been received yet. */
 export interface Handshake {
   /**
-   * Sequence number of this handshake on this server. Links refer to the handshake as `-2 -
-   * number`.
+   * Sequence number of this handshake on this server. A link's socket identifies its handshake by
+   * the value `-2 - number`, which cannot be confused with a node-table index.
    */
   readonly number: number;
   /** Random temporary ID, shown in CLUSTER NODES. */
@@ -32,7 +32,10 @@ export interface Handshake {
 
 /** Work deferred to the end of the event loop iteration, where it is done in this order. */
 export interface Todo {
-  /** Set when the paused master's offset has arrived during a manual failover. */
+  /**
+   * Set when a replica in a manual failover has received the replication offset of its paused
+   * master.
+   */
   manual: boolean;
   failover: boolean;
   updateState: boolean;
@@ -66,7 +69,10 @@ export interface Election {
 export interface ManualFailover {
   /** Deadline in wall-clock ms, or 0 if no manual failover is in progress. */
   endMs: number;
-  /** On the replica: true once it has caught up with the master, or if it does not need to. */
+  /**
+   * On the replica: true if the election may start, because the replica has caught up with its
+   * master or does not need to (FORCE).
+   */
   canStart: boolean;
   /**
    * On the replica: the paused master's replication offset, or -1 if it has not been received yet.
@@ -100,7 +106,7 @@ export interface SendBuffer {
   allocatedBytes: number;
 }
 
-/** Aggregate counts over a node's table; see `census.ts`. */
+/** Cached counts of masters, slots and failed nodes in a node's table; see `census.ts`. */
 export interface Census {
   isVoid: boolean;
   /** Number of masters with slots, and how many of them are neither PFAIL nor FAIL. */
@@ -121,11 +127,11 @@ export interface ClusterState {
   /** Cached value of `cluster-node-timeout`, for hot paths. */
   nodeTimeoutMs: number;
   /**
-   * The interned address that our headers announce. If it has no IP, receivers use the connection's
-   * source IP.
+   * The interned address that this node announces in its packet headers. If it has no IP, receivers
+   * use the connection's source IP.
    */
   stated: number;
-  /** Bytes that our hostname adds to each heartbeat. */
+  /** Bytes that this node's announced hostname adds to each heartbeat. */
   extensionBytes: number;
   /**
    * Number of other nodes whose recorded address differs from the address that they had when they
@@ -139,7 +145,7 @@ export interface ClusterState {
   size: number;
   /** Node-table index of each slot's owner, or -1 if unassigned. */
   owner: Int16Array;
-  /** Assigned slots that their owner's heartbeats no longer claim. */
+  /** Bitmap of the assigned slots that their owner's heartbeats no longer claim. */
   notClaiming: Uint8Array;
   migratingTo: Map<number, number>;
   importingFrom: Map<number, number>;
@@ -150,7 +156,10 @@ export interface ClusterState {
   nextHandshake: number;
   /** currentEpoch as last saved to nodes.conf. */
   savedEpoch: number;
-  /** Number of disk blocks that nodes.conf had when the disk became full. */
+  /**
+   * Number of disk blocks that nodes.conf had when the disk became full. On a full disk, saving
+   * works only if the file still fits in these blocks.
+   */
   fileBlocks: number;
   /** Maps a node ID to the time (wall-clock seconds) until which gossip may not re-add it. */
   blacklist: Map<string, number>;
@@ -204,7 +213,7 @@ export interface ClusterState {
   election: Election;
   manual: ManualFailover;
   todo: Todo;
-  /** The fields of our latest header that describe this node. */
+  /** The fields of this node's latest packet header that describe the node itself. */
   heading: Heading;
   /**
    * Version counter of this node's view of the cluster. A change invalidates the cache of already
@@ -317,8 +326,8 @@ const NO_ELECTION: Election = {
 
 export function createClusterState(dictSeed: number): ClusterState {
   return {
-    // Fields that every heartbeat needs are adjacent, because a large cluster does not fit in the
-    // CPU caches.
+    // Keep the fields that every heartbeat reads next to each other. The state of a large cluster
+    // does not fit in the CPU caches, so this reduces cache misses.
     myself: -1,
     heading: withCopyLayout(EMPTY_HEADING),
     beliefs: 0,

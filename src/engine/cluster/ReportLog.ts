@@ -10,10 +10,16 @@
 import { lowestColumn } from './message.ts';
 
 const NONE = -1;
-/** Capacity beyond this many records is released after a burst of reports. */
+/**
+ * Number of records for which the log keeps capacity. Any further capacity is released after a
+ * burst of failure reports.
+ */
 const RETAINED_CAPACITY = 16;
 
-/** The reports that `takeOut` last removed. A scratch buffer, not part of the simulation state. */
+/**
+ * Bit set of the nodes whose failure reports `takeOut` last removed. A scratch buffer, not part of
+ * the simulation state.
+ */
 const taken = new Int32Array(0x1_0000 / 32);
 
 export class ReportLog {
@@ -28,8 +34,9 @@ export class ReportLog {
   /** The sequence number of each reporter's latest record. */
   private latest: Int32Array;
   /**
-   * A ring buffer of records. Each record is a node set followed by the number of the reporter's
-   * previous record. Record n is at index n modulo the capacity, which is a power of two.
+   * A ring buffer of records, one for each heartbeat that carried failure reports. A record is a
+   * bit set of the reported nodes, followed by the sequence number of the same reporter's previous
+   * record. Record n is at index n modulo the capacity, which is a power of two.
    */
   private records: Int32Array;
   private timesMs = new Float64Array(4);
@@ -123,7 +130,8 @@ export class ReportLog {
   }
 
   /**
-   * Moves a reporter's reports about these nodes from its records to the scratch buffer `taken`.
+   * Removes a reporter's failure reports about the nodes in `subjects` from the log, and stores the
+   * removed ones as a bit set in the scratch buffer `taken`.
    */
   private takeOut(reporter: number, subjects: Int32Array): void {
     const { records, words, first } = this;
@@ -139,7 +147,10 @@ export class ReportLog {
     }
   }
 
-  /** Adds `by` to the report count of each node in the set that starts at index `place`. */
+  /**
+   * Adds `by` to the failure report count of each node in the bit set that starts at index `place`
+   * of `sets`.
+   */
   private count(sets: Int32Array, place: number, by: number): void {
     const { counts, words } = this;
     let changed = 0;

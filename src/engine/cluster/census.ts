@@ -1,8 +1,8 @@
 /**
- * Cached counts over a node's table, which the cluster state and replica migration depend on. Redis
- * recounts every time, but during a mass failure a thousand nodes would recount a million times.
- * Here a change of roles, slots or membership invalidates the counts, and a change of PFAIL or FAIL
- * adjusts them.
+ * Cached counts of the masters, slots and failed nodes in a node's table. The cluster state and
+ * replica migration depend on them. Redis recounts every time, but during a mass failure a thousand
+ * nodes would recount a million times. Here a change of roles, slots or membership invalidates the
+ * counts, and a change of PFAIL or FAIL adjusts them.
  */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';

@@ -113,26 +113,27 @@ function rebindClaimed(
     clearNotClaiming(cluster, slot);
     outcome.taken++;
   }
-  // The claimant now owns exactly the slots that it claims.
+  // If the claimant now owns exactly the slots that it claims, store the claimed set as its slot
+  // set, so that the set need not be recomputed.
   if (outcome.taken === added.length && bus.numSlots[base + claimant] === outcome.claimed)
     bus.slotSet[base + claimant] = set;
   return outcome;
 }
 
 /**
- * Clears a slot's "not claimed" mark. Only other nodes' claims clear it, so it survives manual slot
- * assignment and removal (rule SL4).
+ * Clears the mark that says that a slot's owner no longer claims it. Only another node's claim
+ * clears this mark, so it survives manual slot assignment and removal (rule SL4).
  */
 function clearNotClaiming({ notClaiming }: ClusterState, slot: number): void {
   notClaiming[slot >> 3] = (notClaiming[slot >> 3] as number) & ~(1 << (slot & 7));
 }
 
 /**
- * Returns the claimed slots that the claimant does not own yet, and marks those that it no longer
- * claims.
+ * Returns the claimed slots that the claimant does not own yet, and marks the slots that it owns
+ * but no longer claims.
  *
- * During resharding, every node compares nearly identical claims for each moved slot, so this
- * compares a byte at a time.
+ * The bitmaps are compared eight slots at a time for speed, because during resharding every node
+ * compares nearly identical claims for each moved slot.
  */
 function newlyClaimed(
   { bus }: World,
@@ -237,7 +238,7 @@ export function correctStaleClaim(world: World, server: ServerState, message: He
 
 /**
  * Finds the first slot that the sender claims but that has an owner with a newer epoch, and returns
- * that owner. During resharding this runs for every moved slot.
+ * that owner. This must be fast, because during resharding it runs for every moved slot.
  */
 function newerOwner(bus: BusTable, server: ServerState, { sender, heading }: Header): number {
   const { owner, notClaiming } = clusterOf(server);

@@ -203,7 +203,8 @@ function clusterBeforeSleep(world: World, server: ServerState): void {
 
 function continueElection(world: World, server: ServerState, cluster: ClusterState): void {
   const { manual } = cluster.todo;
-  // A task may set one of these flags again. That work then runs in the next event loop iteration.
+  // Clear the flags first, because the failover handlers may set them again to request another run
+  // in the next event loop iteration.
   cluster.todo.manual = cluster.todo.failover = false;
   if (isMaster(world, server, cluster.myself)) return;
   if (manual) handleManualFailover(world, server);
@@ -258,12 +259,12 @@ function updateMyselfFlags(world: World, server: ServerState): void {
   if (bus.flags[me] !== before) cluster.todo.saveConfig = cluster.todo.updateState = true;
 }
 
-/** Memory used by a link with the smallest read buffer. */
+/** Memory used by a cluster bus link whose read buffer has the minimum size. */
 const LINK_BYTES = 1_088;
 
 /**
- * Counts two connections for every other node, whether or not they exist. Source:
- * getClusterConnectionsCount.
+ * The number and memory use of the cluster bus connections. Like Redis, it counts two connections
+ * for every other node, whether or not they exist. Source: getClusterConnectionsCount.
  */
 function busLinks(world: World, { cluster, process }: ServerState): OwnLinks {
   if (cluster === null) return { connections: 0, bytes: 0 };

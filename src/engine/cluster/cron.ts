@@ -3,7 +3,7 @@
  *
  * Most peers need nothing in most ticks, so each chunk of 32 peers keeps a lower bound for its next
  * deadline, and a tick visits only chunks whose bound has passed. This is exact, not an
- * approximation: every change that could bring a deadline forward resets the bound (`touchDue`).
+ * approximation: every change that could make a deadline earlier resets the bound (`touchDue`).
  *
  * Source: redis 7.0.15, cluster.c, clusterCron. Rules CR1-CR8, FD1-FD3, LK4.
  */
@@ -91,8 +91,8 @@ function checkOtherNodes(world: World, server: ServerState, cluster: ClusterStat
 }
 
 /**
- * Number of PFAIL nodes that heartbeats will append until the next tick. Nodes without an address
- * do not count.
+ * Number of PFAIL nodes that will be appended to the gossip section of each heartbeat until the
+ * next cron tick. Nodes without an address do not count.
  */
 function countSuspects(world: World, server: ServerState, cluster: ClusterState): number {
   if (isLarge(cluster) && censusOf(world, server).addressless === 0) return cluster.pfailFlags;
@@ -239,10 +239,10 @@ function nextDeadline(world: World, server: ServerState, cell: number, now: numb
   const suspicion = isSuspect ? Infinity : heard + timeout;
   if (!isLinked) return suspicion;
   if (heard + half >= now) return Math.min(heard + half, suspicion);
-  // The next deadline is either when the link is old enough to be dropped or, if a pong arrives
-  // first, the next ping, at least `half` from now. `aheadMs` is a safety margin: the link's age is
-  // measured at the start of the iteration, `now` includes the iteration's CPU time, and both are
-  // rounded.
+  // The ping has been pending for more than half the node timeout. The next deadline is when the
+  // link is old enough to be dropped or, if a pong arrives first, the next ping, which is at least
+  // `half` from now. `aheadMs` is a safety margin: the link's age is measured at the start of the
+  // event loop iteration, `now` includes the iteration's CPU time, and both are rounded.
   const aheadMs = Math.ceil((serverNowUs(server) - world.nowUs) / 1000) + 2;
   const leftMs = timeout - linkAgeMs(world, cell) - aheadMs;
   return Math.min(now + Math.min(leftMs, half), suspicion);

@@ -19,8 +19,8 @@ import type { Identity } from './BusTable.ts';
 import { isLarge, type ClusterState, type DictLayout } from './ClusterState.ts';
 
 /**
- * Number of distinct hash seeds in a large cluster. In a small cluster each process has its own
- * seed.
+ * Number of distinct hash seeds for the node dictionaries of a large cluster; processes with the
+ * same seed can share a dictionary layout. In a small cluster each process has its own seed.
  */
 const SEEDS = 32;
 
@@ -37,7 +37,10 @@ export function nodesInOrder(world: World, cluster: ClusterState): Uint16Array {
   return freshDict(world, cluster).order;
 }
 
-/** Called after a node or handshake was added. The table grows with its nodes and never shrinks. */
+/**
+ * Grows the node dictionary, if necessary, after a node or handshake was added. The dictionary
+ * never shrinks.
+ */
 export function growDict({ dict, known, handshakes, voice }: ClusterState): void {
   voice.shared = null;
   const nodes = known.length + handshakes.length;
@@ -66,8 +69,8 @@ interface MadeLayout {
 }
 
 /**
- * Cache of recent layouts, shared by processes that have the same seed and know the same nodes. Not
- * part of the simulation state.
+ * Cache of recent node dictionary layouts, shared by processes that have the same hash seed and
+ * know the same nodes. Not part of the simulation state.
  */
 const latest: MadeLayout[] = [];
 

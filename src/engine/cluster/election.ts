@@ -59,8 +59,8 @@ export type ElectionDecision =
 export interface ElectionInputs {
   readonly nowMs: number;
   /**
-   * Age of the election attempt, computed before any rank update postpones the attempt. A rank
-   * update therefore cannot revive an expired attempt.
+   * Age of the election attempt, in ms. It is computed before a worse replica rank postpones the
+   * attempt, so a rank change cannot revive an expired attempt.
    */
   readonly ageMs: number;
   readonly authTimeMs: number;
@@ -126,8 +126,7 @@ export function handleReplicaFailover(world: World, server: ServerState): void {
 function schedule(world: World, server: ServerState, nowMs: number): void {
   const { election, myself, beliefCause, manual, todo } = clusterOf(server);
   const master = masterOf(world, server, myself);
-  // A manual failover has no election delay, but the random number for the delay is still
-  // generated.
+  // A manual failover has no election delay, but a random number for the delay is still consumed.
   const isByHand = manual.endMs !== 0;
   const randomMs = nextBelow(world.random, server.random, DELAY_RANDOM_MS);
   const rank = isByHand ? 0 : getReplicaRank(world, server);

@@ -58,8 +58,8 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
   const own = isByHand ? 'none' : ownBlock(server);
   if (own === 'noReplicaFailover') return own;
   if (bus.numSlots[base + master] !== 0) return own;
-  // Our record of the master's role may be stale, if the master became unreachable before we
-  // learned of its election.
+  // If our master is recorded as a replica, that record may be stale: the master may have become
+  // unreachable before we learned of its election.
   return isMaster(world, server, master) ? 'masterWithoutSlots' : 'masterTakenForReplica';
 }
 

@@ -39,7 +39,8 @@ import { buildHeartbeat } from './send.ts';
 
 /**
  * If a server's timer is due within this many µs, it may fire in the same event loop iteration as a
- * heartbeat. The value exceeds the CPU time of any heartbeat.
+ * heartbeat, so the heartbeat fast path is not used. The value exceeds the CPU time of any
+ * heartbeat.
  */
 export const TIMER_US = 1_500;
 
@@ -60,7 +61,7 @@ export function onHeartbeatArrive(
   if (
     (role === SocketRole.busIn || role === SocketRole.busOut) &&
     words[(from & ~1) * SOCKET_FIELDS + SocketField.generation] === generation &&
-    // The reply can be written immediately.
+    // The socket buffer must have room for the PONG, so that it can be written immediately.
     (words[there + SocketField.queuedBytes] as number) < SOCKET_BUFFER_BYTES &&
     isClear(net, from ^ 1)
   ) {

@@ -40,8 +40,8 @@ export function markPfail(
   endQuiet(server);
   log(world, server, 'debug', `*** NODE ${nodeId(world, column)} possibly failing`);
   const subject = processOf(world, column);
-  // The detecting node does not know the cause, but the trace can cite the fault that made its peer
-  // unreachable.
+  // Link the trace event to the injected fault that made the peer unreachable. The detecting node
+  // itself does not know the cause.
   const fault = world.faultSeq[subject] ?? -1;
   const facts = { subject, silentMs, timeoutMs: cluster.nodeTimeoutMs };
   const seq = emit(world, server.process, 'node.pfail', facts, fault);

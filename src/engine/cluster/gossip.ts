@@ -25,8 +25,9 @@ import { suspectsOf } from './suspects.ts';
 import { writeSampledGossip } from './wideGossip.ts';
 
 /**
- * Above this many nodes, random sampling fails to fill the gossip section in only about one of
- * 100,000 heartbeats.
+ * Maximum number of nodes for which gossip entries are sampled one by one, as in Redis. Larger
+ * clusters can use a faster method (`wideGossip.ts`), because there random sampling fails to fill
+ * the gossip section in only about one of 100,000 heartbeats.
  */
 export const SMALL_NODES_MAX = 20;
 
@@ -46,7 +47,10 @@ function nextStamp(): number {
   return stamp;
 }
 
-/** The combined flags of all entries chosen for the packet. Not part of the simulation state. */
+/**
+ * The bitwise OR of the node flags of all gossip entries chosen for the packet being built. Not
+ * part of the simulation state.
+ */
 let chosenFlags = 0;
 
 /**
@@ -142,7 +146,8 @@ function writeDrawn(
 }
 
 /**
- * Writes up to `most` sampled nodes to `entries`, and returns the number of array elements written.
+ * Writes gossip entries for up to `most` randomly sampled nodes to `entries`, and returns the
+ * number of array elements written.
  */
 function drawFresh(
   world: World,
@@ -183,8 +188,8 @@ function drawFresh(
       fresh--;
       continue;
     }
-    // Always write the entry and keep it only if it is new. The outcome is random, so a branch
-    // would often be mispredicted.
+    // Always write the gossip entry, but keep it only if its node is not in the packet yet. That
+    // condition is random, so a branch would often be mispredicted.
     const isNew = isSpoken & +(stamps[column] !== mark);
     stamps[column] = mark;
     const sec = gossipSec[cell] as number;

@@ -1,6 +1,6 @@
 /**
- * Lays out a dictionary so that a heartbeat in a large cluster can read its gossip nodes from one
- * contiguous range.
+ * Precomputes a sample of the node dictionary, so that a heartbeat in a large cluster can read the
+ * nodes for its gossip section from one contiguous array range.
  *
  * Think of the dictionary as a ring in which every bucket has an equal arc, divided among the nodes
  * of its chain. A heartbeat with 30 entries takes the nodes at 30 evenly spaced points, starting
@@ -41,7 +41,10 @@ export function firstOfSample(sample: Uint16Array, wanted: number, draw: number)
   return (draw * ((sample.length - wanted + 1) / 0x1_0000_0000)) | 0;
 }
 
-/** The largest step up to `most` that visits every position before it returns to the first. */
+/**
+ * The largest step up to `most` that is coprime with `places`, so that stepping around a ring of
+ * that size visits every position.
+ */
 function coprimeBelow(places: number, most: number): number {
   let step = most;
   while (commonDivisor(places, step) > 1) step--;

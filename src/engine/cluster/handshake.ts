@@ -74,7 +74,7 @@ export function addNode(
   growDict(cluster);
   if ((flags & (NodeFlag.myself | NodeFlag.noaddr)) === 0) cluster.unlinked++;
   if ((flags & NodeFlag.pfail) !== 0) cluster.pfailFlags++;
-  // The time of the failure is unknown, so `fail_time` is 0.
+  // A node that is added with the FAIL flag failed at an unknown time, so its `fail_time` is 0.
   if ((flags & NodeFlag.fail) !== 0) cluster.failTimeMs.set(column, 0);
   refreshGossipEligibility(bus, cell);
   touchDue(bus, cell);

@@ -12,7 +12,10 @@ export type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 /** The payload of a socket write that consists of a single heartbeat. */
 export type Heartbeat = [Writable<BusMessage> & { entries: Int32Array }];
 
-/** Maximum pool size: the number of messages in flight during a burst in a large cluster. */
+/**
+ * Maximum size of the heartbeat object pool. It covers the number of messages in flight during a
+ * burst in a large cluster.
+ */
 const SPARE_MAX = 4_096;
 
 const spare: Heartbeat[] = [];
@@ -35,7 +38,10 @@ export function releaseHeartbeat(write: readonly BusMessage[]): void {
 let slab = new Int32Array(0);
 let given = 0;
 const SLAB = 65_536;
-/** The JavaScript engine stores arrays up to this length inside the array object itself. */
+/**
+ * Typed arrays up to this length are not allocated from the slab, because the JavaScript engine
+ * stores their elements inside the array object itself.
+ */
 const FEW = 16;
 
 /**

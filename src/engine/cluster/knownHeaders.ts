@@ -40,7 +40,10 @@ export function headingOf(world: World, server: ServerState): Heading {
   return cluster.heading;
 }
 
-/** Whether the cached header is up to date. Also false while its slot set has not been computed. */
+/**
+ * Whether this node's cached packet header is up to date. Also false while the header's slot set
+ * has not been computed.
+ */
 export function isHeadingCurrent(world: World, server: ServerState): boolean {
   const { heading } = clusterOf(server);
   const now = contentOf(world, server, subjectOf(world, server));
@@ -80,8 +83,8 @@ function contentOf({ bus }: World, server: ServerState, subject: number): Omit<H
 }
 
 /**
- * Invalidates the header cache, because the state against which headers are compared may have
- * changed.
+ * Invalidates the cache of already processed packet headers, because this node's view of the
+ * cluster, against which headers are compared, may have changed.
  */
 export function forgetKnownHeaders(cluster: ClusterState): void {
   cluster.beliefs++;

@@ -92,7 +92,10 @@ export function manualFailoverCheckTimeout(world: World, server: ServerState): v
   } else if (manual.replica !== NONE) pingReplica(world, server, manual.replica);
 }
 
-/** Pings the replica, unless it was already pinged in this cron tick. */
+/**
+ * Pings the replica that requested the manual failover, unless it was already pinged in this cron
+ * tick.
+ */
 function pingReplica(world: World, server: ServerState, replica: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, replica);

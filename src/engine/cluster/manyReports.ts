@@ -20,8 +20,9 @@ import { ReportLog } from './ReportLog.ts';
 export const SET_WORDS = 0x1_0000 / 32;
 
 /**
- * Three node sets for the current heartbeat: reported healthy, reported failing, and omitted. A
- * scratch buffer, not part of the simulation state.
+ * Three bit sets of nodes for the heartbeat being processed: those that its gossip reports as
+ * healthy, those that it reports as failing, and those that it omits. A scratch buffer, not part of
+ * the simulation state.
  */
 const gossipSets = new Int32Array(3 * SET_WORDS);
 const healthy = gossipSets.subarray(0, SET_WORDS);
@@ -37,7 +38,8 @@ export function keepsLog(cluster: ClusterState): boolean {
 }
 
 /**
- * Clears the sets of healthy and failing nodes, and returns the buffer that holds all three sets.
+ * Clears the bit sets of healthy and failing nodes for a new heartbeat, and returns the buffer that
+ * holds them (`gossipSets`).
  */
 export function emptySets({ bus: { stride } }: World): Int32Array {
   for (let word = 0; word < stride >> 5; word++)
@@ -50,9 +52,10 @@ export function isReporter({ bus }: World, server: ServerState, sender: number):
 }
 
 /**
- * Drops expired reports and those that this reporter withdraws.
+ * Drops expired failure reports, and this reporter's reports about the nodes that its current
+ * heartbeat lists as healthy.
  *
- * @param reporter -1 to withdraw nothing
+ * @param reporter node-table index of the heartbeat's sender, or -1 to withdraw nothing
  * @returns the number of remaining reports about each node
  */
 export function withdrawReports(
@@ -84,7 +87,8 @@ export function addReports(
       if (((flags[base + column] as number) & NodeFlag.known) === 0) dismiss(column);
   const log = (cluster.reportLog ??= new ReportLog(stride));
   log.add(reporter, failing, serverMs(world, server));
-  // This node's own PFAIL flag may count towards the quorum.
+  // One report fewer than the quorum may be enough, because this node's own PFAIL flag may count
+  // towards the quorum.
   const least = quorum(cluster.size) - 1;
   if (cluster.pfailFlags === 0 || log.total < least) return;
   const { counts } = log;

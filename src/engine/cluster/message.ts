@@ -19,7 +19,7 @@ export const MessageType = {
   publishShard: 10,
 } as const;
 
-/** Names of the types in CLUSTER INFO. */
+/** Names of the bus message types, as CLUSTER INFO prints them. */
 export const MESSAGE_NAMES = [
   'ping',
   'pong',
@@ -138,7 +138,7 @@ export interface BusMessage {
   readonly flagged: boolean;
 }
 
-/** The placeholder that is used before the first header is built. */
+/** The placeholder for a node's packet header until its first header is built. */
 export const EMPTY_HEADING: Heading = {
   number: 0,
   sender: -1,

@@ -40,7 +40,8 @@ export function recordAddress(
     if (isElsewhere(world, column, address)) cluster.elsewhere++;
   }
   bus.address[cell] = address;
-  // The node may have been added or removed, or have lost or gained an address.
+  // Invalidate the cached data, because the node may have been added or removed, or may have lost
+  // or gained an address.
   invalidateCensus(server);
   cluster.suspects.shared = null;
   forgetKnownHeaders(cluster);

@@ -134,7 +134,8 @@ function orderFailover(
   const cluster = clusterOf(server);
   const facts = { master: processOf(world, master), how };
   world.cause = emit(world, server.process, 'failover.ordered', facts);
-  // Record this command as the cause of the trace events of the next cron tick.
+  // Record this CLUSTER FAILOVER as the cause of the election's trace events, which the next cron
+  // tick emits.
   cluster.beliefCause.set(master, world.cause);
   if (how === 'takeover') {
     log(world, server, 'warning', 'Taking over the master (user request).');

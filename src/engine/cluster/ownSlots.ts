@@ -8,7 +8,9 @@ import type { ServerState } from '../server/ServerState.ts';
 import { processOf } from './BusTable.ts';
 
 /**
- * @param slots in ascending order
+ * Emits a trace event for slots that this node has acquired.
+ *
+ * @param slots the slots, in ascending order
  * @param from node-table index of the previous owner, or `NONE` if the slots were unassigned
  */
 export function traceOwnedSlots(

@@ -120,7 +120,7 @@ export function processPacket(
   if (message.type <= MessageType.meet)
     return onHeartbeat(world, server, socket, message, isKnown, isOld);
   if (!isKnown) return ignoreStranger(world, server, message);
-  // The remaining packet types may affect clients.
+  // Packet types other than heartbeats may affect clients, so the server no longer counts as idle.
   markActive(server);
   switch (message.type) {
     case MessageType.fail:

@@ -48,8 +48,8 @@ export function processGossipSection(
   if (entries === null) return;
   const cluster = clusterOf(server);
   const { bus } = world;
-  // Addresses can differ only if the sender or the receiver has recorded an address change for some
-  // node.
+  // The gossiped addresses can differ from ours only if the sender or this node has recorded an
+  // address change for some node.
   const isPlain = message.addresses === null && cluster.elsewhere === 0;
   if (holdsReports(cluster) || message.flagged || !isPlain) {
     if (keepsLog(cluster)) return applyManyEntries(world, server, message, isPlain);
@@ -118,8 +118,8 @@ function applyManyEntries(
 }
 
 /**
- * Expands the section's set of PFAIL nodes into entries, using the roles that the sender has on
- * record now.
+ * Expands a gossip section's bit set of PFAIL nodes into ordinary gossip entries, using the roles
+ * that the sender has on record now.
  */
 function withSuspectEntries(world: World, message: GossipSection): GossipSection {
   if (message.suspects === null) return message;
@@ -187,7 +187,7 @@ function checkAddressIfUnreachable(
 function gossipedAddress({ bus }: World, { addresses, entries }: GossipSection, k: number): number {
   const column = ((entries as GossipEntries)[k] as number) >>> 10;
   const told = addresses === null ? bus.identities[column]?.home : addresses[k >> 1];
-  // Gossip does not carry hostnames.
+  // Remove the hostname, because gossip entries do not carry hostnames.
   return withoutHostname(bus.addresses, told ?? NO_ADDRESS);
 }
 

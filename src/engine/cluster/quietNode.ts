@@ -1,6 +1,7 @@
 /**
- * A node is quiet if it knows every node, has a link to each, has flagged none as failing and has
- * no deferred work.
+ * Determines whether a node is quiet, which lets it use the fast paths for heartbeats and cron
+ * ticks. A node is quiet if it knows every node, has a link to each, has flagged none as failing
+ * and has no deferred work.
  *
  * On a quiet node, a heartbeat changes only timestamps, and a cron tick only has to check for
  * unresponsive peers. The result is cached in `ServerState.idle`. Anything that could change the

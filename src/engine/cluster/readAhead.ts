@@ -15,7 +15,7 @@ import { clusterOf } from './ClusterState.ts';
 
 /** Minimum node table size for prefetching. Smaller tables stay in the CPU caches. */
 export const WIDE = 128;
-/** Number of `dueMs` values in a 64-byte cache line. */
+/** Number of peer deadlines (`BusTable.dueMs` values) that fit in a 64-byte CPU cache line. */
 const DEADLINES_LINE = 8;
 
 /**
@@ -46,7 +46,7 @@ export function readLink(world: World, server: ServerState, link: number, column
   readServer(world, peer);
 }
 
-/** Number of `gossipSec` values in a 64-byte cache line. */
+/** Number of pong times (`BusTable.gossipSec` values) that fit in a 64-byte CPU cache line. */
 const SECONDS_LINE = 16;
 
 /**

@@ -91,7 +91,7 @@ function addKeys(
 ): ErrorReply | null {
   if (hasFlag(spec, 'write')) request.isWrite = true;
   const channels = channelPositions(spec, argv);
-  // Inside EXEC, shard channels count as keys.
+  // Inside EXEC, sharded Pub/Sub channels are treated like ordinary keys.
   if (channels.length > 0 && call.argv === argv) request.isChannel = true;
   for (const at of channels.length > 0 ? channels : keyPositions(spec, argv)) {
     const key = argv[at] as string;
@@ -132,7 +132,10 @@ function decide(call: Call, spec: CommandSpec, request: Request): ErrorReply | n
   return error(`MOVED ${slot} ${endpoint(world, server, owner)}`);
 }
 
-/** EXEC never counts as a write here, because its commands were checked when they were queued. */
+/**
+ * Decides whether a command is rejected while the cluster is down. EXEC never counts as a write
+ * here, because its commands were checked when they were queued.
+ */
 function refuseWhenDown(call: Call, spec: CommandSpec, request: Request): ErrorReply | null {
   const { server } = call;
   if (request.isChannel)

@@ -42,7 +42,8 @@ export function redirectBlockedClients(world: World, server: ServerState): void 
 }
 
 /**
- * All keys of a command are in one slot, so checking the first is enough. Source: cluster.c,
+ * Returns the redirection or error for a blocked client whose keys this node no longer serves, or
+ * null. All keys of a command are in one slot, so checking the first is enough. Source: cluster.c,
  * clusterRedirectBlockedClientIfNeeded.
  */
 function whyNotServed(world: World, server: ServerState, client: Client): ErrorReply | null {

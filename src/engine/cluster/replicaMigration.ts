@@ -54,9 +54,9 @@ function isOrphan(
 }
 
 /**
- * Checks again for an orphaned master that we could migrate to, after a master may have lost or
- * gained a replica. This does not reset `orphanedMs`, which is updated only while an orphan exists
- * (see `trackOrphans`).
+ * Checks again for an orphaned master that this replica could migrate to, after a master may have
+ * lost or gained a replica. This does not reset the times at which masters became orphaned
+ * (`orphanedMs`); see `trackOrphans`.
  */
 export function noteOrphans(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
@@ -79,8 +79,8 @@ function findOrphans(world: World, server: ServerState): void {
 }
 
 /**
- * Whether our master has another working replica. Most masters do not, so this check avoids the
- * more expensive ones while a cluster forms.
+ * Whether our master has another working replica. Most masters do not, so while a cluster forms,
+ * this check avoids the more expensive search for orphaned masters.
  */
 function isOneOfSeveral({ bus }: World, server: ServerState, master: number): boolean {
   const base = firstCellOf(bus, server.process);
@@ -93,8 +93,8 @@ function isOneOfSeveral({ bus }: World, server: ServerState, master: number): bo
 }
 
 /**
- * Whether our master is up, no other running master has more working replicas, and an orphaned
- * master exists.
+ * Whether this replica is a candidate for migration: our master is up, no other running master has
+ * more working replicas, and an orphaned master exists.
  */
 function isWanted(world: World, server: ServerState, master: number): boolean {
   const { bus } = world;

@@ -131,7 +131,7 @@ function hostOf(world: World, server: ServerState): number {
 
 /** File systems allocate space in blocks of this size. */
 const BLOCK_BYTES = 4_096;
-/** Size of the last line, `vars currentEpoch 7 lastVoteEpoch 7`. */
+/** Size of the last line of nodes.conf, such as `vars currentEpoch 7 lastVoteEpoch 7`. */
 const VARS_BYTES = 38;
 
 function blocksOf(world: World, server: ServerState): number {
@@ -147,8 +147,8 @@ export function noteConfigBlocks(world: World, server: ServerState): void {
 }
 
 /**
- * Redis writes the file in place, which works on a full disk as long as no further block is needed.
- * Differs from Redis: a file that did not fit is not corrupted.
+ * Whether nodes.conf can be saved on a full disk. Redis writes the file in place, which works as
+ * long as no further block is needed. Differs from Redis: a file that did not fit is not corrupted.
  */
 function fitsItsBlocks(world: World, server: ServerState): boolean {
   return blocksOf(world, server) <= clusterOf(server).fileBlocks;
@@ -194,8 +194,8 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
   cluster.lastVoteEpoch = saved.lastVoteEpoch;
   cluster.migratingTo = new Map(saved.migrating);
   cluster.importingFrom = new Map(saved.importing);
-  // A node that knows no other nodes at its first start counts as having no file. Its ID was
-  // generated when the simulation was created.
+  // If nodes.conf lists only this node at its first start, log that no file was found. The file
+  // exists only because node IDs are generated when the simulation is created.
   const isNew = saved.nodes.length === 1 && world.processes[server.process]?.incarnation === 1;
   const found = isNew ? 'No cluster configuration found' : 'Node configuration loaded';
   log(world, server, 'notice', `${found}, I'm ${nodeId(world, cluster.myself)}`);

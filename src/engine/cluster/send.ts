@@ -102,7 +102,11 @@ export function sendMessage(
   queueWrite(world, server, socket, message, null);
 }
 
-/** @param alone a reusable array that holds only this message, if the caller has one */
+/**
+ * Adds a message to the outbox entry of a link.
+ *
+ * @param alone a reusable array that holds only this message, if the caller has one
+ */
 function queueWrite(
   { bus, net }: World,
   server: ServerState,
@@ -117,7 +121,8 @@ function queueWrite(
   const bits = socket * SOCKET_FIELDS + SocketField.bits;
   const before = net.words[bits] as number;
   if ((before & SocketBit.owed) !== 0) {
-    // The link's index in the outbox has shifted if an earlier link was freed.
+    // Try the outbox index that is cached in the socket first. It is out of date if a link with an
+    // earlier outbox entry was freed; the outbox is then searched.
     const noted = outbox[net.words[socket * SOCKET_FIELDS + SocketField.owedAt] as number] ?? NONE;
     const owed = isFor(noted, socket) ? noted : outbox.find((waiting) => isFor(waiting, socket));
     if (owed !== undefined) return void owed.messages.push(message);
@@ -164,7 +169,8 @@ export function flushOutbox(world: World, server: ServerState, cluster: ClusterS
     for (let k = 0; k < messages.length; k++) bytes += (messages[k] as BusMessage).bytes;
     send(world, socket, bytes, messages, serverNowUs(server));
   }
-  // Unlike setting the length, popping keeps the array's capacity for the next messages.
+  // Empty the outbox by popping, because setting its length to 0 would release the array's
+  // capacity.
   while (outbox.length > 0) outbox.pop();
   return true;
 }
@@ -186,7 +192,10 @@ export function sendHeartbeat(
   queueWrite(world, server, socket, write[0], write);
 }
 
-/** Builds a heartbeat as the payload of its own socket write, without sending it. */
+/**
+ * Builds a heartbeat without sending it. The result is a one-element array, which is the payload of
+ * a socket write.
+ */
 export function buildHeartbeat(
   world: World,
   server: ServerState,

@@ -15,19 +15,21 @@ import { simulatePongAges } from './simulatePongAges.ts';
 import { Link } from './resting/Link.ts';
 import { outSocket } from './resting/createSockets.ts';
 
-/** The header that a member has announced to all others. */
+/** The packet header that a cluster node has announced to all other nodes. */
 interface AnnouncedHeader extends Header {
   /** Index in the list of cluster members. */
   readonly place: number;
   readonly process: number;
   /**
-   * The member's address with its hostname, or `NONE` if the member announces an address that
-   * differs from the one in the other nodes' nodes.conf.
+   * The node's interned address including its hostname, or `NONE` if the node announces an address
+   * that differs from the one in the other nodes' nodes.conf.
    */
   readonly address: number;
 }
 
 /**
+ * Puts the cluster bus of newly started servers into the state of a long-running cluster.
+ *
  * @param members newly started servers whose nodes.conf files list all members
  * @param sinceUs when their links were established, before the start of the run
  * @param stream the random stream to use
@@ -77,7 +79,11 @@ function toldBy(world: World, server: ServerState, place: number): AnnouncedHead
   };
 }
 
-/** @param ages the age of each other node's last pong, in ms */
+/**
+ * Fills one server's node table as if it had exchanged heartbeats with all other nodes.
+ *
+ * @param ages the age of each other node's last pong, in ms
+ */
 function recordAllPeers(
   world: World,
   server: ServerState,

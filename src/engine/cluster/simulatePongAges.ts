@@ -33,17 +33,17 @@ const PINGS_MAX = 30;
 
 export interface PongAgeOptions {
   readonly nodes: number;
-  /** Half the node timeout. */
+  /** Half the node timeout, in ms. A node pings a peer whose last pong is older than this. */
   readonly patienceMs: number;
-  /** The wall clock's offset within the current second. */
+  /** The wall clock's offset within the current second, in ms. */
   readonly phaseMs: number;
   /** The random stream to use. */
   readonly stream: number;
 }
 
 /**
- * Each node's last pong times for the few nodes whose gossip is simulated (`subjects`), in ms since
- * a whole second of the wall clock.
+ * The state of the gossip model. `pongMs` holds each node's last pong times for the few nodes whose
+ * gossip is simulated (`subjects`), in ms since a whole second of the wall clock.
  */
 interface Tables extends PongAgeOptions {
   readonly random: World['random'];
@@ -51,7 +51,11 @@ interface Tables extends PongAgeOptions {
   readonly pongMs: Int32Array;
 }
 
-/** @returns ages in ms, at `observer * nodes + subject` */
+/**
+ * Runs the gossip model and returns the age of the last pong for each pair of nodes.
+ *
+ * @returns ages in ms, indexed by `observer * nodes + subject`
+ */
 export function simulatePongAges({ random }: World, rehearsal: PongAgeOptions): Int32Array {
   const { nodes, patienceMs, phaseMs } = rehearsal;
   const subjects = Math.min(nodes, SUBJECTS_MAX);
@@ -74,6 +78,8 @@ export function simulatePongAges({ random }: World, rehearsal: PongAgeOptions): 
 }
 
 /**
+ * Simulates the heartbeats of one cron tick on every node.
+ *
  * @param pings the number of PINGs that each node sends in this tick
  * @returns the number of PINGs that were triggered by old pong times
  */
@@ -131,8 +137,8 @@ function simulateHeartbeat(
 }
 
 /**
- * Copies the current pong ages of the tracked nodes (`subjects`) to the group of nodes whose ages
- * are sampled in this second.
+ * Copies the model's current pong ages into the result. Only a few nodes (`subjects`) are modelled,
+ * so in each second their ages stand in for a different group of the cluster's nodes.
  */
 function takeAges(tables: Tables, nowMs: number, ages: Int32Array, second: number): void {
   const { nodes, subjects, pongMs } = tables;

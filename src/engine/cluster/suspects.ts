@@ -7,8 +7,9 @@ import { freshDict } from './dict.ts';
 import type { Suspects } from './message.ts';
 
 /**
- * Lists as many PFAIL nodes as the last tick counted, in dictionary order. Source: redis 7.0.15,
- * cluster.c, clusterSendPing.
+ * Returns the set of PFAIL nodes for this node's heartbeats. It holds at most as many nodes as the
+ * last cron tick counted, taken in dictionary order. Source: redis 7.0.15, cluster.c,
+ * clusterSendPing.
  */
 export function suspectsOf(world: World, server: ServerState, cluster: ClusterState): Suspects {
   const { pfailNodes, pfailFlags, suspects } = cluster;

@@ -37,8 +37,10 @@ export function verifyConfigWithData(world: World, server: ServerState): void {
 }
 
 /**
- * @returns whether the slot was unassigned and is now ours; another node's slot is only marked as
- *   importing
+ * Claims a slot for which keys were loaded at startup. A slot that another node owns is only marked
+ * as importing.
+ *
+ * @returns whether the slot was unassigned and is now ours
  */
 function claimSlot(world: World, server: ServerState, slot: number): boolean {
   const { owner, myself, importingFrom, todo } = clusterOf(server);

@@ -53,10 +53,11 @@ export function writeSampledGossip(
   const { flags, gossipSec, stride } = world.bus;
   const entries = message.entries as Int32Array;
   const mine = Math.imul(server.process, stride);
-  // In three cases, all entries must be kept. If addresses have changed, a receiver needs their
-  // addresses even from old entries. A failure flag is also a report, which the receiver needs even
-  // while it waits for that node's pong. And if the packet may be delayed, the receiver's state may
-  // change meanwhile, so that an old healthy entry withdraws a newer report.
+  // In three cases, no gossip entry may be omitted. First, if addresses have changed, the receiver
+  // needs the addresses even from entries with old pong times. Second, a failure flag is also a
+  // failure report, which the receiver needs even while it waits for that node's pong. Third, if
+  // the packet may be delayed, the receiver's state may change meanwhile, so that an old healthy
+  // entry withdraws a newer report.
   const { faults, stalls, options } = world.net;
   const mayBeLate = faults.length > 0 || stalls.size > 0 || options.sites !== undefined;
   // In a cluster that starts converged, most heartbeats are stored in the compact heartbeat table
@@ -118,8 +119,9 @@ function keepNewerEntries(
     const column = sample[(at + k) | 0] as number;
     const known = gossipSec[(mine + column) | 0] as number;
     kept[news] = column;
-    // A failed node has a pending ping, so its time compares as newest. The comparison's result is
-    // added to the count, because a branch would be mispredicted half of the time.
+    // Add the comparison's result to the count instead of branching, because a branch would be
+    // mispredicted half of the time. A failed node is always kept: it has a pending ping, so its
+    // pong time compares as newest.
     news = (news + +(known > (gossipSec[(theirs + column) | 0] as number))) | 0;
   }
   return news;

@@ -30,8 +30,8 @@ import { timerSlot, TimerKind } from './timers.ts';
 export type DownReason = 'refused' | 'connectTimeout' | 'closed' | 'timeout';
 
 /**
- * Maps each close reason to the reason that is reported if the connection's commands had not been
- * sent yet.
+ * Maps each reason for closing a connection to the reason that is reported if none of its commands
+ * had been sent yet.
  */
 const UNSENT: Readonly<Record<DownReason, DownReason>> = {
   refused: 'refused',
@@ -275,7 +275,8 @@ export function takeReplies(world: World, conn: Connection, { replies }: ReplyPa
   for (let i = 0; i < replies.length; i++) {
     if (conn.socket !== socket) return;
     if (conn.setupReplies > 0) {
-      // The reply to AUTH comes first, so the last setup reply belongs to the ready check.
+      // The reply to AUTH comes before the reply to the ready check, so the last of these setup
+      // replies goes to `onCheckReply`.
       if (--conn.setupReplies === 0 && conn.isHeld)
         user.onCheckReply?.(world, conn, replies[i] as Reply);
       continue;

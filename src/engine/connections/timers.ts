@@ -34,7 +34,7 @@ export const TimerKind = {
   search: 9,
   /**
    * Wakes a sleeping `redis-cli --cluster` job. The timer's index is the job's console, and its
-   * stamp is the job's reply count.
+   * stamp is the number of replies that the job had received.
    */
   operator: 10,
   /**
@@ -43,8 +43,8 @@ export const TimerKind = {
    */
   mixed: 11,
   /**
-   * Rechecks a node that was loading. The timer's index is the connection, and its stamp is the
-   * time at which the connection was opened.
+   * Repeats the loading check of a connection to a node that was loading its data. The timer's
+   * index is the connection, and its stamp is the time at which the connection was opened.
    */
   loadingCheck: 12,
 } as const;

@@ -33,7 +33,7 @@ import { serveAsCurrent } from '../server/tracking/aroundCommand.ts';
 import { lookupQuietly } from './lookup.ts';
 import { keyOf, startWaiting, stopWaiting } from './waitingKeys.ts';
 
-/** The plain data that a blocked command stores. */
+/** The arguments that a blocked command stores so that it can be completed later, as plain data. */
 type BlockedData = Readonly<Record<string, unknown>>;
 
 /**

@@ -36,13 +36,16 @@ export interface EvictionSlice {
   /** True if the time limit expired, so eviction continues in the next iteration. */
   isUnderWay: boolean;
   /**
-   * Whether eviction failed to free enough memory before the latest command. The commands of a
-   * script are checked against this flag.
+   * Whether eviction failed to free enough memory before the latest command. Commands that a script
+   * calls use this flag for their out-of-memory check.
    */
   wasShort: boolean;
   /** When memory usage exceeded the limit, in virtual µs; -1 if it is within the limit. */
   exceededSinceUs: number;
-  /** Total time over the limit before the current period, in µs. */
+  /**
+   * Total time for which memory usage exceeded maxmemory, in µs, excluding the current period over
+   * the limit.
+   */
   exceededUs: number;
   /** The memory usage of each client; null while maxmemory-clients is 0. */
   clients: ClientUsage | null;
@@ -60,9 +63,12 @@ declare module '../server/ServerState.ts' {
  */
 export type EvictionOutcome = 'enough' | 'underWay' | 'failed';
 
-/** Number of keys between checks of the time limit. */
+/** Number of evicted keys between two checks of the eviction time limit. */
 const KEYS_PER_CHECK = 16;
-/** The cost of choosing, deleting and propagating one key, relative to a command. */
+/**
+ * The CPU cost of choosing, deleting and propagating one evicted key, relative to the cost of a
+ * command.
+ */
 const EVICTED_KEY_COST = 1.5;
 
 /** Bytes above maxmemory. The result is 0 or less if the limit is not exceeded. */
@@ -208,7 +214,11 @@ function takeBest(server: ServerState, isOfAll: boolean): Choice | null {
   return null;
 }
 
-/** @returns bytes freed */
+/**
+ * Evicts one key.
+ *
+ * @returns the number of bytes freed
+ */
 function evict(world: World, server: ServerState, { db, key }: Choice): number {
   const before = db.memoryBytes;
   const isLazy = configBool(server, 'lazyfree-lazy-eviction');

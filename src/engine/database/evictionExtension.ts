@@ -51,7 +51,10 @@ function maxmemoryGate(call: Call, spec: CommandSpec): ErrorReply | Held | null 
   return isQueued || callHasFlag(call, spec, 'denyoom') ? OUT_OF_MEMORY : null;
 }
 
-/** Evicts clients, which may close the current one. */
+/**
+ * Pre-command check that evicts clients over `maxmemory-clients`, possibly including the client
+ * that sent the command.
+ */
 function clientsGate({ world, server, client }: Call): Held | null {
   if (server.eviction.clients === null) return null;
   evictClients(world, server);

@@ -35,8 +35,8 @@ export function addCandidate(pool: Candidate[], candidate: Candidate): void {
  * Samples up to `count` keys from random positions in one chunk of the hash table, continuing into
  * later chunks if needed.
  *
- * Positions are sampled individually, because neighbours in a chunk were inserted at nearly the
- * same time, unlike in Redis.
+ * Redis samples neighbouring buckets. Here each position is sampled separately, because
+ * neighbouring keys in a chunk were inserted at nearly the same time.
  */
 export function sampleKeys(map: ChunkedMap<unknown>, count: number, below: Below): string[] {
   const wanted = Math.min(count, map.size);

@@ -33,7 +33,8 @@ const SLOW_PERCENT = 25;
 /** The acceptable percentage of expired keys in a sample (ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE). */
 const ACCEPTABLE_STALE = 10;
 /**
- * A stale fraction below this counts as 0, because INFO prints the percentage with two decimals.
+ * An estimated fraction of expired keys below this value counts as 0, because INFO prints the
+ * percentage with two decimals.
  */
 const NEGLIGIBLE_STALE_FRACTION = 0.000_01;
 /** Number of databases that one cycle visits (CRON_DBS_PER_CALL). */

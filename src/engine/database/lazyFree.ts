@@ -11,7 +11,10 @@ import { Stream } from '../keyspace/stream/Stream.ts';
 import { streamFreeEffort } from '../keyspace/stream/streamSize.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** LAZYFREE_THRESHOLD: values with up to this many allocations are freed immediately. */
+/**
+ * Values with up to this many allocations are freed immediately instead of in the background
+ * (LAZYFREE_THRESHOLD in Redis).
+ */
 const PARTS_MAX = 64;
 
 /** Counts a value that was deleted by a command or directive that frees in the background. */

@@ -15,7 +15,7 @@ import { deleteExpired } from './lookup.ts';
 
 /** Keys in databases beyond this limit are not tracked. */
 const DATABASES_MAX = 64;
-/** The cron stops after finding this many unexpired keys. */
+/** The cron stops checking a replica's locally set TTLs after finding this many unexpired keys. */
 const ALIVE_MAX = 3;
 /** Number of keys between checks of the time limit, and that limit in ms. */
 const KEYS_PER_CHECK = 64;

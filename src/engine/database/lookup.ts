@@ -219,7 +219,7 @@ export function keyStatesIn(server: ServerState, db: Database): (key: string) =>
   };
 }
 
-/** The state of every key in an emptied database. */
+/** Returns the WATCH state of any key in a database that has been emptied. */
 export const GONE = (): WatchedKeyState => 'missing';
 
 /**

@@ -10,12 +10,13 @@ import { reencoded } from '../keyspace/reencode.ts';
 import { storedValue } from '../keyspace/storedValue.ts';
 
 /**
- * Replaces only the values whose encoding changes. The rest stay shared with the loaded copy.
+ * Re-encodes a database's values according to `limits`. Only the values whose encoding changes are
+ * replaced; the rest stay shared with the snapshot that was loaded.
  *
  * Differs from Redis: a key's last access time is kept even if the file would not store it.
  */
 export function reencodeAll(db: Database, limits: RdbLimits): void {
-  // A map must not be modified during iteration.
+  // Collect the changes first, because the key map must not be modified during iteration.
   const changed: [key: string, old: Entry, loaded: Entry][] = [];
   for (let i = 0; i < db.keys.chunkCount; i++) {
     for (const [key, entry] of db.keys.entriesOfChunk(i)) {

@@ -17,9 +17,9 @@ import { reencodeAll } from './reencodeAll.ts';
 export interface KeyspaceSnapshot {
   readonly databases: readonly Database[];
   readonly keys: number;
-  /** Size in an RDB file, excluding the parts before and after the databases. */
+  /** Size of the databases in an RDB file, in bytes, excluding the file's header and trailer. */
   readonly bytes: number;
-  /** The options with which that file is written. */
+  /** The options with which the snapshot is written to an RDB file. */
   readonly options: RdbOptions;
 }
 
@@ -33,7 +33,11 @@ function rdbOptions(server: ServerState): RdbOptions {
   };
 }
 
-/** @param isEmpty if true, the snapshot has no keys regardless of the keyspace */
+/**
+ * Takes an immutable snapshot of a server's keyspace.
+ *
+ * @param isEmpty if true, the snapshot has no keys regardless of the keyspace
+ */
 export function snapshotKeyspace(server: ServerState, isEmpty = false): KeyspaceSnapshot {
   const databases = isEmpty ? [] : server.keyspace.databases.map((db) => db.copy());
   return snapshotOf(databases, server);

@@ -48,9 +48,9 @@ export function clientsWaitingFor(server: ServerState, db: number, key: string):
 }
 
 /**
- * Queues the client on keys of its database.
+ * Registers the client as blocked on keys of its database.
  *
- * @returns their distinct `db:key` names
+ * @returns the distinct `db:key` names of those keys
  */
 export function startWaiting(
   server: ServerState,
@@ -96,8 +96,8 @@ export function signalKeyAsReady(server: ServerState, db: number, key: string, v
 }
 
 /**
- * Removes a key from its database. If it was a stream, clients blocked in its groups get an error.
- * Source: db.c, dbGenericDelete.
+ * Removes a key from its database. If it was a stream, clients blocked on its consumer groups get
+ * an error. Source: db.c, dbGenericDelete.
  */
 export function dbDelete(server: ServerState, db: Database, key: string): boolean {
   if (server.waitingKeys.clients.size > 0)

@@ -151,7 +151,7 @@ export function makeDurable(inode: Inode, value: FileValue, extent: Extent | nul
   if (tail.syncs.length > SYNCS_MAX * 2) tail.syncs.splice(0, SYNCS_MAX);
 }
 
-/** Number of recent fsyncs that are kept for each file, for display. */
+/** Number of recent fsyncs whose times are recorded for each file, for display. */
 const SYNCS_MAX = 32;
 
 /** The item count and byte size of everything that has been appended to the file so far. */

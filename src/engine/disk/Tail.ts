@@ -20,7 +20,10 @@ export interface Tail {
   bytes: number;
   items: Items;
   durable: Extent;
-  /** Snapshots of the appended size, taken a few seconds apart during the last half minute. */
+  /**
+   * The size of the appended data at intervals of a few seconds during the last half minute. Used
+   * to determine how much the kernel has written back.
+   */
   marks: Extent[];
   /**
    * For each of the most recently completed fsyncs, the time up to which it made writes durable.

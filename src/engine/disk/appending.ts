@@ -8,7 +8,7 @@ import type { World } from '../kernel/World.ts';
 import { diskOf, type Inode } from './Disk.ts';
 import type { Extent, Items, Tail } from './Tail.ts';
 
-/** The kernel checks for old dirty pages every 5 s. */
+/** Interval at which the kernel checks for old dirty pages to write back, in µs. */
 const MARK_US = 5_000_000;
 const MARKS_MAX = 8;
 
@@ -67,8 +67,8 @@ function markNow(tail: Tail, writtenUs: number): void {
 }
 
 /**
- * How much of the appended data is on disk, if the kernel has written back everything up to
- * `oldUs`.
+ * How much of the appended data is on disk, assuming that the kernel has written back everything
+ * that was appended up to time `oldUs`.
  */
 export function writtenBack(tail: Tail, oldUs: number): Extent {
   if (oldUs === Infinity) return { count: tail.count, bytes: tail.bytes, atUs: oldUs };

@@ -32,7 +32,7 @@ export function lacksFile(world: World, process: Process, kind: 'aof' | 'rdb'): 
   return isThere ? null : `node ${process.name} has no ${NAMES[kind]}`;
 }
 
-/** Replaces the file's bytes with the result of `damage`. */
+/** Replaces the bytes of the node's AOF or RDB file with the result of `damage`. */
 function change(
   world: World,
   process: Process,

@@ -81,7 +81,8 @@ const NODE_HANDLERS: {
   },
   'disk.tear': (world, process, { bytes }) => truncateFile(world, process, bytes),
   'disk.spoil': (world, process, { file }) => corruptFile(world, process, file),
-  // Nothing to do here: name lookups check `nodeFaults` (`network/names.ts`).
+  // Nothing to do here, because hostname lookups read the active faults directly
+  // (`network/names.ts`).
   'name.lose': () => undefined,
   'name.back': () => undefined,
   'clock.jump': (world, process, { byUs }) => moveClock(world, hostOf(world, process), byUs),

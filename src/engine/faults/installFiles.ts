@@ -23,7 +23,7 @@ import { killServer } from '../server/process.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { start } from './start.ts';
 
-/** The files with their destination paths in the node's directory. */
+/** The uploaded files with their destination paths in the node's directory. */
 interface Placed {
   readonly isAof: boolean;
   readonly files: readonly UploadedFile[];
@@ -49,7 +49,10 @@ export function installFiles(world: World, process: Process, { files }: FilesInp
   return ok(null);
 }
 
-/** Parses all files. Errors use the real server's messages. */
+/**
+ * Parses all uploaded files and determines their destination paths. Errors use the real server's
+ * messages.
+ */
 function place(server: ServerState, files: readonly UploadedFile[]): Result<Placed> {
   const manifest = files.find(({ name }) => name.endsWith('.manifest'));
   if (manifest !== undefined) return placeFolder(server, manifest, files);
@@ -62,8 +65,8 @@ function place(server: ServerState, files: readonly UploadedFile[]): Result<Plac
 }
 
 /**
- * Places a single file: an RDB file, or an old server's single AOF, which the node moves into its
- * AOF directory at startup.
+ * Determines the destination of a single uploaded file. It is either an RDB file or a single-file
+ * AOF from before Redis 7, which the node moves into its AOF directory at startup.
  */
 function placeSingleFile(server: ServerState, { text }: UploadedFile): Result<Placed> {
   const dump = text.startsWith('REDIS') ? readRdbFile(server, text) : null;

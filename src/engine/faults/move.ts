@@ -9,7 +9,11 @@ import { hostOf, listenerAt } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 
-/** @param port the new port in a live simulation; see `whyNotMove` */
+/**
+ * Gives a process a new IP address or, in a live simulation, a new port.
+ *
+ * @param port the new port in a live simulation; see `whyNotMove`
+ */
 export function move(world: World, process: Process, port: number | undefined): void {
   if (port === undefined) return moveHost(world, process);
   process.port = port;
@@ -26,7 +30,8 @@ function moveHost(world: World, { host, port }: Process): void {
   let at = world.hosts.length;
   while (taken.has(hostIp(at))) at++;
   const ip = hostIp(at);
-  // Create a new array, because address lookups are cached for each hosts array.
+  // Replace the hosts array instead of modifying it, because address lookups are cached for each
+  // array object.
   world.hosts = world.hosts.map((one) => (one.index === host ? { ...one, ip } : one));
   endpointAt(world.clients, ip, port);
 }

@@ -11,7 +11,11 @@ import type { Host } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** @param byUs positive moves the clock forward, negative back */
+/**
+ * Shifts a host's wall clock.
+ *
+ * @param byUs the shift in µs; positive moves the clock forward, negative back
+ */
 export function moveClock(world: World, host: Host, byUs: number): void {
   if (byUs === 0) return;
   host.wallOffsetUs += byUs;

@@ -166,7 +166,8 @@ export function onProcessWake(world: World, index: number, incarnation: number):
   if (process.incarnation !== incarnation || process.state !== 'running') return;
   if (process.wakeAtUs !== world.nowUs) return;
   process.wakeAtUs = -1;
-  // A socket may have woken the process in the meantime, and it may still be busy.
+  // A socket event may have woken the process since this wake-up was scheduled, so the process may
+  // still be busy.
   if (process.busyUntilUs > world.nowUs) wakeProcess(world, process, process.busyUntilUs);
   else runProcess(world, process, LISTED);
 }
@@ -185,8 +186,8 @@ export function runningProcess(): Process | null {
 }
 
 /**
- * Runs the loop, which is not re-entrant: sockets that become ready meanwhile wait for the next
- * iteration.
+ * Runs one iteration of a process's event loop. The loop is not re-entrant: sockets that become
+ * ready meanwhile wait for the next iteration.
  */
 function runProcess(world: World, process: Process, socket: number): void {
   if (running === process) return;

@@ -13,9 +13,15 @@ export interface TraceSink {
   events: TraceEvent[];
   /** If false, `emit` only advances the sequence number. */
   isOn: boolean;
-  /** Console replies, numbered within the run so that replayed ones can be recognized. */
+  /**
+   * Replies to console commands. Each has a sequence number, so that a reply that is produced again
+   * during a replay can be recognized as a duplicate.
+   */
   replies: { readonly seq: number; readonly reply: ConsoleReply }[];
-  /** Events of external connections. Absent if there is no listener. */
+  /**
+   * Events on the connections of external (real) clients, such as replies and closes. Absent if
+   * there is no listener.
+   */
   outside?: OutsideEvent[];
   /** Commands from external clients. Absent if they are not being recorded. */
   commands?: SentCommand[] | undefined;

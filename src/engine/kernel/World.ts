@@ -21,7 +21,7 @@ export interface World {
   readonly startWallUs: number;
   /**
    * How far the correct wall-clock time has shifted relative to virtual time since the run started,
-   * in µs.
+   * in µs. The `clock.set` input of a live simulation sets it.
    */
   wallOffsetUs: number;
   /** The trace event that caused the current event, or -1 if there is none. */
@@ -50,7 +50,10 @@ export interface World {
   trace: TraceSink;
 }
 
-/** 2026-01-01 00:00:00 UTC. The time of day is derived from the seed. */
+/**
+ * The base of the simulated wall clock: 2026-01-01 00:00:00 UTC. A random time of day, derived from
+ * the seed, is added to it.
+ */
 const BASE_WALL_US = 1_767_225_600_000_000;
 
 function randomStartTime(random: RandomStreams): number {

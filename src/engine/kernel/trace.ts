@@ -1,6 +1,6 @@
 /**
- * The typed events of a run, each linked to its cause. They hold codes and numbers, never
- * sentences.
+ * Emits the trace events of a run, each linked to the event that caused it. Events hold codes and
+ * numbers, never display text.
  *
  * Sequence numbers are part of the simulation state, so that a replay produces the same numbers.
  */

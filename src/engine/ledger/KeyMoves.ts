@@ -59,8 +59,8 @@ export class KeyMoves {
 
   catchUp(): void {
     const { log } = this;
-    // Index the log only up to the last migration, because a rename matters only if a migration
-    // follows it.
+    // Index the write log only up to the last key migration. A rename affects a write's status only
+    // if a migration follows it.
     for (this.end = Math.max(this.end, log.start); this.end <= log.lastMove; this.end++) {
       const serial = this.end;
       const kind = log.kind(serial);
@@ -84,7 +84,7 @@ export class KeyMoves {
     if (!this.byKey.has(key) && !this.bySlot.has(slot)) return null;
     const stays: Stay[] = [{ since: serial, key, ends: [], unrestored: [] }];
     let isReleased = false;
-    // `follow` appends to `stays`, so this loop also visits the new locations.
+    // `follow` appends the locations that the write moved to, so this loop visits them as well.
     for (const stay of stays) if (this.follow(stay, slot, stays)) isReleased = true;
     return { stays, isReleased };
   }

@@ -24,15 +24,15 @@ export interface Ledger {
   readonly refusals: RepeatedErrors;
   keys: LedgerKeys;
   /**
-   * For each recent workload write that was executed out of order, the sequence number of the newer
-   * write that it overwrote.
+   * Maps the sequence number of each recent workload write that was executed out of order to the
+   * sequence number of the newer write that it overwrote.
    */
   readonly lateWrites: Map<number, number>;
   acked: number;
   staleReads: number;
   /**
-   * Counts of the old writes that have been dropped from the write log, by their status at that
-   * time.
+   * Counts of the old writes that have been dropped from the write log, by the status (lost or at
+   * risk) that they had when they were dropped.
    */
   readonly retired: LossCounts;
   readonly watch: LossWatch;
@@ -52,7 +52,8 @@ export interface LossWatch {
    */
   replacements: number;
   /**
-   * Whether a trace event has reported the totals of lost and at-risk writes since the last change.
+   * Whether a trace event has reported the totals of lost and at-risk writes since the last change
+   * of processes, roles or datasets (`changedMs`).
    */
   hasReportedTotals: boolean;
 }

@@ -22,8 +22,8 @@ export const KeyField = {
 
 const WIDTH = 4;
 /**
- * Keys below this number are in the dense table, which takes at most 1 MB and needs a single memory
- * access.
+ * Key numbers below this limit are stored in one dense array, which takes at most 1 MB and needs a
+ * single memory access for each lookup.
  */
 const DENSE = 65_536;
 const CHUNK_BITS = 5;

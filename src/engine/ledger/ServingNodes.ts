@@ -16,7 +16,8 @@ const NO_OWNER = -1;
 
 export class ServingNodes {
   /**
-   * For each slot, the process whose claim takes precedence. The array is empty without Cluster.
+   * For each slot, the process whose claim to the slot takes precedence. The array is empty without
+   * Cluster.
    */
   readonly owners: Int16Array;
   /** For each slot in migration, the processes to which its keys are moving. */
@@ -26,7 +27,10 @@ export class ServingNodes {
    * replicate from a master that no longer claims any slots.
    */
   readonly byOwner = new Map<number, number[]>();
-  /** Nodes that serve any key that they hold: those outside a cluster, and masters of a separate cluster. */
+  /**
+   * Nodes that serve any key that they hold, regardless of slot owners: nodes outside a cluster,
+   * and masters that belong to a separate cluster.
+   */
   readonly anySlot: number[] = [];
   /** Outside a cluster, the running master of each shard. */
   private readonly shardMasters = new Map<number, ServerState>();
@@ -51,8 +55,8 @@ export class ServingNodes {
   }
 
   /**
-   * The running master that is responsible for a slot's writes, given the process that executed
-   * them; null if there is none.
+   * The running master that is now responsible for the writes that process `writer` executed in a
+   * slot; null if there is none.
    */
   masterOf(slot: number, writer: number): ServerState | null {
     const { world } = this;
@@ -61,7 +65,9 @@ export class ServingNodes {
     return this.shardMasters.get(shardOf(world, writer)) ?? null;
   }
 
-  /** Whether a running replica could take over a slot's writes, given the process that executed them. */
+  /**
+   * Whether a running replica could take over the writes that process `writer` executed in a slot.
+   */
   hasStandby(slot: number, writer: number): boolean {
     const { world } = this;
     const isInShard = (node: number): boolean => shardOf(world, node) === shardOf(world, writer);
@@ -130,7 +136,8 @@ function isServing(world: World, server: ServerState | null): server is ServerSt
 }
 
 /**
- * A node that is down still counts as a slot owner as long as a running node assigns slots to it.
+ * Whether a node's slot claim still counts. The claim of a node that is down counts as long as some
+ * running node assigns slots to it.
  */
 function isRecognised(world: World, { node }: SlotClaim): boolean {
   if (world.servers[node] !== null) return true;

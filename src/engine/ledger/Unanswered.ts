@@ -7,14 +7,17 @@ import type { AckedWrite } from '../../protocol/Writes.ts';
 export interface Unanswered {
   /** Workload writes, keyed by sequence number. If a write is resent, its last execution counts. */
   readonly workload: Map<number, number>;
-  /** Writes keyed by console or replayed connection, each of which has one command in flight. */
+  /**
+   * The writes of each console or replayed connection, keyed by sender ID (`senderOf`). Each sender
+   * has one command in flight.
+   */
   readonly simulated: Map<number, number[]>;
   /** Writes of external clients, keyed by connection, oldest first. */
   readonly external: Map<number, ExternalWrite[]>;
 }
 
 interface ExternalWrite extends AckedWrite {
-  /** The byte offset at which the write's reply starts on this connection. */
+  /** The byte offset at which the write's reply starts in the data sent to the external client. */
   readonly replyAt: number;
 }
 

@@ -31,8 +31,8 @@ export class WriteClassifier {
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
   /**
-   * For each slot owner and each branch (history) of the write log, the newest log entry that the
-   * owner's serving nodes hold.
+   * For each slot owner and each branch of the write log, the newest log entry that is held by the
+   * nodes serving that owner's slots. Writes up to that entry are safe.
    */
   private readonly safeLimits = new Map<number, Map<number, number>>();
   private readonly heldLimits = new Map<number, number>();
@@ -47,7 +47,11 @@ export class WriteClassifier {
       if (copy.medium === 'memory') this.memories.set(copy.process, copy);
   }
 
-  /** @param serial the write log index of an entry of kind `write` */
+  /**
+   * Classifies a write as safe, at risk or lost.
+   *
+   * @param serial the write log index of an entry of kind `write`
+   */
   statusOf(serial: number): WriteStatus {
     let status = this.statusOfKey(serial);
     for (let next = serial + 1; this.log.kind(next) === EntryKind.moreKeys; next++) {
@@ -58,8 +62,8 @@ export class WriteClassifier {
   }
 
   /**
-   * The locations that a lost or at-risk write has passed through. The list is empty if its key
-   * never moved.
+   * The locations that a lost or at-risk write has passed through as its key was migrated or
+   * renamed. The list is empty if its key never moved.
    */
   staysOf(serial: number): readonly Stay[] {
     const status = this.statusOf(serial);
@@ -83,8 +87,8 @@ export class WriteClassifier {
     const hasWrite = (copy: DataCopy): boolean => stays.some((stay) => this.hasStay(copy, stay));
     if (isReleased || this.copiesServing(owner).some(hasWrite)) return 'safe';
     if (this.importerCopies(serial).some(hasWrite)) return 'safe';
-    // The replicas and files of a master that deleted a lost slot's keys still have those keys, but
-    // can never serve them again.
+    // When a master loses a slot and deletes its keys, its replicas and files still have those
+    // keys. They can never serve them again, so those copies do not count.
     const canRecover = (copy: DataCopy, stay: Stay): boolean =>
       copy.process === owner || !stay.ends.some((end) => this.log.kind(end) === EntryKind.drop);
     const isHeld = this.copies.some((copy) =>

@@ -15,18 +15,18 @@ export const EntryKind = {
   /** An additional key of the preceding write. */
   moreKeys: 1,
   /**
-   * The key's content moved to another key, as with RENAME or MOVE. The entry's `detail` field is
-   * the new key.
+   * A key's content moved to another key, as with RENAME or MOVE. The entry's `detail` field is the
+   * new key.
    */
   rename: 2,
-  /** MIGRATE sent the key. */
+  /** MIGRATE sent the entry's key to a target server. */
   send: 3,
   /**
    * The key arrived at MIGRATE's target. The entry's `detail` field is the log index of the `send`
    * entry.
    */
   restore: 4,
-  /** Like `restore`, but it replaced a value on the target. */
+  /** Like `restore`, but the migrated key replaced an existing value on the target. */
   restoreOver: 5,
   /** MIGRATE deleted the key at its source. */
   remove: 6,
@@ -81,7 +81,10 @@ export interface History {
 interface Chunk {
   readonly owner: object;
   readonly numbers: Int32Array;
-  /** Counts changes, so that cached results for the chunk can be validated. */
+  /**
+   * Incremented whenever an entry of the chunk changes, so that cached results for the chunk can be
+   * validated.
+   */
   version: number;
 }
 
@@ -105,12 +108,18 @@ export class WriteLog {
     return Math.max(1, this.firstChunk * CHUNK_ENTRIES);
   }
 
-  /** @returns the ID of the new branch (history) */
+  /**
+   * Starts a new branch (history) of the write log.
+   *
+   * @returns the ID of the new branch
+   */
   addHistory(history: History): number {
     return this.histories.push(history) - 1;
   }
 
   /**
+   * Appends an entry to a branch (history) of the write log.
+   *
    * @param bits the hash slot, combined with `EntryFlag` bits
    * @param detail for a write, its execution time in virtual ms
    * @returns the entry's index in the log
@@ -163,7 +172,10 @@ export class WriteLog {
     return (this.read(serial, Column.bits) & flag) !== 0;
   }
 
-  /** The recorded reason code of a lost write, starting at 1; 0 if there is none. */
+  /**
+   * The code of the reason that was recorded for a lost write, starting at 1; 0 if no reason has
+   * been recorded.
+   */
   reasonCode(serial: number): number {
     return this.read(serial, Column.bits) >> REASON_SHIFT;
   }
@@ -186,7 +198,8 @@ export class WriteLog {
    * contains, or 0 if it contains none.
    */
   heldUpTo(position: number, history: number): number {
-    // A branch always starts from an entry of an older branch, which has a lower ID.
+    // Walk up through the parent branches. A parent branch always has a lower ID, so the walk can
+    // stop at the first ID that is not above `history`.
     for (let at = position; ;) {
       const own = this.historyOf(at);
       if (own <= history) return own === history ? at : 0;
@@ -209,7 +222,7 @@ export class WriteLog {
 
   private chunkOf(serial: number): Chunk | undefined {
     const at = (serial >> CHUNK_BITS) - this.firstChunk;
-    // JavaScript treats a negative index as a property name, which is slow.
+    // Avoid indexing with a negative number, which JavaScript treats as a slow property lookup.
     return at < 0 ? undefined : this.chunks[at];
   }
 

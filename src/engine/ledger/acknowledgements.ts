@@ -12,8 +12,8 @@ import { watchForLateAck } from './reportLosses.ts';
 import { checkRead } from './staleReads.ts';
 
 /**
- * A client's key in `Unanswered.external` or `Unanswered.simulated`, or null if its replies are not
- * tracked.
+ * The sender ID under which a client's writes are stored in `Unanswered.external` or
+ * `Unanswered.simulated`, or null if its replies are not tracked.
  */
 export function senderOf({ world: { net, clients }, client }: Call): number | null {
   if (client.socket < 0 || client.replies !== 'on') return null;
@@ -88,7 +88,7 @@ function onBytesSent(world: World, conn: number, before: number, pieces: readonl
     const text = pieces[piece];
     if (text === undefined) break;
     answered++;
-    // In RESP, only an error reply begins with `-`.
+    // Skip writes that got an error reply. In RESP, only an error reply begins with `-`.
     if (text.charAt(replyAt - start) === '-') continue;
     acknowledge(world, serial);
     world.trace.writes?.push({ serial, key, argv });

@@ -10,7 +10,10 @@ import { EntryFlag, EntryKind } from './WriteLog.ts';
 
 /** The maximum replication lag of a healthy replica. */
 const LAG_MS = 1_000;
-/** Only this many recent log entries are searched, because the search runs for every summary. */
+/**
+ * Only this many recent write log entries are searched for unreplicated writes, because the search
+ * runs for every run summary.
+ */
 const ENTRIES_MAX = 65_536;
 
 export function countUnreplicated(world: World, counts = countIfAny(world)): number {

@@ -43,7 +43,9 @@ export function summarizeLedger(world: World, counts = countIfAny(world)): Ledge
 }
 
 /**
- * @returns null before the first acknowledged write, so that an idle cluster skips the
+ * Counts the writes of each status, like `countWrites`.
+ *
+ * @returns null if no write has been acknowledged yet, so that an idle cluster skips the
  *   classification
  */
 export function countIfAny(world: World): WriteCounts | null {
@@ -73,8 +75,9 @@ export function countWrites(world: World): WriteCounts {
 }
 
 /**
- * A cache key that covers everything that the writes' statuses and loss reasons depend on, except
- * the slot owners and the log positions of the data copies.
+ * The cache key for the write counts. It covers everything that the writes' statuses and loss
+ * reasons depend on, except the slot owners and the log positions of the data copies, which
+ * `unchangedUntil` compares.
  */
 function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): string {
   return JSON.stringify([
@@ -101,8 +104,8 @@ function unchangedUntil(log: WriteLog, before: WriteCounts, now: WriteClassifier
   for (const [at, { position }] of now.copies.entries()) {
     const earlier = (before.classifier.copies[at] as DataCopy).position;
     if (position === earlier) continue;
-    // If a data copy has only advanced, older writes keep their status, unless the new entries
-    // include a key move.
+    // If a copy of the data has only gained new write log entries, older writes keep their status,
+    // unless the new entries include a key migration.
     if (!log.holds(position, earlier) || log.lastMove > earlier) return 0;
     until = Math.min(until, earlier + 1);
   }

@@ -75,9 +75,9 @@ function filesOn({ ledger }: World, { names }: Disk): readonly DataFile[] {
 }
 
 /**
- * A stopped master may have sent writes that its replica has not executed yet. While segments are
- * in flight, all of the master's data counts as in transit, so that a write is never reported lost
- * just before it arrives.
+ * The data that is still in transit from a stopped master to its replica, if any. While segments
+ * are in flight, all of the master's data counts as in transit, so that a write is never reported
+ * as lost just before it arrives.
  */
 function streamInFlight(world: World, { replication }: ServerState): Provenance | undefined {
   const { master, socket } = replication;
@@ -96,8 +96,8 @@ function streamInFlight(world: World, { replication }: ServerState): Provenance 
 }
 
 /**
- * The write log positions attached to the RESTORE commands that a paused MIGRATE target has
- * received but not read.
+ * The write log indexes carried by the RESTORE commands that a paused MIGRATE target has received
+ * but not read yet.
  */
 export function unreadRestores(world: World): ReadonlySet<number> {
   const stamps = new Set<number>();

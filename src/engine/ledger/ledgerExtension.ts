@@ -26,7 +26,8 @@ function onExecuting(call: Call, spec: CommandSpec): null {
 }
 
 /**
- * The ledger is a server's last extension, so that role changes are complete when its hooks run.
+ * The ledger's server extension. It must be last in the list of extensions, so that role changes
+ * are complete when its hooks run.
  */
 export const ledgerExtension: ServerExtension = {
   name: 'ledger',

@@ -49,8 +49,8 @@ export function explainLoss(
 }
 
 /**
- * For a write whose key has been migrated, the loss is attributed to the last master that received
- * the key.
+ * Describes where and when a write was executed. If its key has been migrated, the loss is
+ * attributed to the last master that received the key.
  */
 function executedWrite({ ledger }: World, serial: number, since: number): ExecutedWrite {
   const { log, terms } = ledger;
@@ -120,15 +120,16 @@ function clusterReason(
 ): WriteLossReason {
   if (term.ended === 'no') return 'slotSteal';
   const wasReplaced = successor.startMs <= atMs;
-  // The slot may instead have been migrated to the new owner, while the demoted master replicates
-  // from its own former replica.
+  // Check that the demoted master now replicates from the slot's new owner. If it does not, the
+  // slot may have been migrated to that owner while the demoted master replicates from its own
+  // former replica.
   const followsOwner = masterNodeOf(world, term.process) === successor.process;
-  // A promoted replica can also be demoted by its old master in an epoch collision, which does not
-  // involve a separate cluster.
+  // Exclude a master that was once a promoted replica: its old master can demote it after an epoch
+  // collision, which does not involve a separate cluster.
   const wasStranger = term.began !== 'promoted' && followsOwner;
   if (term.ended === 'demoted' && wasStranger && wasAlwaysMaster(world, successor))
     return 'clustersMet';
-  // A partitioned master that died before it was replaced was never on a minority side.
+  // A partitioned master counts as a minority master, unless it died before it was replaced.
   if (isCut && (wasReplaced || term.ended !== 'died')) return 'minorityMaster';
   if (term.began === 'boot' && wasReplaced) return 'isolatedRestart';
   const pausedMs = world.ledger.terms.pausedMs[term.process] as number;

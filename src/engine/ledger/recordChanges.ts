@@ -24,7 +24,8 @@ function onChange(call: Call, spec: CommandSpec): void {
   const { command, client, server } = call;
   if (command instanceof KeyCommand) return recordWorkloadWrite(call, command);
   if (command.stamp !== undefined) return recordRestore(call, command.stamp);
-  // EXEC has no write flag, and the commands inside a script or a transaction are reported one by one.
+  // Skip EXEC (which has no write flag) and scripts, because the commands inside them are reported
+  // individually.
   if (!spec.flags.includes('write') || runsScript(spec)) return;
   const keys = recordKeys(call, spec);
   if (isScriptClient(client)) for (const key of keys) server.provenance.scriptKeys.push(key);
@@ -76,7 +77,11 @@ function recordKeys({ world, server, client, argv }: Call, spec: CommandSpec): D
   return [target];
 }
 
-/** @param shownKey the key under which the write is listed */
+/**
+ * Appends a client's write to the write log and waits for its reply.
+ *
+ * @param shownKey the key under which the write is listed for the user
+ */
 function recordWrite(call: Call, keys: readonly DatabaseKey[], shownKey: string): void {
   const { world, server } = call;
   const sender = senderOf(call);
@@ -96,8 +101,8 @@ function recordWrite(call: Call, keys: readonly DatabaseKey[], shownKey: string)
 }
 
 /**
- * Whether the key of the RESTORE that is being executed already existed. The value has no meaning
- * between events.
+ * Whether the key of the RESTORE that is being executed already existed. The value is used only
+ * during that command, so it is not part of the simulation state.
  */
 let isRestoringOver = false;
 
@@ -123,8 +128,8 @@ function onSlotReleased(world: World, server: ServerState, slot: number): void {
 }
 
 /**
- * Records that a server deleted a lost slot's keys. Redis 7.0 does not propagate these deletions,
- * so the log entry starts its own branch of the log.
+ * Records that a server deleted the keys of a slot that it lost. Redis 7.0 does not propagate these
+ * deletions to replicas, so the entry starts a new branch of the write log.
  */
 function onSlotDropped(world: World, server: ServerState, slot: number): void {
   const { provenance } = server;

@@ -26,7 +26,7 @@ export interface ErrorSeries {
   times: number;
 }
 
-/** A redirection whose client has not arrived at the target yet. */
+/** A MOVED or ASK redirection that its client has not followed to the target node yet. */
 interface Redirection {
   readonly node: number;
   readonly error: string;
@@ -43,15 +43,15 @@ export interface RepeatedErrors {
 /** After this many ms without an error, the next error starts a new series. */
 const BREAK_MS = 5_000;
 /**
- * A client that follows redirections is expected at the target within `FOLLOWING_MS`. A command
- * that is repeated within `IN_FLIGHT_MS` is assumed to have been sent before the redirection
- * arrived.
+ * A client that follows redirections is expected at the target node within `FOLLOWING_MS`. A
+ * command that reaches the redirecting node again within `IN_FLIGHT_MS` is assumed to have been
+ * sent before the client received the redirection.
  */
 const FOLLOWING_MS = 1_000;
 const IN_FLIGHT_MS = 50;
 /**
- * A series of errors with fewer errors or a shorter duration is not reported, because it is
- * transient or the client has adapted.
+ * A series of errors is reported only if it has at least `TIMES_MIN` errors and lasts at least
+ * `LASTS_MIN_MS`. A shorter series is transient, or the client has adapted to it.
  */
 const TIMES_MIN = 5;
 const LASTS_MIN_MS = 2_000;
@@ -76,15 +76,16 @@ const APPLICATION_USES: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * Errors that waiting does not resolve. Simulated clients correctly retry all others after a delay.
+ * Error codes that waiting does not resolve. Only these count for simulated clients, which
+ * correctly retry all other errors after a delay.
  */
 const LASTING: ReadonlySet<string> = new Set(['NOAUTH', 'NOPERM', 'CROSSSLOT']);
 
 type Caller = 'person' | 'simulated' | 'none';
 
 /**
- * Classifies the caller. A user's client may or may not follow redirections, whereas simulated
- * clients always do.
+ * Classifies the client that sent a command. The distinction matters because a user's own client
+ * may ignore redirections, whereas simulated clients always follow them.
  */
 function callerOf({ world, client }: Call): Caller {
   if (client.outside !== null) return 'person';

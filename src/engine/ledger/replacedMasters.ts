@@ -9,8 +9,9 @@ import type { ServerState } from '../server/ServerState.ts';
 import { shardOf } from '../topology/identity.ts';
 
 /**
- * With Sentinel, the newest Sentinel configuration determines the current master. Otherwise the
- * most recently promoted master has replaced the other masters of its shard.
+ * Returns the masters that have been replaced, outside a cluster. With Sentinel, the newest
+ * Sentinel configuration determines the current master. Otherwise the most recently promoted master
+ * has replaced the other masters of its shard.
  *
  * @param running the servers that are up
  */

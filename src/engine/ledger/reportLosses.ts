@@ -20,13 +20,13 @@ import { CHUNK_ENTRIES } from './WriteLog.ts';
 const ALERT_MS = 10_000;
 const CHECK_MS = 1_000;
 /**
- * The write log is limited to 32 MiB. Older writes keep the status that they had when they were
- * dropped from it.
+ * Maximum number of write log entries, which limits the log to 32 MiB. Older writes keep the status
+ * that they had when they were dropped from the log.
  */
 const LOG_ENTRIES_MAX = 2 ** 21;
 /**
- * Old chunks of the write log are dropped in batches, because the writes must be recounted each
- * time.
+ * Number of old write log chunks that are dropped at a time. They are dropped in batches, because
+ * the writes must be recounted each time.
  */
 const RETIRED_CHUNKS = 32;
 
@@ -40,8 +40,8 @@ export function watchForLosses(world: World): void {
 }
 
 /**
- * Schedules a check for a late reply, which can reach its client after the server has stopped and
- * lost the write.
+ * Schedules a check for lost writes after a late acknowledgement. A reply can reach its client
+ * after the server has already stopped and lost the write.
  */
 export function watchForLateAck(world: World, serial: number): void {
   const { watch, log } = world.ledger;
@@ -50,9 +50,10 @@ export function watchForLateAck(world: World, serial: number): void {
 }
 
 /**
- * Runs ten times a second.
+ * The ledger's periodic task, which runs ten times a second. It checks for lost writes when a check
+ * is due, and drops old write log entries.
  *
- * @returns whether further ticks are needed
+ * @returns whether the task must keep running
  */
 export function onLedgerTick(world: World): boolean {
   const { watch, log } = world.ledger;

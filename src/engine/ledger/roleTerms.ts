@@ -20,7 +20,10 @@ export interface RoleTerm {
    */
   readonly began: 'start' | 'boot' | 'promoted' | 'demoted';
   readonly isMaster: boolean;
-  /** Whether the node won by counting votes from an earlier election (`isStaleWinner`). */
+  /**
+   * Whether the node won its election by counting votes from an earlier election (see
+   * `isStaleWinner`).
+   */
   readonly isStale: boolean;
   /**
    * The process whose data the node had when it was promoted, which is its last master; -1 if it

@@ -18,8 +18,10 @@ export function isMasterToSentinels(world: World, { process }: ServerState): boo
 }
 
 /**
- * @param term the role period of the server that executed the write
- * @param owner the role period of the current master
+ * Determines why a write was lost in a deployment with Sentinels.
+ *
+ * @param term the period in the master role during which the server executed the write
+ * @param owner the current master's period in that role
  */
 export function sentinelLossReason(
   world: World,
@@ -28,7 +30,7 @@ export function sentinelLossReason(
   owner: RoleTerm,
 ): WriteLossReason {
   const successor = firstSuccessor(world, term, owner, atMs);
-  // A partitioned master that died before it was replaced was never on a minority side.
+  // A partitioned master counts as a minority master, unless it died before it was replaced.
   if (isCut && (successor !== undefined || term.ended !== 'died')) return 'minorityMaster';
   if (successor === undefined) return owner.began === 'boot' ? 'emptyRestart' : 'asyncReplication';
   if (term.began === 'boot' && successor.startMs <= term.startMs) return 'isolatedRestart';
@@ -53,8 +55,8 @@ function firstSuccessor(
     (other.began === 'promoted' || other === owner) &&
     other.startMs <= atMs &&
     (other.ended === 'no' || other.endMs >= term.startMs) &&
-    // Ignore the predecessor of the write's original master, unless the Sentinels failed back to
-    // it.
+    // Ignore the master that preceded the one that executed the write, unless the Sentinels later
+    // failed back to it.
     (term.began !== 'promoted' ||
       other.number > term.number ||
       (other === owner && term.ended === 'demoted'));

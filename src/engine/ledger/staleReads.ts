@@ -11,8 +11,8 @@ import type { Ledger } from './Ledger.ts';
 import { KeyField, LedgerKeys } from './LedgerKeys.ts';
 
 /**
- * The number of out-of-order writes to keep. A read can return such a write only if both were in
- * flight at about the same time.
+ * Maximum number of out-of-order writes that are remembered (`Ledger.lateWrites`). A read can
+ * return such a write only if the read and the write were in flight at about the same time.
  */
 const LATE_WRITES_MAX = 4_096;
 
@@ -24,7 +24,9 @@ export function noteWorkloadWrite({ keys, lateWrites }: Ledger, key: number, wri
     lateWrites.delete(lateWrites.keys().next().value as number);
 }
 
-/** Drops the expected value of a key that another client has changed. */
+/**
+ * Stops checking reads of a workload key for staleness, because another client has changed the key.
+ */
 export function forgetKey({ keys }: Ledger, id: number): void {
   if (id >= 0 && keys.get(id, KeyField.acked) !== 0) keys.set(id, KeyField.acked, 0);
 }
@@ -50,8 +52,8 @@ export function checkRead(world: World, key: number, expected: number, value: st
 }
 
 /**
- * Whether a value is older than expected. A write that was sent earlier but executed later is a
- * valid overwrite.
+ * Whether the write that a read returned is older than the `expected` write. A write that was sent
+ * earlier but executed later is a valid overwrite, so it does not count as older.
  */
 export function isOlder({ lateWrites }: Ledger, write: number, expected: number): boolean {
   return write >= 0 && write < expected && (lateWrites.get(write) ?? 0) < expected;

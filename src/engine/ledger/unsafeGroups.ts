@@ -5,7 +5,7 @@ import type { WriteCounts } from './countWrites.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
 
-/** Maximum number of groups of each status in a summary. */
+/** Maximum number of groups of lost writes, and of groups of at-risk writes, in a run summary. */
 const GROUPS_MAX = 3;
 
 /**

@@ -24,7 +24,7 @@ export interface Migration {
   readonly isReplacing: boolean;
   /** The arguments of AUTH; empty if there is no password. */
   readonly password: readonly string[];
-  /** Keys that are sent, in order. */
+  /** The keys that are sent to the target, in order. */
   keys: readonly string[];
   /** Number of replies to AUTH and SELECT that precede those for the keys. */
   preamble: number;

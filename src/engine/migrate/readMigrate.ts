@@ -57,7 +57,8 @@ export function readMigrate({ world, argv }: Call): MigrateRequest | ErrorReply 
  */
 function portNamed(word: string): number {
   const whole = atoi(word);
-  // On overflow C yields the maximum long, whose low bits are all set, so the port becomes -1.
+  // On overflow, C's `atoi` yields the maximum long, whose low bits are all set, so the port
+  // becomes -1.
   const number = whole > Number.MAX_SAFE_INTEGER ? -1 : whole | 0;
   return number < 0 ? -1 : Number(String(number).slice(0, 5)) & 0xffff;
 }

@@ -39,9 +39,9 @@ export const SocketBit = {
 } as const;
 
 /**
- * Offsets of the 32-bit fields in a socket's record. The record is one cache line, because a
- * message touches most fields and the two million sockets of a thousand nodes do not fit in any
- * cache.
+ * Offsets of the 32-bit fields in a socket's record. The record fills exactly one CPU cache line,
+ * because each message touches most fields, and the two million sockets of a thousand nodes do not
+ * fit in any CPU cache.
  */
 export const SocketField = {
   process: 0,
@@ -64,7 +64,7 @@ export const SocketField = {
   sentSecond: 9,
   sentThisSecond: 10,
   sentLastSecond: 11,
-  /** State of the connection; kept in the record of side 0. */
+  /** The connection's `ConnState`. It is stored only in the record of the initiating socket. */
   state: 12,
   generation: 13,
   /** Bytes written but not yet read by the peer application. */
@@ -129,7 +129,9 @@ export interface Stall {
 export interface NetworkFault extends LinkFault {
   readonly fromHosts: readonly number[];
   readonly toHosts: readonly number[];
-  /** For each host, its `Side` bits in this fault. */
+  /**
+   * For each host, the sides of this fault (`from`, `to` or both) that it is on, as `Side` bits.
+   */
   readonly sides: Uint8Array;
 }
 

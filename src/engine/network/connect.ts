@@ -125,8 +125,8 @@ function acceptorAt({ processes, net }: World, host: number, port: number): Proc
 }
 
 /**
- * Creates a connection between two processes, as if established at `sinceUs`. The caller opens its
- * ends.
+ * Creates a connection between two processes, as if it had been established at `sinceUs`. The
+ * caller must mark both sockets as open.
  */
 export function establish(net: Network, from: number, to: number, sinceUs: number): number {
   const socket = takeConnection(net, sinceUs) * 2;
@@ -151,7 +151,8 @@ function beginConnection(
   net.words[socket * SOCKET_FIELDS + SocketField.ref] = options.ref;
   net.words[socket * SOCKET_FIELDS + SocketField.bits] =
     SocketBit.open | (options.noDelay ? 0 : SocketBit.nagle) | clientBits(net, process.host, NONE);
-  // While connecting, the passive end's `role` and `ref` hold the destination address.
+  // Until the connection is established, the accepting socket's `role` and `ref` fields store the
+  // destination IP and port.
   net.words[(socket + 1) * SOCKET_FIELDS + SocketField.role] = ipNumber(net, ip);
   net.words[(socket + 1) * SOCKET_FIELDS + SocketField.ref] = port;
   return socket;

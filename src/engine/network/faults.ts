@@ -117,8 +117,8 @@ function isBetween(net: Network, fault: NetworkFault, from: number, to: number):
 }
 
 /**
- * The `Side` bits of a host in a fault. If the fault includes the clients, their host is on the
- * `to` side.
+ * The sides of a network fault that a host is on, as `Side` bits. If the fault includes the
+ * clients, their host is on the `to` side.
  */
 function sidesOf(net: Network, { sides, clients }: NetworkFault, host: number): number {
   if (host === net.clientHost || host === net.outsideHost) return clients ? Side.to : 0;

@@ -21,7 +21,10 @@ const SPREAD = [
   56, 74, 96, 122, 154, 196, 256, 350, 520, 900,
 ];
 
-/** External packets have already been delayed by the real network. */
+/**
+ * The simulated delay of packets to and from external clients. It is minimal, because the real
+ * network has already delayed them.
+ */
 const EXTERNAL_DELAY_US = 1;
 
 /** Linux's minimum retransmission timeout. */
@@ -87,9 +90,9 @@ function queueingUs(world: World, from: number, bytes: number): number {
 }
 
 /**
- * The maximum delay of a lost segment, in µs. Each further loss doubles the delay. The cap exists
- * because, on a link that loses only some segments, the ACKs of later segments make Linux
- * retransmit within a round trip. A longer delay could also outlast the fault.
+ * The maximum extra delay of a lost segment, in µs. Each further loss of the segment doubles its
+ * delay. The cap exists because, on a link that loses only some segments, the ACKs of later
+ * segments make Linux retransmit within a round trip. A longer delay could also outlast the fault.
  */
 const LATE_MAX_US = 1_600_000;
 

@@ -10,8 +10,8 @@ interface Directory {
 }
 
 /**
- * A cache derived from `world.hosts`, and not part of the simulation state. Changing a host's IP
- * replaces the hosts array.
+ * Cache of the index from IP to hosts. It is derived from `world.hosts` and is not part of the
+ * simulation state. Changing a host's IP replaces the hosts array, which invalidates the cache.
  */
 const directories = new WeakMap<readonly Host[], Directory>();
 

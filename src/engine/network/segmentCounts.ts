@@ -2,8 +2,8 @@
 import { SocketField } from './Network.ts';
 
 /**
- * Cache of the last computed second, which saves a division for each segment. Not part of the
- * simulation state.
+ * Cache of the most recently computed virtual second and its end time, which saves a division for
+ * each segment. Not part of the simulation state.
  */
 let second = 0;
 let secondEndsUs = 0;

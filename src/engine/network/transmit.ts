@@ -197,7 +197,8 @@ export function onNetArrive(world: World, socket: number, generation: number, se
   const peer = socket ^ 1;
   const isOpenThere =
     ((words[peer * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.open) !== 0;
-  // A host without power has no open sockets.
+  // No separate check for a power failure is needed, because a host without power has no open
+  // sockets.
   if (!isOpenThere || !isQuiet(net)) {
     if (!getsThrough(world, socket, seg)) return;
     if (!isOpenThere) {
@@ -351,8 +352,8 @@ function resume(world: World, socket: number, stalled: Stall): void {
     !isOpen(net, socket ^ 1)
   )
     raise(world, socket, SocketBit.reset);
-  // The reset may have closed this end too, in which case the table entry may already belong to
-  // another connection.
+  // Reporting the reset may have made the process close this socket too, in which case its table
+  // entry may already belong to another connection.
   if (generationOf(net, socket) !== generation) {
     for (const seg of stalled.lost) freeSegment(net, seg);
     return;
@@ -369,7 +370,10 @@ export function onNetUnhold(world: World, socket: number, generation: number): v
     releaseHeld(world, socket);
 }
 
-/** Sends all held segments in order. If the socket was closed meanwhile, its close follows them. */
+/**
+ * Sends all segments that were held back, in order. If the socket was closed meanwhile, its FIN is
+ * sent after them.
+ */
 export function releaseHeld(world: World, socket: number): void {
   const { net } = world;
   let seg = net.words[socket * SOCKET_FIELDS + SocketField.heldHead] as number;

@@ -103,8 +103,8 @@ function sidesOf(world: World): readonly NodeIndex[] {
     const host = hostOf(world, node);
     let key = world.hosts[host]?.isUp === false ? 'down' : '';
     for (const [from, to] of cuts) {
-      // A host that is listed on both sides of a partition can reach itself but no other such host,
-      // so it forms its own side.
+      // A host that is listed on both sides of a partition can reach itself but no other host that
+      // is listed on both sides, so it forms a side of its own.
       if (from.has(host) && to.has(host)) key += `(${host})`;
       else key += from.has(host) ? 'f' : to.has(host) ? 't' : '-';
     }

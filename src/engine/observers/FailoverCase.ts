@@ -33,8 +33,8 @@ export interface FailoverCase {
   /** Whether the winner was promoted by CLUSTER FAILOVER (a manual failover). */
   isForced: boolean;
   /**
-   * The latest event in which a node accepted the winner. `spread` is the event in which the last
-   * running node accepted it.
+   * `lastAccepted` is the latest event in which a node accepted the election's winner as the new
+   * master. `spread` is the event in which the last running node accepted it.
    */
   lastAccepted: TraceEvent | null;
   readonly accepted: Set<NodeIndex>;
@@ -63,7 +63,11 @@ export function newCase(master: NodeIndex, fault: TraceEvent): FailoverCase {
   };
 }
 
-/** @param event the attempt's `failover.scheduled` event */
+/**
+ * Creates the record of a replica's election attempt.
+ *
+ * @param event the attempt's `failover.scheduled` event
+ */
 export function newAttempt(event: TraceEvent): Attempt {
   return {
     candidate: event.node,

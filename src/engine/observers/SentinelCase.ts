@@ -27,7 +27,10 @@ export interface SentinelCase {
   readonly tries: SentinelAttempt[];
   /** `+promoted-slave`: the replica has reported the master role. */
   won: TraceEvent | null;
-  /** Replicas that were told to replicate from the promoted replica, and those that already do. */
+  /**
+   * `told` holds the replicas that were instructed to replicate from the promoted replica, and
+   * `following` those that already do.
+   */
   readonly told: Set<NodeIndex>;
   readonly following: Set<NodeIndex>;
   reconfigured: TraceEvent | null;

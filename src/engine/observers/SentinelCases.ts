@@ -35,13 +35,16 @@ export class SentinelCases {
   private readonly doubts = new Map<string, Map<NodeIndex, TraceEvent>>();
 
   private readonly watched: Map<string, NodeIndex>;
-  /** The Sentinels seen so far. One that joins later plays no part in earlier events. */
+  /**
+   * The Sentinels that exist at the current point in the trace. A Sentinel that joins later is
+   * ignored when earlier events are evaluated.
+   */
   private readonly sentinels: Set<NodeIndex>;
   private readonly shardOf: readonly number[];
   private readonly bySeq: BySeq;
 
   /**
-   * @param watched the node that each master name refers to before the first event
+   * @param watched the node that each monitored master name refers to before the first event
    * @param shardOf each node's shard, which is negative for a Sentinel
    * @param atStart the number of nodes at the start of the run
    */
@@ -124,7 +127,8 @@ export class SentinelCases {
   }
 
   /**
-   * A Sentinel that exits loses its SDOWN flags and does not resume its attempts after a restart.
+   * Handles the exit of a Sentinel, which loses its SDOWN flags and does not resume its failover
+   * attempts after a restart.
    */
   private forget(event: TraceEvent): void {
     for (const doubts of this.doubts.values()) doubts.delete(event.node);
@@ -160,8 +164,8 @@ export class SentinelCases {
   }
 
   /**
-   * A new Sentinel is configured with the current master, so it counts as switched for all earlier
-   * failovers.
+   * Handles a Sentinel that joins during the run. It is configured with the current master, so for
+   * all earlier failovers it counts as having switched to the new master.
    */
   private onJoined(node: NodeIndex): void {
     this.sentinels.add(node);
@@ -178,7 +182,8 @@ export class SentinelCases {
     const isAboutMaster = subject === this.watched.get(name) && isMasters(event);
     switch (told) {
       case '+monitor':
-        // Keep the known master, because a restarted Sentinel may report an outdated address.
+        // Do not overwrite the master that is already known for this name, because a restarted
+        // Sentinel may report an outdated address.
         if (!this.watched.has(name)) this.watched.set(name, subject);
         return;
       case '+sdown':
@@ -344,8 +349,8 @@ export class SentinelCases {
 }
 
 /**
- * Clients that fail within this time after the old master's demotion have not been served by the
- * new master yet.
+ * If clients fail within this time after the old master's demotion, they are assumed not to have
+ * been served by the new master yet.
  */
 const MISSING_US = 5_000_000;
 
@@ -363,8 +368,8 @@ function onChosen(one: SentinelCase, attempt: SentinelAttempt, event: TraceEvent
 }
 
 /**
- * Whether an event is about the master itself. Events about replicas and other Sentinels also
- * contain its name.
+ * Whether a Sentinel event is about the master itself. The master's name is not enough to tell,
+ * because events about its replicas and Sentinels contain it too.
  */
 function isMasters({ facts }: TraceEvent): boolean {
   return String(facts['text']).startsWith('master ');
@@ -373,6 +378,6 @@ function isMasters({ facts }: TraceEvent): boolean {
 function noteVote({ tries }: SentinelCase, vote: TraceEvent): void {
   const epoch = num(vote, 'epoch');
   const attempt = tries.findLast(({ sentinel }) => sentinel === num(vote, 'candidate'));
-  // A vote for an earlier attempt may be reported late.
+  // Compare the epochs, because a vote for an earlier failover attempt may be reported late.
   if (attempt?.aborted === null && epoch >= num(attempt.started, 'epoch')) attempt.votes++;
 }

@@ -23,7 +23,8 @@ export interface ActiveFaults {
   /** The latest command that blocked each node. */
   readonly busy: Map<NodeIndex, TraceEvent>;
   /**
-   * Cached number of masters on each side of a fault. It must be cleared when `masters` changes.
+   * Cached number of masters on each side of a network fault. The cache must be cleared when
+   * `masters` changes.
    */
   readonly mastersOfSides: Map<TraceEvent, readonly number[]>;
 }
@@ -62,8 +63,8 @@ function isKeptFromMost(
 }
 
 /**
- * Whether the node is on the side of the fault that has fewer masters. If both sides have the same
- * number, either side counts.
+ * Whether the node is on the side of a network fault that has fewer masters. If both sides have the
+ * same number, either side counts.
  */
 function isLostBy(scene: ActiveFaults, fault: TraceEvent, subject: NodeIndex): boolean {
   const side = sideOf(fault, subject);
@@ -144,7 +145,7 @@ export function noteFree(busy: Map<NodeIndex, TraceEvent>, { node, atUs }: Trace
 }
 
 /**
- * The command that was blocking the node during the silence that led to a PFAIL, or undefined if
+ * The command that was blocking a node while it failed to reply before a PFAIL, or undefined if
  * there was none.
  */
 export function commandBehind(

@@ -16,6 +16,8 @@ import type { Reply } from '../server/Reply.ts';
 const NO_CANDIDATE = '*';
 
 /**
+ * Classifies a payload as a Sentinel vote request or a vote, for display.
+ *
  * @param to the receiving process
  * @returns undefined if the payload is neither a vote request nor a vote for the receiver
  */
@@ -24,8 +26,8 @@ export function ballotKind(world: World, to: number, payload: unknown): number |
   if ('commands' in payload && (payload.commands as readonly Command[]).some(isRequest))
     return PacketKind.sentinelRequest;
   const { id, currentEpoch } = world.servers[to]?.sentinel ?? {};
-  // A Sentinel that denies its vote replies with its previous vote, which may have been for the
-  // same candidate in an earlier epoch.
+  // Check the epoch too. A Sentinel that denies its vote replies with its previous vote, which may
+  // have been for the same candidate in an earlier epoch.
   const isYes = (reply: Reply): boolean =>
     Array.isArray(reply) && reply.length === 3 && reply[1] === id && reply[2] === currentEpoch;
   const hasVote = 'replies' in payload && (payload.replies as readonly Reply[]).some(isYes);

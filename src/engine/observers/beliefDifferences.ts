@@ -1,11 +1,11 @@
 /**
- * Computes each node's view of a large cluster for every frame, without reading a million node
- * table entries.
+ * Computes, for every UI frame, each node's view of the other nodes in a large cluster, without
+ * reading a million node table entries.
  *
- * Each node's view is cached for each simulation. A view is read again when that node's count of
- * failing nodes, known nodes or links changes; the other views are refreshed round-robin. While the
- * run is playing, a newly connected link may therefore appear late. When the run is paused, all
- * views are read.
+ * The views are cached for each simulation. A node's view is read again when its count of failing
+ * nodes, known nodes or links changes; the other views are refreshed round-robin. While the run is
+ * playing, a newly connected link may therefore appear late. When the run is paused, all views are
+ * read.
  */
 import { differencesIn, packBeliefs } from '../../base/beliefLists.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
@@ -14,14 +14,17 @@ import { fillBeliefRow } from './beliefs.ts';
 import { clusterAt, nodeCountOf } from '../topology/identity.ts';
 
 /**
- * Number of node table entries that are refreshed round-robin in each frame. With a thousand nodes,
- * every node's view is read within two seconds.
+ * Number of node table entries that are refreshed round-robin in each UI frame. With a thousand
+ * nodes, every node's view is read within two seconds.
  */
 const CELLS_IN_TURN = 10_000;
 
 interface Reading {
   readonly lists: (Uint16Array | null)[];
-  /** The result of `countsOf` for each node when its view was last read. */
+  /**
+   * For each node, its packed counts of failing nodes, known nodes and links (`countsOf`) when its
+   * view was last read.
+   */
   readonly counts: Float64Array;
   /**
    * Each node's list of differences, keyed by checksum. Nodes with identical views share one list.

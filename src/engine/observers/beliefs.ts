@@ -23,7 +23,7 @@ export function fillBeliefs(world: World, cells: Beliefs): void {
 }
 
 /**
- * Fills the row of one observing process, with a cell for each node.
+ * Fills one row of the matrix of node views: the view that one process has of each node.
  *
  * @returns whether the process has a cluster view
  */

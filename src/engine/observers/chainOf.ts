@@ -7,7 +7,11 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 /** Finds a trace event by its sequence number. Returns undefined if the event was dropped. */
 export type BySeq = (seq: number) => TraceEvent | undefined;
 
-/** @returns the events' sequence numbers, oldest first */
+/**
+ * Collects the trace events on the causal chains from a fault to the milestones of its failover.
+ *
+ * @returns the events' sequence numbers, oldest first
+ */
 export function chainOf(
   fault: TraceEvent,
   milestones: readonly (TraceEvent | null | undefined)[],

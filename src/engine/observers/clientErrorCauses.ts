@@ -1,4 +1,7 @@
-/** Finds clients that get the same error repeatedly, and what they need to change. */
+/**
+ * Finds clients that get the same error repeatedly, and identifies the client-side change that
+ * would fix it.
+ */
 import {
   CAUSE_IDS,
   CAUSE_ROWS,
@@ -11,8 +14,10 @@ import type { World } from '../kernel/World.ts';
 import { masterNodeOf } from '../topology/identity.ts';
 
 /**
- * @param told the known causes for nodes that reject all clients; such errors are not the client's
- *   fault
+ * Lists the causes of errors that clients get repeatedly.
+ *
+ * @param told the causes already found for nodes that reject all clients; such errors are not the
+ *   client's fault
  */
 export function clientErrorCauses(
   world: World,
@@ -52,7 +57,10 @@ function causeOf(world: World, { error, node }: ErrorSeries) {
   };
 }
 
-/** An ASK error needs the same client fix as MOVED. */
+/**
+ * Finds the cause that corresponds to an error code. ASK is treated as MOVED, because both need the
+ * same fix in the client.
+ */
 function rowOf(error: string): ExternalClientCause {
   const word = error === 'ASK' ? 'MOVED' : error;
   const own = CAUSE_IDS.find((id) => {

@@ -29,7 +29,10 @@ export function exposedToSentinels(
   });
 }
 
-/** All Sentinels are down, so no master can be failed over. */
+/**
+ * Lists the running masters when all Sentinels are down, in which case none of them can be failed
+ * over.
+ */
 function withoutSentinels(world: World): readonly Exposure[] {
   const all = everyNode(world);
   const node = deadSentinel(world);
@@ -50,7 +53,8 @@ function exposureOf(
   const { view } = best;
   const about = facts(master, view.node, view.name);
   const obstacle = quorumMissing(world, there, best);
-  // Sentinels discover each other within seconds as long as the master is reachable.
+  // Ignore the obstacle that the Sentinels do not know each other yet, because they discover each
+  // other within seconds as long as the master is reachable.
   if (obstacle !== null && obstacle.block !== 'sentinelsStrange')
     return { ...about, ...consentOf(obstacle) };
   const { unfit, isHopeless } = unfitReplicas(world, master, view);

@@ -8,14 +8,17 @@ import type { World } from '../kernel/World.ts';
 import { EntryFlag, EntryKind, type WriteLog } from '../ledger/WriteLog.ts';
 
 interface Search {
-  /** The log entry at which the search resumes. No earlier entry can be the write. */
+  /**
+   * The write log index at which the search for the new master's first acknowledged write resumes.
+   * All earlier entries have been ruled out.
+   */
   next: number;
   foundUs: number | undefined;
 }
 
 /**
- * Each search resumes where it stopped in the previous summary. This cache is not part of the
- * simulation state.
+ * The state of each search for a new master's first acknowledged write, so that it can resume in
+ * the next run summary. This cache is not part of the simulation state.
  */
 const searches = new WeakMap<WriteLog, Map<string, Search>>();
 
@@ -41,7 +44,8 @@ function findWrite(log: WriteLog, failover: FailoverPhases, search: Search): num
       log.history(log.historyOf(serial)).process === winner;
     if (isCandidate && log.has(serial, EntryFlag.acked))
       return Math.max(wonAtUs, log.detail(serial) * 1_000);
-    // The reply to a candidate write may still be in flight.
+    // Do not advance past a write that could be the one we are looking for, because its reply may
+    // still be in flight.
     if (!isCandidate && search.next >= serial) search.next = serial + 1;
   }
   return undefined;

@@ -32,8 +32,8 @@ export class FailoverCases {
   /** Number of nodes that must accept the new master before a failover is complete. */
   private readonly members: number;
   /**
-   * For each node, the failovers that it has won, and its election attempts with the failover that
-   * each belongs to.
+   * `wins` holds the failovers that each node has won. `attempts` holds each node's election
+   * attempts, each with the failover that it belongs to.
    */
   private readonly wins = new Map<NodeIndex, FailoverCase[]>();
   private readonly attempts = new Map<NodeIndex, (readonly [FailoverCase, Attempt])[]>();
@@ -158,8 +158,8 @@ export class FailoverCases {
   private onUp(event: TraceEvent): void {
     this.scene.down.delete(event.node);
     this.endUnnoticed(event.node, event);
-    // PFAIL and FAIL flags survive a restart in nodes.conf, so they end only if the files were
-    // lost.
+    // A node's PFAIL and FAIL flags are saved in nodes.conf and survive a restart, so clear them
+    // only if the node lost its files.
     if (event.facts['files'] === 'lost')
       for (const master of this.open.keys()) this.endDoubt(master, event);
   }
@@ -267,13 +267,17 @@ export class FailoverCases {
   }
 
   private attemptOf(candidate: NodeIndex): Attempt | undefined {
-    // The candidate may have an earlier attempt for another master that has not been replaced yet.
+    // Take the latest attempt, because the candidate may also have an earlier attempt for another
+    // master that has not been replaced yet.
     return this.attempts
       .get(candidate)
       ?.findLast(([one]) => this.open.get(one.master) === one)?.[1];
   }
 
-  /** TAKEOVER promotes the replica at once, without an election. */
+  /**
+   * Handles a CLUSTER FAILOVER command. With TAKEOVER, the replica is promoted at once, without an
+   * election.
+   */
   private onOrdered(event: TraceEvent): void {
     this.orderedUs.set(event.node, event.atUs);
     if (event.facts['how'] === 'takeover') this.onWon(event);
@@ -315,7 +319,10 @@ export class FailoverCases {
     if (isSpread) one.spread = one.lastAccepted ?? event;
   }
 
-  /** Clients are failing again, so an earlier recovery through the old master does not count. */
+  /**
+   * Handles clients that start failing again. Any earlier recovery of these clients through the old
+   * master is discarded.
+   */
   private onFailing(event: TraceEvent): void {
     const shard = num(event, 'shard');
     for (const one of this.open.values())
@@ -340,8 +347,8 @@ export class FailoverCases {
   }
 
   /**
-   * Reopens a failover record whose fault healed before any timeout expired, because a node marked
-   * the master PFAIL anyway.
+   * Reopens a failover record that was closed because its fault healed before any timeout expired.
+   * Called when a node marks the master PFAIL anyway.
    */
   private reopen(master: NodeIndex, fault: TraceEvent): FailoverCase | null {
     const one = this.list.findLast((each) => each.master === master && each.fault === fault);

@@ -1,6 +1,6 @@
 /**
- * A failover in the form that the page shows: its timestamps, the decisive election attempt and the
- * causal chain.
+ * Converts a failover record to the form that the UI shows: its timestamps, the decisive election
+ * attempt and the causal chain.
  */
 import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
 import { chainOf, type BySeq } from './chainOf.ts';

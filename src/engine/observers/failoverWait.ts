@@ -37,7 +37,8 @@ export function failoverWait(roll: ClusterSnapshot, one: FailoverCase): Failover
   const best = bestCandidate(roll, one.master);
   if (best === null) return wait('noReplica');
   const { candidate, have, need } = best;
-  // Without a partition, every replica reaches the same voters.
+  // Without a network fault, every replica reaches the same voters, so no other failed master's
+  // replica could be elected first and add a voter.
   if (
     have < need &&
     (world.net.faults.length === 0 ||
@@ -211,8 +212,8 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
   const cluster = clusterAt(world, candidate);
   if (cluster === null) return wait('schedule', { candidate });
   const block = electionBlock(world, server);
-  // Right after the FAIL broadcast, the candidate may simply not have received it yet. Any other
-  // reason really blocks the election.
+  // Right after the FAIL broadcast, the candidate may simply not have received the FAIL yet, so
+  // that is not reported as an obstacle. Any other reason really blocks the election.
   const isFresh = world.nowUs - (one.fail?.atUs ?? world.nowUs) < FAIL_PROPAGATION_US;
   if (block === 'masterNotFail' && isFresh) return wait('schedule', { candidate });
   if (block !== 'none')
@@ -223,7 +224,10 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
   return { ...attemptWait(world, server, cluster, candidate), ...denialOf(denial) };
 }
 
-/** The data that would remain if the replica were elected in its current state. */
+/**
+ * Describes the data that the shard would be left with if this replica were elected in its current
+ * state.
+ */
 function replicaDataOf(
   world: World,
   server: ServerState,
@@ -249,7 +253,7 @@ function attemptWait(
   const votes = { candidate, have: authSent ? authCount : 0, need: quorum(size) };
   if (world.nowUs > startsUs + timeoutUs)
     return wait('blocked', { ...votes, block: 'expired', untilUs: startsUs + 2 * timeoutUs });
-  // Even if the delay is over, votes are requested only at the next cron tick.
+  // Even if the election delay is over, the replica requests votes only at its next cron tick.
   if (!authSent) return wait('delay', { candidate, untilUs: startsUs });
   return wait('votes', { ...votes, untilUs: startsUs + timeoutUs });
 }

@@ -1,6 +1,6 @@
 /**
- * Builds one frame for the page to draw, omitting sections that were not requested. Has no side
- * effects.
+ * Builds one frame, the binary data from which the UI draws the current state. Sections that were
+ * not requested are omitted. Has no side effects.
  */
 import {
   FEW_NODES_MAX,
@@ -30,7 +30,11 @@ export interface FrameClock {
 
 const NO_PACKETS: PacketList = { count: 0, next: -1, fields: new Float32Array(0) };
 
-/** @param take provides a buffer of at least the given size, which is filled and returned */
+/**
+ * Writes the current state of the simulation into a frame for the UI.
+ *
+ * @param take provides a buffer of at least the given size, which is filled and returned
+ */
 export function fillFrame(
   world: World,
   wants: ViewSubscription,

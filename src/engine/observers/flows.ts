@@ -13,7 +13,10 @@ import { SocketRole } from '../server/Extension.ts';
 import { endOf, isReplication } from './packets.ts';
 
 const FLOWS_MAX = 2_000;
-/** With more flows than this, the display could not distinguish the largest flows from the rest. */
+/**
+ * With more traffic flows than this, the UI could not visually distinguish the largest flows from
+ * the rest.
+ */
 const DISTINGUISHABLE_MAX = 20_000;
 
 export interface FlowList {
@@ -27,7 +30,11 @@ const kept = new WeakMap<
   { readonly second: number; readonly isListed: boolean; readonly flows: FlowList }
 >();
 
-/** @param isListed if false, only the total number of messages is needed */
+/**
+ * Lists the traffic flows of the last full virtual second.
+ *
+ * @param isListed if false, only the total number of messages is needed
+ */
 export function flowsOfLastSecond(world: World, isListed: boolean): FlowList {
   const second = Math.floor(world.nowUs / 1_000_000);
   const known = kept.get(world);

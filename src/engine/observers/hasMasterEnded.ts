@@ -2,8 +2,8 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { World } from '../kernel/World.ts';
 
 /**
- * A restart is taken as the cause of an otherwise unexplained failover if it happened at most two
- * timeouts plus this margin before the first PFAIL or SDOWN.
+ * A master's restart is taken as the cause of an otherwise unexplained failover if it happened at
+ * most two failure-detection timeouts plus this margin before the first PFAIL or SDOWN.
  */
 const SUSPICION_LAG_MS = 2_000;
 

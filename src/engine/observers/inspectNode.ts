@@ -57,8 +57,8 @@ export function inspectNode(world: World, node: NodeIndex, topic: InspectTopic):
 }
 
 /**
- * A shallow copy of a server whose caches can be refilled without affecting the original. CLUSTER
- * NODES rebuilds a stale dictionary.
+ * A shallow copy of a server whose caches can be refilled without affecting the original. It is
+ * needed because formatting CLUSTER NODES rebuilds a stale node dictionary.
  */
 function withoutCaches(server: ServerState): ServerState {
   const { cluster } = server;

@@ -6,7 +6,11 @@ import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';
 import { fillSlotOwners } from '../topology/slotOwners.ts';
 
-/** @param seenBy the node whose view is used, or -1 for the actual state */
+/**
+ * Finds a key's hash slot and that slot's owner.
+ *
+ * @param seenBy the node whose view is used, or -1 for the actual state
+ */
 export function inspectSlot(world: World, key: string, seenBy: NodeIndex): SlotAnswer {
   const owners = new Int16Array(SLOT_COUNT);
   fillSlotOwners(world, seenBy, owners);

@@ -1,4 +1,7 @@
-/** The node information that the bridge's control port and TCP listeners need. */
+/**
+ * The node information needed by the bridge, which exposes a simulation to real clients through TCP
+ * listeners and a control port.
+ */
 import { isSentinel } from '../../protocol/deployment.ts';
 import { keyCount, memoryBytes } from '../persistence/dataset.ts';
 import type { TraceSink } from '../kernel/TraceSink.ts';

@@ -6,8 +6,8 @@ import type { World } from '../kernel/World.ts';
 import { readTrace } from './readTrace.ts';
 
 /**
- * Collects the events of manual failovers. Without Cluster the trace has no `failover.ordered`
- * event, so FAILOVER begins with the pause.
+ * Collects the trace events of manual failovers. Without Cluster the trace has no
+ * `failover.ordered` event, so a FAILOVER begins with the master's write pause.
  */
 class ManualFailoverEvents {
   readonly kinds = new Set<TraceKind>(['failover.ordered', ...STEPS]);
@@ -29,8 +29,8 @@ class ManualFailoverEvents {
 }
 
 /**
- * A second command to the same replica restarts a manual failover that has neither succeeded nor
- * timed out.
+ * Whether `event` is a second CLUSTER FAILOVER on the same replica, which restarts a manual
+ * failover that has neither succeeded nor timed out.
  */
 function isRestartedBy([order, ...later]: readonly TraceEvent[], event: TraceEvent): boolean {
   if (order?.kind !== 'failover.ordered' || order.node !== event.node) return false;
@@ -72,7 +72,8 @@ export function listManualFailovers(
 function clusterHandover(ordered: TraceEvent, later: readonly TraceEvent[]): ManualFailover {
   const how = ordered.facts['how'] as ManualFailover['how'];
   const master = Number(ordered.facts['master']);
-  // A master that is still paused for an earlier failover is released before it is paused again.
+  // Look for the end of the write pause only after this failover's pause began. A master that is
+  // still paused for an earlier failover is unpaused first, and that event must be ignored.
   const pause = later.findIndex(({ kind, node }) => kind === 'failover.paused' && node === master);
   const since = pause < 0 ? [] : later.slice(pause);
   const hasStarted = timeOf(later, 'failover.started', ordered.node) <= ordered.atUs + TIMEOUT_US;

@@ -1,4 +1,7 @@
-/** The per-node values that change from frame to frame (see `NodeField`). */
+/**
+ * Fills the per-node values of a UI frame, such as state, role and replication lag (see
+ * `NodeField`).
+ */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { keyCount } from '../persistence/dataset.ts';
 import {
@@ -54,7 +57,10 @@ const LINKS: Readonly<Record<LinkState, number>> = {
  */
 const READ_IN_TURN = 160;
 
-/** The previous frame's values, cached for simulations with more than `READ_IN_TURN` nodes. */
+/**
+ * The per-node values of the previous UI frame, cached for simulations with more than
+ * `READ_IN_TURN` nodes.
+ */
 const kept = new WeakMap<World, { readonly fields: Float64Array; readonly turn: number }>();
 
 /**
@@ -193,8 +199,8 @@ function fillElection(
   if (!isFailed || ageMs > timeoutMs) return;
   const { authSent, authCount } = cluster.election;
   const failedMs = cluster.failTimeMs.get(master) ?? authTimeMs;
-  // A retried election is scheduled when the previous attempt is abandoned, not when the master was
-  // marked FAIL.
+  // Estimate when the election was scheduled. For a retry, that is when the previous attempt was
+  // abandoned, not when the master was marked FAIL.
   const plannedMs = Math.max(
     failedMs,
     authTimeMs - LONGEST_DELAY_MS - cluster.election.authRank * 1_000,

@@ -93,7 +93,8 @@ function isStalled(world: World, server: ServerState): boolean {
   if (!source) return false;
   const period = configNumber(source, 'repl-ping-replica-period');
   const isLate = secondsSinceMasterInteraction(server) > period + LATE_SECONDS;
-  // In chained replication, an intermediate replica sends no pings of its own.
+  // Also require replication lag, because in chained replication an intermediate replica sends no
+  // pings of its own, so silence alone proves nothing.
   return isLate && replicationLag(world, server).bytes > 0 && syncCause(world, server) === null;
 }
 

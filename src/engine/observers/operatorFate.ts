@@ -12,12 +12,15 @@ import type { ServerState } from '../server/ServerState.ts';
 import { slotSides } from './openSlots.ts';
 import { operatorViews } from './operatorViews.ts';
 
-/** Maximum number of values to measure. The total is extrapolated from them. */
+/**
+ * Maximum number of values whose serialized size is measured. The total size of the moved keys is
+ * extrapolated from them.
+ */
 const WEIGHED_MAX = 2_000;
 
 /**
- * Call this only on a dry-run copy, because measuring values charges simulated CPU time to the
- * servers.
+ * Reports the outcome of an operator program's dry run. Call this only on a copy of the simulation,
+ * because measuring the size of values charges simulated CPU time to the servers.
  *
  * @param slots the slots whose current owners are reported
  */

@@ -1,4 +1,7 @@
-/** The outcome of a run so far, as a few numbers that do not depend on the layout of the state. */
+/**
+ * The outcome of a run so far, as a few numbers (such as acknowledged and lost writes) that do not
+ * depend on the engine's internal data structures.
+ */
 import type { RunOutcome } from '../../protocol/RunOutcome.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt, isAlive, isMasterNode } from '../topology/identity.ts';

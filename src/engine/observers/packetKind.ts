@@ -17,7 +17,11 @@ const BUS_KINDS: Readonly<Record<number, number>> = {
   [MessageType.update]: PacketKind.update,
 };
 
-/** @param isReplication whether the connection is a replica's link to its master */
+/**
+ * Classifies a segment's payload as a `PacketKind`, for display.
+ *
+ * @param isReplication whether the connection is a replica's link to its master
+ */
 export function packetKind(payload: unknown, isReplication: boolean): number {
   const message = busMessageOf(payload);
   if (message !== null) return BUS_KINDS[message.type] ?? PacketKind.other;

@@ -18,7 +18,7 @@ import { SocketRole } from '../server/Extension.ts';
 import { ballotKind } from './ballots.ts';
 import { isFlagged, flaggedNodeOf, packetKind } from './packetKind.ts';
 
-/** Maximum number of packets in a frame. The display could not show more packets distinctly. */
+/** Maximum number of packets in a UI frame. The UI could not draw more packets distinctly. */
 const PACKETS_MAX = 4_000;
 
 /** A per-thread scratch buffer that is filled and copied out within one query. */

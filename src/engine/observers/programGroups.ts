@@ -34,7 +34,12 @@ const ORDER: readonly ExternalClientState[] = [
   'subscribed',
 ];
 
-/** @param mayBeReplaced false if no master has ever been flagged as failing */
+/**
+ * Groups the client connections that are not being served normally, such as blocked, paused or
+ * rejected ones.
+ *
+ * @param mayBeReplaced false if no master has ever been flagged as failing
+ */
 export function programGroups(
   world: World,
   views: readonly SentinelView[],

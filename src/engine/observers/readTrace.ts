@@ -24,9 +24,12 @@ interface Reading {
 }
 
 /**
+ * Returns a cached incremental reader of the trace, after feeding it the events that it has not
+ * seen.
+ *
  * @param name a name that is unique among this trace's readers
  * @param end sequence number of the first event that has not happened yet
- * @param key a different key starts a new reader
+ * @param key a cache key; a different key starts a new reader
  * @returns a reader that has consumed exactly the retained events before `end`
  */
 export function readTrace<T extends Reader>(

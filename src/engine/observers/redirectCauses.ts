@@ -19,13 +19,17 @@ import { clusterAt, columnAt, everyNode, isAlive, isVoter } from '../topology/id
  */
 const OBSERVERS_MAX = 8;
 
-/** @param known causes found so far; a master that rejects writes anyway is not listed again */
+/**
+ * Lists the masters to which other nodes would redirect clients at a wrong address.
+ *
+ * @param known causes found so far; a master that rejects writes anyway is not listed again
+ */
 export function redirectCauses(
   world: World,
   known: readonly ActiveCause[],
 ): readonly ActiveCause[] {
-  // External clients may reach a live simulation through DNS or port forwarding, which the
-  // simulation cannot see.
+  // Skip the check in a live simulation, because external clients may reach the nodes through DNS
+  // or port forwarding, which the simulation cannot see.
   if (world.shared.setup.live !== undefined) return [];
   const members = everyNode(world).filter((node) => isAlive(world, node) && clusterAt(world, node));
   const stride = Math.ceil(members.length / OBSERVERS_MAX);

@@ -44,7 +44,8 @@ function oldestUnreadUs(world: World, server: ServerState): number {
   if (stalled !== undefined) return net.segSentUs[stalled] as number;
   const arrivesUs = net.times[sender * SOCKET_TIMES + Time.lastArrivalUs] as number;
   const sentUs = net.times[sender * SOCKET_TIMES + Time.lastSentUs] as number;
-  // Segments arrive in order, so the next one was sent about one latency ago.
+  // Estimate the send time of the next segment to arrive: segments arrive in order, so it was sent
+  // about one network latency ago.
   return arrivesUs > world.nowUs ? world.nowUs - (arrivesUs - sentUs) : sentUs;
 }
 

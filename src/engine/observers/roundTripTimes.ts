@@ -32,7 +32,8 @@ export function roundTripCauses(
   world: World,
   sentinels: readonly SentinelView[],
 ): readonly ActiveCause[] {
-  // At such a low latency, even the shortest configurable timeout cannot expire.
+  // Skip the check if the network latency is so low that even the shortest configurable timeout
+  // cannot expire.
   if (world.net.options.latencyUs < CRON_MS * 250 && !isSlowed(world)) return [];
   // There are many node pairs, so compare them only if some timeout could be exceeded.
   if (roundTripBoundMs(world) <= shortestWaitMs(world, sentinels) / 2) return [];

@@ -19,7 +19,11 @@ import { sentinelWait } from './sentinelWait.ts';
 import { shardOf } from '../topology/identity.ts';
 import { hasMasterEnded } from './hasMasterEnded.ts';
 
-/** @param views the current views of the running Sentinels */
+/**
+ * Lists the Sentinel failovers of a run, for display.
+ *
+ * @param views the current views of the running Sentinels
+ */
 export function sentinelFailovers(
   world: World,
   past: TracePast,
@@ -117,8 +121,8 @@ function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number
 }
 
 /**
- * The time at which writes resumed. The old master's demotion counts as that time only if some
- * client would then write to the new master.
+ * The time at which writes resumed after a Sentinel failover. The old master's demotion counts as
+ * that time only if some client would then write to the new master.
  */
 function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   const { asksSentinels, cache, load } = world.clients;
@@ -129,7 +133,10 @@ function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   return recovered === null || isPresumed || !isKnown ? -1 : recovered.atUs;
 }
 
-/** Sentinels try to connect once a second, so a new master may not be connected immediately. */
+/**
+ * The time that Sentinels may need to connect to a newly promoted master, because they try to
+ * connect only once a second.
+ */
 const CONNECTING_US = 2_000_000;
 
 /**

@@ -26,8 +26,8 @@ export interface MasterSearch {
   sentinels: number[];
   phase: 'none' | 'asking' | 'proving' | 'resting';
   /**
-   * True if discovery is backing off because no Sentinel reported a master, rather than because the
-   * master did not reply.
+   * True if master discovery is backing off because no Sentinel reported a master; false if it is
+   * because the reported master did not reply.
    */
   isNameless: boolean;
   /** Start time of the latest master discovery. */
@@ -37,12 +37,16 @@ export interface MasterSearch {
    * an earlier step are ignored.
    */
   step: number;
-  /** Index in `sentinels` of the next Sentinel to query, and the number of pending queries. */
+  /**
+   * `cursor` is the index in `sentinels` of the next Sentinel to query, and `asked` is the number
+   * of pending queries.
+   */
   cursor: number;
   asked: number;
   /**
-   * Counters of consecutive failures: attempts on the current Sentinel, rounds that found no
-   * master, and reported masters that did not reply.
+   * Counters of consecutive failures: `tries` counts attempts on the current Sentinel, `rounds`
+   * counts passes over all Sentinels that found no master, and `failures` counts reported masters
+   * that did not reply.
    */
   tries: number;
   rounds: number;
@@ -57,7 +61,7 @@ export interface MasterSearch {
   replicas: readonly number[];
   /** The connection subscribed to Sentinel events, or -1 if there is none. */
   events: number;
-  /** Operations that wait for a master. */
+  /** Indexes of the operations that are waiting for the master to be discovered. */
   parked: number[];
   /** The endpoint that each client writes to, or -1 if it must query Sentinel first. */
   ofClient: number[];

@@ -23,7 +23,10 @@ export function replicasQuestion(name: string): Command {
   return asCommand(['SENTINEL', 'REPLICAS', name]);
 }
 
-/** The master in a reply, or null if there is none that these clients would accept. */
+/**
+ * Extracts the master's address from a Sentinel's reply. Returns null if the reply has no master
+ * that the client policy accepts.
+ */
 export function masterIn(
   { question, refuses }: Pick<DiscoveryPolicy, 'question' | 'refuses'>,
   name: string,
@@ -71,8 +74,8 @@ function addressUnless(instance: Instance, refused: readonly string[]): Address 
 }
 
 /**
- * Whether a ROLE or INFO reply comes from a master. ioredis skips its check if the user may not run
- * INFO.
+ * Whether a ROLE or INFO reply comes from a master. A NOPERM error for INFO also counts, because
+ * ioredis skips its role check in that case.
  */
 export function isMaster(reply: Reply): boolean {
   if (Array.isArray(reply)) return reply[0] === 'master';

@@ -71,8 +71,9 @@ function resume(world: World, op: number, master: number): void {
 }
 
 /**
- * Handles a failed master discovery. For clients that make only one round of queries, this counts
- * as a failed connection attempt. Clients that make several rounds fail their waiting commands.
+ * Handles a failed master discovery. If the client library makes only one pass over the Sentinels,
+ * this counts as a failed connection attempt. If it makes several passes, its waiting commands
+ * fail.
  */
 function onFailed(world: World, search: MasterSearch): void {
   const { lose, giveUp } = parkedOperations.current;
@@ -119,7 +120,7 @@ export function excludeReplica(world: World, client: number, endpoint: number): 
 }
 
 /**
- * Stops all searches and Sentinel subscriptions.
+ * Stops all master discovery and all subscriptions to Sentinel events.
  *
  * @returns the operations that were still waiting for a master
  */

@@ -31,11 +31,14 @@ import { connectClient } from '../logins.ts';
 /** Tags of the queries for the master's address and for its replicas. */
 const MASTER = 0;
 const REPLICAS = 1;
-/** How a search resumes after a pause. */
+/**
+ * Where master discovery resumes after a back-off: at the same Sentinel, or at the start of the
+ * Sentinel list.
+ */
 const SAME_SENTINEL = 0;
 const FROM_START = 1;
 
-/** Callbacks for the end of a search. Set by `routing.ts`. */
+/** Callbacks for the end of master discovery. Set by `routing.ts`. */
 interface Outcome {
   readonly found: (world: World, search: MasterSearch, master: number) => void;
   readonly failed: (world: World, search: MasterSearch) => void;
@@ -184,7 +187,7 @@ function onAnswer(world: World, conn: Connection, tag: number, reply: Reply): vo
   continueSearch(world, search);
 }
 
-/** Continues the search after a queried Sentinel gave no usable reply. */
+/** Continues master discovery after a queried Sentinel gave no usable reply. */
 function continueSearch(world: World, search: MasterSearch): void {
   if (--search.asked > 0) return;
   search.tries = 0;
@@ -230,7 +233,8 @@ function onUnproven(world: World, conn: Connection): void {
   if (search === undefined) return;
   const { unproven } = discoveryPolicyOf(world);
   if (++search.failures >= unproven.tries) return fail(world, search);
-  // The loss of the previous connection counts as the first failure.
+  // Add 1 to the failure count, because the loss of the connection to the previous master counts as
+  // the first failure.
   pauseSearch(world, search, unproven.pause, search.failures + 1, FROM_START);
 }
 

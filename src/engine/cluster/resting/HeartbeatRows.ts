@@ -24,12 +24,16 @@ export interface HeartbeatTemplate extends Pick<
 
 export const HeartbeatStage = {
   free: 0,
-  /** Queued in the sender's outbox. */
+  /** The heartbeat is queued in the sender's outbox. */
   owed: 1,
   flying: 2,
-  /** Delivered, but not yet processed because the receiver is busy or paused. */
+  /**
+   * The heartbeat has been delivered, but not yet processed because the receiver is busy or paused.
+   */
   waiting: 3,
-  /** A PING that was dropped. The kernel would keep retransmitting it. */
+  /**
+   * The heartbeat is a PING that the network dropped. A real kernel would keep retransmitting it.
+   */
   lost: 4,
   /** A dropped PING whose sender has since closed the link. */
   abandoned: 5,
@@ -45,8 +49,8 @@ export const HeartbeatField = {
   /** The message type: PING, or the PONG that answers it on the same link. */
   type: 1,
   /**
-   * The link's two ends: the process that opened it, the process that accepted it, and the latter's
-   * node-table index.
+   * The two ends of the link: `initiator` is the process that opened it, `acceptor` is the process
+   * that accepted it, and `column` is the acceptor's node-table index.
    */
   initiator: 2,
   acceptor: 3,
@@ -56,16 +60,20 @@ export const HeartbeatField = {
   /** The trace event that caused this heartbeat. */
   cause: 6,
   /**
-   * The index of the first gossiped node in the sender's gossip sample, and the time in seconds
-   * that the pong `ages` are relative to.
+   * `first` is the index of the first gossiped node in the sender's precomputed gossip sample.
+   * `second` is the reference time, in seconds, from which the gossiped pong ages are counted back.
    */
   first: 7,
   second: 8,
-  /** 1 if `ages` contains only pong ages, with no markers for failed or excluded nodes. */
+  /**
+   * 1 if the heartbeat's gossip consists only of pong ages, with no markers for failed or excluded
+   * nodes (see `Age`).
+   */
   isPlain: 9,
   /**
-   * Once the link has sockets (stage `woken`): the sending socket, its generation and the TCP
-   * segment. These reuse the offsets of the gossip fields.
+   * Used once the link's sockets have been created (stage `woken`): the sending socket, its
+   * generation, and the TCP segment that now carries the heartbeat. These fields reuse the offsets
+   * of the gossip fields, which are no longer needed.
    */
   socket: 7,
   generation: 8,
@@ -79,8 +87,8 @@ export const HeartbeatTime = {
   offset: 0,
   sentUs: 1,
   /**
-   * For a dropped PING whose link was closed (stage `abandoned`): the time of the close. This
-   * reuses the offset of `sentUs`.
+   * For a dropped PING whose link was closed (stage `abandoned`): the time at which the link was
+   * closed. This field shares its offset with `sentUs`.
    */
   closedUs: 1,
   arrivalUs: 2,

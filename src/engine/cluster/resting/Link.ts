@@ -24,8 +24,8 @@ export const Link = {
   /** The link is connecting, but the SYN packets are being dropped. */
   dialing: -5,
   /**
-   * Every cron tick tries to connect and is refused, so the link exists during a tick but not
-   * between ticks.
+   * The peer refuses connections. Every cron tick tries to connect again, so the link exists during
+   * a tick but not between ticks.
    */
   refused: -6,
   /**
@@ -58,7 +58,10 @@ export function isIdleSocketless(link: number): boolean {
   return link <= Link.resting && link >= Link.alone;
 }
 
-/** Whether the link, either established or connecting, persists between cron ticks. */
+/**
+ * Whether an `outLink` value stands for a link, established or connecting, that persists between
+ * cron ticks.
+ */
 export function isLink(link: number): boolean {
   return link !== -1 && link !== Link.refused;
 }

@@ -17,7 +17,7 @@ export interface SentSecond {
 }
 
 export interface SocketlessLinks {
-  /** Whether idle links release their sockets. */
+  /** Whether the optimization is enabled that releases the simulated sockets of idle bus links. */
   isOn: boolean;
   beats: HeartbeatRows;
   /** Whether a `netChanged` event is already scheduled. */
@@ -32,7 +32,10 @@ declare module '../../kernel/World.ts' {
   }
 }
 
-/** Maximum number of recorded links. The display could not show more links distinctly. */
+/**
+ * Maximum number of links whose traffic is recorded in one second. The UI could not draw more links
+ * distinctly.
+ */
 const KEYS_MAX = 8_192;
 
 export function createSocketlessLinks(isOn: boolean): SocketlessLinks {
@@ -59,7 +62,10 @@ export function readSentKey(key: number): { from: number; to: number; isBack: bo
   return { from: key >> 16, to: (key & 0xffff) >> 1, isBack: (key & 1) === 1 };
 }
 
-/** Counts a segment sent in the current second or the one before it. */
+/**
+ * Counts, for display, a TCP segment that was sent on a link without simulated sockets in the
+ * current or the previous second.
+ */
 export function noteSent({ resting }: World, second: number, key: number): void {
   if (second > resting.sent.second) beginSecond(resting, second);
   const sent = second === resting.sent.second ? resting.sent : resting.sentBefore;

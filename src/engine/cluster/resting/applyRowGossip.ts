@@ -26,7 +26,10 @@ import {
 } from './HeartbeatRows.ts';
 import { expandGossip } from './expandGossip.ts';
 
-/** A reusable scratch object, not part of the simulation state. */
+/**
+ * A reusable gossip section into which stored heartbeats are expanded. Not part of the simulation
+ * state.
+ */
 const section = {
   sender: NONE,
   entries: new Int32Array(2 * AGES),
@@ -85,8 +88,8 @@ function applyWithReports(
   const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
   const at = beat * AGES;
   const ofSender = gossipSec[base + sender] as number;
-  // After a partition heals, there may be failure reports about all other nodes. In that case none
-  // of the gossiped pong times would be applied.
+  // After a partition heals, this node may hold failure reports about all other nodes. Gossiped
+  // pong times of reported nodes are ignored, so in that case skip ahead to this node's own entry.
   const isAllDoubted = cluster.reportLog?.subjects === cluster.known.length - 1;
   let k = 0;
   if (isAllDoubted) while (k < wanted && sample[(first + k) | 0] !== cluster.myself) k++;
@@ -117,7 +120,8 @@ function sortNodes(world: World, beat: number): boolean {
   const at = beat * AGES;
   const sets = emptySets(world);
   let kinds = 0;
-  // The sender never has a report about itself, so listing it as healthy is harmless.
+  // The gossip sample may include the sender itself. Listing the sender as healthy is harmless,
+  // because no node has a failure report about itself.
   for (let k = 0; k < wanted; k = (k + 1) | 0) {
     const column = sample[(first + k) | 0] as number;
     const age = ages[(at + k) | 0] as number;

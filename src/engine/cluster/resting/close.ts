@@ -45,7 +45,8 @@ export function releaseOutLink(world: World, server: ServerState, column: number
   if (beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.link] === Link.alone)
     beats.giveBack(beat);
   else {
-    // The kernel keeps retransmitting, and the peer does not notice the close.
+    // The link is closed while its PING is being dropped. The kernel keeps retransmitting the PING,
+    // and the peer does not notice the close.
     beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage] = HeartbeatStage.abandoned;
     beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.closedUs] = serverNowUs(server);
     bus.inLink[cellOf(bus, processOf(world, column), cluster.myself)] = link;
@@ -91,7 +92,11 @@ export function releaseAllLinks(world: World, server: ServerState, isSilent: boo
       world.resting.beats.giveBack(ready - SOCKETLESS_MESSAGE);
 }
 
-/** @param side the end that receives the FIN; 0 is the end that opened the link */
+/**
+ * Schedules the arrival of a FIN at the peer of a link whose sockets are not simulated.
+ *
+ * @param side the end of the link that receives the FIN; 0 is the end that opened it
+ */
 function sendFin(world: World, server: ServerState, column: number, side: number): void {
   const peer = world.processes[processOf(world, column)] as Process;
   const { host } = world.processes[server.process] as Process;
@@ -110,7 +115,7 @@ export function onLinkFin(world: World, process: number, column: number, side: n
   const isLeft = side === 0 ? link === Link.alone || carriesHeartbeat(link) : link === Link.gone;
   if (link < 0 && !isLeft) return;
   const socket = (side === 0 ? outSocket : inSocket)(world, server, column);
-  // The link may have been replaced in the meantime.
+  // Check the socket again, because the link may have been replaced since the FIN was sent.
   if (isEstablished(world, socket) && !isOpen(net, socket ^ 1))
     onNetEnd(world, socket ^ 1, generationOf(net, socket), SocketBit.eof);
 }

@@ -1,6 +1,6 @@
 /**
- * Creates a link's sockets in the state that they would have if they had always existed, including
- * the heartbeat in flight and the kernel's timers.
+ * Creates the simulated sockets of an idle bus link on demand. They get the state that they would
+ * have if they had always existed, including any heartbeat in flight and the kernel's timers.
  */
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -61,10 +61,12 @@ export function inSocket(world: World, server: ServerState, column: number): num
 }
 
 /**
+ * Creates the pair of sockets of an established bus link.
+ *
  * @param from node-table index of the node that opened the link; `to` is that of the node that
  *   accepted it
- * @param isClosed whether the opening end is closed
- * @returns the socket of the opening end
+ * @param isClosed whether the node that opened the link has closed its end
+ * @returns the socket of the node that opened the link
  */
 function makeSockets(
   world: World,

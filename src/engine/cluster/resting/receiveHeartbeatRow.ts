@@ -65,13 +65,17 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
   const server = world.servers[to] as ServerState;
   if ((server.idle & QUIET) !== 0 && isAsleep(world.nowUs, process, server))
     if (receiveOnQuietNode(world, server, process, beat)) return;
-  // The arrays of the heartbeat table may have been reallocated in the meantime.
+  // Do not reuse `words` here, because the arrays of the heartbeat table may have been reallocated
+  // in the meantime.
   world.resting.beats.words[row + HeartbeatField.stage] = HeartbeatStage.waiting;
   notifyProcess(world, process, SOCKETLESS_MESSAGE + beat);
 }
 
 /**
- * @param delayUs latency of the path on which the heartbeat was lost, or `NONE` if it arrived
+ * Handles a stored heartbeat that cannot be delivered. A PING that the network dropped is marked as
+ * lost if possible; otherwise the link's sockets are created.
+ *
+ * @param delayUs latency of the path on which the heartbeat was dropped, or `NONE` if it arrived
  *   but cannot be delivered
  */
 function miss(world: World, beat: number, from: number, delayUs: number): void {
@@ -112,6 +116,8 @@ export function onHeartbeatRowReady(world: World, server: ServerState, beat: num
 }
 
 /**
+ * Processes a heartbeat from the compact heartbeat table at its receiver.
+ *
  * @returns false, without changing anything, if the heartbeat can be handled only with simulated
  *   sockets
  */
@@ -130,8 +136,8 @@ function receiveHeartbeatRow(
     return false;
   const type = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] as number;
   const isPing = type === MessageType.ping;
-  // The reply must carry the epoch learned here. If this fast path is abandoned later, the general
-  // path harmlessly applies the same update again.
+  // Apply the sender's epochs first, because the PONG must carry the updated epoch. If this fast
+  // path is abandoned later, the general path harmlessly applies the same update again.
   if (!isOld) {
     endQuiet(server);
     learnEpochs(server, bus, cell, voice);
@@ -162,15 +168,16 @@ function receiveHeartbeatRow(
 }
 
 /**
- * Whether the node knows its own address and has no manual failover in progress, because a manual
- * failover needs the replication offsets in heartbeats.
+ * Whether this node can handle heartbeats without simulated sockets. It must know its own address
+ * and have no manual failover in progress, because a manual failover needs the replication offsets
+ * in heartbeats.
  */
 function isOrdinary({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
   if ((server.idle & QUIET) !== 0) return true;
   return cluster.manual.endMs === 0 && addressOf(bus, server.process, cluster.myself).ip !== '';
 }
 
-/** Whether the sender is at its recorded address. */
+/** Whether a heartbeat's sender still has the address that this node has on record for it. */
 function isAtRecordedAddress(world: World, server: ServerState, voice: HeartbeatTemplate): boolean {
   const process = world.processes[world.bus.identities[voice.sender]?.process ?? NONE] as Process;
   return isAt(world, server, voice, world.hosts[process.host]?.ip ?? '');

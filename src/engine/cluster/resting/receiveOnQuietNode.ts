@@ -33,7 +33,12 @@ import { applyAges } from './applyRowGossip.ts';
 import { pongSocketless, transmitHeartbeatRow } from './sendHeartbeatRow.ts';
 import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
 
-/** @returns false, without changing anything, if the fast path does not apply */
+/**
+ * Handles a heartbeat from the compact heartbeat table in one step, including the receiver's event
+ * loop iteration.
+ *
+ * @returns false, without changing anything, if this fast path does not apply
+ */
 export function receiveOnQuietNode(
   world: World,
   server: ServerState,

@@ -1,4 +1,7 @@
-/** Releases the sockets of a link that is idle at both ends. */
+/**
+ * Releases the simulated sockets of a bus link that is idle at both ends, which saves memory in
+ * large clusters.
+ */
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { World } from '../../kernel/World.ts';
 import { ConnState, NONE, SOCKET_TIMES, SOCKET_FIELDS } from '../../network/Network.ts';
@@ -12,8 +15,8 @@ import { noteSent, sentKey } from './SocketlessLinks.ts';
 import { secondOf } from '../../network/segmentCounts.ts';
 
 /**
- * Delay before the first idle check, which exceeds the delayed-ACK timeout. The delay doubles while
- * the link stays busy.
+ * Delay before the first check of whether a bus link is idle. It exceeds TCP's delayed-ACK timeout.
+ * The delay doubles after each check that finds the link busy.
  */
 const FIRST_WAIT_US = 50_000;
 const WAIT_US_MAX = 12_800_000;
@@ -37,7 +40,7 @@ export function onIdleCheck(
 ): void {
   const { net } = world;
   if (generationOf(net, socket) !== generation) return;
-  // A closed end never reopens, so no further check is needed.
+  // If either end of the link is closed, it will never reopen, so no further idle check is needed.
   if (!isOpen(net, socket) || !isOpen(net, socket ^ 1)) return;
   if (!isIdle(world, socket) || !isTied(world, socket))
     return scheduleIdleCheck(world, socket, Math.min(2 * waitedUs, WAIT_US_MAX));
@@ -61,7 +64,10 @@ function isIdle({ net, nowUs }: World, socket: number): boolean {
   return isAcknowledged && (!isUnanswered(net, socket + 1) || nowUs - heardUs >= DELAYED_ACK_US);
 }
 
-/** Whether each end has identified its peer and has nothing left to write. */
+/**
+ * Whether both ends of a bus link have identified the node at the other end and have no buffered
+ * messages.
+ */
 function isTied(world: World, socket: number): boolean {
   const { bus, net, servers } = world;
   for (let end = socket; end <= socket + 1; end++) {

@@ -26,8 +26,8 @@ import { Link } from './Link.ts';
 import { outSocket, createSocketsForHeartbeat } from './createSockets.ts';
 
 /**
- * With a node timeout up to this value, the cron drops a link before the kernel's connect timeout
- * of 131 s expires.
+ * Maximum node timeout for which connection attempts to unreachable peers can be left unsimulated.
+ * Up to this value, the cron drops a link before the kernel's connect timeout of 131 s expires.
  */
 const TIMEOUT_MS_MAX = 120_000;
 

@@ -48,7 +48,8 @@ export function writeHeartbeatRow(
   const isPlain = areAllEligible(world, server, cluster);
   const second = wallSecondOf(world, server);
   words[row + HeartbeatField.first] = first;
-  // A gossiped pong time may be up to half a second in the future.
+  // Count the ages back from the next second, because a gossiped pong time may be up to half a
+  // second in the future.
   words[row + HeartbeatField.second] = second + 1;
   words[row + HeartbeatField.isPlain] = +isPlain;
   words[row + HeartbeatField.cause] = world.cause;
@@ -111,12 +112,19 @@ function wallSecondOf(world: World, server: ServerState): number {
   return (Math.floor(wallUs(world, host, world.nowUs) / 1_000_000) - world.bus.baseSec) | 0;
 }
 
-/** The age of a pong time in seconds, relative to `second`. The shifts remove the `PENDING` bit. */
+/**
+ * The age of a pong time in seconds, relative to `second`. The two shifts discard the `PENDING`
+ * offset that `gossipSec` includes while a ping is pending.
+ */
 function ageOf(second: number, gossipSec: number): number {
   return ((second - gossipSec) << 2) >> 2;
 }
 
-/** @returns the bitwise OR of all ages */
+/**
+ * Writes the pong age of each node that a heartbeat gossips about to `ages`.
+ *
+ * @returns the bitwise OR of all ages, so that the caller can check that they are all in range
+ */
 function writeAges(
   { gossipSec, stride }: BusTable,
   row: number,
@@ -127,8 +135,8 @@ function writeAges(
   at: number,
 ): number {
   const base = Math.imul(row, stride);
-  // Receivers skip the sender's entry about itself, but that entry must not make the range check
-  // fail.
+  // Temporarily give the sender's own entry an age of 0. Receivers skip that entry, but an
+  // out-of-range age would make the caller's range check fail.
   const own = gossipSec[base + sender] as number;
   gossipSec[base + sender] = second;
   let bits = 0;
@@ -142,7 +150,10 @@ function writeAges(
   return bits;
 }
 
-/** Like `writeAges`, for the case that some nodes are FAIL or excluded from gossip. */
+/**
+ * Writes a heartbeat's pong ages like `writeAges`, but also writes markers for nodes that are FAIL
+ * or excluded from gossip.
+ */
 function writeEach(
   world: World,
   server: ServerState,
