@@ -1,6 +1,7 @@
 /** A part of the page that throws shows a message and a retry button, and the rest keeps working. */
 import { expect, test, type Page } from '@playwright/test';
 import { chooseMore, nodeOf, openPage, storyOf } from './controls.ts';
+import { like } from './strings.ts';
 
 /** Replaces a lazily loaded component by one that throws until `window.isRepaired` is set. */
 async function breakComponent(page: Page, name: string): Promise<void> {
@@ -58,7 +59,9 @@ test('a drawing that throws is reported once, and the other panels go on', async
     };
   });
 
-  await expect(page.getByText(/cannot be displayed \(broken on purpose\)/)).toBeVisible();
+  await expect(
+    page.getByText(like('notices.problem', { text: 'broken on purpose' })),
+  ).toBeVisible();
   await page.keyboard.press('k');
   await expect(storyOf(page)).toContainText('A/1 replaced A', { timeout: 90_000 });
   expect(errors).toEqual(['broken on purpose']);

@@ -12,6 +12,7 @@ import {
   storyOf,
 } from './controls.ts';
 import { test as base } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 /** A page attached to a bridge that the test starts. */
 interface Attached {
@@ -77,24 +78,22 @@ test('a live world can be rewound for viewing, but not paused, slowed or branche
   bridge,
 }) => {
   expect(bridge.ready).toContain('ui=');
-  await expectWhyNot(page, 'Pause', 'cannot be paused, slowed down or sped up');
-  await expectWhyNot(page, '1×', 'cannot be paused, slowed down or sped up');
-  await expectWhyNot(page, /^Live/, 'attached to a bridge');
-  await expectWhyNot(page, /^Share/, 'cannot be shared as a link');
+  await expectWhyNot(page, 'Pause', t('live.noPace'));
+  await expectWhyNot(page, '1×', t('live.noPace'));
+  await expectWhyNot(page, /^Live/, t('live.noOpen'));
+  await expectWhyNot(page, /^Share/, t('live.noShare'));
 
   await page.keyboard.press(',');
   await expect(page.getByText('viewing the past', { exact: true })).toBeVisible();
   await expect.poll(() => clockOf(page)).toBeGreaterThan(30);
-  await expect(page.getByText('the live session is still running')).toBeVisible();
+  await expect(page.getByText(like('live.past'))).toBeVisible();
   // On a busy machine the live world's last frame arrives after the text.
   let then = 0;
   const passed = async (): Promise<number> => -then + (then = await clockOf(page));
   await expect.poll(passed).toBe(0);
   await clickNode(page, 'B');
   await page.keyboard.press('k');
-  await expect(
-    page.getByText('you cannot change its past. Return to the present first.'),
-  ).toBeVisible();
+  await expect(page.getByText(t('notices.liveNoBranch'))).toBeVisible();
   expect(await clockOf(page)).toBe(then);
 
   await page.getByRole('button', { name: 'Follow live' }).click();
@@ -105,7 +104,7 @@ test('a live world can be rewound for viewing, but not paused, slowed or branche
 test('the commands that clients sent can be saved from the page', async ({ page, bridge }) => {
   await bridge.cli(['-c', 'set', 'saved', 'yes']);
   const download = page.waitForEvent('download');
-  await chooseMore(page, 'Save client commands for replay');
+  await chooseMore(page, t('live.save'));
 
   expect((await download).suggestedFilename()).toBe('workload.txt');
 });
@@ -141,14 +140,12 @@ test.describe('without Cluster', () => {
   test('the page shows keys and replication, but not slots, failure detection or failover', async ({
     page,
   }) => {
-    await expect(
-      page.getByText('Real clients can connect to these simulated nodes.'),
-    ).toBeVisible();
+    await expect(page.getByText(t('story.introLive'))).toBeVisible();
     await expect(nodeOf(page, 'A')).toHaveText('A, master, up');
     await expect(page.getByText('0 keys').first()).toBeVisible();
-    await expect(page.getByText(/has no automatic failover/).first()).toBeVisible();
+    await expect(page.getByText(t('failover.note_unmonitored')).first()).toBeVisible();
     await page.getByRole('tab', { name: 'Slots' }).click();
-    await expect(page.getByText('there are no slots')).toBeVisible();
+    await expect(page.getByText(t('slots.noCluster'))).toBeVisible();
     await page.getByRole('tab', { name: 'Replication' }).first().click();
     await expect(page.getByText(/A at offset \d+/)).toBeVisible();
     await expect(page.getByRole('row', { name: /^A\/1 .* connected A/ })).toBeVisible();

@@ -15,6 +15,7 @@ import { findFirefox, startFirefox } from './browsers/firefox.ts';
 import type { Visitor } from './browsers/Visitor.ts';
 import { findWebKit, startWebKit } from './browsers/webkit.ts';
 import '../../src/engine/lua.ts';
+import { t } from './strings.ts';
 
 test('a failover in Firefox', async () => {
   const firefox = findFirefox();
@@ -43,7 +44,7 @@ async function visit(visitor: Visitor): Promise<void> {
     }).toPass({ timeout: 40_000, intervals: [1_000] });
     await expectNode(visitor, 'B/1', /master, 5462 slots, up/);
 
-    await visitor.ask(focusCursor);
+    await visitor.ask(focusByLabel, t('failover.cursor'));
     await visitor.press('Home');
     await expectNode(visitor, 'B', /not started/);
     await visitor.press('End');
@@ -107,8 +108,6 @@ function centreOf(name: string): [x: number, y: number] {
   return box ? [box.x + box.width / 2, box.y + box.height / 2] : [0, 0];
 }
 
-function focusCursor(): void {
-  document
-    .querySelector<HTMLElement>('[aria-label="Time cursor of the failover timeline"]')
-    ?.focus();
+function focusByLabel(label: string): void {
+  document.querySelector<HTMLElement>(`[aria-label="${label}"]`)?.focus();
 }

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { command, cursorOf, kill, listEvents, openRunning, pause, runUntil } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 /**
  * Tests the charts of a failover through their text and keyboard controls, because a canvas alone
@@ -14,14 +15,23 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
   await kill(page, 'B');
   const anatomy = page.getByRole('region', { name: 'Failover' }).last();
 
-  await expect(anatomy).toContainText('B was killed. No node has marked it PFAIL yet');
+  await expect(anatomy).toContainText(
+    like('anatomy.waitPfailAny', { fault: t('anatomy.faultKill', { master: 'B' }) }),
+  );
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(anatomy).toContainText(
-    /2 of 3 masters agreed that B has failed \(FAIL\)\. B\/1 \(rank #0\) waits another \d+ ms/,
+    like('anatomy.waitDelay', {
+      reports: 2,
+      masters: 3,
+      master: 'B',
+      candidate: 'B/1',
+      rank: 0,
+      left: /\d+ ms/,
+    }),
   );
   await expect(anatomy).toContainText(/B\/1 \(rank #0\) waited \d+ ms and won 2 votes/);
   await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText(
-    'within the expected range',
+    t('anatomy.verdictWithin'),
   );
   await expect(anatomy).toContainText(/Writes resumed after \d\.\d+ s/);
 
@@ -37,22 +47,20 @@ test('causes lead from the election back to the kill, and the run can be rewound
   page,
 }) => {
   await kill(page, 'B');
-  await expect(page.getByText(/won 2 votes/)).toBeVisible();
+  await expect(page.getByText(like('anatomy.whyWonIdle', { votes: 2 }))).toBeVisible();
   await listEvents(page);
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('wins the election in epoch');
-  await page.getByRole('button', { name: /B\/1 wins the election in epoch/ }).click();
+  await page.getByRole('button', { name: like('timeline.failoverWon', { node: 'B/1' }) }).click();
   await expect(page.getByText('time since “kill B”')).toBeVisible();
 
   await page.keyboard.press('Enter');
-  await expect(
-    page.getByText(/Viewing .* ago; your next action starts a new branch here/),
-  ).toBeVisible();
+  await expect(page.getByText(like('timeline.past'))).toBeVisible();
   await cursorOf(page).focus();
   const before = await cursorOf(page).getAttribute('aria-valuetext');
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(cursorOf(page)).not.toHaveAttribute('aria-valuetext', before ?? '');
   await page.getByRole('button', { name: 'Follow live' }).click();
-  await expect(page.getByText(/your next action starts a new branch/)).toBeHidden();
+  await expect(page.getByText(like('timeline.past'))).toBeHidden();
 });
 
 test("the event list shows a new run's latest events, wherever it was scrolled", async ({
@@ -81,7 +89,7 @@ test('the slot, failure detection, replication and client views agree', async ({
   await runUntil(page, 'PFAIL');
   await expect(page.getByRole('button', { name: /^B: \d PFAIL/ })).toBeVisible();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.getByText('All nodes have marked B as FAIL.')).toBeVisible();
+  await expect(page.getByText(t('beliefs.agreeFailed', { names: 'B' }))).toBeVisible();
 
   await page.getByRole('tab', { name: 'Slots' }).click();
   const key = page.getByRole('textbox', { name: 'key', exact: true });
@@ -89,7 +97,7 @@ test('the slot, failure detection, replication and client views agree', async ({
   await expect(page.getByText('slot 10778').first()).toBeVisible();
   await expect(page.getByText('owned by B/1').first()).toBeVisible();
   await page.getByRole('button', { name: 'Show slot 10778' }).click();
-  const map = page.getByRole('slider', { name: /Map of the 16384 hash slots/ });
+  const map = page.getByRole('slider', { name: t('slots.map') });
   await expect(map).toHaveAttribute('aria-valuetext', 'slot 10778 · owned by B/1');
   await map.focus();
   await page.keyboard.press('ArrowRight');

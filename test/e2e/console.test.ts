@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { clickNode, consoleLine, openRunning, pause, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 test('redis-cli follows MOVED with -c and shows it without', async ({ page }) => {
   await openRunning(page);
@@ -50,9 +51,7 @@ test('invalid commands get Redis’s own errors and nothing is lost', async ({ p
   const long = `SET k ${'x'.repeat(70_000)}`;
   await consoleLine(page).fill(long);
   await consoleLine(page).press('Enter');
-  await expect(page.getByRole('alert')).toContainText(
-    'The line was not sent because it is 70006 bytes long',
-  );
+  await expect(page.getByRole('alert')).toContainText(like('console.tooLong', { bytes: 70_006 }));
   await expect(consoleLine(page)).toHaveValue(long);
   await type(page, 'PING');
   await expect(replies(page)).toContainText('PONG');
@@ -64,7 +63,7 @@ test('a command sent while paused shows that it is waiting, and is answered afte
   await openRunning(page);
   await pause(page);
   await type(page, 'PING');
-  const note = page.getByText('The run is paused. The reply will arrive when you resume it.');
+  const note = page.getByText(t('console.still'));
   await expect(note).toBeVisible();
   await note.getByRole('button', { name: 'Play' }).click();
   await expect(replies(page)).toContainText('PONG');
@@ -74,7 +73,7 @@ test('a command sent while paused shows that it is waiting, and is answered afte
 test('a command that blocks forever can be stopped by key or button', async ({ page }) => {
   await openRunning(page);
   await type(page, 'BLPOP nothing 0');
-  await expect(page.getByText('No reply yet')).toBeVisible();
+  await expect(page.getByText(t('console.unanswered'))).toBeVisible();
   await consoleLine(page).press('Control+c');
   await expect(replies(page)).toContainText('^C');
   await type(page, 'PING');

@@ -1,5 +1,6 @@
 /** Shared helpers that operate the page as a user would. Each waits for its effect. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { like, t } from './strings.ts';
 
 /**
  * Opens the page on a link, or on the default cluster, and waits until it is playing or has reached
@@ -102,7 +103,7 @@ export async function runUntil(page: Page, name: string): Promise<void> {
     .getByRole('button', { name: /^(Step by$|Speed:)/ })
     .first()
     .click();
-  await page.getByRole('menuitem', { name: `Run until the next ${name}` }).click();
+  await page.getByRole('menuitem', { name: `${t('topbar.runUntil')} ${name}` }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 }
 
@@ -172,14 +173,10 @@ export async function expectEvent(page: Page, filter: string, text: RegExp): Pro
 export async function expectFailover(page: Page, master: string): Promise<void> {
   const winner = `${master}/1`;
   await listEvents(page);
-  await expectEvent(page, `suspects ${master}`, new RegExp(`suspects ${master} \\(PFAIL\\)`));
-  await expectEvent(page, `marks ${master}`, new RegExp(`marks ${master} as FAIL`));
-  await expectEvent(page, `${winner} asks`, new RegExp(`${winner} asks for votes in epoch \\d+`));
-  await expectEvent(
-    page,
-    `${winner} wins`,
-    new RegExp(`${winner} wins the election in epoch \\d+ with \\d votes`),
-  );
+  await expectEvent(page, `suspects ${master}`, like('timeline.nodePfail', { subject: master }));
+  await expectEvent(page, `marks ${master}`, like('timeline.nodeFail', { subject: master }));
+  await expectEvent(page, `${winner} asks`, like('timeline.failoverStarted', { node: winner }));
+  await expectEvent(page, `${winner} wins`, like('timeline.failoverWon', { node: winner, master }));
   await expect(rowOf(page, winner)).toContainText('master');
 }
 
@@ -233,18 +230,18 @@ export async function paste(page: Page, text: string): Promise<void> {
 
 /** The page's one time cursor. */
 export function cursorOf(page: Page): Locator {
-  return page.getByRole('slider', { name: 'Time cursor for the whole page' });
+  return page.getByRole('slider', { name: t('timeline.scrubber') });
 }
 
 /** Scrubs back, a tenth of the run at a time, until the page shows what it should. */
 export async function scrubBackUntil(page: Page, isThere: () => Promise<void>): Promise<void> {
-  await page.getByRole('button', { name: 'Show the whole run' }).click();
+  await page.getByRole('button', { name: t('timeline.fitRun') }).click();
   await cursorOf(page).focus();
   await expect(async () => {
     await page.keyboard.press('Shift+ArrowLeft');
     await isThere();
   }).toPass();
-  await expect(page.getByText(/your next action starts a new branch here/)).toBeVisible();
+  await expect(page.getByText(like('timeline.past'))).toBeVisible();
 }
 
 /**

@@ -6,6 +6,7 @@ import { runTool } from '../../scripts/run.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 import { command, kill, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 const LESSON = {
   name: 'week-one',
@@ -26,7 +27,7 @@ test("a course's lessons and runs are listed first, with links, thumbnails and t
   await openPage(page);
   await kill(page, 'B');
   const download = page.waitForEvent('download');
-  await command(page, 'Save this run as a file');
+  await command(page, t('topbar.saveFile'));
   await (await download).saveAs(join(course, '01 The night B died.json'));
   await page.goto('about:blank');
   const env = { NODE_ENV: 'production', SLOTSCOPE_COURSE: course };

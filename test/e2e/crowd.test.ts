@@ -14,6 +14,7 @@ import {
   storyOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 /** 33 shards of two. */
 async function openCrowd(page: Page, sites = 3): Promise<void> {
@@ -35,9 +36,9 @@ async function cutSelectedSite(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog', { name: 'Partition the network' });
   await expect(dialog.getByLabel('Selected: Site 3')).toBeChecked();
   await dialog.getByLabel('More nodes').fill('A zebra');
-  await expect(dialog).toContainText('There is no node named zebra.');
+  await expect(dialog).toContainText(t('crowd.partitionUnknown', { name: 'zebra' }));
   await dialog.getByLabel('More nodes').fill('A');
-  await expect(dialog).toContainText('23 of 66 nodes are on this side.');
+  await expect(dialog).toContainText(t('crowd.partitionCount', { count: 23, all: 66 }));
   await dialog.getByLabel('More nodes').clear();
   await dialog.getByRole('button', { name: 'Partition', exact: true }).click();
 }
@@ -70,7 +71,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await page.keyboard.press('k');
   await expect(storyOf(page)).toContainText('No replica can replace B.');
   await expect(list.getByRole('button', { name: 'B replicas partitioned' })).toBeVisible();
-  await expect(lens).toContainText('its replicas cannot reach a majority');
+  await expect(lens).toContainText(t('crowd.why_apart'));
   const axe = new AxeBuilder({ page }).include('main').include('nav');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
 
@@ -103,7 +104,7 @@ test('five sites keep their counts in a small window, and on a phone an empty le
   await expect(head.locator('span')).toBeInViewport({ ratio: 0.9 });
 
   await page.setViewportSize({ width: 390, height: 700 });
-  await expect(page.getByText('Select a node to see its shard here.')).toHaveCSS('height', '32px');
+  await expect(page.getByText(t('crowd.hint'))).toHaveCSS('height', '32px');
 });
 
 test('failure detection is shown as groups of nodes, which expand to single rows', async ({
@@ -114,7 +115,7 @@ test('failure detection is shown as groups of nodes, which expand to single rows
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await page.keyboard.press('x');
   await page.keyboard.press('Escape');
-  const column = page.getByRole('region', { name: 'Failure flags by observer' });
+  const column = page.getByRole('region', { name: t('beliefs.whoWhom') });
   await expect(column).toHaveText(
     /44 nodes report:Site 3 is FAIL22 nodes report:the rest is PFAIL$/,
     {
@@ -125,10 +126,14 @@ test('failure detection is shown as groups of nodes, which expand to single rows
 
   await column.getByRole('button', { name: '22 nodes report:' }).click();
   const beliefs = page.getByRole('region', { name: 'Failure detection', exact: true });
-  await expect(beliefs).toContainText('Views of these 22 nodes');
+  await expect(beliefs).toContainText(t('beliefs.rows', { count: 22 }));
   await beliefs.getByRole('button', { name: 'C', exact: true }).click();
   await expect(beliefs.getByRole('group', { name: 'Marked PFAIL by C 44' })).toBeVisible();
-  await expect(beliefs.getByRole('group', { name: 'These nodes see C as FAIL 44' })).toBeVisible();
+  await expect(
+    beliefs.getByRole('group', {
+      name: `${t('beliefs.heldBy', { name: 'C', verdict: 'FAIL' })} 44`,
+    }),
+  ).toBeVisible();
   const axe = new AxeBuilder({ page }).include('main');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
 });

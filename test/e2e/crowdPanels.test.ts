@@ -7,6 +7,7 @@ import { HostBench } from '../support/hostBench.ts';
 import { MadeCrowd } from '../support/MadeCrowd.ts';
 import { command, listEvents } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 /** A link to a time at which all killed nodes are marked FAIL. */
 function linkToTrouble(): string {
@@ -34,7 +35,7 @@ test('panels count by site, name the exceptions and zoom in on one shard', async
   await page.goto(`./#${linkToTrouble()}`);
   const failover = regionOf(page, 'Failover');
   await expect(failover).toContainText('4 masters');
-  await expect(failover).toContainText('B cannot fail over because no replica is running');
+  await expect(failover).toContainText(`B ${t('anatomy.stays_noReplica')}`);
   await expect(regionOf(page, 'Cluster')).toContainText('497 cannot fail over');
   await expect(regionOf(page, 'Cluster')).toContainText('2000 ms');
 
@@ -53,7 +54,7 @@ test('panels count by site, name the exceptions and zoom in on one shard', async
   await page.getByRole('tab', { name: 'Replication' }).first().click();
   const replication = regionOf(page, 'Replication');
   await expect(replication.getByRole('rowheader', { name: /^Shard / })).toHaveText(/^Shard B/);
-  const alone = replication.getByRole('group', { name: 'Masters without a running replica' });
+  const alone = replication.getByRole('group', { name: t('replication.alone') });
   await expect(alone.getByRole('button', { name: 'C', exact: true })).toBeVisible();
 
   await command(page, 'Select AG/1');

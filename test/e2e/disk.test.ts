@@ -2,19 +2,18 @@ import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { openRunning, type } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 test('the Persistence tab enables the append-only file, and downloads and uploads files', async ({
   page,
 }) => {
   await openRunning(page);
   await page.keyboard.press('8');
-  const panel = page.getByRole('region', { name: 'Durability of recent writes' });
-  await expect(panel.getByText('RDB snapshots only: appendonly is off')).toBeVisible();
+  const panel = page.getByRole('region', { name: t('disk.title') });
+  await expect(panel.getByText(t('disk.noAof'))).toBeVisible();
   await panel.getByRole('button', { name: 'Turn on appendonly' }).click();
   await expect(panel.getByRole('radio', { name: 'everysec' })).toBeChecked();
-  await expect(
-    panel.getByText(/^A has acknowledged \d+ writes? that (is|are) not on disk/),
-  ).toBeVisible();
+  await expect(panel.getByText(like('disk.cutTakes', { name: 'A', count: /\d+/ }))).toBeVisible();
 
   const folder = page.waitForEvent('download');
   await panel.getByRole('button', { name: 'Download AOF folder' }).click();
@@ -29,14 +28,16 @@ test('the Persistence tab enables the append-only file, and downloads and upload
 
   const give = async (name: string, buffer: Buffer): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');
-    await panel.getByRole('button', { name: 'Load a file into this node' }).click();
+    await panel.getByRole('button', { name: t('disk.give') }).click();
     await (await chooser).setFiles({ name, mimeType: 'application/octet-stream', buffer });
   };
   await give('torn.rdb', bytes.subarray(0, -20));
-  await expect(page.getByText(/Rejected: .*Unexpected EOF reading RDB file/)).toBeVisible();
+  await expect(
+    page.getByText(like('notices.error', { text: /.*Unexpected EOF reading RDB file/ })),
+  ).toBeVisible();
   await give('dump.rdb', bytes);
   await page.getByRole('button', { name: 'Show events' }).click();
   await expect(
-    page.getByText(/^A starts from files imported from a real server/).first(),
+    page.getByText(like('timeline.nodeFilesGiven', { node: 'A' })).first(),
   ).toBeVisible();
 });

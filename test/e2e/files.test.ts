@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { gzipSync } from 'node:zlib';
 import { dropFile, openRunning, paste, replies, storyOf, type } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 const form = (page: Page) => page.getByRole('dialog', { name: 'New cluster' });
 
@@ -38,7 +39,7 @@ test('traffic is read in every common format', async ({ page }) => {
   await test.step('MONITOR by PowerShell', async () => {
     const text = `\uFEFF${SET}\r\n${GET}\r\n`;
     await dropFile(page, [...Buffer.from(text, 'utf16le')]);
-    await expect(form(page).getByText(/2 commands/)).toBeVisible();
+    await expect(form(page).getByText(like('setup.replayReady', { count: 2 }))).toBeVisible();
   });
 });
 
@@ -68,7 +69,9 @@ test('a sentinel.conf becomes the Sentinels of a new run', async ({ page }) => {
 
   await expect(form(page).getByRole('radio', { name: 'Sentinel' })).toBeChecked();
   await expect(form(page).getByText('192.168.1.6:6379 is A/1')).toBeVisible();
-  await expect(form(page).getByText(/^Line 4: .*Quorum must be 1 or greater/)).toBeVisible();
+  await expect(
+    form(page).getByText(like('setup.line', { line: 4, text: /.*Quorum must be 1 or greater/ })),
+  ).toBeVisible();
   await form(page).getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form(page)).toBeHidden();
   await expect(page.locator('[data-node]')).toHaveCount(5);
@@ -80,7 +83,9 @@ test('a value that no command can have is refused at its line, and the form stay
   await openRunning(page);
   await dropFile(page, `GET a\nSET a ${'x'.repeat(70_000)}\n`);
 
-  await expect(form(page).getByText(/Line 2: a command is limited to 64 KiB/)).toBeVisible();
+  await expect(
+    form(page).getByText(t('setup.line', { line: 2, text: t('setup.problem_tooLong') })),
+  ).toBeVisible();
   await form(page).getByRole('button', { name: 'Start', exact: true }).click({ force: true });
   await expect(form(page)).toBeVisible();
 });
@@ -89,7 +94,7 @@ test('text pasted on the page is taken like a file', async ({ page }) => {
   await openRunning(page);
   await paste(page, `${SET}\n${GET}`);
 
-  await expect(form(page).getByText(/2 commands/)).toBeVisible();
+  await expect(form(page).getByText(like('setup.replayReady', { count: 2 }))).toBeVisible();
 });
 
 test('CLUSTER NODES output opens as that cluster, and the page explains why a master is not replaced', async ({
@@ -108,14 +113,14 @@ test('CLUSTER NODES output opens as that cluster, and the page explains why a ma
   await type(page, 'CLUSTER MYID');
   await expect(replies(page)).toContainText(id('a'));
   await dropFile(page, nodes.join('\n').replace(' 2 ', ' x '));
-  await expect(page.getByText('Line 2 is not valid CLUSTER NODES output')).toBeVisible();
+  await expect(page.getByText(like('notices.nodesLine', { line: 2 }))).toBeVisible();
 });
 
 test('a binary file is reported once by its type, and no form opens', async ({ page }) => {
   await openRunning(page);
   await dropFile(page, [...gzipSync('REDIS0010')]);
 
-  await expect(page.getByText(/compressed file\. If it contains a dump/)).toHaveCount(1);
+  await expect(page.getByText(like('notices.file_packed'))).toHaveCount(1);
   await expect(form(page)).toBeHidden();
 });
 
@@ -136,9 +141,9 @@ test('traffic for several databases keeps them on a single server, and a Cluster
     `${SET}\n${GET.replace('[0 ', '[3 ').replace('"get" "a"', '"set" "a" "3"')}`,
   );
 
-  await expect(form(page).getByText(/Redis Cluster has only database 0/)).toBeVisible();
+  await expect(form(page).getByText(t('setup.remark_databases'))).toBeVisible();
   await form(page).getByRole('radio', { name: 'Replication' }).check();
-  await expect(form(page).getByText(/Redis Cluster has only database 0/)).toBeHidden();
+  await expect(form(page).getByText(t('setup.remark_databases'))).toBeHidden();
   await form(page).getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form(page)).toBeHidden();
   await expectAnswer(page, 'INFO keyspace', 'db3:keys=1');

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { DIST } from '../../scripts/buildPage.mjs';
 import { clockOf, kill, nodeOf, openPage, waitForClock } from './controls.ts';
+import { t } from './strings.ts';
 
 /**
  * Limits in kB of 1000 bytes, gzipped, each about 15 % above the size. They only catch a large dependency or a panel
@@ -91,7 +92,7 @@ test('the page works without a part that cannot be loaded, says so and tries aga
 }) => {
   await page.route('**/HelpDialog-*.js', (route) => route.abort());
   await openPage(page);
-  const notice = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
+  const notice = page.getByRole('alert').filter({ hasText: t('app.partsMissing') });
   await expect(notice).toBeVisible();
   await kill(page, 'A');
 

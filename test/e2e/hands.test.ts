@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { centreOf, clickNode, nodeOf, openPage, openRunning, replies, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test('Space pauses whatever was clicked last, Enter presses it, and nothing moves meanwhile', async ({
   page,
@@ -41,7 +42,7 @@ test('clicking a network link offers its actions', async ({ page }) => {
     (stage?.y ?? 0) + (stage?.height ?? 0),
   );
   await offer.getByRole('button', { name: 'Cut it' }).click();
-  await expect(page.getByText('A and B cannot reach each other.')).toBeVisible();
+  await expect(page.getByText(t('story.linkCut', { from: 'A', to: 'B' }))).toBeVisible();
   await offer.getByRole('button', { name: 'Heal' }).click();
   await expect(offer.getByRole('button', { name: 'Heal' })).toBeHidden();
   await page.keyboard.press('Escape');

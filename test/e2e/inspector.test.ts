@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { clickNode, kill, openRunning, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test('a directive is changed in the inspector by a CONFIG SET that the console shows', async ({
   page,
@@ -22,7 +23,7 @@ test('a directive is changed in the inspector by a CONFIG SET that the console s
   await expect(replies(page)).toContainText('ERR CONFIG SET failed');
   await expect(page.getByRole('button', { name: /^cluster-node-timeout: 700/ })).toBeVisible();
   await page.getByRole('searchbox', { name: 'Filter' }).fill('nonesuch');
-  await expect(page.getByText('No directive matches.')).toBeVisible();
+  await expect(page.getByText(t('inspector.noDirective'))).toBeVisible();
 });
 
 test('the log opens at its newest line', async ({ page }) => {
@@ -36,11 +37,11 @@ test('a dead node’s tabs say that it is dead, and show what its disk keeps', a
   await openRunning(page);
   await kill(page, 'C');
   await page.getByRole('tab', { name: 'Cluster view' }).click();
-  await expect(page.getByText('This is the nodes.conf on its disk.')).toBeVisible();
+  await expect(page.getByText(t('inspector.fileNote'))).toBeVisible();
   await expect(page.getByText(/myself,master/)).toBeVisible();
   for (const name of ['INFO', 'Config']) {
     await page.getByRole('tab', { name }).last().click();
-    await expect(page.getByText('This node is down')).toBeVisible();
+    await expect(page.getByText(t('inspector.downNote'))).toBeVisible();
   }
 });
 

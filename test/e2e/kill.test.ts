@@ -13,6 +13,7 @@ import {
   storyOf,
 } from './controls.ts';
 import { commitsOf, test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 test('by the context menu: PFAIL, FAIL, election, promotion, and slots with a new owner', async ({
   page,
@@ -25,7 +26,7 @@ test('by the context menu: PFAIL, FAIL, election, promotion, and slots with a ne
 
   await expectFailover(page, 'B');
   await expect(nodeOf(page, 'B/1')).toContainText(/master, 546\d slots, up/);
-  await expect(page.getByText('won 2 votes')).toBeVisible();
+  await expect(page.getByText(like('anatomy.whyWonIdle', { votes: 2 }))).toBeVisible();
 });
 
 test('by the command palette, and it comes back as a replica', async ({ page }) => {
@@ -43,7 +44,7 @@ test('by the command palette, and it comes back as a replica', async ({ page }) 
 test('by keyboard alone, from the first Tab on', async ({ page }) => {
   await openPage(page);
   await page.keyboard.press('Tab');
-  await expect(page.getByText('Skip to the topology')).toBeFocused();
+  await expect(page.getByText(t('app.skip'))).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(nodeOf(page, 'A')).toBeFocused();
   await page.keyboard.press('ArrowDown');

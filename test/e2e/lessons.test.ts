@@ -1,8 +1,10 @@
 /** Tests lessons as they are used: with a presentation remote, on a phone and without a mouse. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 async function openLesson(page: Page, address: string): Promise<Locator> {
   await page.goto(`./#${address}`);
@@ -45,7 +47,7 @@ test.describe('on a projector', () => {
       expect(bar).toContainText('A/1 asks every master for its vote', { timeout: 600 }),
     );
     await expect(page).toHaveURL(/#takeover\/5$/);
-    await expect(page.getByText(/Slow motion: 1 s on screen = \d+ µs/)).toBeVisible();
+    await expect(page.getByText(like('lesson.slow', { time: /\d+ µs/ }))).toBeVisible();
     // Some presentation remotes send Escape to end a show. The lesson must stay open.
     await page.keyboard.press('Escape');
     await page.keyboard.press('PageUp');
@@ -96,7 +98,7 @@ test('a beginner types commands until the goal is reached, and sees their answer
   await expect(bar).toContainText('Type:');
   await expect(line).toHaveAttribute('placeholder', 'SET name Ada');
   await page.keyboard.type('type SET name Ada\n');
-  await expect(bar).toContainText('Leave out “type”. Enter: SET name Ada');
+  await expect(bar).toContainText(t('lesson.typeHint', { command: 'SET name Ada' }));
   await page.keyboard.type('kill me\n');
   await expect(bar).toContainText("unknown command 'kill'");
   await expect(bar).toContainText('Goal: A answers OK');
@@ -127,7 +129,7 @@ test('a slider shows the cost of short and long timeouts, and opens the same que
   await expect(card).toContainText(/15 s.*fail for [12]\d\.\d s.*failover in 0 of/);
   await expectAccessible(page);
   await card.getByRole('button', { name: 'Many runs…' }).click();
-  await expect(page.getByRole('button', { name: 'Back to the run' })).toBeVisible();
+  await expect(page.getByRole('button', { name: t('runs.back') })).toBeVisible();
 });
 
 test('by keys: the same vote with another seed, and the failover at real speed', async ({
@@ -142,9 +144,11 @@ test('by keys: the same vote with another seed, and the failover at real speed',
     }),
   );
   await expect(page).toHaveURL(/#takeover\/6$/);
-  const others = page.getByRole('complementary', { name: 'Results with other seeds' });
+  const others = page.getByRole('complementary', { name: t('lesson.otherSeeds') });
   await expect(others).toContainText('the other masters: 20 of 20', { timeout: 90_000 });
-  await others.getByRole('button', { name: 'Seed 50: the other masters' }).click();
+  await others
+    .getByRole('button', { name: t('lesson.ofSeed', { seed: 50, truth: 'the other masters' }) })
+    .click();
   await expect(others.getByRole('button', { name: 'Seed 50' })).toHaveAttribute(
     'aria-current',
     'true',
@@ -181,8 +185,8 @@ test('without a mouse: an answer, a puzzle, and the way out of the lesson', asyn
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toBeVisible();
   await expect(page).toHaveURL(/#s\d\./);
 
-  await page.getByRole('button', { name: 'Back to the lesson' }).press('Enter');
-  await expect(bar).toContainText('How many masters can fail?');
+  await page.getByRole('button', { name: t('lesson.toLesson') }).press('Enter');
+  await expect(bar).toContainText(HOW_MANY.title.en);
   await expect(page).toHaveURL(/#how-many\/6$/);
 });
 

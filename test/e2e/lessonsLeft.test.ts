@@ -5,6 +5,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { kill, nodeOf, pause, rowOf, share, storyOf, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 function barOf(page: Page): Locator {
   return page.getByRole('region', { name: 'Lesson', exact: true });
@@ -30,7 +31,7 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   await expect(rowOf(page, 'A')).toContainText('killed');
   await expect(storyOf(page)).toContainText('No replica can replace B');
 
-  await page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await page.getByRole('button', { name: t('lesson.toLesson') }).click();
   await expectStep(barOf(page), 3);
   await expect(nodeOf(page, 'B')).toHaveText(/up/);
 });
@@ -43,7 +44,7 @@ test('the page answers what happens if two nodes fail, and one key returns to th
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('k');
   await expect(barOf(page)).toContainText('No replica can replace B');
-  await expect(barOf(page).getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
+  await expect(barOf(page).getByRole('button', { name: t('lesson.toLesson') })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectStep(barOf(page), 3);
   await expect(nodeOf(page, 'B')).toHaveText(/up/);

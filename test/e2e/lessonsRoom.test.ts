@@ -6,6 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { CHROMIUM_FLAGS, findChromium } from '../../scripts/chromium.mjs';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 const executablePath = await findChromium();
 const args = [...CHROMIUM_FLAGS, '--host-resolver-rules=MAP class.test 127.0.0.1'];
@@ -27,7 +28,7 @@ test('a QR code links to each step if others can open the page', async ({ page, 
   await present(page, `${site.href}#takeover`);
   const code = page.getByRole('figure');
   await expect(code).toContainText(`${site.host}${site.pathname}#takeover`);
-  await expect(code.getByRole('img', { name: 'This address as a QR code' })).toBeVisible();
+  await expect(code.getByRole('img', { name: t('lesson.qr') })).toBeVisible();
   await page.evaluate(() => {
     location.hash = 'takeover/3';
   });
@@ -38,11 +39,11 @@ test('where phones cannot open the page or the lesson, the presentation says so'
   page,
 }) => {
   await present(page, './#takeover');
-  await expect(page.getByText('Phones cannot open this address')).toBeVisible();
+  await expect(page.getByText(t('lesson.qrOnlyHere'))).toBeVisible();
   await expect(page.getByRole('figure')).toBeHidden();
   const lesson = { name: 'mine', title: 'Mine', opensAtS: 5, steps: [{ says: 'My own.' }] };
   await dropFile(page, JSON.stringify({ ...lesson, goal: { event: 'node.pfail' } }));
-  await expect(page.getByText('This lesson comes from your own file')).toBeVisible();
+  await expect(page.getByText(t('lesson.qrBrought'))).toBeVisible();
   // The lesson has no address, so it is stored in the browser's history entry.
   await expect(page).toHaveURL(/slotscope\/$/);
   await page.reload();

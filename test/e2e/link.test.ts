@@ -3,6 +3,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { fnv1a } from '../../src/base/fnv.ts';
 import { clockOf, kill, openPage, openRunning, rowOf, share, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 /** Changes a link's content and updates its checksum. */
 function changed(link: string, change: (json: string) => string): string {
@@ -75,7 +76,7 @@ test('a link in which a node crashes shows the cause, and that the other nodes c
   await openPage(fresh, crashed);
   const notice = fresh.getByRole('alert');
   await expect(notice).toContainText('A crashes on KEYS *?*?');
-  await expect(notice).toContainText('The rest of the simulation continues');
+  await expect(notice).toContainText(t('app.othersGoOn'));
   await expect(rowOf(fresh, 'A')).toContainText('killed');
   await expect(rowOf(fresh, 'B')).toContainText('master');
   await notice.getByRole('button', { name: 'Share this run' }).click();
@@ -90,12 +91,10 @@ test('a malformed link says so, the default cluster starts, and the link stays t
 }) => {
   await openPage(page, 's1.nonsense.AAAA');
 
-  await expect(page.getByRole('alert')).toContainText(
-    'This link could not be opened because it is damaged',
-  );
+  await expect(page.getByRole('alert')).toContainText(t('app.linkBad'));
   await expect(rowOf(page, 'C')).toContainText('master');
   await page.getByRole('button', { name: 'Dismiss' }).click();
-  await expect(page.getByText('This link could not be opened because it is damaged')).toBeHidden();
+  await expect(page.getByText(t('app.linkBad'))).toBeHidden();
   await page.keyboard.press('Space');
   await share(page);
   await expect(page).toHaveURL(/#s1\.nonsense\.AAAA$/);
@@ -105,9 +104,7 @@ test('a malformed link says so, the default cluster starts, and the link stays t
   await expect(page).toHaveURL(/#s2\./);
   await page.goBack();
   await expect(page).toHaveURL(/#s1\.nonsense\.AAAA$/);
-  await expect(page.getByRole('alert')).toContainText(
-    'This link could not be opened because it is damaged',
-  );
+  await expect(page.getByRole('alert')).toContainText(t('app.linkBad'));
 });
 
 test('a link of a later engine version says so', async ({ page, context }) => {
@@ -133,9 +130,7 @@ test("an outcome that differs from the link's is reported with the difference", 
   );
   await openPage(fresh, `${other}).`);
 
-  const note = fresh
-    .getByRole('status')
-    .filter({ hasText: 'The result differs from the run that was shared' });
+  const note = fresh.getByRole('status').filter({ hasText: like('app.sharedDiffers') });
   await expect(note).toContainText('master B instead of –, 0 lost instead of 7');
   await fresh.getByRole('button', { name: 'Dismiss' }).click();
   await expect(note).toBeHidden();

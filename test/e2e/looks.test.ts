@@ -20,6 +20,7 @@ import {
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, likeChinese, t } from './strings.ts';
 
 function paperOf(page: Page): Promise<string> {
   return page.evaluate(() => getComputedStyle(document.body).backgroundColor);
@@ -29,7 +30,7 @@ test('language and theme change at once and are remembered', async ({ page }) =>
   await openRunning(page);
   const light = await paperOf(page);
   await chooseMore(page, '中文');
-  await expect(page.getByText('这是一个模拟的 Redis 集群。')).toBeVisible();
+  await expect(page.getByText(likeChinese('story.intro'))).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await chooseMore(page, '深色');
   await expect.poll(() => paperOf(page)).not.toBe(light);
@@ -72,10 +73,10 @@ test('the split brain and failing client labels have space beside the topology',
 }) => {
   await openRunning(page);
   await command(page, 'Scenario: A partitioned master');
-  await expect(storyOf(page)).toContainText('A is about to be partitioned');
+  await expect(storyOf(page)).toContainText(t('story.intro_minority'));
   await runUntil(page, 'promotion');
   const shards = page.getByRole('navigation', { name: 'Nodes' });
-  await expect(shards.getByText('2 masters claim its slots')).toBeVisible();
+  await expect(shards.getByText(t('shards.owners', { count: 2 }))).toBeVisible();
 
   const end = async (part: Locator): Promise<number> => {
     const { x = 0, width = 0 } = (await part.boundingBox()) ?? {};
@@ -108,8 +109,8 @@ test.describe('on a phone', () => {
     await waitForClock(page, 2);
     await kill(page, 'B');
     await showView(page, 'Failover');
-    await expect(page.getByText('B was killed.')).toBeVisible();
-    await expect(page.getByText(/won 2 votes/)).toBeVisible();
+    await expect(page.getByText(t('anatomy.faultKill', { master: 'B' }))).toBeVisible();
+    await expect(page.getByText(like('anatomy.whyWonIdle', { votes: 2 }))).toBeVisible();
     await showView(page, 'redis-cli');
     await expect(page.locator('#console-input')).toBeVisible();
 
@@ -122,7 +123,7 @@ test.describe('on a phone', () => {
   test('"why?" brings the answer into sight, with the title of its view', async ({ page }) => {
     await openRunning(page);
     await command(page, 'Scenario: A partitioned master');
-    await expect(storyOf(page)).toContainText('A is about to be partitioned');
+    await expect(storyOf(page)).toContainText(t('story.intro_minority'));
     await runUntil(page, 'lost write');
     await storyOf(page)
       .getByRole('button', { name: /lost: why/ })
@@ -172,10 +173,10 @@ test.describe('on a phone', () => {
     await page.keyboard.press('k');
     await showView(page, 'Lanes and events');
     await listEvents(page);
-    await expectEvent(page, 'schedules', /schedules an election in \d+ ms \(rank/);
+    await expectEvent(page, 'schedules', like('timeline.failoverScheduled', { delayMs: /\d+/ }));
 
     const isWhole = await page
-      .getByText(/schedules an election/)
+      .getByText(like('timeline.failoverScheduled'))
       .first()
       .evaluate(
         (text) => text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight,

@@ -11,6 +11,7 @@ import {
   storyOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 function whyOf(page: Page): Locator {
   return storyOf(page).getByRole('button', { name: /writes? lost: why\?/ });
@@ -32,9 +33,7 @@ test('a master partitioned from the other nodes but not from its clients loses a
   await expect(page.getByTestId('lost')).toHaveText(/^[1-9]/);
   await page.getByTestId('ledger').click();
   await expect(page.getByRole('heading', { name: 'Acknowledged writes' })).toBeVisible();
-  await expect(
-    page.getByText(/accepted on the minority side of a network partition/).first(),
-  ).toBeVisible();
+  await expect(page.getByText(t('clients.lossMinorityMaster')).first()).toBeVisible();
   await expect(rowOf(page, 'B')).toContainText('replica');
 });
 
@@ -66,7 +65,7 @@ test('other settings are compared with the run as it was, alone and together, an
   await runUntil(page, 'lost write');
   await whyOf(page).click();
   await page.getByRole('button', { name: 'Compare individually' }).click();
-  const table = page.getByRole('region', { name: 'The same run with other settings' });
+  const table = page.getByRole('region', { name: t('clients.again') });
   const lostWith = async (name: string): Promise<number> => {
     const cells = table.getByRole('row', { name }).getByRole('cell');
     await expect(cells).toHaveCount(5);
@@ -77,7 +76,7 @@ test('other settings are compared with the run as it was, alone and together, an
   await expect(table.getByRole('columnheader', { name: 'lost' })).toBeInViewport({ ratio: 1 });
   expect(await lostWith('min-replicas-to-write 1')).toBeLessThan(before);
   expect(await lostWith('cluster-node-timeout 1000')).toBeLessThan(before);
-  expect(await lostWith('WAIT 1 500 after each write')).toBe(0);
+  expect(await lostWith(t('clients.waitOf', { ms: 500 }))).toBe(0);
 
   await page.getByRole('checkbox', { name: 'min-replicas-to-write 1' }).check();
   await page.getByRole('checkbox', { name: 'cluster-node-timeout 1000' }).check();

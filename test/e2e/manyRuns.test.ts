@@ -18,6 +18,7 @@ import {
   speedUp,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 const CUT_OFF = {
   question: 1,
@@ -27,7 +28,7 @@ const CUT_OFF = {
   seeds: 3,
   must: [{ figure: 'lost', atMost: 0 }],
 };
-const VERDICT = 'WAIT 1 500 meets every requirement in 3 runs of each case.';
+const VERDICT = t('runs.holds', { count: 1, choices: 'WAIT 1 500', runs: 3 });
 const LINK = `ask.${Buffer.from(JSON.stringify(CUT_OFF)).toString('base64url')}`;
 
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: /Many runs|多次运行/ });
@@ -79,7 +80,7 @@ test('a built-in question is run, stopped and resumed, and its workers end with 
 
   expect(await done()).toBeGreaterThanOrEqual(before);
   await expect.poll(done).toBeGreaterThan(before);
-  await buttonOf(page, 'Back to the run').click();
+  await buttonOf(page, t('runs.back')).click();
   await expect(page.getByRole('button', { name: 'Many runs' })).toContainText('%');
   await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
 });
@@ -93,7 +94,9 @@ test('the worst run opens by keyboard before its fault, and loses the writes tha
   expect((await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations).toEqual(
     [],
   );
-  const runs = page.getByRole('slider', { name: /^Runs of unchanged, Acknowledged writes lost/ });
+  const runs = page.getByRole('slider', {
+    name: t('runs.runsOf', { choice: 'unchanged', title: t('runs.figure_lost') }),
+  });
   await runs.press('End');
   const said = (await runs.getAttribute('aria-valuetext')) ?? '';
   const [, seed, lost] =
@@ -159,7 +162,7 @@ test('the open run’s actions are a list that can be changed; mistakes are name
   await page.getByRole('button', { name: 'Many runs' }).click();
   await sheetOf(page)
     .getByRole('combobox', { name: 'Question' })
-    .selectOption({ label: 'Our incident, with one setting changed' });
+    .selectOption({ label: t('runs.topic_incident') });
   const list = sheetOf(page).getByRole('textbox', { name: /^Timed faults/ });
   await expect(list).toHaveValue('0 kill B');
   await sheetOf(page).getByRole('textbox', { name: 'Seeds', exact: true }).fill('1');

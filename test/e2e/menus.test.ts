@@ -1,13 +1,15 @@
 import { expect } from '@playwright/test';
+import { TWO_SENTINELS } from '../../src/scenarios/incidents/incidents.ts';
 import { chooseRun, openRunning } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test('Space pauses a chosen scenario, and closing the dialog returns the focus to its button', async ({
   page,
 }) => {
   await openRunning(page);
-  await chooseRun(page, 'A master fails and comes back');
-  await expect(page.getByText('A is about to be killed.').first()).toBeVisible();
+  await chooseRun(page, t('topbar.scenario_masterDies'));
+  await expect(page.getByText(t('story.intro_masterDies')).first()).toBeVisible();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -24,8 +26,8 @@ test('a scenario has a one-line description, and its switch restarts the run wit
   page,
 }) => {
   await openRunning(page);
-  await chooseRun(page, 'Two Sentinels');
-  await expect(page.getByText('Two machines run one Sentinel each')).toBeVisible();
+  await chooseRun(page, t('topbar.scenario_twoSentinels'));
+  await expect(page.getByText(TWO_SENTINELS.about?.en as string)).toBeVisible();
   const sentinels = page.locator('[data-node]').filter({ hasText: /^S\d/ });
   await expect(sentinels).toHaveCount(2);
 

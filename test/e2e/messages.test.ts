@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { command, kill, openRunning, pause, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 /** Tests the message list during a failover. */
 
@@ -11,11 +12,11 @@ test('the votes of a failover are listed, and lead to their ends and their momen
   await kill(page, 'B');
   await expect(rowOf(page, 'B/1')).toContainText('master');
   await command(page, 'Messages: votes');
-  const votes = page.getByRole('list', { name: 'Messages that changed state' });
+  const votes = page.getByRole('list', { name: t('messages.arrived') });
   await expect(votes.getByRole('button', { name: /B\/1 to A.*granted for epoch/ })).toBeVisible();
   await votes.getByRole('button', { name: /A to B\/1.*vote \d of 2/ }).click();
 
-  await expect(page.getByText(/your next action starts a new branch here/)).toBeVisible();
+  await expect(page.getByText(like('timeline.past'))).toBeVisible();
   await expect(rowOf(page, 'A')).toHaveAttribute('aria-pressed', 'true');
   await expect(rowOf(page, 'B/1')).toHaveAttribute('aria-pressed', 'true');
 });
@@ -25,7 +26,7 @@ test('while paused, messages in flight are listed with the next to arrive first'
 }) => {
   await openRunning(page);
   await page.keyboard.press('6');
-  await expect(page.getByText('Messages are arriving too fast to list')).toBeVisible();
+  await expect(page.getByText(t('messages.tooFast'))).toBeVisible();
   await pause(page);
   await page.keyboard.press('m');
   const flying = page.getByRole('list', { name: 'In flight now' });

@@ -9,6 +9,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { DIST } from '../../scripts/buildPage.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 import { openPage } from './controls.ts';
+import { t } from './strings.ts';
 
 // Requests fail here on purpose, so errors are not collected.
 test.use({ serviceWorkers: 'allow' });
@@ -23,7 +24,7 @@ test('the page opens with the network off after one visit', async ({ page, conte
   await context.setOffline(true);
   await openPage(page);
 
-  await expect(page.getByText('This is a simulated Redis Cluster. Kill a master.')).toBeVisible();
+  await expect(page.getByText(t('story.intro'))).toBeVisible();
 });
 
 /**

@@ -18,6 +18,7 @@ import {
 import { test } from './fixtures.ts';
 import { linkTo, OVERVIEW_RUNS } from './overviewRuns.ts';
 import { textFaultsOf } from './textFaults.ts';
+import { t } from './strings.ts';
 
 test.use({ openDocks: [] });
 
@@ -82,13 +83,13 @@ test('each closed panel opens with one click, and the page remembers it', async 
 
   await clickNode(page, 'B');
   await page.getByRole('button', { name: 'redis-cli', exact: true }).click();
-  await page.getByRole('button', { name: 'All lanes and events' }).click();
+  await page.getByRole('button', { name: t('failover.lanes') }).click();
   for (const part of parts) await expect(part).toBeVisible();
   await page.reload();
   for (const part of parts) await expect(part).toBeVisible();
 
   await page.getByRole('button', { name: 'Nodes', exact: true }).click();
-  await page.getByRole('button', { name: 'Back to the failover timeline' }).click();
+  await page.getByRole('button', { name: t('app.toFailover') }).click();
   await page.reload();
   await expect(consoleLine(page)).toBeVisible();
   await expect(rowOf(page, 'B')).toBeHidden();
@@ -98,7 +99,7 @@ test('each closed panel opens with one click, and the page remembers it', async 
 test('the causes of a loss open the lanes', async ({ page }) => {
   await openPage(page, linkTo({ scenario: 'minority' }, 25));
   await page.getByTestId('ledger').click();
-  await page.getByRole('button', { name: 'Show on the timeline' }).click();
+  await page.getByRole('button', { name: t('clients.seeOnTimeline') }).click();
   await expect(cursorOf(page)).toBeVisible();
 });
 

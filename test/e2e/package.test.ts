@@ -17,6 +17,7 @@ import { freePorts, lineOf } from '../conformance/bridge/RunningBridge.ts';
 import { runProgram } from '../conformance/bridge/runProgram.ts';
 import { findGo, findPython } from '../support/otherLanguages.ts';
 import { expectFailover, nodeOf, openPage } from './controls.ts';
+import { t } from './strings.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
 const installed = join(folder, 'node_modules/slotscope');
@@ -195,6 +196,6 @@ test("the link of a test's world opens its script and its failover in the page",
   await openPage(page, (await script('link.mjs', text)).trim().split('#')[1]);
   await expect(page.getByTestId('ledger')).toHaveText(/No writes lost\s*\(1 acknowledged\)/);
   await page.getByRole('button', { name: 'Nodes', exact: true }).click();
-  await page.getByRole('button', { name: 'All lanes and events' }).click();
+  await page.getByRole('button', { name: t('failover.lanes') }).click();
   await expectFailover(page, 'A');
 });

@@ -1,12 +1,13 @@
 import { expect } from '@playwright/test';
 import { clockOf, openPage, storyOf, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test('the page loads under a sub-path without console messages', async ({ page }) => {
   await openPage(page);
 
   await expect(page).toHaveTitle(/Slotscope/);
-  await expect(page.getByText('This is a simulated Redis Cluster. Kill a master.')).toBeVisible();
+  await expect(page.getByText(t('story.intro'))).toBeVisible();
   await expect(storyOf(page).getByRole('button', { name: /^Kill A/ })).toBeEnabled();
 });
 

@@ -13,6 +13,7 @@ import {
   type Point,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 function meanOf(points: readonly Point[]): Point {
   const sum = points.reduce((a, b) => ({ x: a.x + b.x, y: a.y + b.y }));
@@ -43,22 +44,22 @@ test('a partition drawn with the mouse splits a shard, and healing it restores t
 }) => {
   await openRunning(page);
   await chooseFault(page, 'Partition the network', 'Draw a partition');
-  await expect(page.getByText('Draw a line between nodes')).toBeVisible();
+  await expect(page.getByText(t('stage.drawHint'))).toBeVisible();
   await drawWall(page, ['A', 'A/1'], ['B', 'B/1', 'C', 'C/1']);
   await speedUp(page);
 
   await listEvents(page);
-  await expectEvent(
-    page,
-    'network is partitioned',
-    /the network is partitioned between A, A\/1 and/,
-  );
+  await expectEvent(page, 'network is partitioned', like('fault.event_cut', { from: 'A, A/1' }));
   await expectEvent(page, 'B marks A', /B marks A as FAIL/);
   await expectEvent(page, 'A: cluster_state', /A: cluster_state fail/);
 
   await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
-  await expectEvent(page, 'healed', /a network fault is healed/);
-  await expectEvent(page, 'clears the FAIL flag of A', /clears the FAIL flag of A/);
+  await expectEvent(page, 'healed', like('fault.event_heal'));
+  await expectEvent(
+    page,
+    'clears the FAIL flag of A',
+    like('timeline.nodeFailCleared', { subject: 'A' }),
+  );
   await expect(nodeOf(page, 'B')).not.toContainText('FAIL');
 });
 
@@ -70,7 +71,7 @@ test('a one-way partition is created and healed from the list by keyboard', asyn
   };
   await openDialog();
   const dialog = page.getByRole('dialog', { name: 'Partition the network' });
-  await expect(dialog.getByText('No network fault is active.')).toBeVisible();
+  await expect(dialog.getByText(t('faults.none'))).toBeVisible();
   const ofB = dialog.getByRole('checkbox', { name: 'B', exact: true });
   const ofA = dialog.getByRole('checkbox', { name: 'A', exact: true });
   await expect(ofA).toBeChecked();
@@ -83,7 +84,7 @@ test('a one-way partition is created and healed from the list by keyboard', asyn
   await openDialog();
   await expect(dialog.getByText('partition: B → ✕ A, C, A/1, B/1, C/1')).toBeVisible();
   await dialog.getByRole('button', { name: 'Heal', exact: true }).press('Enter');
-  await expect(dialog.getByText('No network fault is active.')).toBeVisible();
+  await expect(dialog.getByText(t('faults.none'))).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
 });

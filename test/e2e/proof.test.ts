@@ -2,6 +2,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import { chooseRun, kill, openRunning, paste, replies, rowOf, storyOf, type } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 async function expectAccessible(page: Page, name: string): Promise<void> {
   const { violations } = await new AxeBuilder({ page })
@@ -70,7 +71,7 @@ test('when the obvious remedy would lose every key, another is offered and the l
   page,
 }) => {
   await openRunning(page);
-  await chooseRun(page, '1 master, 2 replicas, no Sentinels');
+  await chooseRun(page, t('topbar.scenario_plain'));
   await expect(rowOf(page, 'A/1')).toContainText(/in sync|lag /);
   await kill(page, 'A');
   await expect(storyOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
@@ -86,7 +87,7 @@ test('when the obvious remedy would lose every key, another is offered and the l
   await expect(rowOf(page, 'A')).toContainText('killed');
 
   await restart.getByRole('button', { name: /^Lose/ }).click();
-  await asking.getByRole('button', { name: /^Do it, and lose \d+ writes/ }).click();
+  await asking.getByRole('button', { name: like('proof.loseYes', { count: /\d+/ }) }).click();
   await expect(storyOf(page).getByRole('button', { name: /writes lost: why/ })).toBeVisible();
 });
 

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { clockOf, command, dropFile, openPage, openRunning, pause, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 /** Traffic that no link can hold: nothing in it repeats. */
 const TRAFFIC = Array.from({ length: 3_000 }, (_, i) => {
@@ -13,7 +14,7 @@ const TRAFFIC = Array.from({ length: 3_000 }, (_, i) => {
 async function replayTraffic(page: Page): Promise<void> {
   await dropFile(page, TRAFFIC);
   const form = page.getByRole('dialog', { name: 'New cluster' });
-  await expect(form.getByText(/^3000 commands from/)).toBeVisible();
+  await expect(form.getByText(like('setup.replayReady', { count: 3000 }))).toBeVisible();
   await form.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form).toBeHidden();
 }
@@ -25,7 +26,7 @@ test('a run that is too long for a link empties the address bar and is kept as a
   await openRunning(page);
   await expect(page).toHaveURL(/#s2\./);
   await replayTraffic(page);
-  await expect(page.getByText('This run is too long for a link')).toBeVisible();
+  await expect(page.getByText(t('notices.linkTooLong'))).toBeVisible();
   await expect(page).not.toHaveURL(/#/);
   await expect.poll(() => clockOf(page)).toBeGreaterThan(3);
   await pause(page);
@@ -42,7 +43,7 @@ test('a run that is too long for a link empties the address bar and is kept as a
   await openRunning(fresh);
   await dropFile(fresh, text);
   await expect.poll(() => clockOf(fresh)).toBe(at);
-  await expect(fresh.getByText('This run is too long for a link')).toBeVisible();
+  await expect(fresh.getByText(t('notices.linkTooLong'))).toBeVisible();
 
   await page.keyboard.press('Escape');
   await page.goBack();
@@ -55,7 +56,7 @@ test('a file is chosen from the menu; a bad one is refused with its cause and ch
 }) => {
   await openPage(page);
   const download = page.waitForEvent('download');
-  await command(page, 'Save this run as a file');
+  await command(page, t('topbar.saveFile'));
   const text = readFileSync(await (await download).path(), 'utf8');
   const choose = async (content: string): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');
@@ -65,11 +66,11 @@ test('a file is chosen from the menu; a bad one is refused with its cause and ch
   };
 
   await choose('SET a b\n');
-  await expect(page.getByText('This file is not a saved Slotscope run.')).toBeVisible();
+  await expect(page.getByText(t('notices.fileOther'))).toBeVisible();
   await choose(text.slice(0, -60));
-  await expect(page.getByText('This file is damaged')).toBeVisible();
+  await expect(page.getByText(t('notices.fileDamaged'))).toBeVisible();
   await choose(text.replace('"slotscope":2', '"slotscope":9'));
-  await expect(page.getByText('created by a newer version of Slotscope')).toBeVisible();
+  await expect(page.getByText(t('notices.laterVersion'))).toBeVisible();
   await expect(rowOf(page, 'C')).toContainText('master');
   const before = await clockOf(page);
   await choose(`\uFEFF${text.replace('\n', '\r\n')}`);

@@ -7,6 +7,7 @@ import { Resvg } from '@resvg/resvg-js';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { command, expectFailover, kill, openRunning, pause } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 async function save(page: Page, title: string, form: string): Promise<Buffer> {
   await page
@@ -71,8 +72,7 @@ const region = (page: Page, name: string | RegExp): Locator =>
 const CHARTS: readonly Chart[] = [
   {
     title: 'Timeline',
-    shown: (page) =>
-      page.getByRole('slider', { name: 'Time cursor for the whole page' }).locator('..'),
+    shown: (page) => page.getByRole('slider', { name: t('timeline.scrubber') }).locator('..'),
     text: '>B/1<',
     rows: /^\uFEFFtime_s,node,kind,event\r\n[^]*,B\/1,role\.master,B\/1 becomes a master/,
   },
@@ -128,7 +128,7 @@ test('every chart is exported as displayed, together with its data', async ({ pa
 
   const [stage] = await Promise.all([
     page.waitForEvent('download'),
-    command(page, 'Save the topology as PNG'),
+    command(page, t('picture.saveStage', { form: 'PNG' })),
   ]);
   const drawn = await page.locator('#stage').screenshot();
   expect(await shareUnlike(page, readFileSync(await stage.path()), drawn)).toBeLessThan(0.05);

@@ -1,5 +1,6 @@
 /** Tests the Sentinel views: the topology, one Sentinel's view, and the events of all Sentinels. */
 import { expect, type Page } from '@playwright/test';
+import { EVENT_WORDS } from '../../src/i18n/sentinel/eventWords.table.ts';
 import { SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
@@ -15,6 +16,7 @@ import {
   type as typeLine,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { likeChinese } from './strings.ts';
 
 const S = 1_000_000;
 const KILLED_S = 14;
@@ -72,9 +74,7 @@ test('the feed reads as redis-cli prints it, explains its events and leads to th
   const odown = feed.getByRole('button', { name: /"\+odown"/ }).first();
   await expect(odown).toContainText('4) "master mymaster 10.0.0.1 7000 #quorum 2/2"');
   await odown.click();
-  await expect(
-    feed.getByText('Objectively down: a quorum of Sentinels sees the master as down.'),
-  ).toBeVisible();
+  await expect(feed.getByText(EVENT_WORDS['+odown'].en)).toBeVisible();
   await expect.poll(() => clockOf(page)).toBeLessThan(KILLED_S + 3);
 });
 
@@ -109,7 +109,9 @@ test.describe('a student on a phone, in Chinese', () => {
     await openPage(page, healthyLink());
     for (const name of ['S1', 'S2', 'A']) await killByTap(page, name);
 
-    await expect(page.getByText(/哨兵无法对 A 执行故障转移/).first()).toBeVisible();
+    await expect(
+      page.getByText(likeChinese('story.barred', { master: 'A' })).first(),
+    ).toBeVisible();
   });
 });
 

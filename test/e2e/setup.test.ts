@@ -11,6 +11,7 @@ import {
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 async function openForm(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: /^Scenarios:/ }).click();
@@ -25,17 +26,19 @@ test('numbers out of range are named, kept as typed, and start nothing', async (
   const start = form.getByRole('button', { name: 'Start', exact: true });
   for (const wrong of ['0', '1001', 'abc', '1.5', '']) {
     await masters.fill(wrong);
-    await expect(form.getByText('Masters must be a whole number from 1 to 1000')).toBeVisible();
+    await expect(
+      form.getByText(t('setup.outOfRange', { label: 'Masters', min: 1, max: 1000 })),
+    ).toBeVisible();
     // The button is disabled, and clicking it shows no further message.
     await expect(start).toHaveAttribute('aria-disabled', 'true');
     await start.click({ force: true });
     await expect(masters).toHaveValue(wrong);
   }
   await masters.fill('2');
-  await expect(form.getByText('With two masters, no majority is left')).toBeVisible();
+  await expect(form.getByText(t('setup.warnTwo'))).toBeVisible();
   await form.getByLabel('Node timeout (ms)').fill('-1');
   await expect(
-    form.getByText(/Node timeout \(ms\) must be a whole number from 0 to/),
+    form.getByText(like('setup.outOfRange', { label: 'Node timeout (ms)', min: 0 })),
   ).toBeVisible();
 
   await page.keyboard.press('Escape');
@@ -50,16 +53,16 @@ test("the form shows a large cluster's limit, the cost of a cold start and a sui
   await openRunning(page);
   const form = await openForm(page);
   await form.getByLabel('Masters', { exact: true }).fill('1000');
-  await expect(form.getByText('That adds up to 2000 nodes, but the limit is 1024.')).toBeVisible();
+  await expect(form.getByText(t('setup.tooManyNodes', { given: 2000, max: 1024 }))).toBeVisible();
 
   await form.getByLabel('Masters', { exact: true }).fill('500');
-  await form.getByRole('button', { name: 'Use the Redis default (15000 ms)' }).click();
+  await form.getByRole('button', { name: t('setup.takeDefault') }).click();
   await expect(form.getByLabel('Node timeout (ms)')).toHaveValue('15000');
-  await expect(form.getByText('heartbeats overload the nodes')).toHaveCount(0);
+  await expect(form.getByText(t('setup.warnGossip'))).toHaveCount(0);
 
   await form.getByText('Seed and startup').click();
   await form.getByLabel('Cold start').check();
-  await expect(form.getByText(/A cold start opens 999\s000 connections at once/)).toBeVisible();
+  await expect(form.getByText(like('setup.warnCold', { links: '999 000' }))).toBeVisible();
 });
 
 test('a valid form starts that cluster, and Back returns to the previous run', async ({ page }) => {
@@ -89,7 +92,7 @@ test('arrow keys choose who replaces a master, and the fields follow', async ({ 
   await expect(form.getByLabel('Masters', { exact: true })).toBeHidden();
 
   await form.getByLabel('Sentinels', { exact: true }).fill('2');
-  await expect(form.getByText('A majority of two Sentinels is two')).toBeVisible();
+  await expect(form.getByText(t('setup.warnTwoSentinels'))).toBeVisible();
   await form.getByLabel('Replicas', { exact: true }).fill('1');
   await expect(form.getByText('2 servers, 2 Sentinels').first()).toBeVisible();
   await form.getByRole('button', { name: 'Start', exact: true }).click();
@@ -106,8 +109,8 @@ test('a dropped file is replayed; a wrong one is refused by line', async ({ page
   await expect(form.getByText('Line 1: unbalanced quotes')).toBeVisible();
   const start = form.getByRole('button', { name: 'Start', exact: true });
   await expect(start).toHaveAttribute('aria-disabled', 'true');
-  await expect(form.getByText('The replay input cannot be read')).toBeVisible();
-  await form.getByRole('textbox', { name: 'Commands or MONITOR output' }).fill('PING');
+  await expect(form.getByText(t('setup.replayWrong'))).toBeVisible();
+  await form.getByRole('textbox', { name: t('setup.replayPaste') }).fill('PING');
   await expect(start).not.toHaveAttribute('aria-disabled');
   await page.keyboard.press('Escape');
 
@@ -116,8 +119,17 @@ test('a dropped file is replayed; a wrong one is refused by line', async ({ page
     '1339518083.107412 [0 127.0.0.1:60866] "set" "greeting" "hello"\n' +
       '1339518083.207412 [0 127.0.0.1:60867] "append" "greeting" " world"\n',
   );
-  await expect(form.getByText(/2 commands from 2 clients over 100 ms \(MONITOR\)/)).toBeVisible();
-  await form.getByRole('button', { name: 'Change the workload of the running cluster' }).click();
+  await expect(
+    form.getByText(
+      like('setup.replayReady', {
+        count: 2,
+        clients: '2 clients',
+        time: '100 ms',
+        format: 'MONITOR',
+      }),
+    ),
+  ).toBeVisible();
+  await form.getByRole('button', { name: t('setup.applyWorkload') }).click();
   await waitForClock(page, (await clockOf(page)) + 0.5);
   await type(page, 'GET greeting');
   await expect(replies(page)).toContainText('"hello world"');
@@ -132,7 +144,7 @@ test('a chosen file is replayed as a dropped one is', async ({ page }) => {
   const file = { name: 'traffic.txt', mimeType: 'text/plain', buffer: Buffer.from('PING\nPING\n') };
   await (await chooser).setFiles(file);
 
-  await expect(form.getByText(/^2 commands from/)).toBeVisible();
+  await expect(form.getByText(like('setup.replayReady', { count: 2 }))).toBeVisible();
 });
 
 test('with many nodes, the selected one scrolls into view in the shard list', async ({ page }) => {

@@ -1,8 +1,11 @@
 /** Tests the dialog of lessons and scenarios: search, every screen size, keyboard and touch. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { SLOTS } from '../../src/lessons/cluster/slots.ts';
+import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
 import { chooseMore, clockOf, openPage, openSheet, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 function pasteInto(field: Locator, text: string): Promise<void> {
   return field.evaluate((element, given) => {
@@ -27,15 +30,18 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await page.keyboard.type('cut-off master loses writes');
   for (const key of ['ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
   await expect(
-    sheet.getByRole('button', { name: /A partitioned master .* 110 writes lost/ }),
+    sheet
+      .getByRole('button', { name: like('topbar.scenario_minority') })
+      .filter({ hasText: like('story.writesLost', { count: 110 }) }),
   ).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByTestId('run-name')).toHaveText('A partitioned master loses writes');
+  await expect(page.getByTestId('run-name')).toHaveText(t('topbar.scenario_minority'));
 
+  const [firstStep, secondStep] = CUT_OFF.steps;
   await page.keyboard.press('g');
   await sheet.getByRole('searchbox').fill('lost writes');
   await page.keyboard.press('Enter');
-  await expect(page.getByText('What happens to new writes at A?')).toBeVisible();
+  await expect(page.getByText(firstStep?.bet?.asks.en as string)).toBeVisible();
   await page.keyboard.press('1');
   await page.getByRole('button', { name: 'Partition A' }).press('PageDown');
   await expect(page).toHaveURL(/#cut-off\/2$/);
@@ -43,12 +49,12 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await openPage(page, 'slots/99');
   await expect(page.getByRole('button', { name: 'Next lesson' })).toBeVisible();
   await openPage(page, 'cut-off/2');
-  await expect(page.getByText('Until A detects')).toBeVisible();
+  await expect(page.getByText(secondStep?.says.en as string)).toBeVisible();
   await page.goto('./');
   await page.getByRole('button', { name: 'Lessons', exact: true }).click();
   await expect(sheet).toContainText(/1 of \d+ lessons done/);
-  await sheet.getByRole('button', { name: 'Continue: What does a partitioned master do?' }).click();
-  await expect(page.getByText('Until A detects')).toBeVisible();
+  await sheet.getByRole('button', { name: t('start.goOn', { title: CUT_OFF.title.en }) }).click();
+  await expect(page.getByText(secondStep?.says.en as string)).toBeVisible();
 });
 
 test('a redis.conf is pasted into its field or into the search, a link opens, and so does a chosen file', async ({
@@ -74,11 +80,11 @@ test('a redis.conf is pasted into its field or into the search, a link opens, an
 
   await openSheet(page);
   await sheet.getByRole('button', { name: 'Many runs…' }).click();
-  await page.getByRole('button', { name: 'Back to the run' }).click();
+  await page.getByRole('button', { name: t('runs.back') }).click();
 
   await openSheet(page);
   await pasteInto(page.getByPlaceholder('Paste here'), 'https://example.org/slotscope/#slots');
-  await expect(page.getByRole('heading', { name: 'Which node stores a key?' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: SLOTS.title.en })).toBeVisible();
   await expect(sheet).toBeHidden();
 });
 

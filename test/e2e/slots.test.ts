@@ -5,6 +5,7 @@
 import { expect } from '@playwright/test';
 import { openRunning, pause } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 test.beforeEach(async ({ page }) => {
   await openRunning(page);
@@ -14,7 +15,7 @@ test.beforeEach(async ({ page }) => {
 test('slots selected by dragging move to another master after a preview of the cost', async ({
   page,
 }) => {
-  const map = page.getByRole('slider', { name: /Map of the 16384 hash slots/ });
+  const map = page.getByRole('slider', { name: t('slots.map') });
   const box = await map.boundingBox();
   if (box === null) throw new Error('there is no map');
   // The upper left corner, slot 0, and a bit to the right and down.
@@ -36,7 +37,7 @@ test('slots selected by dragging move to another master after a preview of the c
 });
 
 test('a job killed halfway leaves a slot open, which fix closes as previewed', async ({ page }) => {
-  const map = page.getByRole('slider', { name: /Map of the 16384 hash slots/ });
+  const map = page.getByRole('slider', { name: t('slots.map') });
   await map.press('Home');
   await map.press('Shift+PageDown');
   await expect(page.getByText('0-1024', { exact: true })).toBeVisible();
@@ -48,13 +49,15 @@ test('a job killed halfway leaves a slot open, which fix closes as previewed', a
   await expect(open).toBeVisible();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await kill.click();
-  await expect(open).toContainText('is stuck in migration');
+  await expect(open).toContainText(t('slots.leftOpen'));
   await expect(page.getByText('1 open slot')).toBeVisible();
-  await expect(open.getByText(/^The fix tells every master/)).toBeVisible();
+  await expect(open.getByText(like('slots.fixTells'))).toBeVisible();
   await open.getByRole('button', { name: 'Run fix' }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(open).toBeHidden();
-  await expect(page.getByText(/stopped after \d+ of 1025 slots/)).toBeVisible();
+  await expect(
+    page.getByText(like('slots.stoppedAfter', { done: /\d+/, total: 1025 })),
+  ).toBeVisible();
   await page.getByRole('button', { name: /^Select the remaining \d+/ }).click();
   await expect(page.getByRole('combobox', { name: /^Move \d+ slots to/ })).toBeVisible();
 });

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { command, openRunning, rowOf, storyOf } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test.use({ slowMotion: 'first' });
 
@@ -50,7 +51,7 @@ test('with reduced motion the same failover is shown as still frames', async ({ 
 
 test('with slow motion off, failovers play at normal speed', async ({ page }) => {
   await openRunning(page);
-  await command(page, 'Slow motion for failovers');
+  await command(page, t('topbar.slowDown'));
   await page.keyboard.press('k');
 
   await expect(storyOf(page)).toContainText('A/1 replaced A', { timeout: 15_000 });

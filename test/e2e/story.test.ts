@@ -10,6 +10,7 @@ import {
   storyOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 test('following the suggestions kills a master, restores it and demonstrates lost writes', async ({
   page,
@@ -21,23 +22,21 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await story.getByRole('button', { name: 'Kill A' }).click();
   await expect(story).toContainText('A/1 replaced A as master.');
   await story.getByRole('button', { name: 'Restart A' }).click();
-  await expect(story).toContainText('It is now a replica of A/1');
+  await expect(story).toContainText(like('story.rejoined', { winner: 'A/1' }));
   await story.getByRole('button', { name: 'Isolate B' }).click();
-  await expect(story).toContainText('B does not know yet, but it is in the minority');
+  await expect(story).toContainText(like('story.minority', { master: 'B' }));
   await story.getByRole('button', { name: 'Heal the network' }).click();
   await story.getByRole('button', { name: /\d+ writes lost: why\?/ }).click();
 
-  await expect(
-    page.getByText(/accepted on the minority side of a network partition/),
-  ).toBeVisible();
+  await expect(page.getByText(t('clients.lossMinorityMaster'))).toBeVisible();
 });
 
 test('a scripted scenario plays by itself while the status line describes it', async ({ page }) => {
   await openRunning(page);
-  await chooseRun(page, 'partitioned master loses writes');
+  await chooseRun(page, t('topbar.scenario_minority'));
   const story = storyOf(page);
 
-  await expect(story).toContainText('A is about to be partitioned');
+  await expect(story).toContainText(t('story.intro_minority'));
   // On a busy machine the promotion would be over before its menu is open.
   await page.keyboard.press('Space');
   await runUntil(page, 'promotion');
@@ -60,7 +59,7 @@ test('three suggestions turn empty nodes into a cluster, and the console shows t
   await command(page, 'Scenario: Separate nodes');
   const story = storyOf(page);
 
-  await story.getByRole('button', { name: 'Join them with CLUSTER MEET' }).click();
+  await story.getByRole('button', { name: t('story.offerMeet') }).click();
   await expect(replies(page)).toContainText('CLUSTER MEET 10.0.0.1 7000');
   await story.getByRole('button', { name: 'Assign slots' }).click();
   await story.getByRole('button', { name: 'Add replicas' }).click();

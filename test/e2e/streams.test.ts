@@ -9,6 +9,7 @@ import {
   type,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 async function showStreams(page: Page, node: string): Promise<Locator> {
   await clickNode(page, node);
@@ -19,7 +20,7 @@ async function showStreams(page: Page, node: string): Promise<Locator> {
 test('a queue that is made in the console can be watched in the inspector', async ({ page }) => {
   await openRunning(page);
   const shown = await showStreams(page, 'B');
-  await expect(shown).toContainText('This node has no streams');
+  await expect(shown).toContainText(t('inspector.noStreams'));
   await consoleLine(page).fill('xautoc');
   await consoleLine(page).press('Tab');
   await expect(consoleLine(page)).toHaveValue('XAUTOCLAIM');
@@ -38,7 +39,7 @@ test('a queue that is made in the console can be watched in the inspector', asyn
 
 test('the run with a queue ends with all jobs done at the new master', async ({ page }) => {
   await openRunning(page);
-  await chooseRun(page, 'A job queue survives a failover');
+  await chooseRun(page, t('topbar.scenario_jobQueue'));
   const shown = await showStreams(page, 'B/1');
   await speedUp(page);
 

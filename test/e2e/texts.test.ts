@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { dropAll, dropFile, openRunning, paste } from './controls.ts';
 import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
 
 const LOG = '9:X 02 Jan 2024 10:00:00.100 #';
 
@@ -15,12 +16,14 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
       ['redis.conf', 'min-replicas-to-write 1\n'],
       ['sentinel.conf', 'sentinel monitor orders 10.4.0.1 6379 2\n'],
     ]);
-    await expect(form.getByText(/1 directive applied: min-replicas-to-write 1/)).toBeVisible();
+    await expect(
+      form.getByText(`${t('setup.confTaken', { count: 1 })} min-replicas-to-write 1`),
+    ).toBeVisible();
     await expect(form.getByText('10.4.0.1:6379 is A')).toBeVisible();
   });
   await test.step('a log that is pasted later explains why a failover was aborted', async () => {
     await paste(page, `${LOG} -failover-abort-not-elected master orders 10.4.0.1 6379`);
-    await expect(form.getByText(/failover of orders was aborted/)).toBeVisible();
+    await expect(form.getByText(like('texts.abortNotElected', { name: 'orders' }))).toBeVisible();
     await page.keyboard.press('Escape');
   });
   await test.step('markup in a text stays text', async () => {

@@ -13,6 +13,7 @@ import {
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test('scrubbing back and acting there makes a branch; the old future stays', async ({ page }) => {
   await openRunning(page);
@@ -27,9 +28,7 @@ test('scrubbing back and acting there makes a branch; the old future stays', asy
   );
   await expect.poll(() => clockOf(page)).toBeLessThan(head);
   await chooseFault(page, 'Kill a node', /^Kill C /);
-  await expect(
-    page.getByText('a new branch was created. The original branch is still available.'),
-  ).toBeVisible();
+  await expect(page.getByText(t('notices.branched'))).toBeVisible();
   await expect(page.getByRole('button', { name: 'Branch: branch 1' })).toBeVisible();
   await expect(rowOf(page, 'C')).toContainText('killed');
 
@@ -47,7 +46,7 @@ test('a click on the strip of the whole run goes to that moment, and keys go on 
   await openRunning(page);
   await pause(page);
   const head = await clockOf(page);
-  const overview = page.getByRole('slider', { name: 'Time cursor for the whole run' });
+  const overview = page.getByRole('slider', { name: t('timeline.minimap') });
   const { x, y, width, height } = (await overview.boundingBox()) ?? {
     x: 0,
     y: 0,

@@ -2,6 +2,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { chooseMore, command, openPage } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test('the help and the palette lead to real runs beside simulated ones, the worst first', async ({
   page,
@@ -10,12 +11,12 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   page.on('request', (request) => fetched.push(request.url()));
   await openPage(page);
   await chooseMore(page, 'Help and shortcuts');
-  await expect(page.getByRole('button', { name: 'How accurate is this?' })).toBeVisible();
+  await expect(page.getByRole('button', { name: t('truth.title') })).toBeVisible();
   expect(fetched.filter((url) => url.includes('comparison'))).toEqual([]);
 
-  await page.getByRole('button', { name: 'How accurate is this?' }).click();
+  await page.getByRole('button', { name: t('truth.title') }).click();
 
-  const truth = page.getByRole('dialog', { name: 'How accurate is this?' });
+  const truth = page.getByRole('dialog', { name: t('truth.title') });
   await expect(truth).toContainText(/real runs of \d+ experiments .* Not matching: \d+/);
   await expect(truth.getByRole('heading', { level: 3 }).first()).toHaveText('Not matching');
   await expect(truth.locator('[data-agreement]').first()).toContainText('does not match');
@@ -30,6 +31,6 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
 
   await page.keyboard.press('Escape');
   await expect(truth).toBeHidden();
-  await command(page, 'How accurate is this?');
+  await command(page, t('truth.title'));
   await expect(truth).toBeVisible();
 });

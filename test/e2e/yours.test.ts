@@ -5,13 +5,14 @@ import { KEPT_BROWSER } from '../released/keptRuns.ts';
 import { chooseRun, kill, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { createDatabase, readDatabase } from './savedRuns.ts';
+import { like, t } from './strings.ts';
 
 async function openYours(page: Page): Promise<Locator> {
   return (await openSheet(page)).getByRole('region', { name: 'Your runs' });
 }
 
 async function choose(row: Locator, item: string): Promise<void> {
-  await row.getByRole('button', { name: /^Rename, save or delete/ }).click();
+  await row.getByRole('button', { name: like('start.moreOf') }).click();
   await row.page().getByRole('menuitem', { name: item }).click();
 }
 
@@ -31,7 +32,7 @@ test("a closed tab's run is kept, and can be named, saved, deleted, restored and
   context,
 }) => {
   await openPage(first);
-  await chooseRun(first, '3 masters, 2 replicas each');
+  await chooseRun(first, t('topbar.scenario_threeByTwo'));
   await kill(first, 'B');
   await expect.poll(() => countKept(first)).toBe(1);
   await first.close();
@@ -83,12 +84,12 @@ for (const [trouble, script, said] of [
   [
     'forbidden',
     'IDBFactory.prototype.open = () => { throw new DOMException("", "SecurityError"); }',
-    'does not allow the page to store runs',
+    t('start.trouble_forbidden'),
   ],
   [
     'full',
     'IDBObjectStore.prototype.put = () => { throw new DOMException("", "QuotaExceededError"); }',
-    'is full',
+    t('start.trouble_full'),
   ],
 ] as const)
   test(`storage that is ${trouble} is reported, and nothing else fails`, async ({ page }) => {
@@ -99,10 +100,10 @@ for (const [trouble, script, said] of [
     await expect(yours).toContainText(said);
 
     const download = page.waitForEvent('download');
-    await yours.getByRole('button', { name: 'Save this run as a file' }).click();
+    await yours.getByRole('button', { name: t('topbar.saveFile') }).click();
     expect(readFileSync(await (await download).path(), 'utf8')).toContain('node.kill');
     await page.keyboard.press('Escape');
-    await chooseRun(page, '3 masters without replicas');
+    await chooseRun(page, t('topbar.scenario_noReplicas'));
   });
 
 test('a run opened from an experiment is saved only after the user applies an input', async ({
@@ -152,7 +153,7 @@ for (const stores of [{}, { runs: {} }])
     await nameOpenRun(yours, 'repaired');
 
     expect(await countKept(page)).toBe(1);
-    await expect(yours).toContainText('saved in this browser');
+    await expect(yours).toContainText(t('start.keptHere'));
   });
 
 test('a database that failed to open is opened again', async ({ page }) => {
@@ -165,12 +166,12 @@ test('a database that failed to open is opened again', async ({ page }) => {
     };
   }`);
   await openPage(page);
-  await expect(await openYours(page)).toContainText('does not allow the page to store runs');
+  await expect(await openYours(page)).toContainText(t('start.trouble_forbidden'));
   await page.keyboard.press('Escape');
 
   await page.evaluate('window.isStorageBroken = false');
 
-  await expect(await openYours(page)).toContainText('saved in this browser');
+  await expect(await openYours(page)).toContainText(t('start.keptHere'));
 });
 
 test('an open list follows a run that another tab names and continues', async ({

@@ -1,0 +1,68 @@
+/**
+ * Gives browser tests the page's strings by key, so that rewording a sentence does not break the
+ * tests that look for it.
+ */
+import { readdirSync } from 'node:fs';
+import { english as cause } from '../../src/app/causeWords.ts';
+import { english as fault } from '../../src/app/faultWords.ts';
+import { addStrings, translatorFor, type StringKey } from '../../src/i18n/translate.ts';
+
+type Strings = Readonly<Record<string, string>>;
+type Values = Readonly<Record<string, string | number | RegExp>>;
+
+const SOURCES = new URL('../../src/', import.meta.url);
+const PLURAL_SUFFIXES = ['', '_zero', '_one', '_other'];
+
+/** Loads the files that `src/app/words.ts` collects with a Vite feature that Playwright lacks. */
+async function loadStrings(language: 'english' | 'chinese'): Promise<Record<string, Strings>> {
+  const sections: Record<string, Strings> = {};
+  for (const file of readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })) {
+    const path = file.split(/[\\/]/);
+    if (path.at(-1) !== `${language}.ts`) continue;
+    const module = (await import(new URL(path.join('/'), SOURCES).href)) as Record<string, Strings>;
+    sections[path.at(-2) ?? ''] = module[language] ?? {};
+  }
+  return sections;
+}
+
+const ENGLISH = { cause, fault, ...(await loadStrings('english')) };
+const CHINESE = await loadStrings('chinese');
+addStrings('en', ENGLISH);
+
+/** Returns the exact English text of a string. */
+export const t = translatorFor('en');
+
+/**
+ * Returns a pattern that matches an English string in any of its plural forms. A placeholder that
+ * has no entry in `values` matches any text.
+ */
+export function like(key: StringKey, values: Values = {}): RegExp {
+  return patternOf(ENGLISH, key, values);
+}
+
+export function likeChinese(key: StringKey, values: Values = {}): RegExp {
+  return patternOf(CHINESE, key, values);
+}
+
+function patternOf(sections: Record<string, Strings>, key: StringKey, values: Values): RegExp {
+  const [section = '', name = ''] = key.split('.');
+  const forms = PLURAL_SUFFIXES.flatMap((suffix) => sections[section]?.[name + suffix] ?? []);
+  if (forms.length === 0) throw new Error(`there is no string ${key}`);
+  const sourceOf = (form: string): string =>
+    form
+      .trim()
+      .split(/\{\{(\w+)\}\}/)
+      .map((piece, index) => (index % 2 === 0 ? escape(piece) : valueSource(values[piece])))
+      .join('');
+  return new RegExp(forms.map(sourceOf).join('|'));
+}
+
+function valueSource(value: Values[string] | undefined): string {
+  if (value === undefined) return '.*';
+  return value instanceof RegExp ? `(?:${value.source})` : escape(String(value));
+}
+
+/** Escapes text for a pattern. A space also matches the non-breaking spaces that the page uses. */
+function escape(text: string): string {
+  return text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`).replaceAll(/\s/g, String.raw`\s`);
+}
