@@ -7,7 +7,7 @@ function named(factor: number, names: string): Units {
   return Object.fromEntries(names.split(' ').map((name) => [name, factor]));
 }
 
-/** The base unit is the microsecond. */
+/** Time units, as multiples of one microsecond. */
 export const TIME_UNITS: Units = {
   ...named(1, 'us µs μs microsecond microseconds 微秒'),
   ...named(1e3, 'ms msec msecs millis millisecond milliseconds 毫秒'),
@@ -16,7 +16,7 @@ export const TIME_UNITS: Units = {
   ...named(3.6e9, 'h hr hour hours 小时'),
 };
 
-/** As in redis.conf, `k` is 1000 bytes and `kb` is 1024. */
+/** Size units, in bytes. As in redis.conf, `k` is 1000 bytes and `kb` is 1024. */
 export const BYTE_UNITS: Units = {
   ...named(1, 'b byte bytes'),
   k: 1e3,
@@ -30,7 +30,7 @@ export const BYTE_UNITS: Units = {
 export const PERCENT_UNITS: Units = named(1, '% percent');
 export const COUNT_UNITS: Units = { k: 1e3, m: 1e6, million: 1e6, 万: 1e4 };
 
-/** The base unit is Mbit/s. */
+/** Bandwidth units, as multiples of 1 Mbit/s. */
 export const BANDWIDTH_UNITS: Units = {
   ...named(1, 'mbit mbit/s mbps'),
   ...named(1e3, 'gbit gbit/s gbps'),
@@ -56,8 +56,9 @@ export function parseQuantity(text: string, units: Units, unit = 1): number {
   const factor = name === undefined ? unit : Object.hasOwn(units, name) ? units[name] : undefined;
   if (sign === undefined || factor === undefined) return NaN;
   const isGrouped = GROUPED.test(digits);
-  // "1,500 s" means 1.5 s in German and 1500 s in English, so it is rejected. With a small unit a
-  // fraction is implausible, so the comma is read as a thousands separator.
+  // "1,500 s" means 1.5 s in German and 1500 s in English, so it is rejected as ambiguous. With a
+  // small unit, as in "1,500 ms", a fraction is implausible, so the comma is read as a thousands
+  // separator.
   const isLarge = units === TIME_UNITS ? factor > 1e3 : factor > unit;
   if (isGrouped && isLarge && digits.includes(',')) return NaN;
   const plain = isGrouped ? digits.replaceAll(/\D/g, '') : digits.replace(',', '.');

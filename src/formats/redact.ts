@@ -38,7 +38,8 @@ const RULES = {
   /** ACL rules that add or remove a password or its hash. */
   acl: /( ["']?[<>#!])(\S+?)(?=["']?(?: |$))/g,
   /**
-   * An argument among ACL rules that is not a valid rule is most likely a password without its `>`.
+   * Matches a word in a list of ACL rules that is not a valid rule. Such a word is most likely a
+   * password whose `>` prefix was left out.
    */
   aclWord:
     /( )(?<=(?:^ ?user|setuser) \S+(?: [^,]*)? )(?!(?:on|off|no(?:pass|commands)|(?:reset|all|clear)[a-z]*|[a-z-]*sanitize-payload)(?:[ ,)]|$))([a-z\d]\S*)/gi,
@@ -75,7 +76,8 @@ export function passwordsIn(texts: readonly string[]): readonly string[] {
     .flatMap((text) => text.split(/[\r\n]+/))
     .flatMap(partsOf)
     .flatMap((part) => spansIn(part).map((span) => part.slice(...span)))
-    // `AUTH user password` is hidden as a whole, but only its last argument is the password.
+    // Also collect the last word of each match: `AUTH user password` is redacted as a whole, but
+    // only its last argument is the password.
     .flatMap((value) => [value, splitUnquoted(value, / /g).at(-1) ?? ''])
     .map((value) => value.replace(/^(["'])(.*)\1$/, '$2'));
   return [...new Set(values)].toSorted((a, b) => b.length - a.length);

@@ -1,4 +1,7 @@
-/** Offset that maps an undecodable byte (0x80 or above) to a low surrogate. */
+/**
+ * A byte (0x80 or above) that is not valid UTF-8 is stored in decoded text as a lone low surrogate,
+ * whose code is this offset plus the byte.
+ */
 export const RAW_BYTE = 0xdc00;
 
 /**

@@ -7,16 +7,22 @@
  * the result of a run, because a replay gives the same state with or without a checkpoint.
  */
 const REPLAY_MS = 30;
-/** Copying may use at most 1/`COPY_SHARE` of the wall-clock time. */
+/**
+ * Copying the simulation state for checkpoints may use at most 1/`COPY_SHARE` of the wall-clock
+ * time.
+ */
 const COPY_SHARE = 5;
 const EVENTS_MIN = 2_000;
-/** Weight of the newest measurement in the running mean. */
+/**
+ * Weight of the newest measurement in the moving averages of the simulation speed and of the time
+ * to copy the state.
+ */
 const NEW = 0.1;
 
 /**
  * Copying a very large simulation (`isHeavy`) pauses it for a few tenths of a second, so a
- * checkpoint is made only if it saves this much replay time. `passing` applies during playback, and
- * `arriving` near the end of a seek.
+ * checkpoint is made only if it would save at least this many ms of replay time. The `passing`
+ * threshold applies during playback, and the `arriving` threshold near the end of a seek.
  */
 const HEAVY_REPLAY_MS = { passing: 30_000, arriving: 500 } as const;
 

@@ -15,8 +15,9 @@ import { isBefore, type RunPosition } from './RunPosition.ts';
 export interface Checkpoint {
   readonly moment: RunPosition;
   /**
-   * A snapshot that is never advanced; it is copied again before use. Null for the start of a very
-   * large run (`isHeavy`).
+   * The simulation state at this checkpoint. It is never advanced itself, but is copied before use.
+   * It is null for the start of a very large run (`isHeavy`), which is rebuilt from the setup
+   * instead.
    */
   readonly world: EngineWorld | null;
   /** Estimated memory usage. */
@@ -25,7 +26,10 @@ export interface Checkpoint {
 
 const COUNT_MAX = 128;
 export const COPIES_BYTES_MAX = 320 * 1024 * 1024;
-/** Number of checkpoints kept for an inactive branch, enough to switch back to it. */
+/**
+ * Number of checkpoints kept for a history branch that is not being viewed. It is enough to switch
+ * back to that branch.
+ */
 const INACTIVE_COUNT_MAX = 6;
 
 export class Checkpoints {

@@ -32,7 +32,7 @@ export class ClientLog {
   }
 
   /**
-   * Returns the log for a new branch that diverges from this branch during the given simulated
+   * Returns a copy of this log for a new history branch that diverges during the given simulated
    * second.
    */
   forkIn(second: number): ClientLog {

@@ -21,8 +21,8 @@ export class DiagnosisRunner {
   private readonly port: RunnerPort;
   private readonly sliceMs: number;
   /**
-   * The latest request of each kind. It supersedes earlier ones, because the page only asks again
-   * after a change.
+   * The most recent diagnosis request of each kind. It supersedes earlier requests, because the UI
+   * sends a new one only after the run has changed.
    */
   private readonly latest = new Map<DiagnosisRequest, Steps<void>>();
 

@@ -1,6 +1,6 @@
 /**
- * A pool of frame buffers that are transferred to the page and back. A frame is sent only when a
- * buffer is available.
+ * A pool of buffers for display frames. Each buffer is transferred to the UI thread, which later
+ * returns it. A frame is sent only when a buffer is available.
  */
 const BUFFERS = 3;
 

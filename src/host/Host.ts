@@ -1,6 +1,7 @@
 /**
- * The entry point of the host: receives messages from the page, replies to each request, and
- * schedules the simulation's time slices.
+ * The entry point of the host, which is the code that runs the simulation for the web page. It
+ * receives messages from the page, replies to each request, and schedules the simulation's time
+ * slices.
  *
  * No exception crosses the worker boundary. An exception in a simulated process crashes only that
  * process (`Run.ts`), and an exception in an observer (a function that reads the state for display)
@@ -31,8 +32,8 @@ import { Session } from './Session.ts';
 import { Run } from './Run.ts';
 
 /**
- * Delay before the host's next iteration after an observer has failed. That iteration publishes the
- * updates that the failure interrupted.
+ * Delay before the next time slice after an error in code that reads the state for display. That
+ * time slice sends the UI updates that the error interrupted.
  */
 const AFTER_FAILURE_MS = 15;
 
@@ -47,7 +48,10 @@ export class Host implements HostContext {
   readonly engine: Engine;
   private readonly lua: LuaGate;
   private readonly pool = new FramePool();
-  /** Pending requests. A crash fails all of them. */
+  /**
+   * The reply callbacks of requests that have not been answered yet, by request ID. If the run
+   * crashes, all of them get an error.
+   */
   private readonly open = new Map<number, Reply<RequestName>>();
   /** The run that is currently being opened, kept for the crash report. */
   private opening: { readonly setup: RunSetup; readonly inputs: readonly TimedInput[] } | null =

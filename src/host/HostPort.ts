@@ -21,6 +21,9 @@ export interface HostPort {
   /** Sends a message to the page. The buffers in `transfer` are moved rather than copied. */
   post(message: ToPage, transfer: readonly ArrayBuffer[]): void;
   readonly codec: Codec;
-  /** Loads Lua into the engine. Absent if Lua is already loaded. */
+  /**
+   * Downloads the Lua interpreter and loads it into the engine. Absent if the interpreter is
+   * already loaded.
+   */
   readonly fetchLua?: (done: (isThere: boolean) => void) => void;
 }

@@ -3,9 +3,9 @@
  * and measures its actual speed.
  *
  * A run that cannot keep up does not try to make up the lost time. Its clock runs slower, and
- * `behind` reports that. A very large run (`isHeavy`) has bursty load: it does most of each
- * second's work in a tenth of that second, and far more when a site fails. It may therefore fall a
- * few seconds behind, and then runs faster until it has caught up.
+ * `isBehind` reports that. The exception is a very large run (`isHeavy`), whose load is bursty: it
+ * does most of each second's work in a tenth of that second, and far more when a site fails. It may
+ * therefore fall a few seconds behind, and then runs faster until it has caught up.
  */
 const WINDOW_MS = 1_000;
 /** Minimum measurement period for deciding whether the run is behind. */

@@ -1,6 +1,7 @@
 /**
- * Advances a run during playback: at a fixed speed, at maximum speed, until a condition is met, or
- * segment by segment with a given on-screen duration for each.
+ * Advances a run during playback. It can play at a fixed speed, at maximum speed, or until a
+ * condition is met. It can also play a list of segments of simulated time, each stretched to a
+ * given real-time duration, as for slow motion.
  *
  * The player has no timer of its own. `Session` calls it once per time slice and asks when the next
  * slice is due.
@@ -22,7 +23,10 @@ const LEAP_US = 1_000_000;
 export class Player {
   isPlaying = false;
   until: RunUntil | null = null;
-  /** The remaining playback segments, starting with the current one. */
+  /**
+   * The playback segments that remain to be played, starting with the current one. Each is a period
+   * of simulated time with its own playback speed.
+   */
   private legs: readonly PlaybackSegment[] = [];
   private legSpeed = 1;
   private stopsAfterLegs = false;
@@ -68,7 +72,8 @@ export class Player {
   }
 
   /**
-   * Discards the remaining segments, e.g. after a seek or an input that changes what happens next.
+   * Discards the remaining playback segments, for example after a seek or after an input that
+   * changes what happens next.
    */
   endLegs(): void {
     this.legs = [];

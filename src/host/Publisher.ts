@@ -30,8 +30,8 @@ import { ObserverError } from './guardObservers.ts';
 const FRAME_MS = 15;
 const SUMMARY_MS = 100;
 /**
- * Summary interval for large runs. Their summaries are also expensive for the page, and take the
- * user longer to read.
+ * Interval between summary updates for large runs. It is longer because large summaries are
+ * expensive for the UI to render, and take the user longer to read.
  */
 const LARGE_SUMMARY_MS = 250;
 const CLOCK_MS = 50;
@@ -50,8 +50,8 @@ export class Publisher {
   private readonly engine: Engine;
   private readonly run: PublishedRun;
   /**
-   * The trace of the current branch, with the state of the incremental trace scans that build the
-   * summary.
+   * The current branch's trace log, together with a reader that remembers how far the log has been
+   * scanned, so that summaries can be built incrementally.
    */
   private past: { readonly log: TraceLog; readonly read: TracePast } | null = null;
   private readonly frames = new UpdateThrottle();
@@ -96,12 +96,13 @@ export class Publisher {
   }
 
   /**
-   * Samples the replication lag at a simulated time for which the page receives no frame, such as
-   * during a seek.
+   * Samples the replication lag for the lag chart, at a simulated time for which no frame is sent
+   * to the UI, such as during a seek.
    */
   sampleLag(transport: TransportState): void {
     const { world } = this.run.cursor;
-    // Set `playing`, because frames of a large cluster are cheaper to build in that mode.
+    // Build the frame as if the run were playing, because frames of a large cluster are cheaper to
+    // build during playback than when paused.
     const clock = { ...transport, playing: true };
     try {
       const buffer = this.engine.look.fillFrame(
@@ -115,7 +116,8 @@ export class Publisher {
         moment: readLagSnapshot(readFrame(buffer)),
       });
     } catch (thrown) {
-      // `guardObservers` has already reported the error, and the seek must continue.
+      // Ignore an `ObserverError`: `guardObservers` has already reported it, and the seek must
+      // continue.
       if (!(thrown instanceof ObserverError)) throw thrown;
     }
   }
@@ -252,8 +254,8 @@ export class Publisher {
 }
 
 /**
- * Whether the node summaries are unchanged. Shards are derived from them, so they need no separate
- * comparison.
+ * Whether two lists of node summaries are equal. The shard summaries are derived from the node
+ * summaries, so they need no separate comparison.
  */
 function areSame(cards: readonly NodeSummary[], former: readonly NodeSummary[]): boolean {
   const fields = Object.keys(cards[0] ?? {}) as (keyof NodeSummary)[];

@@ -28,8 +28,8 @@ import { TraceLog } from './TraceLog.ts';
 const EVENTS_PER_US_MAX = 1_000_000;
 
 /**
- * A section of history that was recorded by another run. Its checkpoints write their events to
- * `sink`.
+ * A section of history that another simulation recorded, such as the recent past of a live
+ * simulation. States restored from its checkpoints write their events to `sink`.
  */
 export interface HistorySection {
   readonly branch: Branch;
@@ -154,8 +154,9 @@ export class Run {
     const here = this.cursor.moment;
     const { moment } = this.branch.checkpoints.lastWhere(isUsable);
     if (isUsable(here) && !isBefore(here, moment)) return;
-    // The current state is about to be replaced, so it can be kept as a checkpoint without copying.
-    // That makes it fast to return to the latest position.
+    // In a very large run, keep the current state as a checkpoint if it is the furthest position
+    // reached. It is about to be replaced anyway, so this needs no copy, and it makes returning to
+    // that position fast.
     const isFurthest =
       !this.cursor.isLookingBack && this.branch.checkpoints.eventsSinceLast(here) > 0;
     if (this.isHeavy && isFurthest) this.keep(this.cursor.world);
@@ -202,9 +203,9 @@ export class Run {
   }
 
   /**
-   * Creates a branch that diverges just before the inputs at `atUs`, with `inputs` as its only
-   * inputs from then on. Leaves the cursor somewhere before that time, so the caller must seek
-   * afterwards.
+   * Creates a history branch that diverges from the current one just before the inputs at `atUs`.
+   * From that time on, the new branch has only the given `inputs`. The cursor is left somewhere
+   * before that time, so the caller must seek afterwards.
    */
   leaveAt(atUs: number, inputs: readonly TimedInput[]): void {
     const earlier = this.branch.inputs.filter((input) => input.atUs < atUs);

@@ -2,8 +2,8 @@
  * Drives a run in real time, in time slices that are short enough to respond to a click within one
  * frame.
  *
- * Each slice advances the current job if there is one, or else playback, and then publishes updates
- * to the page.
+ * Each slice continues the seek or step in progress (a `Job`) if there is one, or else playback,
+ * and then sends updates to the page.
  */
 import type {
   Answer,
@@ -29,13 +29,14 @@ import { stepBack, stepForward, type StepBy } from './stepJob.ts';
 
 const SLICE_MS = 8;
 /**
- * A job that finishes within this time shows only its result. A longer job also shows its progress.
+ * If a seek or step finishes within this time, the UI shows only its result. A longer one also
+ * shows its progress.
  */
 const QUIET_JOB_MS = 150;
 
 /**
- * A very large run is checkpointed this long before the target of a seek, because users tend to
- * seek again nearby.
+ * When seeking in a very large run, a checkpoint is made this long before the target time, because
+ * users tend to seek again to a nearby time.
  */
 const LEAD_US = 3_000_000;
 
@@ -49,9 +50,15 @@ export class Session {
   private readonly policy = new CheckpointPolicy();
   private job: Job | null = null;
   private jobSinceMs = 0;
-  /** The simulated time from which the current seek may create a checkpoint of a very large run. */
+  /**
+   * The earliest simulated time at which the seek in progress may create a checkpoint. It applies
+   * only to very large runs.
+   */
   private copyAtUs = Infinity;
-  /** Called when the job ends, whether it completed or was replaced. */
+  /**
+   * Callback for when the current seek or step ends, whether it completed or was replaced by
+   * another one.
+   */
   private settle: (() => void) | null = null;
   private waiting: (() => void)[] = [];
 
@@ -100,7 +107,7 @@ export class Session {
     return this.waitMs(port.nowMs());
   }
 
-  /** Runs `act` now, or after the current job has finished. */
+  /** Runs `act` now or, if a seek or step is in progress, after it has finished. */
   whenIdle(act: () => void): void {
     if (this.job === null) act();
     else this.waiting.push(act);
@@ -127,7 +134,10 @@ export class Session {
     this.player.glide(legs, stops, this.port.nowMs());
   }
 
-  /** Rewinds to `atUs` on a new branch, which has `inputs` as its only inputs from then on. */
+  /**
+   * Rewinds to `atUs` on a new history branch. From that time on, the new branch has only the given
+   * `inputs`.
+   */
   again(atUs: number, inputs: readonly TimedInput[], done: () => void): void {
     this.player.pause(this.port.nowMs());
     this.start(() => {

@@ -9,7 +9,7 @@
  */
 const SHARE = 8;
 const SHARE_BEHIND = 16;
-/** Upper limit on the interval, however expensive the update was. */
+/** Upper limit on the interval between UI updates, however expensive they are to build. */
 const GAP_MS_MAX = 1_000;
 
 export class UpdateThrottle {
@@ -35,8 +35,8 @@ export class UpdateThrottle {
   }
 
   /**
-   * Records the end of an update. Uses the lower of the last two costs, to ignore outliers such as
-   * JIT warm-up.
+   * Records the end of a UI update and schedules the next one according to its cost. It uses the
+   * lower of the last two measured costs, to ignore outliers such as JIT warm-up.
    */
   noteDone(nowMs: number, isBehind: boolean): void {
     const costMs = Math.min(nowMs - this.begunMs, this.lastCostMs);

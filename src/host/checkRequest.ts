@@ -1,6 +1,6 @@
 /**
- * Validates the payloads of the simple requests that the first run needs: seek target, speed and
- * view subscription.
+ * Validates the payloads of the simple requests that the page sends at startup: seek target, speed
+ * and view subscription. Other simple requests are validated in `checkLaterRequest.ts`.
  */
 import type { ViewSubscription } from '../protocol/messages.ts';
 import type { Checker } from '../formats/validation/Checker.ts';

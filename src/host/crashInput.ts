@@ -14,8 +14,9 @@ export function crashInput(failure: Failure, thrown: unknown, events: number): T
 }
 
 /**
- * Whether the failure recurred although the process has already been crashed at this position. This
- * never applies to a failing input, because such an input is removed after its first failure.
+ * Whether the same engine failure has recurred even though a crash input for that process was
+ * already inserted at this position. This never applies to a failure caused by an input, because
+ * such an input is removed after it first fails.
  */
 export function isCrashedAgain(
   former: TimedInput | undefined,

@@ -190,8 +190,8 @@ function onSubscribe(context: HostContext, payload: unknown, reply: Reply<'view.
   const last = run === undefined ? -1 : run.nodeCount - 1;
   const wants = readWants(check, payload);
   if (check.error !== null) return reply(fail(check.error));
-  // The subscription outlives the run, so `seenBy` may refer to a node that the current run does
-  // not have.
+  // Clamp `seenBy`, the node whose view is shown. The subscription is kept across runs, so it may
+  // refer to a node that the current run does not have.
   context.wants = { ...wants, seenBy: Math.min(wants.seenBy, Math.max(last, -1)) };
   if (context.session !== null) context.session.show(context.wants);
   reply(ok(null));

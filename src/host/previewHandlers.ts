@@ -38,7 +38,8 @@ export function onTryRun(context: HostContext, payload: unknown, reply: Reply<'r
   const checked = checkHistory(engine, payload, 'untilUs');
   if (!checked.ok) return reply(checked);
   const { setup, momentUs } = checked.value;
-  // The cluster size limit does not apply at time 0, so that a setup of any size can be validated.
+  // Skip the limit on cluster size when the requested time is 0. Such a request only validates the
+  // setup, which must work for any size.
   const refusal = momentUs > 0 ? tooLargeToTry(setup.processes.length) : null;
   if (refusal !== null) return reply(fail(refusal));
   runInSlices(summarizeRun(engine, checked.value), { port, sliceMs: SLICE_MS }, reply);
@@ -52,8 +53,8 @@ function* summarizeRun(engine: Engine, history: History): Steps<Answer<RunSummar
 }
 
 /**
- * The latest dry run of each host. The page sends many requests while the user is choosing slots,
- * and only the last one matters.
+ * The most recent dry run for each `HostContext`. The UI sends many dry-run requests while the user
+ * is choosing slots to migrate, and only the last one matters.
  */
 const latestDryRuns = new WeakMap<HostContext, Sandbox>();
 

@@ -14,7 +14,10 @@ export type StepBy = 'event' | 'message' | 'tick';
 
 /** How far a step advances simulated time if no matching event occurs. */
 const QUIET_US = 1_000_000;
-/** A message step stops this long before the message arrives. */
+/**
+ * Stepping by message stops this many µs before the message arrives, so that the message is shown
+ * in flight.
+ */
 const BEFORE_ARRIVAL_US = 1;
 
 export function stepForward(run: Run, look: Observers, by: StepBy): Job {
@@ -59,8 +62,8 @@ export function stepBack(run: Run, look: Observers, by: StepBy): Job {
 }
 
 /**
- * Searches backward for the last step of the requested kind before `end`, one checkpoint interval
- * at a time.
+ * Implements a backward step. It replays one checkpoint interval at a time, latest first, to find
+ * the last event of the requested kind before event number `end`.
  */
 class BackJob implements Job {
   private readonly run: Run;

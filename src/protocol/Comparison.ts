@@ -4,16 +4,16 @@
  */
 
 /**
- * The verdict on one metric, which `tools/fidelity/judge.ts` computes for the page and the command
- * line.
+ * The result of comparing one metric between real and simulated runs. `tools/fidelity/judge.ts`
+ * computes it for the UI and the command line.
  *
  * - `differs`: the medians are further apart than the tolerance allows.
  * - `uncertain`: the difference exceeds the tolerance, but by no more than the recording's sampling
  *   error.
  * - `tooFewRecordings`: there are too few recorded runs to detect any difference, so the metric
  *   does not count as agreeing either.
- * - `notJudged`: the metric depends on the host on which the real runs were recorded, or one side
- *   has no value.
+ * - `notJudged`: the metric depends on the host on which the real runs were recorded, or either the
+ *   real or the simulated runs have no value for it.
  */
 export type Agreement = 'differs' | 'uncertain' | 'tooFewRecordings' | 'agrees' | 'notJudged';
 

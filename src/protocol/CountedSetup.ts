@@ -36,11 +36,14 @@ export interface TopologySetup {
   /** Additional cluster-enabled nodes with no peers and no slots, 0..1000. */
   readonly emptyNodes: number;
   /**
-   * `formed`: nodes boot from prepared nodes.conf files. `strangers`: each node starts alone and
-   * must be joined with CLUSTER MEET.
+   * How the cluster's nodes start. With `formed`, they boot from prepared nodes.conf files. With
+   * `strangers`, each node starts alone and must be joined with CLUSTER MEET.
    */
   readonly start: 'formed' | 'strangers';
-  /** `standalone`: independent masters, each with its replicas. Defaults to `cluster`. */
+  /**
+   * The deployment mode. `standalone` means independent masters, each with its replicas. Defaults
+   * to `cluster`.
+   */
   readonly mode?: 'cluster' | 'standalone';
   /** Optional Sentinels that monitor the masters. Standalone mode only. */
   readonly sentinels?: SentinelCounts;

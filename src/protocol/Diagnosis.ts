@@ -37,8 +37,9 @@ export type SymptomKind =
 export interface Symptom {
   readonly kind: SymptomKind;
   /**
-   * The size of the symptom. Depending on the kind, it is a count of slots, writes, masters or
-   * replicas, the number of occurrences within half a minute, or the number of the open slot.
+   * The magnitude of the symptom. Depending on the kind, it is a count of slots, writes, masters or
+   * replicas, or the number of occurrences in the last 30 s. For a slot that is stuck in migration,
+   * it is the slot number.
    */
   readonly amount: number;
   /** First word of the error that most failing clients get, or empty if they get no reply. */
@@ -55,7 +56,10 @@ export type TimeoutSetting = 'cluster-node-timeout' | 'down-after-milliseconds';
 
 /** A contributing factor: without it, the symptom would not occur. */
 export type CauseFactor =
-  /** A single action, or the same action on several nodes at about the same time. */
+  /**
+   * A single user action (a fault or a command), or the same action on several nodes at about the
+   * same time.
+   */
   | { readonly kind: 'deed'; readonly atUs: number; readonly inputs: readonly WorldInput[] }
   /** Nodes were restarted with an empty data directory or at a different address. */
   | {
@@ -66,7 +70,7 @@ export type CauseFactor =
   /** Clients use a hard-coded address. */
   | { readonly kind: 'fixedAddress' }
   | { readonly kind: 'setting'; readonly name: string; readonly value: string }
-  /** Some nodes have these directives and others lack them. */
+  /** The nodes are configured inconsistently: some have these directives and others lack them. */
   | { readonly kind: 'unlike'; readonly names: readonly string[] }
   | {
       readonly kind: 'impatience';
@@ -113,7 +117,10 @@ export type Remedy =
   | { readonly kind: 'command'; readonly line: string; readonly nodes: readonly NodeIndex[] }
   /** Runs REPLICAOF NO ONE on the node and points the other replicas at it. */
   | { readonly kind: 'promote'; readonly node: NodeIndex }
-  /** Gives every node the current addresses of all other nodes. */
+  /**
+   * Runs CLUSTER MEET from this node to every other node, so that all nodes learn each other's
+   * current addresses.
+   */
   | { readonly kind: 'meet'; readonly node: NodeIndex }
   /**
    * Re-forms a cluster from nodes that have forgotten each other, and divides the slots among
@@ -128,9 +135,9 @@ export const OBSERVATION_US = 30_000_000;
 /** The outcome of a what-if simulation with these inputs. */
 export interface WhatIfOutcome {
   readonly inputs: readonly WorldInput[];
-  /** µs until service was fully and permanently restored, or -1 if it was not. */
+  /** Time in µs until service was fully restored and stayed so, or -1 if it was not restored. */
   readonly servedAfterUs: number;
-  /** Outage intervals, as [from, to] in µs from now. */
+  /** Outage intervals, as [from, to] in µs since the start of the what-if simulation. */
   readonly outages: readonly (readonly [number, number])[];
   /** Number of acknowledged writes that become lost during the what-if simulation. */
   readonly costs: number;
@@ -149,8 +156,9 @@ export interface RemedyResult extends WhatIfOutcome {
   /** Whether the remedy ended the symptom. */
   readonly helps: boolean;
   /**
-   * Number of acknowledged writes that are lost at the end (including `costs`), and number of
-   * at-risk writes that the remedy made safe again.
+   * `lost` is the total number of acknowledged writes that are lost at the end, including those
+   * lost during the what-if simulation (`costs`). `brings` is the number of at-risk writes that the
+   * remedy made safe again.
    */
   readonly lost: number;
   readonly brings: number;
@@ -172,7 +180,7 @@ export interface Diagnosis {
   readonly atUs: number;
   /** The symptom, or null if clients are unaffected. */
   readonly harm: Symptom | null;
-  /** µs from `atUs` until the symptom ends on its own, or -1 if it persists. */
+  /** Time in µs from `atUs` until the symptom ends on its own, or -1 if it persists. */
   readonly passesAfterUs: number;
   /**
    * The root cause. Null while the search is running, or if no single change prevents the symptom.
@@ -183,8 +191,8 @@ export interface Diagnosis {
   /** If no symptom persists, the results of undoing the active faults. */
   readonly repairs: readonly RemedyResult[];
   /**
-   * Set if an external client's commands are being rejected: the test result for the way it
-   * currently connects, followed by the results for other ways to connect.
+   * If an external client's commands are being rejected, the results of simulating that client:
+   * first connected as it is now, then connected in other ways.
    */
   readonly asked: readonly ClientProbeResult[];
   /**

@@ -23,13 +23,19 @@ export interface ExternalClientGroup {
   readonly node: NodeIndex;
   readonly state: ExternalClientState;
   readonly about: string;
-  /** Number of connections or, for `refused`, of error replies. */
+  /**
+   * Number of connections in this group. In the `refused` state, it is instead the number of error
+   * replies.
+   */
   readonly count: number;
   /**
-   * The first few clients, identified by their CLIENT SETNAME name or else by address. In the
-   * `behind` state, this is the client that sent the slow command.
+   * The first few clients in this group, identified by their CLIENT SETNAME name or else by
+   * address. In the `behind` state, it instead names the client that sent the slow command.
    */
   readonly callers: readonly string[];
-  /** Duration of the slow command, or 0 if there is none. */
+  /**
+   * In the `behind` state, the duration of the slow command that delayed these clients. Otherwise
+   * 0.
+   */
   readonly lastedUs: number;
 }

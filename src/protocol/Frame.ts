@@ -1,9 +1,10 @@
 /**
- * The numbers that the page draws, sent at most once per animation frame in a single ArrayBuffer
- * that is transferred to the page and back.
+ * A frame holds the numbers that the UI draws. It is sent at most once per animation frame, in a
+ * single ArrayBuffer that is transferred to the UI thread and back.
  *
- * Sections are typed-array views on that buffer, and `readFrame` locates them from the header. All
- * values are in virtual µs, bytes or counts. Indices are node indices (see `NodeSummary`).
+ * The frame's sections are typed-array views on that buffer, and `readFrame` locates them from the
+ * header. All values are in virtual µs, bytes or counts. Indices are node indices (see
+ * `NodeSummary`).
  */
 import type { Beliefs } from '../base/Beliefs.ts';
 import { SLOT_COUNT } from '../base/slotCount.ts';
@@ -11,8 +12,8 @@ import { SLOT_COUNT } from '../base/slotCount.ts';
 export const FRAME_VERSION = 1;
 
 /**
- * Up to this many nodes, frames and the page's trace cover each pair of nodes individually, and
- * views label every node.
+ * The maximum node count of a small run. In a small run, frames and the UI's trace cover each pair
+ * of nodes individually, and the views label every node.
  */
 export const FEW_NODES_MAX = 60;
 
@@ -25,9 +26,9 @@ export const FrameHeader = {
   flowCount: 4,
   hasSlots: 5,
   hasBeliefs: 6,
-  /** The latest time computed so far on this branch. */
+  /** The latest virtual time that has been simulated so far on this history branch. */
   headUs: 7,
-  /** The node whose slot table is shown, or -1 for the actual state. */
+  /** The node whose view of slot ownership the frame contains, or -1 for the actual ownership. */
   slotsSeenBy: 8,
   /** Recent speed, in virtual seconds per wall-clock second. */
   pace: 9,
@@ -47,11 +48,11 @@ export const FrameHeader = {
   size: 16,
 } as const;
 
-/** Fields of one node, `NodeField.size` Float64 each. */
+/** Offsets of one node's fields in a frame. Each node occupies `NodeField.size` Float64 values. */
 export const NodeField = {
   /** A `ProcessState` value. */
   state: 0,
-  /** `NodeRole`, according to the node itself. */
+  /** The role that the node itself reports, as a `NodeRole` value. */
   role: 1,
   /** The node's master according to the node itself, or -1 if it has none or it is unknown. */
   master: 2,
@@ -110,14 +111,18 @@ export const ReplLink = { none: 0, connecting: 1, handshake: 2, sync: 3, connect
 export const ElectionPhase = { none: 0, delay: 1, votes: 2 } as const;
 
 /**
- * One node's view of another, stored in the low three bits of a cell. The bit with value 8 is set
- * if the observer's outgoing link is connected.
+ * One node's view of another node's state. It is stored in the low three bits of a cell in the
+ * `beliefs` matrix. The bit with value 8 is set if the observing node's outgoing link to the other
+ * node is connected.
  */
 export const Belief = { unknown: 0, fine: 1, pfail: 2, fail: 3, handshake: 4, noaddr: 5 } as const;
 export const BELIEF_MASK = 7;
 export const BELIEF_LINKED = 8;
 
-/** One packet in flight, `PacketField.size` Float32 each. */
+/**
+ * Offsets of the fields of one packet in flight. Each packet occupies `PacketField.size` Float32
+ * values.
+ */
 export const PacketField = {
   from: 0,
   to: 1,
@@ -156,7 +161,10 @@ export const PacketKind = {
 /** The value of `from` or `to` when that end of a packet is a client. */
 export const CLIENT_END = -1;
 
-/** One aggregated flow, `FlowField.size` Float32 each: messages per virtual second over the last second. */
+/**
+ * Offsets of the fields of one flow, which aggregates the messages of one kind from one sender to
+ * one receiver over the last virtual second. Each flow occupies `FlowField.size` Float32 values.
+ */
 export const FlowField = { from: 0, to: 1, kind: 2, perSecond: 3, size: 4 } as const;
 
 export interface FrameView {
@@ -171,8 +179,8 @@ export interface FrameView {
    */
   readonly beliefs: Beliefs;
   /**
-   * The owner's node index for each of the 16384 slots, or -1 if unassigned. Empty when not
-   * subscribed.
+   * The owner's node index for each of the 16384 slots, or -1 if the slot is unassigned. Empty
+   * unless the UI has subscribed to slot ownership.
    */
   readonly slots: Int16Array;
 }

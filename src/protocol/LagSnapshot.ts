@@ -3,7 +3,7 @@ import { ENDED, FrameHeader, NodeField, NodeRole, ReplLink, type FrameView } fro
 
 /** The sampling interval of the lag charts. */
 export const LAG_STEP_US = 100_000;
-/** The span of the Overview's chart. */
+/** The time span of the replication lag chart in the Overview panel. */
 export const LAG_SPAN_US = 10_000_000;
 
 export const LagField = { bytes: 0, ageUs: 1, isFullSync: 2, size: 3 } as const;

@@ -20,7 +20,8 @@ export interface RunMetrics {
   /** The time at which the run was measured. */
   readonly endUs: number;
   /**
-   * The longest client outage. This field and the next five are defined in `analysis/outcome.ts`.
+   * The longest client outage. This and the next five fields are computed as defined in
+   * `analysis/outcome.ts`.
    */
   readonly outageUs: number;
   /**
@@ -32,7 +33,10 @@ export interface RunMetrics {
   readonly lost: number;
   readonly reason: WriteLossReason | null;
   readonly atRisk: number;
-  /** Writes that failed, or that clients never sent because they were waiting. */
+  /**
+   * Number of writes that failed, or that clients never sent because they were waiting for earlier
+   * replies.
+   */
   readonly unwritten: number;
   /** p99 command latency in the second before the fault, and in the worst second after it. */
   readonly latencyUs: number;

@@ -12,9 +12,14 @@ export type LaneStyle = 'master' | 'replica' | 'watcher' | 'dead' | 'paused' | '
 
 export interface MiniatureLane {
   readonly name: string;
-  /** The lane's spans in paint order, so later spans cover earlier ones. */
+  /**
+   * The coloured spans in this node's row of the thumbnail's timeline. They are in paint order, so
+   * later spans cover earlier ones.
+   */
   readonly spans: readonly (readonly [from: number, to: number, look: LaneStyle, shard: number])[];
-  /** Positions at which slots migrated to this node. */
+  /**
+   * Horizontal positions in the thumbnail that mark the times at which slots migrated to this node.
+   */
   readonly arrivals: readonly number[];
 }
 
@@ -36,7 +41,7 @@ export interface MiniatureOutcome {
 }
 
 export interface Miniature {
-  /** Lanes for the few nodes with the most activity. */
+  /** One timeline row (lane) for each of the few nodes with the most activity. */
   readonly lanes: readonly MiniatureLane[];
   /**
    * The horizontal position from which clients were served, except in the `failing` intervals. Null

@@ -14,11 +14,17 @@ export interface Opening {
   /** The request that the page sends when it opens the default run. */
   readonly request: Requests['run.open'][0];
   readonly answer: RunOpened;
-  /** The messages in time order, with times measured from `transport.play`. */
+  /**
+   * The recorded messages in time order, with times measured from the `transport.play` request that
+   * started playback.
+   */
   readonly told: readonly { readonly atMs: number; readonly message: EventMessage }[];
 }
 
 export interface OpeningJson extends Omit<Opening, 'told'> {
-  /** A number in place of a message is the length of a frame in bytes. */
+  /**
+   * The recorded messages. A frame message is replaced by a number, which is the length in bytes of
+   * that frame's binary data after the JSON.
+   */
   readonly told: readonly { readonly atMs: number; readonly message: EventMessage | number }[];
 }

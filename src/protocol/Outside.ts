@@ -11,8 +11,8 @@
  */
 export const UNTAKEN_BYTES_MAX = 1_048_576;
 /**
- * The bridge reports consumed bytes only after this many have accumulated, so that small replies
- * need no report.
+ * The bridge reports the bytes that it has written to a client's socket (`outside.taken`) only
+ * after this many have accumulated, so that small replies need no report.
  */
 export const TAKEN_BYTES_STEP = 262_144;
 

@@ -12,7 +12,10 @@ export interface RunOutcome {
   readonly lost: number;
 }
 
-/** Where a shared run came from, and how its replay here differs from the original. */
+/**
+ * Information about a run that was opened from a shared link or file: the engine version that it
+ * came from, and how its replay differs from the original.
+ */
 export interface SharedNote {
   /** The engine version that the run was shared from. */
   readonly engineVersion: number;

@@ -28,8 +28,8 @@ export interface MemberSetup {
   /** Index of the node's master. Absent for a master. */
   readonly replicaOf?: number;
   /**
-   * A master's replication offset in bytes for a steady-state start. Defaults to the offset after
-   * an idle hour.
+   * A master's initial replication offset in bytes, used when the cluster starts in a steady state.
+   * Defaults to the offset that an idle master reaches after an hour.
    */
   readonly offset?: number;
 }
@@ -45,7 +45,9 @@ export interface FilesSetup {
 
 export interface ProcessSetup {
   readonly kind: NodeKind;
-  /** `A` for a shard's first master, `A/1` for its first replica. */
+  /**
+   * The display name: `A` for the initial master of the first shard, `A/1` for its first replica.
+   */
   readonly name: string;
   /**
    * The 0-based index of the shard in which the page draws the node. A node that belongs to no
@@ -57,9 +59,9 @@ export interface ProcessSetup {
   /** The client port. The cluster bus port is 10000 higher. */
   readonly port: number;
   /**
-   * The process's own directives, which override the run's shared directives. A Sentinel uses only
-   * its own. For a line that names a master, the key is the line without its value: `sentinel
-   * monitor a` maps to `10.0.0.1 7000 1`.
+   * The process's own directives, which override the run's shared directives. A Sentinel ignores
+   * the shared directives. For a Sentinel directive that names a master, the key includes that
+   * name: `sentinel monitor a` maps to `10.0.0.1 7000 1`.
    */
   readonly config?: Readonly<Record<string, string>>;
   /** The process's initial files. If absent, its data directory is empty. */
@@ -180,7 +182,10 @@ export function withoutFixedAddress({
 
 /** One command of a replayed file. Strings are binary strings (code units 0..255). */
 export interface ReplayCommand {
-  /** µs after the start of the replay, non-decreasing. */
+  /**
+   * Time of the command in µs after the start of the replay. Times never decrease from one command
+   * to the next.
+   */
   readonly atUs: number;
   /** 0-based index of the recorded connection that sent the command. */
   readonly client: number;

@@ -3,7 +3,7 @@
 /** A command that a script executed. */
 export interface ScriptStep {
   readonly argv: readonly string[];
-  /** `wrote` means that the command changed data. */
+  /** The command's outcome. `wrote` means that it changed data. */
   readonly outcome: 'read' | 'wrote' | 'failed';
 }
 

@@ -48,7 +48,10 @@ export interface AnswerCounts {
 /** A slot that is migrating between masters or is stuck in migration. */
 export interface OpenSlot {
   readonly slot: number;
-  /** The masters that have the slot open, own it or hold keys in it. */
+  /**
+   * The masters involved in this slot's migration: those that mark it as migrating or importing,
+   * own it, or hold keys in it.
+   */
   readonly sides: readonly SlotSide[];
 }
 

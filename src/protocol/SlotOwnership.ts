@@ -28,6 +28,9 @@ export interface SlotOwnership {
    * keeps its slots until a running master claims them.
    */
   readonly ranges: readonly ClaimedRange[];
-  /** The slot tables on both sides of the newest partition. Empty if there is no partition. */
+  /**
+   * One node's slot table from each side of the most recent network partition. Empty if there is no
+   * partition.
+   */
   readonly sides: readonly SideView[];
 }

@@ -42,7 +42,7 @@ export interface NodeSummary {
   readonly shard: number;
 }
 
-/** A shard. Its colour and letter are tied to its initial slots. */
+/** A shard (a master and its replicas). Its colour and letter are tied to its initial slots. */
 export interface ShardSummary {
   readonly index: number;
   readonly letter: string;
@@ -98,11 +98,11 @@ export interface ClusterFailover extends Failover {
   readonly delayMs: number;
   readonly rank: number;
   readonly startedAtUs: number;
-  /** The time at which the last running node accepted the new owner. */
+  /** The time at which the last running node accepted the promoted replica as the slots' owner. */
   readonly spreadAtUs: number;
   readonly reports: number;
   readonly reportsNeeded: number;
-  /** Masters that own slots, including the failed one. `reportsNeeded` is a majority of them. */
+  /** Count of masters with slots, including the failed one. `reportsNeeded` is a majority. */
   readonly votingMasters: number;
   /** Why the failover is waiting or cannot happen. Null once it has succeeded. */
   readonly waitingFor: FailoverWait | null;
@@ -120,7 +120,7 @@ export interface SentinelFailover extends Failover {
   /** The number of aborted attempts, and the reason for the last abort. */
   readonly aborts: number;
   readonly lastAbort: FailoverAbort | null;
-  /** The settings of the leader or, if there is none, of the first running Sentinel. */
+  /** The settings of the leader Sentinel or, if there is none, of the first running Sentinel. */
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
   readonly parallelSyncs: number;
@@ -130,7 +130,7 @@ export interface SentinelFailover extends Failover {
   /** The times of the first SDOWN and the first ODOWN at any Sentinel. */
   readonly sdownAtUs: number;
   readonly odownAtUs: number;
-  /** The start time of the failover attempt that the following times belong to. */
+  /** When the failover attempt started. The times below refer to this same attempt. */
   readonly startedAtUs: number;
   readonly electedAtUs: number;
   readonly chosenAtUs: number;
@@ -165,15 +165,15 @@ export interface SentinelWait {
   /** The Sentinel that is closest to completing the failover, or -1. */
   readonly sentinel: NodeIndex;
   /**
-   * The selected replica, and an unavailable node whose return would help. Each is -1 if there is
-   * none.
+   * `candidate` is the replica selected for promotion. `missing` is an unavailable node whose
+   * return would help the failover. Each is -1 if there is none.
    */
   readonly candidate: NodeIndex;
   readonly missing: NodeIndex;
   readonly have: number;
   readonly need: number;
   readonly untilUs: number;
-  /** The number of keys on the selected replica, if it is relevant to the reason for waiting. */
+  /** Key count of the replica selected for promotion, if it explains why the failover waits. */
   readonly keys: number;
   /** Replicas that cannot be promoted now, with the reason for each. */
   readonly unfit: readonly UnfitReplica[];
@@ -205,7 +205,7 @@ export interface FailoverWait {
   /** The candidate's key count, and the age of its data in µs (-1 if it has never synced). */
   readonly keys: number;
   readonly ageUs: number;
-  /** Why the candidate was not in sync while its master was running, or null if it was. */
+  /** Why the candidate replica was out of sync while its master was up; null if it was not. */
   readonly trouble: SyncCause | null;
   /** Why a master denied the candidate its vote, or null if none did. */
   readonly denial: VoteDenial | null;
@@ -221,11 +221,11 @@ export interface ActiveCause {
   /** The affected nodes. The other fields describe the first node in this list. */
   readonly nodes: readonly NodeIndex[];
   readonly master: NodeIndex;
-  /** The command that is blocking the master, or empty. */
+  /** The slow command that is blocking the master, or an empty string if there is none. */
   readonly command: string;
   /**
-   * Actual and required values: the number of good replicas and the minimum, or the response time
-   * and the timeout in ms.
+   * The actual value and the limit that it is compared with: the number of good replicas and
+   * min-replicas-to-write, or the response time and the timeout in ms.
    */
   readonly have: number;
   readonly need: number;
@@ -288,7 +288,7 @@ export interface ExposedMaster {
    */
   readonly sentinel: NodeIndex;
   readonly name: string;
-  /** The number of nodes that could agree or vote, and the number required. */
+  /** How many nodes could agree on the failure or vote (`have`), and how many must (`need`). */
   readonly have: number;
   readonly need: number;
   /** The replica's key count and the age of its data (-1 if the age is irrelevant). */
@@ -306,7 +306,7 @@ export interface LedgerSummary {
   readonly lostByReason: Readonly<Record<string, number>>;
 }
 
-/** How clients find one Sentinel-monitored master. */
+/** How the simulated clients discover the address of one Sentinel-monitored master. */
 export interface MasterPath {
   /** The Sentinels' name for the master. */
   readonly name: string;
@@ -374,12 +374,12 @@ export interface RunSummary {
   /** Each running Sentinel's view of each master that it monitors. */
   readonly sentinels: readonly SentinelView[];
   /**
-   * The replication streams of masters with replicas: the first forty, plus any that the page
-   * requests.
+   * The replication streams of masters that have replicas. Only the first forty are included, plus
+   * any that the UI has subscribed to.
    */
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;
-  /** The largest groups of lost writes, then of writes at risk. */
+  /** The largest groups of lost writes, followed by the largest groups of at-risk writes. */
   readonly unsafeGroups: readonly UnsafeGroup[];
   /** Number of acknowledged writes that are at risk or have been unreplicated for over a second. */
   readonly unreplicated: number;
@@ -393,6 +393,6 @@ export interface RunSummary {
   /** External clients that are failing, waiting or subscribed, most affected first. */
   readonly programs: readonly ExternalClientGroup[];
   readonly operators: readonly OperatorView[];
-  /** The open slots in ascending order, truncated if there are very many. */
+  /** The slots that are in migration, in ascending order. A very long list is truncated. */
   readonly openSlots: readonly OpenSlot[];
 }

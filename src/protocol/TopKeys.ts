@@ -22,7 +22,7 @@ export interface BigKey {
 }
 
 export interface TopKeys {
-  /** Number of recent commands with keys that were sampled. */
+  /** Number of recent commands with keys from which `hottest` was computed. */
   readonly commands: number;
   readonly hottest: readonly HotKey[];
   /** Number of keys in all databases. */

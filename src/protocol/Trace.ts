@@ -1,7 +1,7 @@
 /**
- * The trace is the list of events that the timeline, the log, the checkers and the headline all
- * read. An event's fields (`facts`) are codes and numbers, never sentences, so the page can
- * describe them in either language.
+ * The trace is the list of events that the timeline, the event log, the invariant checkers and the
+ * status headline all read. An event's fields (`facts`) are codes and numbers, never sentences, so
+ * the UI can describe them in English or Chinese.
  */
 import type { ElectionCause } from './causes/causes.table.ts';
 import type { FaultTrace } from './faults/faults.table.ts';
@@ -19,7 +19,8 @@ export type TraceKind =
   | 'node.started'
   | 'node.exited'
   /**
-   * The node restarted with a real server's files. `files` is their count and `bytes` their size.
+   * The node restarted with uploaded data files from a real Redis server. `files` is the number of
+   * files and `bytes` is their total size.
    */
   | 'node.filesGiven'
   /** The slow command `command` blocks the node for `lastsUs`. */
@@ -106,15 +107,16 @@ export type TraceKind =
   | 'slot.migrating'
   /** The node marked `slot` as importing from the node `other`. */
   | 'slot.importing'
-  /** MIGRATE is sending a number of keys (`keys`) to `address`. */
+  /** MIGRATE is sending keys to `address`. `keys` is the number of keys. */
   | 'keys.migrating'
   /**
-   * The node became the owner of a number of slots (`slots`), listed in `ranges` as in
-   * '0-5460,7000'. `from` is the previous owner, or -1 if the slots were unassigned.
+   * The node became the owner of the slots in `ranges`, such as '0-5460,7000'. `slots` is their
+   * number. `from` is the previous owner, or -1 if the slots were unassigned.
    */
   | 'slots.owned'
   /**
-   * The node accepted that a number of slots (`slots`) moved from the node `from` to the node `to`.
+   * The node updated its slot table because slots moved from the node `from` to the node `to`.
+   * `slots` is the number of slots.
    */
   | 'slots.taken'
   /** The node lost a slot that still had keys, and deleted them. `keys` is their count. */
@@ -187,13 +189,13 @@ export type TraceKind =
   /** A simulator bug threw `error` during `command` in the simulated or external clients. */
   | 'client.crashed'
   /**
-   * A number of acknowledged writes (`writes`) to `shard` were lost because of `reason` (a
-   * `WriteLossReason`).
+   * Acknowledged writes to `shard` were lost because of `reason` (a `WriteLossReason`). `writes` is
+   * their number.
    */
   | 'write.lost'
   /**
-   * The write classifier reported the totals of acknowledged (`acked`), safe (`kept`) and `lost`
-   * writes.
+   * The current totals of acknowledged writes (`acked`), and of those that are safe (`kept`) or
+   * lost (`lost`).
    */
   | 'write.judged';
 
@@ -210,9 +212,9 @@ export interface TraceEvent {
   readonly cause: number;
   readonly facts: Readonly<Record<string, number | string>>;
   /**
-   * The nodes that emitted equivalent events (same kind and subject) in the next half second. Set
-   * only in the page's trace of a large run, where those events are not sent separately. `nodesOf`
-   * returns these nodes together with the event's own node.
+   * The other nodes that emitted an equivalent event (same kind and subject) within the next half
+   * second. It is set only in the trace that a large run sends to the UI, where those events are
+   * merged into this one. `nodesOf` returns these nodes together with the event's own node.
    */
   readonly alike?: readonly NodeIndex[];
 }

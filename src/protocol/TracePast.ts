@@ -8,12 +8,15 @@ export interface TracePast {
   /** Returns the kind of a retained event without materializing the event. */
   kindOf(seq: number): TraceKind | undefined;
   /**
-   * True for a trace with millions of events. When old events are dropped from such a trace, a
-   * reader that has already scanned them continues from its position instead of rescanning the
+   * True for a trace that can hold millions of events. When old events are dropped from such a
+   * trace, code that scans it incrementally continues from where it was, instead of rescanning all
    * retained events.
    */
   readonly isLong: boolean;
-  /** The scan state of each incremental reader, keyed by the reader's name. */
+  /**
+   * The saved progress of each function that scans this trace incrementally, keyed by a name that
+   * identifies the function.
+   */
   readonly readings: Map<string, unknown>;
 }
 

@@ -77,7 +77,10 @@ export interface ProcessAddInput {
  */
 export interface ProcessCrashInput {
   readonly type: 'process.crash';
-  /** A node index, -2 for the simulated clients, or -3 for the external clients' connections. */
+  /**
+   * The process to crash: a node index, -2 for the simulated clients, or -3 for the external
+   * clients' connections.
+   */
   readonly process: NodeIndex;
   /**
    * Number of events handled before the crash. It orders the crash among events with the same
@@ -103,7 +106,10 @@ export type OutsideInput =
   | { readonly type: 'outside.data'; readonly conn: number; readonly bytes: string }
   /** The client has half-closed the connection (`end`) or disconnected (`gone`). */
   | { readonly type: 'outside.close'; readonly conn: number; readonly how: 'end' | 'gone' }
-  /** Reports that this many more bytes of the client's output have left the bridge's buffers. */
+  /**
+   * Reports that the bridge has written this many more bytes of replies to the client's socket, so
+   * the simulation may send more.
+   */
   | { readonly type: 'outside.taken'; readonly conn: number; readonly bytes: number }
   /**
    * Adds one-way latency between these nodes and the external clients. It is healed like any other
@@ -135,7 +141,8 @@ export interface NodeFault {
   readonly type: FaultType;
   readonly node: NodeIndex;
   /**
-   * The size of the fault in µs, or 0 if it has none. For cumulative faults this is the sum so far.
+   * The amount of the fault in µs, such as the added fsync delay or the clock shift, or 0 if it has
+   * no amount. For faults that accumulate, this is the sum so far.
    */
   readonly amount: number;
   readonly sinceUs: number;

@@ -44,10 +44,16 @@ export interface UnsafeWrite {
   readonly reason: WriteLossReason | null;
 }
 
-/** Writes that one node acknowledged in one role, and that are all at risk or all lost for the same reason. */
+/**
+ * A group of writes that the same node acknowledged during one period as master or replica. They
+ * are either all at risk, or all lost for the same reason.
+ */
 export interface UnsafeGroup {
   readonly node: NodeIndex;
-  /** The shard of the writes, as in the trace event `write.lost`. */
+  /**
+   * Index of the shard that these writes belong to. It matches the `shard` field of the
+   * `write.lost` trace event.
+   */
   readonly shard: number;
   /** Why the writes were lost, or null if they are only at risk. */
   readonly reason: WriteLossReason | null;

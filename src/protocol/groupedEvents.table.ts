@@ -17,7 +17,8 @@ export const GROUPED_BY: Readonly<Partial<Record<TraceKind, readonly string[]>>>
   'cluster.state': ['state', 'reason'],
   'failover.voted': ['candidate', 'epoch'],
   'failover.denied': ['candidate', 'reason'],
-  // These events all come from one node, the candidate.
+  // Unlike the other kinds, these events all come from the same node, the election candidate, which
+  // emits one for each vote that it receives.
   'failover.voteCounted': ['node'],
   'slots.taken': ['to', 'from', 'slots'],
 };

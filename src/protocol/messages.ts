@@ -48,7 +48,7 @@ export interface TransportState {
   /** Requested virtual seconds per wall-clock second, 0.001..1000, or 0 for as fast as possible. */
   readonly speed: number;
   readonly nowUs: number;
-  /** The latest computed time on this branch. After a rewind, `nowUs < headUs`. */
+  /** The latest time simulated on this history branch. After a rewind, `nowUs < headUs`. */
   readonly headUs: number;
   readonly pace: number;
   readonly behind: boolean;
@@ -58,7 +58,7 @@ export interface TransportState {
   readonly legsLeft: number;
 }
 
-/** A slow-motion segment, timed to last as long on screen as its caption takes to read. */
+/** A segment of slow-motion playback. It stays on screen long enough to read its caption. */
 export interface PlaybackSegment {
   readonly untilUs: number;
   /** Duration on screen, or 0 to play the segment as fast as possible. */
@@ -107,10 +107,10 @@ export const INSPECT_TOPICS = [
 export type InspectTopic = (typeof INSPECT_TOPICS)[number];
 
 /**
- * The columns of the durability table, which has a row for each running node of a shard. They give
- * the times (in µs of the run) up to which all writes are executed, written and durable; the number
- * of acknowledged writes that the node would lose on a clean shutdown, a kill and a power cut; and
- * the times covered by its latest fsyncs.
+ * The columns of the durability table, which has a row for each running node of a shard. The first
+ * three `…Us` columns are the times up to which all writes are executed, written and durable. The
+ * `after…` columns count the acknowledged writes that the node would lose on a clean shutdown, a
+ * kill and a power cut. `syncsUs` holds the times covered by the node's latest fsyncs.
  */
 export const DEPTH_FIELDS = [
   'node',
@@ -160,7 +160,7 @@ export interface DirectiveVerdict {
 
 export interface SlotAnswer {
   readonly slot: number;
-  /** The slot's owner according to `seenBy`, or -1 if it is unassigned. */
+  /** The slot's owner according to the request's `seenBy` node, or -1 if it is unassigned. */
   readonly owner: NodeIndex;
   readonly hashedPart: string;
 }
@@ -215,7 +215,7 @@ export interface Requests {
    * run, which may keep playing.
    */
   'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Lookahead];
-  /** Rewinds to `atUs` on a branch whose only later inputs are `inputs`, and pauses there. */
+  /** Rewinds to `atUs` and pauses, on a new branch that has only these `inputs` from then on. */
   'run.again': [{ readonly atUs: number; readonly inputs: readonly TimedInput[] }, null];
   /** Cancels all scheduled inputs, so that only the user's own actions happen from now on. */
   'run.free': [null, null];
@@ -235,7 +235,7 @@ export interface Requests {
   'transport.speed': [{ readonly speed: number }, null];
   'transport.step': [{ readonly by: 'event' | 'message' | 'tick'; readonly back: boolean }, null];
   'transport.runUntil': [RunUntil, null];
-  /** Plays these segments in order, each at its own speed, then pauses or resumes playback. */
+  /** Plays the segments in order, each at its own speed. Then pauses if `stops`, or plays on. */
   'transport.glide': [{ readonly legs: readonly PlaybackSegment[]; readonly stops: boolean }, null];
   'transport.seek': [{ readonly atUs: number }, null];
   /** Applies an input now. After a rewind, it first creates a branch (`branched` is true). */
@@ -279,7 +279,7 @@ export interface RunOpened {
 export interface ViewSubscription {
   readonly beliefs: boolean;
   readonly slots: boolean;
-  /** The node whose slot table is shown, or -1 for the actual state. */
+  /** The node whose view of slot ownership is shown, or -1 for the actual ownership. */
   readonly seenBy: NodeIndex;
   readonly packets: boolean;
   /** The index of a shard whose replication streams are always included in summaries. */
@@ -336,19 +336,19 @@ export interface ClientSecond {
 export interface HostEvents {
   'host.ready': { readonly protocolVersion: number; readonly engineVersion: number };
   'transport.state': TransportState;
-  /** The buffer is transferred; the page returns it with `frame.return`. */
+  /** A display frame. Its buffer is transferred to the page, and returned with `frame.return`. */
   frame: { readonly buffer: ArrayBuffer };
   /**
-   * In a large run, `hasSameCards` means that `nodes` and `shards` are sent empty because they have
-   * not changed.
+   * The run summary. In a large run, `nodes` and `shards` are sent as empty lists if they have not
+   * changed, which `hasSameCards` indicates.
    */
   summary: RunSummary & { readonly hasSameCards?: true };
   /** New trace events. `reset` discards all earlier events, after a seek or branch switch. */
   trace: {
     readonly events: readonly TraceEvent[];
     /**
-     * In a large run, the events that caused these events. They are sent separately because they
-     * may have been merged into other events.
+     * In a large run, the events that caused the events in `events`. They are sent separately
+     * because grouping may have merged them into other events.
      */
     readonly causes?: readonly TraceEvent[];
     readonly reset: boolean;
@@ -360,8 +360,8 @@ export interface HostEvents {
    */
   'clients.seconds': { readonly seconds: readonly ClientSecond[]; readonly reset: boolean };
   /**
-   * Lag samples for the times that a seek skipped without sending frames. Samples after
-   * `validUntilUs` must be discarded.
+   * Replication lag samples for the times that a seek skipped without sending frames. If
+   * `validUntilUs` is set, previously received samples after that time must be discarded.
    */
   'lag.passed': { readonly moments: readonly LagSnapshot[]; readonly validUntilUs: number | null };
   branches: readonly BranchSummary[];

@@ -20,8 +20,8 @@ export class NodeDirectory {
   readonly setup: RunSetup;
   readonly nodes: NodeEntry[];
   /**
-   * Whether the latency was changed and whether a link fault is active. The `heal` action has to
-   * undo both.
+   * Whether earlier fault lines have changed the network latency, and whether they have left a link
+   * fault active. A later `heal` line has to undo both.
    */
   isLatencyChanged = false;
   hasLinkFault = false;
@@ -88,7 +88,8 @@ export class NodeDirectory {
   }
 
   /**
-   * Returns the shortest name for a group of nodes. `opposite` is the other side of a link fault.
+   * Returns the shortest way to write a group of nodes in a fault line, such as `all` or `site 2`.
+   * For a link fault, `opposite` is the group on the other side.
    */
   format(group: readonly number[], opposite: readonly number[] = []): string {
     if (group.length > 1 && group.length + opposite.length === this.nodes.length) return 'all';

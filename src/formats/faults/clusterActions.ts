@@ -39,8 +39,8 @@ function addressOf({ nodes }: NodeDirectory, node: number): string {
 }
 
 /**
- * Each job runs in its own console, so that it does not read other commands as answers to its
- * prompts.
+ * Returns the input that runs a `redis-cli --cluster` command. Each such job gets its own console,
+ * so that it does not read other commands as answers to its prompts.
  */
 function clusterManager(console: number, line: string): WorldInput {
   const argv = `redis-cli --cluster ${line}`.split(' ');

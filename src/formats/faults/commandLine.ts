@@ -22,8 +22,8 @@ const BEFORE_COMMENT =
   /^(?:cluster|debug|failover|replicaof|slaveof|sentinel|shutdown|b?g?save|bgrewriteaof|flush(?:all|db)|client|redis-cli|(?:config )?set \S+ \S+|(?:get|incr) \S+)(?: |$)/i;
 
 /**
- * Commands whose last argument cannot end in punctuation, so trailing punctuation must come from a
- * pasted list.
+ * Matches commands whose last argument is never user data. Trailing punctuation after such a
+ * command must come from a pasted list, and can be stripped.
  */
 const WITHOUT_DATA =
   /^(?:cluster (?!keyslot)|debug sleep|sentinel failover|failover|replicaof|slaveof|shutdown|bg|save|flush)/i;

@@ -52,8 +52,8 @@ const EXTRA_FORMS: readonly (readonly [Phrase['type'], string, Fields?])[] = [
 ];
 
 /**
- * Lower-case forms come first, because a fault is formatted with the first phrase that parses back
- * to it.
+ * All fault phrases. The lower-case forms, such as `kill A`, come first so that they are preferred
+ * for output: a fault is formatted with the first phrase that parses back to the same fault.
  */
 export const PHRASES: readonly Phrase[] = [
   ...fromTable(({ lesson }) => lesson),
@@ -89,8 +89,8 @@ export function phraseFor(text: string): Phrase | undefined {
 }
 
 /**
- * Synonyms and their standard wording, applied in order. They include the sentences that the page
- * prints for a fault, in both languages.
+ * Rewrite rules that replace synonyms with the standard wording of a fault, applied in order. They
+ * also cover the sentences that the UI prints for a fault, in English and Chinese.
  */
 const SYNONYMS: readonly (readonly [typed: RegExp, standard: string])[] = [
   [/机房 ?(\d+)/g, 'site $1'],

@@ -42,8 +42,9 @@ const STARTUP_US = 500_000;
  */
 export const DELAY = `(?:(${DURATION}) ?(?:later,? |后,? ?)|after (${DURATION}),? )`;
 /**
- * Matches the separator between steps. After a directive, punctuation separates steps only if a
- * space follows it, because a directive's value may contain any text.
+ * Matches the separator between the steps of a fault line, such as `;` or `then`. After a restart
+ * directive (`--name value`), punctuation is a separator only if a space follows it, because a
+ * directive's value may contain any text.
  */
 const STEP_SEPARATOR = new RegExp(
   `(?:[,;] ?(?:and )?(?:then )?| (?:and then|and|then) )${DELAY}|; (?:then )?|(?:;|,? (?:and )?then )(?<! --.*)`,
@@ -102,7 +103,8 @@ function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[
     return [{ afterUs: 0, inputs }];
   }
   const head = beforeUnquoted(typed, / "?--/);
-  // A remark in parentheses is a comment.
+  // Treat a trailing remark in parentheses as a comment, and strip it together with trailing
+  // punctuation.
   const text = head.replace(/(?: \([^()]*\))?[ ,;.!]*$/, '').trim();
   const directives = typed.slice(head.length).trim();
   const steps =

@@ -23,7 +23,7 @@ export interface FaultLine {
 }
 
 interface Start extends Pick<FaultLine, 'fromUs' | 'toUs'> {
-  /** The rest of the line. */
+  /** The rest of the fault line, after its start time. */
   readonly text: string;
 }
 
@@ -185,7 +185,7 @@ function withLatencyRestored(
   } as const;
   const expand = (input: WorldInput): readonly WorldInput[] => {
     const isDue = input.type === 'link.heal' && input.fault === 'all' && directory.isLatencyChanged;
-    // The engine rejects a heal if no link has a fault.
+    // Omit the `link.heal` input if no link has a fault, because the engine would reject it.
     const inputs = isDue ? [...(directory.hasLinkFault ? [input] : []), restore] : [input];
     for (const one of inputs) if (one.type !== 'process.add') directory.apply(one);
     return inputs;

@@ -11,7 +11,7 @@ export interface LocalizedText {
   readonly zh: string;
 }
 
-/** The lesson's deployment, as overrides of the default cluster. */
+/** The lesson's deployment, as overrides of the default cluster setup. */
 export interface LessonWorld {
   /**
    * A name accepted by `modeNamed`, such as `plain` (standalone) or `watched` (Sentinel). Defaults
@@ -86,8 +86,8 @@ export interface Step {
   /** Timeout for `waits`, in virtual seconds. When it expires, `orElse` is shown instead. */
   readonly waitsS?: number;
   /**
-   * Fast-forwards so that the awaited event is reached in at most 8 s of real time. This is for
-   * events that the learner has seen before.
+   * If set, the simulation is sped up so that the event that this step waits for is reached within
+   * 8 s of real time. This is for events that the learner has already seen.
    */
   readonly quickly?: true;
   /**
@@ -108,8 +108,8 @@ export interface Step {
    */
   readonly task?: LocalizedText;
   /**
-   * If present, the step first rewinds to the start of the lesson (`opensAtS`), and then replays
-   * with this list as its fault script.
+   * If present, the step first rewinds the simulation to the start of the lesson (`opensAtS`), and
+   * then runs it again with these lines as the fault script.
    */
   readonly again?: readonly string[];
   /** A different deployment to use for the replay. Applies only together with `again`. */
@@ -145,7 +145,7 @@ export interface Lesson {
   readonly knows?: LocalizedText;
   /** A condition that holds at the end if the learner chose the actions marked `solves`. */
   readonly goal: Claim;
-  /** A condition that becomes true within 30 virtual seconds if the learner does nothing. */
+  /** A condition that becomes true within 30 virtual seconds if the learner takes no action. */
   readonly idle: Claim;
 }
 

@@ -4,8 +4,8 @@ import { LESSON_ALIASES } from './lessonAliases.ts';
 export const LESSON_VERSION = 2;
 
 /**
- * Migrates a lesson to the current version. In version 1, which has no `version` field, the metric
- * `atRisk` meant what is now called `unreplicated`.
+ * Migrates a lesson to the current format version. In version 1, which has no `version` field, the
+ * metric `atRisk` meant what is now called `unreplicated`.
  */
 export function migrateLesson(text: string, lesson: unknown): unknown {
   const version: unknown = Reflect.get(Object(lesson), 'version') ?? 1;

@@ -4,8 +4,8 @@
  */
 
 /**
- * The name of the placeholder `{reply}`, which stands for the last console reply without its type
- * prefix.
+ * The name of the placeholder `{reply}`, which stands for the last console reply without a type
+ * prefix such as `(error)`.
  */
 export const REPLY = 'reply';
 

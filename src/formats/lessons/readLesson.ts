@@ -62,7 +62,7 @@ const SETTINGS = {
   sentinels: [...Object.keys(SENTINELS), 'failoverTimeoutMs', 'parallelSyncs', 'knowReplicas'],
 };
 
-/** Thrown and caught in this file only. */
+/** A validation error in a lesson. It is thrown and caught only within this file. */
 class LessonError extends Error {}
 
 /** @returns the lesson, or a message for the first error */
@@ -126,7 +126,8 @@ function readWhole(given: RawObject): Lesson {
   const whole = { ...given, name: given['name'], title, world, opensAtS, script };
   const knows =
     given['knows'] === undefined ? {} : { knows: readLocalizedText(given['knows'], 'knows') };
-  // Node names are resolved against the most recently opened deployment.
+  // Track the current deployment, because a step can switch to another one, and node names in later
+  // steps are resolved against it.
   let here = world;
   return {
     ...whole,
@@ -341,7 +342,8 @@ function readLines(
       ? readScript(lines, directory)
       : lines.flatMap((line) => readAction(line, directory));
   };
-  // A step's actions are alternatives, so two of them may add the same node.
+  // First try parsing the lines without the nodes that earlier actions added. A step's actions are
+  // alternatives, so two of them may add the same node.
   const alone = reading(() => read([]));
   const inputs = alone.ok ? alone.value : parsed(place, () => read(kind === 'timed' ? [] : added));
   added.push(...inputs.map(({ input }) => input).filter(({ type }) => type === 'process.add'));

@@ -1,7 +1,7 @@
 /**
  * The definition of an experiment. Every configuration (choice) is run against every fault scenario
  * (case), once per seed. Choices and cases are stored as the text that the user typed (see
- * `readSettings.ts` and `readFaults.ts`), so the page, links and files share one format.
+ * `readSettings.ts` and `readFaults.ts`), so the UI, links and files share one format.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { MetricName } from './metrics.ts';
@@ -30,8 +30,8 @@ export interface Case {
   /** The scenario's label. If it is empty, the scenario is labelled with its faults. */
   readonly name: string;
   /**
-   * Timed faults such as `0 kill A` and `30 restart A`. Times are seconds from a start time sampled
-   * per seed.
+   * Timed faults such as `0 kill A` and `30 restart A`. The times are in seconds, relative to a
+   * start time that is chosen at random for each seed.
    */
   readonly faults: readonly string[];
   /** The metrics to report for this fault scenario, with the primary metric first. */

@@ -11,7 +11,9 @@ interface Metric {
 }
 
 export const METRICS = {
-  /** Infinity means that clients had not recovered when the run ended. */
+  /**
+   * The client outage in seconds. It is Infinity if clients had not recovered when the run ended.
+   */
   outage: { unit: 's', of: ({ isBack, outageUs }) => (isBack ? outageUs / 1e6 : Infinity) },
   replaced: { unit: 'runs', of: ({ replaced }) => replaced },
   lost: { unit: 'count', of: ({ lost }) => lost },

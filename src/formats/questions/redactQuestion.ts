@@ -7,8 +7,8 @@ import { isSecretDirective, passwordsIn, redact } from '../redact.ts';
 import type { Case, Question } from './Question.ts';
 
 /**
- * Caches each experiment's passwords. Definitions are immutable, and the page needs the passwords
- * for every chart update while results arrive.
+ * Caches the passwords found in each experiment definition. Definitions are immutable, and the UI
+ * needs the passwords for redaction on every chart update while results arrive.
  */
 const cache = new WeakMap<Question, readonly string[]>();
 

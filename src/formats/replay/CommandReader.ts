@@ -46,8 +46,8 @@ export class CommandReader implements ReplayReader {
       return read === null ? 'shell' : this.#take(read.argv, read.db);
     }
     const { typed, db, address } = PROMPT.exec(text)?.groups ?? {};
-    // A prompt without an address was copied from documentation, which never shows the database
-    // number.
+    // A prompt without an address, such as `redis>`, comes from documentation and never shows the
+    // database number, so keep the current database.
     if (typed !== undefined)
       return this.#takeTyped(typed, address === undefined ? null : Number(db ?? 0));
     return this.#format === 'session' ? null : 'notCommand';

@@ -66,8 +66,8 @@ export class MonitorReader implements ReplayReader {
       return;
     }
     const connection = from === 'lua' ? this.#scriptOf : from;
-    // The recording started in the middle of a script, so its first commands and its connection are
-    // unknown.
+    // Skip a script's command if the recording started in the middle of that script, because the
+    // connection that ran it is unknown.
     if (connection === null) return;
     const client = this.#clients.get(connection) ?? this.#clients.size;
     this.#clients.set(connection, client);

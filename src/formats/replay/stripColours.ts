@@ -1,6 +1,6 @@
 /**
- * ANSI colour codes. A value cannot contain them literally, because the escape character is printed
- * as \x1b.
+ * Matches ANSI colour codes. This cannot match part of a Redis value, because Redis tools print an
+ * escape character in a value as the text `\x1b`.
  */
 const COLOURS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 

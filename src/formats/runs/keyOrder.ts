@@ -8,8 +8,8 @@
 import type { Fields } from './difference.ts';
 
 /**
- * The directive names of each setup that has directives, in the order in which `inOrder` visits the
- * setups.
+ * The original order of the directive names in each `config` object of a run. The lists are in the
+ * order in which `inOrder` visits those objects.
  */
 export type DirectiveOrders = readonly (readonly string[])[];
 

@@ -79,8 +79,8 @@ function packOutcome(
   { acked, lost, masters }: RunOutcome,
   { settled }: RunSetup,
 ): Pick<PackedRun, 'f' | 'd'> {
-  // A run with a cold start must not use delta encoding, because files from earlier versions are
-  // verified by re-serializing them.
+  // Use delta encoding only for runs that start from a settled cluster. Other runs must keep the
+  // original encoding, because files from earlier versions are verified by re-serializing them.
   if (settled === undefined) return { f: [acked, lost, ...masters.flat()] };
   const steps = masters.flatMap(([node, slots], at) => [node - (masters[at - 1]?.[0] ?? 0), slots]);
   return { f: [acked, lost, ...steps], d: 1 };

@@ -9,9 +9,9 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { differenceFrom, withDifference, type Fields } from './difference.ts';
 
 /**
- * The defaults of format 2, which are frozen: changing a value would change every run that was ever
- * shared. The page's initial run, `DEFAULT_SETUP`, may diverge from these; that only makes links
- * longer.
+ * The defaults of link format 2. They are frozen, because changing a value would change every run
+ * that was ever shared. The UI's initial run, `DEFAULT_SETUP`, may diverge from them; that only
+ * makes links longer.
  */
 const FORMAT_DEFAULTS = {
   seed: 42,

@@ -1,10 +1,11 @@
 /**
- * Reads and writes run files. A file holds the same data as a link, including runs that are too
- * long for a link (many actions, recorded traffic).
+ * Reads and writes run files. A file holds the same data as a link, and can also hold runs that are
+ * too long for a link (many actions, recorded traffic).
  *
- * The file is self-describing JSON. Its checksums cover the content, not the text, because an
- * editor may change indentation, line endings or the byte-order mark, and a tool may sort the keys.
- * Every version writes `check` and verifies it first; `sum` is independent of key order.
+ * The file is self-describing JSON. Its two checksums cover the content, not the text, because an
+ * editor may change indentation, line endings or the byte-order mark. The `check` field is written
+ * by every version and is verified first. The `sum` field does not depend on key order, so it still
+ * matches after a tool has sorted the keys.
  */
 import { fnv1a } from '../../base/fnv.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
@@ -23,7 +24,10 @@ import {
 } from './packedRun.ts';
 import { readSortedRun } from './sortedRun.ts';
 
-/** Run files were introduced with link format 2. */
+/**
+ * The format version of run files. It starts at 2, because run files were introduced together with
+ * version 2 of the link format.
+ */
 const FORMAT = 2;
 /** Recognizes the start of a truncated run file, with its keys in original or sorted order. */
 const BEGINNING = /^\s*\{\s*"(?:slotscope"\s*:|check"\s*:\s*"\w+"\s*,\s*"(?:directives|run)"\s*:)/;

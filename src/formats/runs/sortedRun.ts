@@ -1,6 +1,6 @@
 /**
- * Recovers run files that have no order-independent checksum and whose keys were later sorted by a
- * tool.
+ * Recovers older run files whose JSON keys were sorted by a tool such as `jq -S`. These files have
+ * only a checksum that depends on key order.
  *
  * The writer always emits keys in the same order, so re-serializing the run shows whether it is
  * intact. Only the order of the directives was chosen by the user. If there are few of them, every

@@ -61,8 +61,8 @@ const COMMENT = /^#|^\/\/| (?:#|\/\/)(?= |$)|(?<=[ =]\S+) (?:#|\/\/)/;
 const COMMENT_AFTER_SECRET = /^#|^\/\/|(?<=[ =]\S+) (?:#|\/\/) /;
 
 /**
- * Splits at semicolons and line breaks. It never throws, because the page also calls it on
- * incomplete input as the user types.
+ * Splits text into settings at semicolons and line breaks. It never throws, because the UI also
+ * calls it on incomplete input as the user types.
  */
 export function splitSettings(text: string): readonly Setting[] {
   return text
@@ -74,7 +74,10 @@ export function splitSettings(text: string): readonly Setting[] {
     .map(settingOf);
 }
 
-/** A comment runs to the end of the line, across semicolons. */
+/**
+ * Removes a comment from the semicolon-separated parts of one line. A comment runs to the end of
+ * the line, so the parts after it are dropped too.
+ */
 function withoutComment(parts: readonly string[]): readonly string[] {
   const kept: string[] = [];
   for (const part of parts.map((one) => one.trim())) {

@@ -30,8 +30,8 @@ export const REPLICAS_MAX = 5;
 export const COLD_NODES_MAX = 100;
 
 /**
- * The equivalent of `COLD_NODES_MAX` for experiments, assuming one replica per master. Counting the
- * actual nodes instead would change the results of saved experiments that have a different number
- * of replicas.
+ * In experiments, clusters with more masters than this start in a steady state. It corresponds to
+ * `COLD_NODES_MAX` with one replica per master. Counting the actual nodes instead would change the
+ * results of saved experiments that have a different number of replicas.
  */
 export const COLD_MASTERS_MAX = COLD_NODES_MAX / 2;

@@ -1,6 +1,6 @@
 /**
  * The non-empty defaults of Redis 7.0.15 as CONFIG GET prints them. They are duplicated here
- * because the page cannot call the engine directly. A test compares them with the engine's
+ * because the UI thread cannot call the engine directly. A test compares them with the engine's
  * defaults.
  */
 export const INITIAL_VALUES: Readonly<Record<string, string>> = {

@@ -15,7 +15,8 @@ const YES = /^(?:true|on)$/i;
 const NO = /^(?:false|off)$/i;
 
 /**
- * A value that Redis already accepts is returned unchanged.
+ * Converts a directive's value to the form that Redis accepts. A value that is already in that form
+ * is returned unchanged.
  *
  * @throws InputError if the value of a numeric directive cannot be parsed
  */

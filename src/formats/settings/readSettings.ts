@@ -97,7 +97,8 @@ function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup
       readDirectives([directiveOf([line.name, ...argumentsOf(line)])], read),
     );
   }, {});
-  // Remove these directives from individual nodes, where they would override the shared values.
+  // Remove the directives that the settings define from each node's own configuration, where they
+  // would override the new shared values.
   const processes = setup.processes.map((process) => {
     const own = Object.entries(process.config ?? {});
     const others = own.filter(([name]) => !Object.hasOwn(directives, currentName(name)));

@@ -68,8 +68,8 @@ function optionsOf(setting: Setting): readonly SentinelOption[] {
 }
 
 /**
- * If the lines name one master and the deployment has one master, they apply to it regardless of
- * its name.
+ * Resolves the master names in Sentinel options. If the options name only one master and the
+ * deployment has only one, they apply to that master even if the names differ.
  */
 function withKnownMasters(
   options: readonly SentinelOption[],

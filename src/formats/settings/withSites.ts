@@ -46,7 +46,10 @@ export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Se
   return { ...setup, network: ofHost.some((site) => site > 0) ? { ...network, sites } : network };
 }
 
-/** Availability zones are often less than a millisecond apart, so the round trip may be a fraction. */
+/**
+ * Converts the `site-latency` setting (a round trip in ms) to a one-way latency in µs. The value
+ * may be a fraction, because availability zones are often less than a millisecond apart.
+ */
 function oneWayUs(setting: Setting): number {
   const us = /\.\d{3}$/.test(setting.value) ? NaN : parseDurationUs(setting.value, 1_000);
   if (us >= 0 && us <= ROUND_TRIP_MS_MAX * 1_000) return Math.round(us / 2);

@@ -1,6 +1,6 @@
 /**
- * Recovers the node counts from which a uniform setup was expanded. The setup form and the page's
- * descriptions use these counts.
+ * Recovers the node counts (masters, replicas and so on) from which a uniform setup was generated.
+ * The UI uses them in the setup form and to describe the deployment.
  */
 import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';

@@ -27,7 +27,8 @@ export function sentinelProcesses(
   if (sentinels === undefined) return [];
   const addressOf = (index: number): string => `${ipOf(index)} ${portOf(index)}`;
   const lines = Array.from({ length: masters }, (_, shard) => {
-    // After the masters come all the first replicas, then all the second replicas, and so on.
+    // Node indices list the masters first, then each master's first replica, then each master's
+    // second replica, and so on.
     const replicas = Array.from({ length: replicasPerMaster }, (_each, place) =>
       addressOf((place + 1) * masters + shard),
     );

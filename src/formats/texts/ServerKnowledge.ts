@@ -1,8 +1,8 @@
 import type { DirectiveVerdict, Requests } from '../../protocol/messages.ts';
 
 /**
- * The engine queries that the parsers for pasted text need. In the browser, the worker answers
- * them.
+ * Queries to the engine that the parsers of pasted text need. In the browser, the simulation's Web
+ * Worker answers them.
  */
 export interface ServerKnowledge {
   /**

@@ -25,8 +25,8 @@ export type KindName =
   | 'unknown';
 
 /**
- * The data extracted from a text. The page uses it to open a cluster, set up a new run or replay
- * commands; for other texts it suggests what to paste instead.
+ * The data extracted from a pasted text. The UI uses it to open a cluster, set up a new run or
+ * replay commands. If the text supports none of these, the UI suggests what to paste instead.
  */
 export interface Findings {
   readonly nodes?: readonly NodeLine[];
@@ -36,7 +36,7 @@ export interface Findings {
   /** Directives for the settings of a new run, or for its Sentinels. */
   readonly confs?: readonly ConfFile[];
   readonly counts?: Counts;
-  /** Other observations about the text, which the page shows as sentences. */
+  /** Other observations about the pasted text, which the UI shows as sentences. */
   readonly facts?: readonly Fact[];
   /** Commands to replay, verbatim. */
   readonly traffic?: string;

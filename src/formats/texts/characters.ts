@@ -30,7 +30,10 @@ const ENTITY_CHARACTERS: Readonly<Record<string, string>> = {
   '&nbsp;': ' ',
 };
 
-/** Unescapes HTML entities. An entity outside quotes shows that the whole text was escaped. */
+/**
+ * Unescapes HTML entities, but only if one occurs outside quotes. That shows that the whole text
+ * was HTML-escaped, whereas an entity inside quotes may be part of a value.
+ */
 export function unescapeHtml(text: string): string {
   if (!ENTITY.test(text)) return text;
   let isEscaped = false;
@@ -58,7 +61,7 @@ export function unescapeLine(text: string): string {
   const inner = isString ? line.slice(start + 1, -1) : line;
   if (!isString && !hasEndsOutside(line)) return text;
   const plain = inner.replaceAll(/\\(r\\n|[nrt"'\\])/g, (_, code: string) => ESCAPES[code] ?? code);
-  // A raw RESP reply starts with its length.
+  // Strip the length prefix, such as `$123`, with which a raw RESP reply starts.
   return plain.replace(/^[$=]\d+\n/, '');
 }
 

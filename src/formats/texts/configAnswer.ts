@@ -45,8 +45,9 @@ function numbered(lines: readonly string[]): readonly string[] | null {
 }
 
 /**
- * Reads the unnumbered format. An empty value is an empty line, so every second line must be a
- * name. The last value may have been trimmed.
+ * Reads a CONFIG GET reply without numbering, as redis-cli prints it when its output is redirected.
+ * Names and values alternate, one per line, and an empty value is an empty line. If the last value
+ * is empty, its line may be missing.
  */
 function bare(lines: readonly string[]): readonly string[] | null {
   const end = lines.findLastIndex((line) => line !== '') + 1;

@@ -14,7 +14,10 @@ export interface Gathered {
   readonly watched: NamedConf | null;
   /** The nodes of the user's cluster. */
   readonly nodes: readonly NodeLine[] | null;
-  /** The replication offset of one shard, which may arrive before the node list. */
+  /**
+   * The replication offset of one shard, from INFO output. It is kept separately because the user
+   * may paste it before the node list.
+   */
   readonly stream: ReportedOffset | null;
   readonly counts: Counts | null;
   /** Text to be replayed as commands. It may still turn out to be invalid. */
@@ -28,7 +31,9 @@ export interface NamedConf {
   readonly conf: ConfFile;
 }
 
-/** The feedback that the page shows about a text. */
+/**
+ * The feedback that the UI shows about a pasted text: its recognized kind and what was found in it.
+ */
 export interface TextFeedback {
   readonly kind: KindName;
   readonly facts: readonly Fact[];

@@ -1,6 +1,6 @@
 /**
- * Whether a text that matches no known format may be commands to replay. If not, the page reports
- * the text as unrecognized.
+ * Decides whether a pasted text that matches no known format may be a list of commands to replay.
+ * If not, the UI reports the text as unrecognized.
  */
 import { formatOfCommands } from '../replay/CommandReader.ts';
 import { hasInvalidUtf8 } from '../decodeText.ts';

@@ -1,6 +1,6 @@
 /**
- * The table of all recognized kinds of pasted text. A text belongs to the first row whose `isLike`
- * test passes and whose parser returns a result. Parsers are loaded on demand.
+ * The table of all recognized kinds of pasted text. A text is assigned to the first kind whose
+ * `isLike` test passes and whose parser returns a result. Parsers are loaded on demand.
  */
 import { isNodeLine } from './clusterNodes/NodeLine.ts';
 import { holdsConf } from './configAnswer.ts';
@@ -13,7 +13,7 @@ import type { ServerKnowledge } from './ServerKnowledge.ts';
 
 export interface TextKind {
   readonly name: KindName;
-  /** A cheap test that makes one pass over the lines. */
+  /** A cheap test for whether the text may be of this kind. It makes one pass over the lines. */
   readonly isLike: (text: InputText) => boolean;
   /** Parses the text. Returns null if it turns out not to be of this kind. */
   readonly read: (text: InputText, knowledge: ServerKnowledge) => Promise<Findings | null>;
@@ -21,7 +21,10 @@ export interface TextKind {
 
 const CHECKED_NODE = /^\s*[MS]: [0-9a-f]{40} /;
 const SENTINEL_EVENT = / [#*] [+-][a-z-]+ (?:master|slave|sentinel|\S+ \S+ \d+) \S+ \S+/;
-/** Matches `1:M 14 Mar 2024 09:12:44.089 # `. Versions before 5.0 omit the year. */
+/**
+ * Matches the prefix of a Redis log line, such as `1:M 14 Mar 2024 09:12:44.089 # `. Versions
+ * before 5.0 omit the year.
+ */
 const LOG_LINE = /\b\d+:[XCSM] \d\d [A-Z][a-z]{2} (?:\d{4} )?[\d:.]+ [.*#-] /;
 const INFO_LINE = /^\s*(?:redis_version|role|master_replid|used_memory|connected_clients):\S/;
 /** Matches other output: CLIENT LIST, `redis-cli --cluster info`, arrays and errors. */

@@ -38,8 +38,8 @@ export function stripLinePrefixes(lines: readonly string[]): readonly string[] {
 }
 
 /**
- * The lines before and after a block, such as an introduction or a signature, may lack the prefix.
- * Every line within the block must have it.
+ * Removes one kind of prefix from a block of lines, provided that every line within the block has
+ * it. Lines before and after the block, such as an introduction or a signature, may lack it.
  */
 function without(lines: readonly string[], { mark, linesMin }: LinePrefix): readonly string[] {
   const first = lines.findIndex((line) => mark.test(line));

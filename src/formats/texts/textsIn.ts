@@ -12,7 +12,7 @@ import { stripLinePrefixes } from './stripLinePrefixes.ts';
 const NOISE =
   /^(?:Default(?:ed|ing) container |Unable to use a TTY|Warning: Using a password with '-a'|If you don't see a command prompt)/;
 
-/** Each fenced block becomes a separate text. */
+/** Splits pasted input into texts to parse. Each fenced code block becomes a separate text. */
 export function textsIn(given: string): readonly InputText[] {
   const plain = unescapeHtml(stripColours(given.replace(/^\uFEFF/, '')));
   const lines = plainCharacters(unescapeLine(plain)).split(/\r\n|\n|\r/);
@@ -42,8 +42,8 @@ export function textsIn(given: string): readonly InputText[] {
 }
 
 /**
- * A fence is normally alone on its line, with an optional language. Slack also allows content on
- * the same line.
+ * Parses a line that opens or closes a code block. A fence is normally alone on its line, with an
+ * optional language, but Slack also allows content on the same line.
  */
 function readFence(line: string): { readonly isEnd: boolean; readonly text: string } | null {
   if (/^(?:`{3,}|~{3,})[\w.+-]*$|^\{(?:noformat|code|quote)[^}]*\}$/i.test(line))

@@ -9,9 +9,9 @@ import { keepWithin } from './keepWithin.ts';
 import type { Directives, DirectiveValidator } from '../../protocol/Directives.ts';
 
 /**
- * A repeatable directive is keyed by everything but its value: `sentinel monitor mymaster`, `user
- * app`. A directive that can repeat for the same master is keyed by the whole line: `sentinel
- * known-replica mymaster 10.0.0.2 7001`.
+ * Matches a valid directive name. The name of a repeatable directive includes everything but its
+ * value: `sentinel monitor mymaster`, `user app`. If a directive can repeat for the same master,
+ * its name is the whole line: `sentinel known-replica mymaster 10.0.0.2 7001`.
  */
 const NAME =
   /^([a-z0-9_-]{1,64}|sentinel [a-z-]{1,32}( [!-~]{1,64}){0,4}|(user|rename-command) [!-~]{1,64})$/;

@@ -40,7 +40,8 @@ function readField(
     case 'node':
       return check.whole(value, name, 0, nodeCount - 1);
     case 'group':
-      // The `to` side may be empty if the fault separates nodes only from the clients.
+      // The `to` group of a link fault may be empty if the fault separates the `from` nodes only
+      // from the clients.
       return readGroup(check, value, name, nodeCount, name === 'to' && given['clients'] === true);
     case 'whole':
       return check.whole(value, name, field.min, field.max);

@@ -160,7 +160,10 @@ function checkClientOptions(
   };
 }
 
-/** Redis stores the number of databases in an int (config.c, `databases`). */
+/**
+ * The highest possible database index. Redis stores the number of databases in a C int (config.c,
+ * `databases`).
+ */
 const DATABASE_MAX = 2 ** 31 - 2;
 
 function checkReplay(check: Checker, replay: unknown): readonly ReplayCommand[] {

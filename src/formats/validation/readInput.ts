@@ -22,7 +22,7 @@ const TYPES = [
   ...FAULT_TYPES,
 ] as const satisfies readonly WorldInput['type'][];
 
-/** Maximum number of redis-cli consoles, which is more than the page ever opens. */
+/** Maximum number of redis-cli consoles in a run, which is more than the UI ever opens. */
 const CONSOLES_MAX = 16;
 
 export function readInput(check: Checker, input: unknown, nodeCount: number): WorldInput {

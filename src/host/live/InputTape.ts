@@ -12,7 +12,7 @@ import type { TimedInput } from '../../protocol/WorldInput.ts';
 export const TAPE_BYTES_MAX = 8 * 1024 * 1024;
 
 export class InputTape {
-  /** The recorded inputs, or null once the limit has been exceeded. */
+  /** The recorded inputs, or null once they have exceeded the size limit for a link or file. */
   inputs: TimedInput[] | null = [];
   private bytes = 0;
 

@@ -20,19 +20,22 @@ import type { LiveEngine, LiveSink } from './LiveEngine.ts';
 
 const WINDOW_US = 10 * 60 * 1_000_000;
 export const INPUT_BYTES_MAX = 64 * 1024 * 1024;
-/** A checkpoint is due after this many bytes of input or this much time, at the latest. */
+/**
+ * A checkpoint is due at the latest after this many bytes of client input, or after this much real
+ * time.
+ */
 const COPY_BYTES = 8 * 1024 * 1024;
 const COPY_WAIT_MS = 30_000;
 /**
- * Minimum number of events and minimum time between checkpoints. Copying may use at most
- * 1/`COPY_SHARE` of the time.
+ * Minimum number of events and minimum real time between checkpoints. In addition, copying the
+ * state for checkpoints may use at most 1/`COPY_SHARE` of real time.
  */
 const COPY_EVENTS_MIN = 10_000;
 const COPY_WAIT_MS_MIN = 1_000;
 const COPY_SHARE = 10;
 /**
- * Events between checkpoints when no page is attached. Replaying this many after a crash takes
- * about a second.
+ * Number of events between checkpoints when no browser page is attached. Replaying this many events
+ * to recover from a process crash takes about a second.
  */
 const COPY_EVENTS_ALONE = 150_000;
 /**
@@ -58,7 +61,10 @@ export class LiveHistory {
   readonly replies: NumberedReply[] = [];
   readonly isWatched: boolean;
   private readonly engine: LiveEngine;
-  /** The trace sink for replays. Code that advances a replay must drain the sink immediately. */
+  /**
+   * The sink for trace events that are emitted while past history is replayed. Code that advances a
+   * replay must drain this sink immediately.
+   */
   private readonly pastSink: HistorySink = { events: [], isOn: false, replies: [] };
   private checkpoints: Checkpoints;
   private inputs: TimedInput[] = [];
@@ -135,8 +141,8 @@ export class LiveHistory {
   }
 
   /**
-   * Returns a snapshot of the current window for a rewound run. The snapshot does not include later
-   * history.
+   * Returns a snapshot of the retained history, from which a page that has rewound can replay.
+   * Later history is not added to the snapshot.
    */
   stretch(world: EngineWorld): HistorySection {
     const { forgotten } = this;

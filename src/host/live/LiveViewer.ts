@@ -39,11 +39,13 @@ const SLICE_MS = 4;
  * to avoid delaying external clients.
  */
 const WHAT_IF_SLICE_MS = 1;
-/** A job that finishes within this time shows only its result, not its progress. */
+/**
+ * If a seek or step finishes within this time, the UI shows only its result and not its progress.
+ */
 const QUIET_JOB_MS = 250;
 /**
- * A seek to within this time of the present switches back to the live state. The tolerance is
- * needed because the page's clock lags slightly.
+ * A seek to a time this close to the present switches back to the live state. The tolerance is
+ * needed because the time shown in the page lags slightly behind the live simulation.
  */
 const HEAD_US = 500_000;
 
@@ -179,9 +181,9 @@ export class LiveViewer implements PublishedRun, Viewer {
   }
 
   /**
-   * Returns a function that applies inputs at the same simulated time. Only the first input
-   * advances the simulation to the wall clock, but an input that starts a process may have to wait
-   * for its port.
+   * Returns a function that applies several inputs at the same simulated time. Only the first input
+   * advances the simulation to the current real time. The exception is an input that starts a
+   * process, which may have to wait for its port to open.
    */
   giveAtOnce(): (input: WorldInput) => Awaitable<InputResult> {
     let isUpToDate = false;
@@ -258,8 +260,8 @@ export class LiveViewer implements PublishedRun, Viewer {
   }
 
   /**
-   * Whether `run` reaches back far enough. Its snapshot may still contain history that the live
-   * window has dropped.
+   * Whether the history of the replayed `run` starts early enough to seek to `atUs`. It may still
+   * contain old history that the live simulation has since dropped.
    */
   private reaches(run: Run, atUs: number): boolean {
     return run.branch.checkpoints.oldest.moment.nowUs <= Math.max(atUs, this.history.firstUs);

@@ -32,8 +32,9 @@ import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
 const EVENTS_PER_US_MAX = 1_000_000;
 
 /**
- * A list of writes and their total count. `count` may exceed the length of `named`, because
- * commands are not kept for simulated clients or for old writes.
+ * A list of acknowledged writes with their commands (`named`), and the total number of writes.
+ * `count` may exceed the length of `named`, because commands are not recorded for simulated clients
+ * and are not kept for old writes.
  */
 export interface WriteList {
   readonly named: readonly (AckedWrite & UnsafeWrite)[];

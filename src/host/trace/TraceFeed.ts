@@ -15,8 +15,8 @@ import { groupSimilarEvents, groupedCauses } from './groupSimilarEvents.ts';
 const PLAIN_MAX = 20_000;
 const FOLDED_MAX = 100_000;
 /**
- * Buffering time for a large run: `GATHER_MS`, plus 1 ms per event in the previous message, up to
- * `GATHER_MS_MAX`.
+ * How long a large run's trace events are buffered before they are sent: `GATHER_MS`, plus 1 ms for
+ * each event in the previous message, up to `GATHER_MS_MAX`.
  */
 const GATHER_MS = 50;
 const GATHER_MS_MAX = 500;
@@ -53,8 +53,9 @@ export class TraceFeed {
     const { droppedBefore } = log;
     const fromSeq = Math.max(this.sentSeq, droppedBefore);
     const toSeq = Math.min(log.nextSeq, fromSeq + (log.isLarge ? FOLDED_MAX : PLAIN_MAX));
-    // The page may keep events that the host has dropped, unless that would leave a gap in its
-    // trace.
+    // The page may keep old events that this log has already dropped. But if events were dropped
+    // before they could be sent, the page must discard everything older, so that its trace has no
+    // gap.
     if (fromSeq > this.sentSeq) this.forgottenBefore = fromSeq;
     [this.sentSeq, this.isNew] = [toSeq, false];
     if (!log.isLarge) return { events: log.between(fromSeq, toSeq), reset, droppedBefore };

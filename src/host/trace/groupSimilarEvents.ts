@@ -1,7 +1,7 @@
 /**
- * Groups the trace of a large run for the page. Identical events from many nodes are merged into
- * the first event, which lists the other nodes. No node is omitted, and changes in one node's view
- * of another keep their order.
+ * Groups the trace events of a large run before they are sent to the UI. Identical events from many
+ * nodes are merged into the first one, which then lists the other nodes. No node is omitted, and
+ * changes in one node's view of another keep their order.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -19,7 +19,10 @@ interface EventGroup {
   readonly alike: NodeIndex[];
 }
 
-/** The grouping state for the events that are about the same node. */
+/**
+ * The grouping state for all events that have the same subject node, such as the events in which
+ * different nodes mark that node as PFAIL.
+ */
 interface Thread {
   /** The latest group for each distinct kind of event about this node. */
   readonly open: EventGroup[];
@@ -50,8 +53,8 @@ function isTurningPoint({ kind }: TraceEvent): boolean {
 }
 
 /**
- * Returns the `Thread` in which an event is grouped. Events about a node's state, its votes and its
- * slots share one thread per node. Cluster state events have a separate thread.
+ * Returns the grouping state (`Thread`) for an event's subject. Events about one node's state,
+ * votes and slots share a grouping state. All cluster state events share a separate one.
  */
 function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
   const about = factOf(event, GROUPED_BY[event.kind]?.[0] ?? '');
@@ -88,8 +91,8 @@ function factOf(event: TraceEvent, name: string): number | string | undefined {
 }
 
 /**
- * Returns the events that caused these events and that grouping may have removed from the trace.
- * The page needs them to follow causal chains.
+ * Returns the causes of these events that may be missing from the grouped trace because they were
+ * merged into a group. The UI needs them to follow causal chains.
  */
 export function groupedCauses(log: TraceLog, events: readonly TraceEvent[]): TraceEvent[] {
   const known = new Set(events.map(({ seq }) => seq));

@@ -1,7 +1,7 @@
 /**
- * The type of a row in `causes.table.ts`: a reason why an expected event, such as a sync or a
- * failover, does not happen. The headline, the failover panel and the event list all take their
- * explanations from these rows.
+ * The type of a row in `causes.table.ts`. Each row is a reason why something expected, such as a
+ * sync or a failover, does not happen. The status headline, the failover panel and the event list
+ * all take their explanations from these rows.
  */
 
 /** The current state of an out-of-sync replica and its master. */
@@ -29,7 +29,7 @@ export interface ReplicaLinkState {
   readonly isMisconfigured: boolean;
   /** The master is itself a replica whose link to its own master is down. */
   readonly isOrphan: boolean;
-  /** The full sync needs the master's disk, which is full. */
+  /** The master's disk is full, and the full sync needs it for the RDB file. */
   readonly isSourceFull: boolean;
   /** The replica's own disk is full. */
   readonly isTargetFull: boolean;
@@ -77,7 +77,10 @@ export interface Advice {
 }
 
 export interface CauseText {
-  /** A clause that gives the reason. It completes a sentence that says what is not happening. */
+  /**
+   * A clause that gives the reason. The UI appends it to a sentence that says what is not
+   * happening, such as a replica not syncing.
+   */
   readonly why: string;
   /** How to fix the problem. Absent if it ends on its own or when the fault is undone. */
   readonly advice?: Advice;
@@ -89,15 +92,17 @@ export interface CauseText {
 }
 
 /**
- * One cause and the predicate that detects it. Rows with the same `stops` value are tested in
- * order, and the first match is reported.
+ * One cause and the predicate that detects it. `stops` says what the cause prevents, such as a sync
+ * or a write. Rows with the same `stops` value are tested in order, and the first match is
+ * reported.
  */
 export type CauseRow =
   | {
       readonly stops: 'sync';
       readonly holds: (now: ReplicaLinkState) => boolean;
       /**
-       * Set if the cause is the direct result of a fault or crash that has already been reported.
+       * Set if this cause is the direct result of a fault or crash, which the user has already been
+       * told about.
        */
       readonly isKnown?: true;
     }

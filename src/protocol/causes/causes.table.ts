@@ -109,8 +109,9 @@ const CAUSES = {
 
   streamStalled: {
     stops: 'sync',
-    // After a partition, TCP retransmits only when its backoff expires. Detecting this needs the
-    // state of both ends: see `ongoingCauses.ts`. Source: tcp_retransmit_timer; replication.c,
+    // The replication stream stays stalled after a partition has healed, because TCP retransmits
+    // only when its backoff expires. This predicate cannot detect that, because it needs the state
+    // of both ends, so `ongoingCauses.ts` does. Source: tcp_retransmit_timer; replication.c,
     // repl-timeout.
     holds: () => false,
   },
@@ -215,7 +216,8 @@ const CAUSES = {
   },
   masterTakenForReplica: {
     stops: 'election',
-    // Source: cluster.c, clusterHandleSlaveFailover: numslots == 0, and the master's flags here say slave
+    // Source: cluster.c, clusterHandleSlaveFailover: numslots == 0, because this replica has its
+    // master flagged as a slave
   },
   neverInSync: {
     stops: 'election',
@@ -421,7 +423,10 @@ const CAUSES = {
 
 type Causes = typeof CAUSES;
 export type CauseId = keyof Causes;
-/** The IDs of the rows whose `stops` field is `What`. */
+/**
+ * The IDs of the causes that prevent `What`, which is a value of the `stops` field such as 'sync'
+ * or 'write'.
+ */
 type StopperOf<What> = {
   [Id in CauseId]: Causes[Id]['stops'] extends What ? Id : never;
 }[CauseId];

@@ -19,8 +19,9 @@ export type Field =
       readonly isOptional?: true;
     }
   /**
-   * A choice between two options. Randomized tests pick the second option in `drawn` percent of
-   * cases. With `isRare`, they pick it only in tests that allow files to be lost.
+   * A choice between two options. Randomized tests pick the second option with a probability of
+   * `drawn` percent. If `isRare` is set, they pick it only in tests that allow a node's files to be
+   * lost.
    */
   | {
       readonly is: 'choice';
@@ -111,8 +112,8 @@ export interface FaultActionRow extends FaultActionText {
   /** Fixed values for the input fields that are not taken from the selected nodes. */
   readonly with?: Readonly<Record<string, number | string | boolean>>;
   /**
-   * A stricter precondition for offering the action, if the engine accepts the fault in more
-   * states.
+   * The process state in which the UI offers this action, if that is stricter than what the engine
+   * accepts for the fault.
    */
   readonly needs?: Need;
 }
@@ -123,11 +124,13 @@ export interface FaultActionRow extends FaultActionText {
  */
 export interface FaultForm {
   /**
-   * The control port's syntax, as its help lists it. Both syntaxes are accepted everywhere. `port`
-   * is the node, `a` and `b` are groups, `ms` is the number (stored in µs), and `bytes` is an
-   * unscaled number. Words in capitals are literal, `[CAPITALS]` is optional, `[CAPITALS port]` is
-   * optional with a number, and `--directive value ...` is any directives. Use only ASCII, which
-   * every terminal can show.
+   * The fault's syntax as a control-port command, as the help lists it. This syntax and the
+   * `lesson` syntax are both accepted everywhere.
+   *
+   * `port` is the node, `a` and `b` are groups of nodes, `ms` is a duration (stored in µs), and
+   * `bytes` is a byte count. Words in capitals are literal, `[CAPITALS]` is optional, `[CAPITALS
+   * port]` is optional with a number, and `--directive value ...` stands for any directives. Use
+   * only ASCII, which every terminal can show.
    */
   readonly control?: string;
   /** The description that HELP prints. */
@@ -160,8 +163,9 @@ export interface FaultRow extends FaultEventText {
   readonly lasts?: 'once' | 'adds';
   readonly trace: string;
   /**
-   * How randomized tests choose this fault: either the values of a random integer that select it
-   * (`faces`), or its weight among the opt-in faults.
+   * How randomized tests choose this fault. A standard fault lists the values (`faces`) of a random
+   * integer that select it, like the faces of a die. A fault that tests must opt in to has a
+   * relative `weight` instead.
    */
   readonly storm?: { readonly faces: readonly number[] } | { readonly weight: number };
   readonly offers: Readonly<Record<string, FaultActionRow>>;

@@ -1,4 +1,7 @@
-/** One Sentinel's view of one master, for the inspector's table and the topology's gauges. */
+/**
+ * One Sentinel's view of one master, as shown in the inspector's table and in the gauges of the
+ * topology view.
+ */
 import type { NodeIndex } from '../WorldInput.ts';
 
 /** Steps of a failover as SENTINEL MASTER names them. */

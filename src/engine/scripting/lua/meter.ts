@@ -1,12 +1,14 @@
 /**
- * Counts the work and memory of the running Lua state. A state loads its own counts for each time
- * slice (`run.ts`), so nothing here has a meaning between events.
+ * Counts the interpreter steps and the memory of the Lua state that is currently running. Each Lua
+ * state loads its own counts into this global meter at the start of a time slice (`run.ts`), so the
+ * values are meaningless between simulation events.
  */
 import { ownCopy } from '../../../base/ownCopy.ts';
 import { limitError } from '../../../base/simulationLimit.ts';
 
 /**
- * Objects with a lower ID belong to the libraries. They are read-only and shared by all Lua states.
+ * Lua objects with an ID below this belong to the built-in libraries. They are read-only and shared
+ * by all Lua states.
  */
 export const FIRST_OWN_ID = 1024;
 
@@ -22,8 +24,8 @@ export const MEMORY_BYTES_MAX = 128 * 1024 * 1024;
  */
 const OVERTIME_STEPS_MAX = 100_000_000;
 /**
- * The limit for interpreter steps that are charged as virtual time without being executed. It
- * equals 400 seconds.
+ * Maximum number of interpreter steps that a time slice may charge as virtual time without
+ * executing them (see `spendUncomputed`). It corresponds to 400 seconds.
  */
 const UNCOMPUTED_STEPS_MAX = 100_000_000_000;
 
@@ -42,8 +44,9 @@ export const meter = {
   /** ID of the most recently created Lua object. */
   ids: 0,
   /**
-   * Whether NaN is currently positive. In C a NaN has a sign, but JavaScript has only one NaN.
-   * Differs from Redis: every NaN has the sign of the most recently created NaN.
+   * Whether NaN currently has a positive sign. In C each NaN has its own sign, which shows when it
+   * is printed, but JavaScript has only one NaN. Differs from Redis: every NaN has the sign of the
+   * most recently created NaN.
    */
   isNanPositive: false,
 };
@@ -103,8 +106,8 @@ export function counted(text: string): string {
 }
 
 /**
- * A substring of a string longer than this is copied. Otherwise it would keep the whole string
- * alive without the meter counting it.
+ * If a string is longer than this, its substrings are copied instead of sliced. A slice would keep
+ * the whole string in memory without that memory being counted.
  */
 const SHARED_BYTES_MAX = 1024;
 

@@ -13,7 +13,10 @@ const READ_STEPS = 20;
  */
 const DECIMALS_MAX = 100;
 
-/** JavaScript formats these numbers as C does, if they have at most 14 digits. */
+/**
+ * Matches decimal fractions that JavaScript formats in the same way as C's `%.14g`, provided that
+ * they have at most 14 digits.
+ */
 const SHORT_FRACTION = /^-?(?!0\.0000)\d+\.\d+$/;
 
 /** `%.14g`, as Lua prints every number. */

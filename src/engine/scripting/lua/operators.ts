@@ -88,7 +88,7 @@ export const EVENTS: Readonly<Record<string, ArithmeticEvent>> = {
   '^': '__pow',
 };
 
-/** The names of both operands. */
+/** The descriptions of a binary operator's two operands for error messages, such as `local 'x'`. */
 export type Names = readonly [string, string];
 
 /** @returns false if neither operand has the metamethod */

@@ -64,8 +64,8 @@ function runInstructions(machine: Machine): void {
 }
 
 /**
- * The cost of an error, in interpreter steps. It is far higher than in C, so that a loop of errors
- * does not slow the simulation.
+ * The cost of raising a Lua error, in interpreter steps. It is set far higher than the cost in real
+ * Lua, so that a script that raises errors in a loop does not slow the simulation down.
  */
 const ERROR_STEPS = 300;
 
@@ -102,7 +102,8 @@ function raise(machine: Machine, { value, lacksPosition }: LuaError): void {
   if (isHopeless || !(handler instanceof LuaFunction))
     return unwind(machine, catcher, ['error in error handling']);
   machine.frame = new Frame(HANDLING, [handler, error], frame);
-  // The handler needs stack space even if the error is a stack overflow.
+  // Lower the recorded call depth, because the `xpcall` handler needs stack space even if the error
+  // is a stack overflow.
   machine.frame.depth = Math.min(frame.depth, DEPTH_MAX - NESTING_MAX);
   machine.frame.nesting = frame.nesting + 1;
 }

@@ -1,9 +1,9 @@
 /**
  * Raw table operations, without metamethods.
  *
- * Keys get the same positions as in Lua: an array part, nodes with main positions, and a free
- * pointer that only moves down. Lookups do not depend on that layout; they use a linear search or a
- * `Map`.
+ * Keys are placed exactly as in real Lua: there is an array part, a hash part in which each key has
+ * a main position, and a free-node pointer that only moves down. Lookups do not depend on that
+ * layout; they use a linear search or a `Map`.
  *
  * Differs from Redis: table and function keys are hashed by their ID rather than their address.
  * Source: Lua 5.1.5, ltable.c; redis 7.0.15, deps/lua/src/lstring.c.
@@ -127,7 +127,8 @@ function addKey(table: LuaTable, key: Value): number {
     chain[main] = free;
     return putKey(table, free, key);
   }
-  // The colliding key is not in its main position, so it moves to the free node.
+  // The key that occupies the new key's main position is not in its own main position, so move it
+  // to the free node.
   while (chain[before] !== main) before = chain[before] as number;
   chain[before] = free;
   chain[free] = chain[main] as number;
@@ -231,7 +232,10 @@ export function entriesOf({ array, keys, values }: LuaTable): [Value, Value][] {
   return entries;
 }
 
-/** The `#` operator: finds a key with a value that is followed by nil, by binary search. */
+/**
+ * The `#` operator. Like Lua, it uses a binary search to find an index n for which t[n] is not nil
+ * and t[n + 1] is nil.
+ */
 export function lengthOf(table: LuaTable): number {
   const { array } = table;
   let low = 0;

@@ -26,7 +26,7 @@ export class LuaTable {
   values: Value[] = NONE;
   /** The next node in each node's chain, or -1. */
   chain: number[] = NONE as number[];
-  /** All hash nodes at or above this index are in use. */
+  /** Lua's free-node pointer: all hash nodes at or above this index are in use. */
   free = 0;
   /** For large tables, a map from key to node that is built on demand. */
   lookup: Map<Value, number> | null = null;
@@ -96,7 +96,7 @@ export class Frame {
   caller: Frame | null;
   upvalues: Cell[] = NONE as unknown as Cell[];
   varargs: Value[] = NONE;
-  /** The next instruction. */
+  /** Index of the next instruction to execute. */
   pc = 0;
   /** The register for the first result of this frame's current call, or `ALL_RESULTS`. */
   into: number = ALL_RESULTS;
@@ -104,8 +104,8 @@ export class Frame {
   /** Number of frames below this one in its thread. */
   depth = 0;
   /**
-   * How many of the calls below this frame would be C calls in real Lua: calls from libraries,
-   * metamethods and iterators.
+   * The C call depth that real Lua would have at this frame. It counts the calls below this frame
+   * that were made by library functions, metamethods and iterators.
    */
   nesting = 0;
   /** Number of frames that this one has replaced through tail calls. */
@@ -184,7 +184,10 @@ export function typeName(value: Value): string {
  */
 export class LuaError {
   readonly value: Value;
-  /** Whether the message still needs the position of the running function, if that is Lua code. */
+  /**
+   * Whether the error message still needs to be prefixed with the source position (`chunk:line:`).
+   * The prefix is added only if the running function is Lua code.
+   */
   readonly lacksPosition: boolean;
 
   constructor(value: Value, lacksPosition = false) {

@@ -99,8 +99,8 @@ function find({ server, argv }: Call, name: string): Script | LibraryFunction | 
 }
 
 /**
- * A placeholder command spec that makes MONITOR show the script itself, before the script's
- * commands.
+ * A stand-in command spec for sending the EVAL or FCALL line to MONITOR clients before the script's
+ * own commands. The real spec cannot be used, because it has the `skip_monitor` flag.
  */
 const SHOWN = commandRow('echo', () => null);
 
@@ -129,7 +129,10 @@ export function runCommand(call: Call, name: string): Reply | NoReply {
   return beginTurns(call, run);
 }
 
-/** A template client. Copying it is much faster than creating a new one. */
+/**
+ * A template for the fake client that runs a script's commands. Copying it is much faster than
+ * creating a new client.
+ */
 const TEMPLATE_CLIENT = createClient(0, -1, 0);
 const BLANK: ScriptClient = { ...TEMPLATE_CLIENT, caller: TEMPLATE_CLIENT, keys: [] };
 
@@ -143,8 +146,8 @@ function createScriptClient({ client: caller, argv }: Call): ScriptClient {
 }
 
 /**
- * The slot that routed the script to this node, from its own keys or its transaction's; -1 if there
- * are no keys.
+ * Returns the hash slot by which the script was routed to this node. It comes from the script's
+ * keys, or from the keys of the enclosing transaction. Returns -1 if there are no keys.
  */
 function slotOf({ server, client, command }: Call): number {
   for (const { argv } of client.multi?.commands ?? [command]) {

@@ -21,7 +21,10 @@ import { denialOf } from './refusals.ts';
 import { errorTable, redisError, replyToLua } from './replyToLua.ts';
 import { scriptCall, Target } from './scriptCall.ts';
 
-/** The current time slice. The functions that need it are not reachable while a library loads. */
+/**
+ * Returns the running script's current time slice. Its callers cannot be reached while a function
+ * library is loading, when there is no such slice.
+ */
 function turn(): Turn {
   return must(luaContext.turn, 'a script is running');
 }
@@ -113,7 +116,10 @@ function replying(make: (text: string) => LuaTable): (args: Value[]) => Value[] 
   ];
 }
 
-/** Members that a library's code may also use while it loads. */
+/**
+ * The members of the `redis` table that are also available while a function library is being
+ * loaded.
+ */
 export const LOG_AND_VERSION: Members = {
   log,
   ...Object.fromEntries(LEVELS.map((name, level) => [`LOG_${name.toUpperCase()}`, level])),
@@ -138,7 +144,7 @@ export const REDIS: Members = {
   acl_check_cmd: aclCheckCmd,
 };
 
-/** Members that scripts have but functions do not. */
+/** The members of the `redis` table that EVAL scripts have but FCALL functions do not. */
 export const REDIS_OF_EVAL: Members = {
   breakpoint: () => [false],
   debug: () => NONE,

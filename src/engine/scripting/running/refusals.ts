@@ -89,7 +89,10 @@ function scriptVerifyAcl(call: Call, spec: CommandSpec): ErrorReply | null {
 
 const READ_ONLY = error('ERR Write commands are not allowed from read-only scripts.');
 
-/** Checks a write from a script. Once a script has written, it is not stopped halfway. */
+/**
+ * Checks whether a script may run a write command. Once a script has made its first write,
+ * conditions such as OOM no longer reject later writes, so that the script is not stopped halfway.
+ */
 function scriptVerifyWrite(call: Call, spec: CommandSpec, run: ScriptRun): ErrorReply | null {
   const isWrite = hasFlag(spec, 'write');
   if (run.isReadOnly && (isWrite || hasFlag(spec, 'may_replicate'))) return READ_ONLY;

@@ -32,7 +32,8 @@ export function scriptCall(turn: Turn, argv: readonly string[]): Reply {
   const reply = execute(turn, argv);
   const outcome = server.dirty > dirty ? 'wrote' : isError(reply) ? 'failed' : 'read';
   noteStep(server, run.record, argv, outcome);
-  // The server has already been charged, but the command also counts against the time slice.
+  // The command's CPU time has already been added to the server. Count it as interpreter steps too,
+  // so that it uses up the script's time slice.
   spendUncomputed(Math.max(COMMAND_COST, server.cpuUs - cpuUs) / STEP_US);
   turn.charged = meter.left;
   return reply;

@@ -43,8 +43,9 @@ import { luaToReply, raisedReply } from './luaToReply.ts';
  */
 export const FIRST_TURN_STEPS = 100_000;
 /**
- * Number of Lua interpreter steps in a time slice. The simulation host checks the real clock only
- * every few hundred events, so one event must not do more work than this.
+ * Number of Lua interpreter steps in a time slice. Each slice runs in one simulation event, and the
+ * event loop checks the real clock only every few hundred events, so a longer slice would make the
+ * simulator unresponsive.
  */
 const TURN_STEPS = 10_000;
 const EVENT_US_MAX = 100;
@@ -215,7 +216,8 @@ function scriptInterrupt(world: World, server: ServerState, run: ScriptRun): voi
 }
 
 /**
- * Whether a socket must wait. The script's own client and our master are not read while it runs.
+ * Whether reading from a socket must wait until the script ends. This applies to the client that
+ * runs the script and, on a replica, to the link to its master.
  */
 function mustWait({ net }: World, server: ServerState, run: ScriptRun, socket: number): boolean {
   const role = net.words[socket * SOCKET_FIELDS + SocketField.role];
@@ -224,7 +226,10 @@ function mustWait({ net }: World, server: ServerState, run: ScriptRun, socket: n
   return client?.socket === socket && (client.kind === 'master' || client === run.client.caller);
 }
 
-/** Runs the usual post-command steps for a script that took more than one time slice. */
+/**
+ * Replies to the client and does the usual post-command work, for a script that took more than one
+ * time slice.
+ */
 function answer(world: World, server: ServerState, run: ScriptRun, scriptReply: Reply): void {
   const { command, commandName: name, transaction } = run;
   const { argv } = command;

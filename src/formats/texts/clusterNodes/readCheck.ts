@@ -20,7 +20,8 @@ export function readCheck({ lines }: InputText): Pick<Findings, 'nodes'> | null 
     const [, ownId, ip = '', port] = HEAD.exec(line) ?? [];
     if (ownId !== undefined) {
       id = ownId;
-      // `create` prints the plan first and the result afterwards, so the later entry wins.
+      // `redis-cli --cluster create` lists each node twice, first in its plan and then in the
+      // result, so let the later entry replace the earlier one.
       nodes.set(id, nodeAt({ id, ip, port: Number(port) }, null, nodes.size));
     }
     const node = nodes.get(id);

@@ -16,7 +16,10 @@ export interface RunOfNodes {
   readonly atUs: number;
 }
 
-/** Redis's defaults. */
+/**
+ * Redis's default cluster-node-timeout, and the default offset of the cluster bus port from the
+ * client port.
+ */
 const NODE_TIMEOUT_MS = 15_000;
 const BUS_PORT_OFFSET = 10_000;
 /** Simulated time by which all nodes are serving and the replicas are in sync. */
@@ -33,7 +36,7 @@ export function runOfNodes(
   start: 'settled' | 'cold' = 'settled',
 ): RunOfNodes {
   const config = { ...CONFIG, ...told, 'cluster-enabled': 'yes' };
-  // The time just before the killed nodes are detected as failing.
+  // The simulated time just before the other nodes detect that the killed nodes have failed.
   const nearlyNoticedUs = SETTLED_US + Number(config['cluster-node-timeout']) * 1_000;
   const known = lines.filter(({ flags }) => !flags.has('handshake'));
   const byId = new Map(known.map((one) => [one.id, one]));
@@ -171,8 +174,8 @@ function memberOf({ id, epoch, slots }: NodeLine) {
 }
 
 /**
- * Returns a master's replication offset. In a steady-state start, its replicas have the same
- * offset.
+ * Returns the `offset` field for a master's setup, or no field if its replication offset is 0 or
+ * unknown. When the cluster starts in a steady state, the master's replicas get the same offset.
  */
 function offsetOf({ offset = 0 }: NodeLine): { readonly offset?: number } {
   return offset === 0 ? {} : { offset };

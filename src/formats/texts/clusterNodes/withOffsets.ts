@@ -23,7 +23,11 @@ export function readOffset(text: unknown): { readonly offset?: number } {
   return offset <= OFFSET_MAX ? { offset } : {};
 }
 
-/** @param former nodes that an earlier text listed */
+/**
+ * Returns the nodes with their replication offsets filled in.
+ *
+ * @param former the nodes that an earlier pasted text listed, which may have offsets
+ */
 export function withOffsets(
   nodes: readonly NodeLine[],
   former: readonly NodeLine[],

@@ -29,7 +29,7 @@ export function serverCommandsIn(text: string, line: number, copies = 1): readon
   return [...calls].flatMap(([, start, program, listed = '']) => {
     const rest = listed
       .replaceAll(/["']?\s*,\s*["']/g, ' ')
-      // Word processors turn two hyphens into a dash.
+      // Restore the `--` of an option where a word processor has turned it into a dash.
       .replaceAll(/(^|\s)[\u2013\u2014](?=\w)/g, '$1--')
       .replace(/["']\s*\]\s*$/, '');
     // Strip the closing quote of `sh -c "…"`.
@@ -52,7 +52,8 @@ function readCommand(
     else options.push(...joined(name));
   }
   const isSentinel = isCalledSentinel || options.some(([name, ...rest]) => isMode(name, rest));
-  // `ps` shows the server's address and its mode.
+  // In `ps` output, Redis's process title shows the mode as `[cluster]` or `[sentinel]` after the
+  // address.
   const isCluster = words.includes('[cluster]');
   return {
     isSentinel: isSentinel || words.includes('[sentinel]'),
@@ -80,7 +81,10 @@ function isMode(name: string | undefined, rest: readonly string[]): boolean {
   return name === 'sentinel' && rest.length === 0;
 }
 
-/** Whether the arguments contain a shell or template variable, whose value is unknown. */
+/**
+ * Whether the arguments contain a shell or template variable, such as `$PORT`, whose value cannot
+ * be known.
+ */
 function isUnknown(words: readonly string[]): boolean {
   return words.some((word) => /\$[\w({]|\{\{/.test(word));
 }

@@ -17,8 +17,8 @@ const SENTINEL_VALUES = {
 } as const;
 
 /**
- * An unused placeholder address for the master, which only gets its real address when it is
- * deployed.
+ * A placeholder address for the master in the generated sentinel.conf lines. Helm values contain no
+ * address, because the master gets one only when the chart is deployed.
  */
 const ADDRESS = '192.0.2.1 6379';
 

@@ -27,7 +27,8 @@ export async function confsOf(
 }
 
 /**
- * Removes duplicate lines from identically configured servers, because some directives accumulate.
+ * Removes the duplicate lines that come from identically configured servers. Otherwise directives
+ * that accumulate, such as `save`, would be applied several times.
  */
 function distinct(lines: readonly SourceLine[]): readonly SourceLine[] {
   const texts = new Set<string>();

@@ -1,6 +1,7 @@
 /**
- * Parses the `sentinel` lines of a file and gives each the key that the engine uses: the line
- * without its value or, for repeatable options, the whole line.
+ * Parses the `sentinel` lines of a sentinel.conf into directives. A directive's name is the line
+ * without its value, such as `sentinel monitor mymaster`. For a repeatable option such as
+ * `known-replica`, the name is the whole line.
  */
 import { splitWords } from '../../../base/splitWords.ts';
 import { toBytes } from '../../toBytes.ts';

@@ -47,8 +47,8 @@ export async function readSentinelConf(
 const IP = /^[\d.]+$|:/;
 
 /**
- * With resolve-hostnames, every hostname is treated as resolvable, because the run creates a
- * machine for each.
+ * Returns the directive to send to the engine for validation. With `resolve-hostnames`, every
+ * hostname is treated as resolvable, because the simulation creates a machine for each one.
  */
 function asked({ name, value, words }: FileLine, hasNames: boolean) {
   const [option = '', master = '', host = '', ...rest] = words ?? [];

@@ -1,7 +1,8 @@
 /**
- * `table.sort`. It reproduces Lua's quicksort comparison for comparison, because that determines
- * the order of equal items and the behaviour with an invalid order function. Each instruction ends
- * with a comparison, whose result the next instruction finds in register 0.
+ * `table.sort`. It makes exactly the same comparisons as Lua's quicksort, because they determine
+ * the order of equal items and the behaviour with an invalid order function. The sort is written as
+ * interpreter instructions. Each one ends with a comparison, whose result the next instruction
+ * reads from register 0.
  *
  * Source: Lua 5.1.5, ltablib.c, auxsort.
  */
@@ -13,7 +14,10 @@ import { checkedSet, lengthOf, rawGet } from '../table.ts';
 import { isTrue, NONE, type Frame, type LuaTable, type Machine, type Value } from '../values.ts';
 import { functionAt, tableAt } from './arguments.ts';
 
-/** The registers of `table.sort`. The bounds of the ranges that remain to be sorted follow them. */
+/**
+ * The registers in the call frame of `table.sort`. The registers after these hold the bounds of the
+ * ranges that remain to be sorted.
+ */
 const Register = { result: 0, table: 1, order: 2, low: 3, high: 4, i: 5, j: 6, pivot: 7 } as const;
 const WAITING = 8;
 
@@ -121,7 +125,7 @@ function afterFall(s: Sorting): void {
     return rise(s);
   }
   s.swap(high - 1, i);
-  // The smaller half is sorted first.
+  // Push the larger partition first, so that the smaller one is sorted first, as in Lua.
   if (i - low < high - i) r.push(i + 1, high, low, i - 1);
   else r.push(low, i - 1, i + 1, high);
   nextRange(s);

@@ -93,7 +93,7 @@ function packed(option: Option, args: Value[], at: number, m: Machine): string {
 
 function pack(given: Value[], m: Machine): Value[] {
   const format = textAt(m, given, 1);
-  // The first missing argument is reported as nil.
+  // Append a nil, so that the error for the first missing argument says that it got nil.
   const args = [...given, undefined];
   let [bytes, at] = ['', 2];
   for (const option of optionsOf(m, format)) {
