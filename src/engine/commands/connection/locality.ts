@@ -3,9 +3,6 @@
  * loopback interface.
  *
  * Differs from Redis: when the web UI is connected to the bridge, commands entered in its console
- * count as local.
- *
- * Differs from Redis: when the page is connected to the bridge, commands entered in its console
  * count as local. Source: redis 7.0.15, networking.c, clientAcceptHandler, islocalClient; server.c,
  * allowProtectedAction.
  */
