@@ -25,7 +25,8 @@ export function noteWorkloadWrite({ keys, lateWrites }: Ledger, key: number, wri
 }
 
 /**
- * Stops checking reads of a workload key for staleness, because another client has changed the key.
+ * Clears a workload key's last acknowledged write, so that reads of the key are not reported as
+ * stale. Used when another client has changed the key or the write is known to be lost.
  */
 export function forgetKey({ keys }: Ledger, id: number): void {
   if (id >= 0 && keys.get(id, KeyField.acked) !== 0) keys.set(id, KeyField.acked, 0);

@@ -27,7 +27,8 @@ interface Reading {
    */
   readonly counts: Float64Array;
   /**
-   * Each node's list of differences, keyed by checksum. Nodes with identical views share one list.
+   * The distinct lists of differences from a healthy view (see `differencesIn`), keyed by checksum.
+   * Nodes with identical views share one list.
    */
   known: Map<number, Uint16Array>;
   nextRow: number;
@@ -36,7 +37,11 @@ interface Reading {
 
 const readings = new WeakMap<World, Reading>();
 
-/** @param isWhole whether to read every node's view now */
+/**
+ * Returns, in packed form, how each node's view of the other nodes differs from a healthy view.
+ *
+ * @param isWhole whether to read every node's view now, instead of only those that are due
+ */
 export function beliefDifferences(world: World, isWhole: boolean): Uint16Array {
   const nodes = nodeCountOf(world);
   const reading = readingOf(world, nodes);

@@ -46,7 +46,11 @@ function blocked(block: FailoverCause, facts: Facts): SentinelWait {
   return { ...NOTHING, ...facts, kind: 'blocked', block };
 }
 
-/** @param views each Sentinel's view of this master */
+/**
+ * Determines what a Sentinel failover is currently waiting for.
+ *
+ * @param views each Sentinel's view of the failed master
+ */
 export function sentinelWait(
   world: World,
   one: SentinelCase,
@@ -158,8 +162,9 @@ function nearTo(world: World, from: NodeIndex, there: readonly SentinelView[]): 
 }
 
 /**
- * Until a leader is elected, any Sentinel that reaches enough others may become the leader. A lack
- * of replicas blocks the failover only if none of these Sentinels knows a promotable replica.
+ * Reports that no replica can be promoted, taking all possible leaders into account. Until a leader
+ * is elected, any Sentinel that reaches enough others may become the leader, so the failover is
+ * blocked only if none of them knows a promotable replica.
  */
 function missingToAll(
   world: World,
@@ -228,7 +233,7 @@ function masterSeen(world: World, { node, name }: SentinelView): Master | undefi
 
 /**
  * Whether the master, or every running replica, requires a password that the Sentinel lacks.
- * Returns false with a dedicated ACL user, which may have any password.
+ * Returns false if the Sentinel logs in as a dedicated ACL user, whose password may be different.
  */
 function lacksPassword(world: World, view: SentinelView): boolean {
   const master = masterSeen(world, view);

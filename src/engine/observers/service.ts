@@ -23,11 +23,14 @@ export interface SlotFate {
   readonly slots: readonly number[];
   /** A key in one of these slots. */
   readonly key: string;
-  /** The nodes that clients could contact first. */
+  /** The nodes that a client could contact first when it tries a test write to these slots. */
   readonly entries: readonly NodeIndex[];
 }
 
-/** The nodes that are serving, and those that should be replicating. */
+/**
+ * A summary of the deployment's roles: the masters that are serving, and the replicas that should
+ * be replicating from them.
+ */
 export interface Standing {
   readonly masters: readonly NodeIndex[];
   /** Running replicas that have no link to a master. */
@@ -92,7 +95,8 @@ function groupSlotsByValue(values: ArrayLike<number>): ReadonlyMap<number, reado
 function masterInUse(world: World, shard: number): NodeIndex {
   const { cache, load } = world.clients;
   const found = load.setup.clients > 0 ? nodeAt(world, cache.groups[shard]?.master ?? -1) : -1;
-  // The built-in clients look for the master again after the first READONLY error.
+  // Ignore the discovered node if it is now a replica and the built-in clients are used, because
+  // they look for the master again after the first READONLY error.
   const isLeft =
     load.setup.library === undefined &&
     load.setup.fixedAddress !== true &&

@@ -22,12 +22,13 @@ export function slotOwnership(world: World, faults: readonly LinkFault[]): SlotO
 /** For each slot, the running master with the lowest epoch that claims it. */
 function weakestClaims(world: World): Int16Array {
   const running = slotClaims(world).filter(({ node }) => isAlive(world, node));
-  // Negate the epochs to find the lowest. Ties are broken by node number, so that order is reversed
-  // too.
+  // Negate the epochs, so that `fillStrongestClaims` finds the lowest epoch. It breaks ties by node
+  // number, so that order is reversed too.
   const reversed = running.map((one) => ({ ...one, epoch: one.node / SLOT_COUNT - one.epoch }));
   const weakest = new Int16Array(SLOT_COUNT).fill(NONE);
   fillStrongestClaims(world, reversed, () => true, weakest);
-  // The target of a migration claims its slot shortly before the source releases it.
+  // Ignore slots in migration: the target claims a slot shortly before the source releases it,
+  // which is not a conflict.
   for (const { node } of running)
     for (const slot of clusterAt(world, node)?.migratingTo.keys() ?? [])
       if (weakest[slot] === node) weakest[slot] = NONE;

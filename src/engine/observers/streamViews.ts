@@ -21,8 +21,8 @@ import type { ServerState } from '../server/ServerState.ts';
 import { readTrace } from './readTrace.ts';
 
 /**
- * Maximum number of masters to include. A user would not look at more, and each adds cost in a
- * large cluster.
+ * Maximum number of masters whose replication streams are listed. A user would not look at more,
+ * and each one adds CPU cost in a large cluster.
  */
 const MASTERS_MAX = 40;
 
@@ -57,7 +57,9 @@ const STEPS: ReadonlySet<TraceKind> = new Set([
 ]);
 
 /**
- * @param shard a shard whose masters are always included, regardless of their position in the list
+ * Describes the replication stream of each master that has replicas, for display.
+ *
+ * @param shard a shard whose masters are always included, even if the list is truncated
  */
 export function streamViews(world: World, past: TracePast, shard?: number): readonly StreamView[] {
   const steps = readTrace(past, 'fullSyncs', world.traceSeq, '', () => new SyncSteps());

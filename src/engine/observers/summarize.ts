@@ -1,6 +1,6 @@
 /**
- * The summary that the page gets ten times a second: names, failovers, clients and the ledger. Has
- * no side effects.
+ * Builds the run summary that the UI receives ten times a second: node names, failovers, client
+ * metrics, and counts of lost and at-risk writes. Has no side effects.
  */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
@@ -59,9 +59,10 @@ export function clientSecond(world: World): ClientSecond {
 }
 
 /**
- * @param trace all retained events of this branch of the run, without gaps: either a list up to
- *   now, or a
- *   trace that is read incrementally across summaries
+ * Builds the run summary for the current time.
+ *
+ * @param trace all retained trace events of the current timeline, without gaps: either a list that
+ *   ends now, or a trace that is read incrementally across summaries
  * @param streamsOf a shard whose replication streams are always included
  */
 export function summarize(
@@ -143,7 +144,10 @@ function ownsFirstSlots(process: ProcessSetup | undefined): boolean {
   return conf !== undefined && conf !== 'alone' && conf.slots !== undefined;
 }
 
-/** A master without slots serves no clients, so there is nothing to fail over. */
+/**
+ * Whether a failover record concerns a master that matters to clients. A master without slots
+ * serves no clients, so there is nothing to fail over.
+ */
 function isServing(world: World, one: FailoverCase): boolean {
   if (one.fail !== null || one.attempts.length > 0) return true;
   const cell = ownCell(world, one.master);

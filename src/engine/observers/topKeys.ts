@@ -38,8 +38,8 @@ interface Candidate {
 }
 
 /**
- * Selects candidates in one pass by each record's own size estimate, and then measures only those
- * as Redis does.
+ * Finds the biggest keys. One pass selects candidates by each value's cheap size estimate, and only
+ * those are then measured as Redis would measure them.
  */
 function biggestKeys(server: ServerState): BigKey[] {
   const best: Candidate[] = [];

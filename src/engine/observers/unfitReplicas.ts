@@ -10,8 +10,8 @@ import type { World } from '../kernel/World.ts';
 import { isAlive, masterNodeOf, everyNode } from '../topology/identity.ts';
 
 /**
- * Reasons that may go away with the replica's next reply. The Sentinel queries the replica every
- * second, and accepts replies that are up to five seconds old.
+ * Reasons for not promoting a replica that may go away with the replica's next reply. The Sentinel
+ * queries the replica every second, and accepts replies that are up to five seconds old.
  */
 const TRANSIENT_CAUSES: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);
 

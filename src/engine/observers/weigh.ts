@@ -15,18 +15,24 @@ import type { World } from '../kernel/World.ts';
  * ledger's fields.
  */
 const BYTES_PER_KEY = 56;
-/** Memory for each command of a replication stream, which is stored as numbers. */
+/**
+ * Memory for each stored command of a replication stream, in bytes. Commands are stored in a
+ * compact numeric form.
+ */
 const BYTES_PER_COMMAND = 20;
 const BYTES_PER_SEGMENT = 200;
 const BYTES_PER_SERVER = 110_000;
-/** Memory for each key in a saved file, which is stored as an ordinary object. */
+/**
+ * Memory for each key in a saved RDB file, in bytes. These keys are stored as ordinary JavaScript
+ * objects.
+ */
 const BYTES_PER_SAVED_KEY = 200;
 
 export interface WorldWeight {
   readonly bytes: number;
   /**
-   * The immutable files that copies of the simulation share, with their sizes. Each file counts
-   * only once.
+   * The immutable simulated files that copies of the simulation share, each with its size in bytes.
+   * A shared file must be counted only once in a memory estimate.
    */
   readonly files: ReadonlyMap<unknown, number>;
 }

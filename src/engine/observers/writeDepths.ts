@@ -25,8 +25,8 @@ import { replicationLag } from './replicationLag.ts';
 /** Commands in a replication stream that are not client writes. */
 const FRAMING = new Set(['SELECT', 'MULTI', 'EXEC', 'PING', 'REPLCONF']);
 /**
- * In a range with more commands than this, all commands are counted as writes, including SELECT,
- * PING and the others in `FRAMING`.
+ * Maximum number of replication stream commands that are inspected one by one. In a longer range,
+ * all commands are counted as writes, including SELECT, PING and the others in `FRAMING`.
  */
 const COUNTED_MAX = 20_000;
 
@@ -72,7 +72,8 @@ function rowOf(world: World, server: ServerState, master: ServerState | null): r
     server.process,
     Number(depth.hasAof),
     executedUs,
-    // The writes that a replica executes now left its master `lagUs` ago.
+    // Subtract the replication lag, because the writes that a replica executes now left its master
+    // `lagUs` ago.
     depth.writtenUs - lagUs,
     Math.max(0, depth.durableUs - lagUs),
     missing + depth.afterStop,

@@ -7,7 +7,7 @@ export interface Member {
   readonly ip: string;
   readonly port: number;
   busPort: number;
-  /** The connection to the node, or -1 if there is none. */
+  /** The number of redis-cli's connection to the node, or -1 if there is none. */
   line: number;
   id: string;
   flags: readonly string[];
@@ -23,10 +23,16 @@ export interface Member {
   /** Whether the node has planned changes that have not been sent to it. */
   isDirty: boolean;
   readonly slots: Uint8Array;
-  /** Number of slots as loaded or planned. Later moves do not update it. */
+  /**
+   * Number of slots that the node had when it was loaded, or that were planned for it. Later slot
+   * moves do not update this count.
+   */
   slotCount: number;
   replicas: number;
-  /** Maps each open slot to the ID of the other node. */
+  /**
+   * Maps each migrating slot to the ID of its target node. `importing` maps each importing slot to
+   * the ID of its source node.
+   */
   readonly migrating: Map<number, string>;
   readonly importing: Map<number, string>;
   weight: number;
@@ -82,7 +88,7 @@ export interface NodesLine {
   readonly masterId: string;
   readonly epoch: number;
   readonly isLinked: boolean;
-  /** The slot fields of the line, unparsed: ranges, single slots and open slots. */
+  /** The slot fields of the CLUSTER NODES line, unparsed: ranges, single slots and open slots. */
   readonly slots: readonly string[];
 }
 

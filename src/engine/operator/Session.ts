@@ -67,7 +67,11 @@ export function mastersOf({ members }: Session): Member[] {
   return members.filter(({ isReplica }) => !isReplica);
 }
 
-/** @param isAlwaysAsked whether to prompt even with --cluster-yes */
+/**
+ * Asks the user to confirm by typing `yes`.
+ *
+ * @param isAlwaysAsked whether to prompt even with --cluster-yes
+ */
 export function* confirm(
   { options }: Session,
   question: string,

@@ -15,7 +15,7 @@ import { mastersOf, type Session } from './Session.ts';
 import { showMembers } from './show.ts';
 import { countKeys } from './slotCommands.ts';
 
-/** Returns whether the cluster was healthy or has been fixed. */
+/** Runs redis-cli's cluster check. Returns whether the cluster was healthy or has been fixed. */
 export function* checkCluster(session: Session, isQuiet = false): Program<boolean> {
   const [first] = session.members;
   if (first === undefined) return false;

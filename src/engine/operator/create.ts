@@ -88,8 +88,8 @@ function* plan({ members, options }: Session, count: number): Program<void> {
   const masters = inTurn.slice(0, count);
   yield* assignSlots(masters);
   const [first, ...others] = inTurn.slice(count);
-  // Rotating the list makes it less likely that a replica is assigned to a master on its own
-  // machine.
+  // Rotate the list of remaining nodes by one, which makes it less likely that a replica is
+  // assigned to a master on its own machine.
   const free = first === undefined ? [] : [...others, first];
   yield* assignReplicas(masters, free, options.replicas);
   if (free.length === 0) return;

@@ -16,7 +16,10 @@ interface Uncovered {
   readonly holders: readonly Member[];
 }
 
-/** Returns whether at least one slot was assigned and none failed. */
+/**
+ * Assigns owners to the uncovered slots. Returns whether at least one slot was assigned and no
+ * assignment failed.
+ */
 export function* fixCoverage(session: Session, slots: readonly number[]): Program<boolean> {
   yield* refuseWithoutMasters(session, 'slots coverage');
   yield* print('>>> Fixing slots coverage...\n');

@@ -84,7 +84,9 @@ function* chooseOwner(session: Session, claims: Claims): Program<Member | null> 
   return owner;
 }
 
-/** Keeps one owner and sets the slot to importing on all other claimants. */
+/**
+ * Keeps one owner of an open slot, and sets the slot to importing on all other nodes that claim it.
+ */
 function* leaveOneOwner(session: Session, claims: Claims, owner: Member): Program<boolean> {
   const { slot, owners } = claims;
   if (owners.length <= 1) return true;
@@ -127,7 +129,10 @@ function* closeByCase(session: Session, claims: Claims, owner: Member): Program<
   return yield* closeSlot(source, slot);
 }
 
-/** Case 2: some nodes are importing and none is migrating. All their keys move to the owner. */
+/**
+ * Case 2 of redis-cli's fix for an open slot: some nodes are importing the slot and none is
+ * migrating it. All their keys in the slot move to its owner.
+ */
 function* gather(session: Session, claims: Claims, owner: Member): Program<boolean> {
   const { slot, importing } = claims;
   yield* print(`>>> Case 2: Moving all the ${slot} slot keys to its owner ${placeOf(owner)}\n`);
@@ -148,8 +153,8 @@ function* gather(session: Session, claims: Claims, owner: Member): Program<boole
 }
 
 /**
- * Case 3: several nodes are importing the slot and none of them has keys in it. Returns null if one
- * of them has keys, which redis-cli cannot handle.
+ * Case 3 of redis-cli's fix for an open slot: several nodes are importing the slot and none of them
+ * has keys in it. Returns null if one of them has keys, which redis-cli cannot handle.
  */
 function* followTarget(
   session: Session,

@@ -83,8 +83,8 @@ function* copyFunctions(from: Member, to: Member): Program<boolean> {
   }
   const place = placeOf(to);
   yield* print(`>>> Send FUNCTION LIST to ${place} to verify there is no functions in it\n`);
-  // Differs from Redis: if there are no functions, no further commands are sent, so that such runs
-  // keep their timing.
+  // Differs from Redis: if the cluster has no functions, FUNCTION LIST and FUNCTION RESTORE are not
+  // sent, so that the timing of simulations without functions is not affected by them.
   if (textIn(dump).length === FOOTER_BYTES) {
     yield* print(`>>> Send FUNCTION RESTORE to ${place}\n`);
     return true;

@@ -18,7 +18,7 @@ import type { Credentials } from '../acl/Credentials.ts';
 const USAGE =
   'Usage: move-slots <ip:port of any node> <ID of the master that gets them> <slot or first-last> ...\n';
 
-/** Returns the exit status. */
+/** Runs the `move-slots` program and returns its exit status. */
 export function* runMoveSlots(
   argv: readonly string[],
   credentials: Credentials | null,

@@ -154,8 +154,8 @@ function take(world: World, operator: Operator, step: Step): Answer | typeof WAI
 }
 
 /**
- * Whether a step has a result to record for replay. Printing, disconnecting and publishing planned
- * slot moves have none.
+ * Whether a program step has a result that must be recorded for replay. Printing, disconnecting and
+ * publishing the planned slot moves have no result.
  */
 function isRemembered({ do: what }: Step): boolean {
   return what !== 'print' && what !== 'hangUp' && what !== 'plan';

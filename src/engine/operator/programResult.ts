@@ -19,8 +19,8 @@ export function programResult(
 }
 
 /**
- * Whether the program has started moving slots. If a node of the first transfer has died, the move
- * counts as started and interrupted by a fault.
+ * Whether the program has started moving slots. If the source or target of its first slot transfer
+ * has died, the move counts as started and then interrupted by a fault.
  */
 function hasMovedSlot(world: World, { transfers: [transfer] }: Operator): boolean {
   if (transfer === undefined) return false;

@@ -13,7 +13,11 @@ export const DONE: Outcome = { isDone: true, error: null };
 
 export type SlotState = 'importing' | 'migrating' | 'node' | 'NODE' | 'IMPORTING';
 
-/** @param isTold whether errors are printed instead of returned */
+/**
+ * Sends CLUSTER SETSLOT to a node.
+ *
+ * @param isTold whether errors are printed instead of returned
+ */
 export function* setSlot(
   at: Member,
   slot: number,

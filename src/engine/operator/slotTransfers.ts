@@ -4,7 +4,7 @@ import type { World } from '../kernel/World.ts';
 import type { Member } from './Member.ts';
 import type { PlannedMove } from './Program.ts';
 
-/** Groups planned moves into runs of consecutive slots, in order. */
+/** Groups planned slot moves into ranges of consecutive slots, keeping their order. */
 export function slotTransfers(world: World, moves: readonly PlannedMove[]): SlotTransfer[] {
   const nodeOf = ({ ip, port }: Member): number =>
     nodeAt(world, endpointAt(world.clients, ip, port));

@@ -41,7 +41,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
  */
 const ELSEWHERE: readonly string[] = ['backup', 'import', 'help'];
 
-/** Returns redis-cli's exit status. */
+/** Runs `redis-cli --cluster` and returns its exit status. */
 export function* runRedisCli(
   argv: readonly string[],
   credentials: Credentials | null,
@@ -80,6 +80,8 @@ const INVALID =
   '[ERR] Invalid arguments: you need to pass either a valid address (ie. 120.0.0.1:7000) or space separated IP and port (ie. 120.0.0.1 7000)\n';
 
 /**
+ * Wraps a subcommand whose first arguments are a node's address.
+ *
  * @param count the number of arguments that form the address; by default all of them (`ip:port`, or
  *   the IP and the port separately)
  */

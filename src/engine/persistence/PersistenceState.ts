@@ -34,7 +34,7 @@ export interface RdbContent {
    * creation time.
    */
   readonly madeBy: string | null;
-  /** Keys with empty values in an old server's file. */
+  /** Keys whose values are empty collections, which files from old Redis versions can contain. */
   readonly emptyKeys?: readonly string[];
 }
 
@@ -46,7 +46,10 @@ export interface RdbImage {
 
 export interface ForkedChild {
   readonly ticket: number;
-  /** Where the child writes. `aof` is the base of a new append-only file. */
+  /**
+   * Where the forked child writes: to an RDB file (`disk`), to replicas (`socket`), or to the base
+   * of a new append-only file (`aof`).
+   */
   readonly target: 'disk' | 'socket' | 'aof';
   readonly startedUs: number;
   readonly startedUnix: number;

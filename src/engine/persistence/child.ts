@@ -154,7 +154,10 @@ export function storeImage(world: World, server: ServerState, image: RdbImage): 
   return true;
 }
 
-/** The C library buffers this many bytes, so a smaller file fails only when it is flushed. */
+/**
+ * The size of the C library's file buffer. On a full disk, writing a smaller RDB file fails only
+ * when the buffer is flushed.
+ */
 const STREAM_BYTES = 4_096;
 
 /** Like `rdbSave`, but without charging any time. Returns false if the disk is full. */

@@ -28,7 +28,10 @@ export interface DatasetSnapshot {
   readonly libraries: readonly string[];
   /** Size of the libraries, keys and values in an RDB, excluding its header and trailer. */
   readonly rdbBytes: number;
-  /** The writes that the snapshot contains. Absent in uploaded files. */
+  /**
+   * Identifies the writes that the snapshot contains, for the ledger of acknowledged writes. Absent
+   * in uploaded files.
+   */
   readonly provenance?: Provenance;
   /** The read-only keyspace snapshot. */
   readonly shared: KeyspaceSnapshot;
@@ -40,7 +43,11 @@ export interface ExpiredKey {
   readonly key: string;
 }
 
-/** @param isEmpty if true, the snapshot has no keys regardless of the keyspace */
+/**
+ * Takes an immutable snapshot of a server's databases and function libraries.
+ *
+ * @param isEmpty if true, the snapshot has no keys regardless of the keyspace
+ */
 export function takeSnapshot(server: ServerState, isEmpty = false): DatasetSnapshot {
   const dataset = datasetOf(snapshotKeyspace(server, isEmpty), libraryCodes(server));
   return isEmpty ? dataset : { ...dataset, provenance: provenanceOf(server) };

@@ -83,7 +83,8 @@ const SCHEDULED_SAVE_CRON = CronOrder.replication + 5;
  */
 function checkSave(value: string): Result<string> {
   const split = splitAtSpaces(value);
-  // A single argument that is an empty C string counts as no argument.
+  // A single argument that starts with a NUL byte is an empty string in C, so it counts as no
+  // argument.
   const words = split.length === 1 && value.startsWith('\0') ? [] : split;
   const numbers = words.map(readCLong);
   const isValid = numbers.every(

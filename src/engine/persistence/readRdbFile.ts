@@ -49,10 +49,13 @@ const ABSENT: Readonly<Record<number, string>> = {
   [Opcode.moduleAux]: 'data of a module',
 };
 
-/** An error message with the rdb.c line number that Redis reports for it. */
+/**
+ * The error message for a truncated RDB file, with the line number in rdb.c that Redis reports for
+ * it.
+ */
 const SHORT = ['Short read or OOM loading DB. Unrecoverable error, aborting now.', 3249] as const;
 
-/** The parts that have been read so far. */
+/** The state of an RDB parse, including the data that has been read so far. */
 interface Reading {
   readonly reader: RdbReader;
   readonly server: ServerState;

@@ -10,7 +10,8 @@ import { subscribeRows } from './subscribeCommands.ts';
 export const pubsubExtension: ServerExtension = {
   name: 'pubsub',
   commands: [...subscribeRows, ...publishRows, ...pubsubRows],
-  // The check never applies to an ordinary client, which has no subscriptions.
+  // `isIdle` is always true, so the fast path for ordinary clients skips this check. Such clients
+  // have no subscriptions.
   gates: [{ at: GateOrder.pubsubContext, gate: contextGate, isIdle: () => true }],
   onClientClosed: (_world, server, client) => unsubscribeFromAll(server, client),
   onClientReset: unsubscribeFromAll,

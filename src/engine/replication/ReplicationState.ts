@@ -70,8 +70,8 @@ export interface ReplicaOfUs {
    */
   skipBytes: number;
   /**
-   * Whether the replica is online after a diskless transfer but the stream is waiting for its ACK
-   * (rule RP22).
+   * Whether the replica is online after a diskless transfer, but the master holds back the
+   * replication stream until the replica's first ACK (rule RP22).
    */
   isHeld: boolean;
   /** The RDB file being sent, and how much of it has been sent. */
@@ -197,8 +197,8 @@ export interface ReplicationState {
   /** Replies that the handshake has received but not yet processed. */
   inbox: Reply[];
   /**
-   * The note that came with the master's last reply, such as the reason for a full sync. Used only
-   * for the trace.
+   * A simulation-only annotation that came with the master's last reply, such as the reason for a
+   * full sync. Used only for the trace.
    */
   note: string;
   /** Replication id and offset that +FULLRESYNC announced. */
@@ -212,7 +212,7 @@ export interface ReplicationState {
   readOffset: number;
   appliedOffset: number;
   masterIoUnix: number;
-  /** The commands of the master's open MULTI. */
+  /** The commands of a transaction from the master whose EXEC has not been executed yet. */
   openUnit: Command[];
   outbox: Command[];
   cachedMaster: CachedMaster | null;

@@ -33,8 +33,8 @@ export function readStream(world: World, server: ServerState): void {
 }
 
 /**
- * The master whose stream is being read. It has no meaning between events, so it is not part of the
- * simulation state.
+ * The client of the master whose replication stream is being read. It is used only within one
+ * event, so it is not part of the simulation state.
  */
 let reading: Client | null = null;
 
@@ -54,10 +54,10 @@ export function executeQueue(world: World, server: ServerState, master: Client):
     const command = queue[done++] as Command;
     runCommand(world, server, master, command);
     if (world.servers[server.process] !== server) return;
-    // The command was postponed, and the end of the pause will requeue it.
+    // A client pause has postponed the command. It is queued again when the pause ends.
     if (master.blocked !== null) break;
-    // The command may have ended replication. REPLICAOF makes no sense in a stream, but it can
-    // occur.
+    // Check that this is still our master, because the command may have ended replication. A
+    // REPLICAOF in the replication stream makes no sense, but it can occur.
     if (replication.master === master) commandProcessed(world, server, master, command);
   }
   dropFirst(queue, done);

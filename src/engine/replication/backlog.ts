@@ -69,7 +69,7 @@ export function appendEntry(backlog: Backlog, command: Command): boolean {
   const { bytes } = command;
   backlog.entries.push(command);
   backlog.histlen += bytes;
-  // JavaScript treats index -1 of an empty array as a property name, which is slow.
+  // Avoid reading index -1 of an empty array, which JavaScript treats as a slow property lookup.
   const tail = blocks.length === 0 ? undefined : blocks[blocks.length - 1];
   if (tail === undefined || tail.used + bytes > tail.size) return false;
   tail.used += bytes;

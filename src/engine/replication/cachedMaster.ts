@@ -42,7 +42,8 @@ export function createMasterClient(
   replication.trouble = null;
   replication.downUnix = 0;
   replication.masterIoUnix = server.unixtime;
-  // Client sockets set TCP_NODELAY, which the handshake connection did not.
+  // Turn off Nagle's algorithm, because client sockets set TCP_NODELAY and the handshake connection
+  // did not.
   const { words } = world.net;
   const bits = replication.socket * SOCKET_FIELDS + SocketField.bits;
   words[bits] = (words[bits] as number) & ~SocketBit.nagle;
@@ -83,8 +84,8 @@ export function onMasterClosed(world: World, server: ServerState, client: Client
   replication.socket = -1;
   replication.link = 'connect';
   replication.downUnix = server.unixtime;
-  // If the master closed the link because of an output buffer overflow, the overflow will recur
-  // when the replica reconnects.
+  // If the master closed the link because of an output buffer overflow, record a sync failure,
+  // because the overflow will recur when the replica reconnects.
   if (syncCause(world, server) === 'outputOverflow') noteSyncFailure(world, server);
   if (replication.masterHost !== null) announceAndConnect(world, server, 'Reconnecting to');
 }

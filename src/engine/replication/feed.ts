@@ -33,7 +33,10 @@ import { selectCommand, type StreamPayload } from './wire.ts';
  * times the normal limit.
  */
 const SLEEP_TRIM_BLOCKS = 10 * TRIM_BLOCKS;
-/** The target size of a segment, which matches the size of one read. */
+/**
+ * The target size of a TCP segment of the replication stream. It matches the size of one read by
+ * the replica.
+ */
 const SEGMENT_BYTES = 16_384;
 /** Number of replication stream segments that are cached for reuse by other replicas. */
 const RECENT_MAX = 4;
@@ -164,7 +167,8 @@ function segmentFrom(
 
 function buildSegment(backlog: Backlog, from: number, end: number): StreamPayload {
   const first = backlog.entries.at(from - backlog.firstSeq) as Command;
-  // Most segments hold one command, and an array literal allocates no spare capacity.
+  // Start with a one-element array literal, which allocates no spare capacity, because most
+  // segments hold only one command.
   const commands = [first];
   let { bytes } = first;
   for (let seq = from + 1; seq < end && bytes < SEGMENT_BYTES; seq++) {

@@ -75,7 +75,7 @@ export function pumpFiles(world: World, server: ServerState): void {
 }
 
 /**
- * Source: replication.c, sendBulkToSlave.
+ * Sends the next chunk of the RDB file to one replica. Source: replication.c, sendBulkToSlave.
  *
  * @returns whether more of the file is left
  */

@@ -149,7 +149,7 @@ export function partBytesOf(image: RdbImage): number {
   return Math.max(1, parts) * PART_BYTES_MIN;
 }
 
-// Diskless transfers
+// The functions below handle diskless transfers, in which the child passes the RDB through a pipe.
 
 function openPipe(world: World, server: ServerState, child: ForkedChild): void {
   const partBytes = partBytesOf(child.image);
@@ -234,12 +234,15 @@ export function sendBulk(
   server.stats.replOutputBytes += bytes;
 }
 
-/** Handles an ACK from a replica whose child may already have exited (rule RP22). */
+/**
+ * Handles an ACK from a replica that is not online yet. The child that sent its RDB may already
+ * have exited, so check for that now instead of at the next cron tick (rule RP22).
+ */
 export function onAckBeforeOnline(world: World, server: ServerState): void {
   checkChildrenDone(world, server);
 }
 
-// After the child exits
+// The functions below handle replicas after the saving child has exited.
 
 /**
  * Persistence callback that runs when the child has been reaped. Source: replication.c,

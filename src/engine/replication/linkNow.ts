@@ -105,7 +105,8 @@ export function isStillLoading(world: World, node: number): boolean {
 function loginNow(server: ServerState, master: ServerState): ReplicaLinkState['login'] {
   const given = configText(server, 'masterauth');
   const user = configText(server, 'masteruser');
-  // Without a password no AUTH is sent, regardless of the user.
+  // Without `masterauth` the replica sends no AUTH, so `masteruser` is ignored and the default user
+  // applies.
   const name = given === '' || user === '' ? DEFAULT_NAME : user;
   if (given === '' && master.needsLogin) return 'missing';
   if (given !== '' && user === '' && defaultUser(master).needsNoPassword) return 'needless';

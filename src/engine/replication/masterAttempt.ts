@@ -28,7 +28,8 @@ function connectWithMaster(world: World, server: ServerState): void {
   const process = world.processes[server.process] as Process;
   const { ip, waitUs } = resolveName(world, replication.masterHost ?? '');
   server.cpuUs += waitUs;
-  // The name did not resolve. Only the effect is modelled, not getaddrinfo's error message.
+  // The master's host name did not resolve. Only the failed connect is simulated, not the error
+  // message of getaddrinfo.
   if (ip === '') {
     log(world, server, 'warning', 'Unable to connect to MASTER: Invalid argument');
     return noteSyncFailure(world, server);
@@ -68,7 +69,9 @@ export function announceAndConnect(
   connectWithMaster(world, server);
 }
 
-/** The remaining bytes of the first unread segment, limited to one read. */
+/**
+ * The number of unread bytes in a socket's first unread segment, capped at the size of one read.
+ */
 export function headBytes(world: World, socket: number): number {
   const { net } = world;
   const seg = net.words[socket * SOCKET_FIELDS + SocketField.recvHead] as number;

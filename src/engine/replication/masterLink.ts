@@ -103,7 +103,11 @@ function advance(world: World, server: ServerState): void {
   }
 }
 
-/** @returns false if the attempt must be abandoned */
+/**
+ * Handles one of the master's replies during the replication handshake.
+ *
+ * @returns false if the connection attempt must be abandoned
+ */
 function onHandshakeReply(world: World, server: ServerState, reply: Reply): boolean {
   const { replication } = server;
   const problem =
@@ -167,7 +171,10 @@ function sendHandshake(world: World, server: ServerState): void {
   sendToMaster(world, server, ['REPLCONF', 'capa', 'eof', 'capa', 'psync2']);
 }
 
-/** The state after `link`, skipping the steps that this configuration does not need. */
+/**
+ * The handshake state that follows `link`, skipping the steps that this configuration does not
+ * need.
+ */
 function nextState(server: ServerState, link: LinkState): LinkState {
   const order: LinkState[] = ['receivePing'];
   if (configText(server, 'masterauth') !== '') order.push('receiveAuth');

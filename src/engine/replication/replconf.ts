@@ -29,7 +29,11 @@ export function replconfCommand(call: Call): Reply | NoReply {
 /** The maximum length of an announced address: NET_HOST_STR_LEN without the terminating zero. */
 const ADDRESS_BYTES_MAX = 255;
 
-/** @returns null to continue with the next pair */
+/**
+ * Applies one option and value pair of REPLCONF.
+ *
+ * @returns null to continue with the next pair
+ */
 function setOption(call: Call, name: string, value: string): Reply | NoReply | null {
   const { world, server, client } = call;
   const replica = replicaOf(client);
@@ -90,8 +94,8 @@ function setFilter(replica: ReplicaOfUs, text: string): ErrorReply | null {
 }
 
 /**
- * Handles REPLCONF ACK. The recorded offset never decreases, and an ACK may start a stream that was
- * waiting for it. Source: replconfCommand.
+ * Handles REPLCONF ACK. The recorded offset never decreases. After a diskless sync, the first ACK
+ * also starts the replication stream to that replica. Source: replconfCommand.
  */
 function onAck(world: World, server: ServerState, client: Client, value: string): void {
   const replica = replicaOf(client);

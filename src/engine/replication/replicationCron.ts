@@ -60,8 +60,8 @@ function masterLinkCron(world: World, server: ServerState): void {
 }
 
 /**
- * Timeouts compare whole seconds with a strict inequality, so the actual delay is in (T, T + 2]
- * seconds.
+ * Checks the replication timeouts. Redis compares whole seconds with a strict inequality, so a
+ * `repl-timeout` of T takes effect after more than T and at most T + 2 seconds.
  */
 function checkTimeouts(world: World, server: ServerState): void {
   const { replication } = server;

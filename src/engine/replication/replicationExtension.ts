@@ -203,7 +203,8 @@ export const replicationExtension: ServerExtension = {
     { at: GateOrder.minReplicas, gate: minReplicasGate, isIdle: asksForNoReplicas },
     { at: GateOrder.readOnlyReplica, gate: readOnlyGate },
     { at: GateOrder.masterDown, gate: masterDownGate, isIdle: isMasterThere },
-    // The check never applies to an ordinary client, which is not a replica.
+    // `isIdle` is always true, so the fast path for ordinary clients skips this check. It applies
+    // only to replicas.
     { at: GateOrder.replicaKeyspace, gate: replicaKeyspaceGate, isIdle: () => true },
   ],
   cron: [

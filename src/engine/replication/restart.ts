@@ -20,8 +20,8 @@ export function rdbPopulateSaveInfo(server: ServerState): ReplicationAux | null 
   const { replId, masterReplOffset } = replication;
   if (replication.masterHost === null) {
     if (replication.backlog === null) return null;
-    // -1 means that no SELECT was sent yet. 0 is safe, because a master that reloads the file
-    // starts with SELECT anyway.
+    // A `selectedDb` of -1 means that no SELECT has been sent yet. Storing 0 instead is safe,
+    // because a master that reloads the file starts its stream with a SELECT anyway.
     const streamDb = Math.max(0, replication.selectedDb);
     return { streamDb, replId, replOffset: masterReplOffset };
   }

@@ -49,7 +49,10 @@ function openEnd({ net: { words } }: World, socket: number, role: number, ref: n
   words[socket * SOCKET_FIELDS + SocketField.ref] = ref;
 }
 
-/** Sets up the master's side of the link. */
+/**
+ * Sets up the master's side of the replication link, as if the replica had been online since
+ * `sinceUs`.
+ */
 function admit(world: World, master: ServerState, server: ServerState, sinceUs: number): void {
   const { masterReplOffset: offset, backlog } = master.replication;
   const client = createClient(master.nextClientId++, server.replication.socket ^ 1, world.nowUs);

@@ -70,7 +70,10 @@ export function shutdownCommand(call: Call): Reply | NoReply {
   return NO_REPLY;
 }
 
-/** A partially loaded dataset is not saved, and a Sentinel has no dataset. */
+/**
+ * Whether SHUTDOWN must skip the save: a partially loaded dataset must not be saved, and a Sentinel
+ * has no dataset.
+ */
 function mayNotSave(server: ServerState): boolean {
   return server.isLoading || !holdsData(server);
 }
@@ -113,7 +116,7 @@ export function pollShutdown(world: World, server: ServerState): void {
 }
 
 /**
- * Source: server.c, finishShutdown.
+ * Completes a shutdown: saves if required, then exits. Source: server.c, finishShutdown.
  *
  * @returns false if saving failed without FORCE, in which case the server keeps running
  */

@@ -55,8 +55,9 @@ export function loadFromSocket(
 }
 
 /**
- * Removes the socket from the ready list. Partial reads put it there for data that has since been
- * read, and only new events may end the blocking read.
+ * Removes the master's socket from the process's ready list and returns its events. A partial read
+ * lists the socket for its remaining data, which has since been read, and only new events may end
+ * the blocking read.
  */
 function unlist(world: World, server: ServerState, socket: number): number {
   const bits = takeEvents(world.net, socket);
@@ -117,7 +118,8 @@ function resumeLoad(world: World, server: ServerState, isOver: boolean): void {
   const { transfer, socket } = server.replication;
   if (transfer === null) return;
   if (isOver) return fail(world, server, 'Connection timed out');
-  // The server may still have been parsing when more data arrived.
+  // Charge the remaining parse time, because the server may still have been parsing earlier data
+  // when this data arrived.
   server.cpuUs += Math.max(0, transfer.parsedUs - world.nowUs);
   loadFromSocket(world, server, transfer, takeEvents(world.net, socket));
 }

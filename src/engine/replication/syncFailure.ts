@@ -30,7 +30,10 @@ export function isStuck({ replication: { trouble } }: ServerState): boolean {
   return trouble !== null && !isKnown(trouble);
 }
 
-/** Whether the reason is a fault or process death that has its own trace event. */
+/**
+ * Whether a sync failure's cause is an injected fault or a process exit, which already has its own
+ * trace event.
+ */
 export function isKnown(reason: SyncCause): boolean {
   const row = CAUSE_ROWS[reason];
   return row.stops === 'sync' && row.isKnown === true;

@@ -71,7 +71,8 @@ export function readSyncBulkPayload(world: World, server: ServerState): void {
   server.stats.netInputBytes += read;
   server.stats.replInputBytes += read;
   transfer.lastIoUnix = server.unixtime;
-  // The next iteration starts the load.
+  // A diskless load starts in the next event loop iteration, so put the socket back on the ready
+  // list.
   if (transfer.target !== 'disk') return raise(world, socket, 0);
   if (transfer.received > 0 && isDiskFull(world, server)) return onDiskFull(world, server);
   if (transfer.image !== null) finishTransfer(world, server, transfer.image);
@@ -179,7 +180,7 @@ export function sendNewlineToMaster(world: World, server: ServerState): void {
   send(world, replication.socket, 1, NEWLINE_REQUEST, serverNowUs(server));
 }
 
-/** Swaps in the data that was loaded alongside the old data. */
+/** Handles the end of a `swapdb` load, in which the newly loaded data replaces the old data. */
 function noteSwap(world: World, server: ServerState): void {
   attachToNewMaster(world, server);
   log(world, server, 'notice', 'MASTER <-> REPLICA sync: Swapping active DB with loaded DB');

@@ -25,8 +25,8 @@ export interface Link {
   isDisconnected: boolean;
   pendingCommands: number;
   /**
-   * Indexes in the Sentinel's connection table, or -1. Links to other Sentinels have no pub/sub
-   * connection.
+   * The link's command connection and pub/sub connection, as indexes in the Sentinel's connection
+   * table; -1 if not open. Links to other Sentinels have no pub/sub connection.
    */
   commands: number;
   pubsub: number;
@@ -45,7 +45,7 @@ export interface Link {
   lastPongMs: number;
 }
 
-/** Bits of `flags`. */
+/** The flag bits of a monitored instance (`Instance.flags`). */
 export const Flag = {
   sDown: 1 << 0,
   oDown: 1 << 1,
@@ -130,7 +130,10 @@ export interface Master extends Instance, InfoFields {
   failoverStateChangeMs: number;
   failoverStartMs: number;
   failoverTimeoutMs: number;
-  /** The failover start time for which the retry delay has already been logged. */
+  /**
+   * The value of `failoverStartMs` for which the delay until the next failover attempt has already
+   * been logged. It prevents repeated log lines.
+   */
   failoverDelayLoggedMs: number;
   promoted: Replica | null;
   replicas: Replica[];

@@ -32,7 +32,7 @@ export function resolve({ world, server, state }: Sentinel, name: string): strin
 }
 
 /**
- * Source: sentinel.c, createSentinelAddr.
+ * Creates an address by resolving a host name. Source: sentinel.c, createSentinelAddr.
  *
  * @param mayBeLost whether to accept a name that does not resolve
  * @returns null if the address is invalid

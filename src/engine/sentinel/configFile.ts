@@ -37,7 +37,8 @@ export function flushConfig(me: Sentinel): boolean {
   const { world, server, state } = me;
   const { isFull, addedSyncUs } = diskOf(world, (world.processes[server.process] as Process).host);
   state.isUnsaved = true;
-  // A slow disk blocks the Sentinel on every save.
+  // On a full or slow disk, write the file immediately instead of deferring it, because each save
+  // then fails or blocks the Sentinel.
   const isSaved = isFull || addedSyncUs > 0 ? writeConfig(me) : true;
   const { configWriteUs, fsyncUs } = machineProfile(server.machine);
   server.cpuUs += configWriteUs * PASSES + fsyncUs * SYNCS;
@@ -104,7 +105,8 @@ function masterLines(state: SentinelState, master: Master): Line[] {
     ['auth-user', master.authUser, master.authUser !== null],
     ['master-reboot-down-after-period', rebootDownAfterMs, rebootDownAfterMs !== 0],
   ];
-  // The promoted replica is written as the master, and the old master as a replica.
+  // During a failover, the promoted replica is written to the file as the master, and the old
+  // master as a replica.
   const replicas = master.replicas.map((replica) =>
     addressOrHostnameEqual(replica, address) ? master : replica,
   );

@@ -5,8 +5,8 @@ export function isSentinelDirective(name: string): boolean {
 }
 
 /**
- * Splits a line into its arguments after `sentinel`. The value may contain spaces unless it is an
- * address.
+ * Splits a Sentinel configuration line into the arguments that follow `sentinel`. The value counts
+ * as one argument and may contain spaces, unless it is an address.
  */
 export function argumentsOf(name: string, value: string): string[] {
   const words = name.slice(PREFIX.length).split(' ').filter(isWord);
@@ -15,8 +15,8 @@ export function argumentsOf(name: string, value: string): string[] {
 }
 
 /**
- * Filters out the empty strings between consecutive spaces, which occur where a host name did not
- * resolve.
+ * Whether a part of a split line is non-empty. Consecutive spaces, which occur where a host name
+ * did not resolve, produce empty parts.
  */
 function isWord(text: string): boolean {
   return text !== '';

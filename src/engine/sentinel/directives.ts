@@ -11,7 +11,10 @@ import { argumentsOf, isSentinelDirective } from './directiveName.ts';
 import { addMaster, addPeer, addReplica } from './instances.ts';
 import type { Master, Sentinel } from './SentinelState.ts';
 
-/** Handles a line's arguments after the first. Returns Redis's error message, or null. */
+/**
+ * Handles a `sentinel …` directive, given the arguments after its name. Returns Redis's error
+ * message, or null on success.
+ */
 type Handle<Subject> = (me: Sentinel, subject: Subject, words: readonly string[]) => string | null;
 
 interface Row<Subject> {
@@ -185,7 +188,7 @@ export function handleConfiguration(me: Sentinel, words: readonly string[]): str
   if (own !== undefined)
     return own.words.includes(rest.length) ? own.handle(me, me, rest) : UNKNOWN;
   const [name, ...values] = rest;
-  // The old form without an ID is ignored.
+  // Ignore the old form of `known-sentinel`, which has no Sentinel ID.
   if (option === 'known-sentinel' && values.length === 2) return null;
   const row = OF_MASTERS[option];
   if (row === undefined || !row.words.includes(values.length)) return UNKNOWN;

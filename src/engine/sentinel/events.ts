@@ -27,9 +27,11 @@ const COMMAND_EVENTS: ReadonlySet<SentinelEvent> = new Set([
 type Facts = Readonly<Record<string, number | string>>;
 
 /**
+ * Logs and publishes a Sentinel event, and adds it to the trace.
+ *
  * @param about the affected instance, or null for the Sentinel itself
- * @param facts extra fields for the trace only; `cause` overrides the master's last event as the
- *   cause
+ * @param facts extra fields for the trace only; a `cause` field replaces the default cause, which
+ *   is the master's last event
  */
 export function sentinelEvent(
   me: Sentinel,

@@ -76,7 +76,8 @@ export function processHelloMessage(me: Sentinel, message: string): void {
   }
   peer.lastHelloMs = nowMs(me);
   forgetHello(me, peer);
-  // A host name is resolved every time, because its IP may change.
+  // Do not cache a hello message that has a host name. The name must be resolved every time,
+  // because its IP may change.
   if (!isIp(ip)) return;
   peer.hello = message;
   me.state.hellos.set(message, peer);

@@ -135,7 +135,10 @@ function instance(
   };
 }
 
-/** The INFO fields before the first reply. The role is the configured one. */
+/**
+ * The initial values of an instance's INFO fields, before its first INFO reply. The reported role
+ * is initially the configured role.
+ */
 function initialInfoFields(me: Sentinel, role: 'master' | 'slave') {
   return {
     info: null,

@@ -28,7 +28,11 @@ export function failoverReconfNextReplica(me: Sentinel, master: Master): void {
   failoverDetectEnd(me, master);
 }
 
-/** @returns whether the replica was sent SLAVEOF just now */
+/**
+ * Sends SLAVEOF to a replica that still needs to be pointed at the new master.
+ *
+ * @returns whether the command was sent in this call
+ */
 function sendNext(me: Sentinel, { promoted }: Master, replica: Replica): boolean {
   if (promoted === null || has(replica, Flag.promoted | Flag.reconfDone)) return false;
   const { slaveReconfTimeout } = me.state.periods;

@@ -38,7 +38,8 @@ function onOtherMaster(me: Sentinel, replica: Replica): void {
   const { master } = replica;
   if (has(replica, Flag.promoted) && master.failoverState === 'wait_promotion')
     return onPromoted(me, replica);
-  // Other Sentinels may have a newer configuration, so wait for their hello messages first.
+  // Before converting this node back to a replica, wait for hello messages, because other Sentinels
+  // may have a newer configuration in which it is the master.
   const waitMs = me.state.periods.publishPeriod * 4;
   const isStanding =
     !has(replica, Flag.promoted) &&

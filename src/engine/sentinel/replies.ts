@@ -49,7 +49,8 @@ function onAnswer(me: Sentinel, instance: Monitored, what: number, reply: Reply)
     case Tag.ping:
       return onPingReply(me, instance, statusOf(reply));
     case Tag.publish:
-      // A rejected hello message is resent in the next tick.
+      // Leave `lastPubMs` unchanged after an error, so that the rejected hello message is resent in
+      // the next tick.
       if (!isError(reply)) instance.lastPubMs = nowMs(me);
       return;
     case Tag.masterDown:
@@ -107,8 +108,9 @@ function onMessage(world: World, conn: Connection, message: Reply): void {
 }
 
 /**
- * Builds the handler for a closed connection. Its pending commands get no reply, and the commands
- * whose replies would be ignored are removed from the pending count.
+ * Builds the handler for a closed connection. Its pending commands will get no reply, so those
+ * whose replies would have been ignored anyway are subtracted from the link's count of pending
+ * commands.
  */
 function whenDown(end: (link: Link) => void): ConnectionUser['onDown'] {
   return (world, conn, _reason, tags) => {

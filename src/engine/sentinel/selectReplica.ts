@@ -25,7 +25,8 @@ export function unfitness(me: Sentinel, master: Master, replica: Replica): Ineli
   if (replica.link.isDisconnected) return 'disconnected';
   if (now - replica.link.lastAvailMs > silenceMaxMs) return 'silent';
   if (replica.slavePriority === 0) return 'priorityZero';
-  // While the master is down, INFO is polled every second.
+  // While the master is down, replicas are sent INFO every second, so a more recent reply is
+  // required.
   const infoMaxMs = isMasterDown ? silenceMaxMs : infoPeriod * 3;
   if (now - replica.infoRefreshMs > infoMaxMs) return 'oldInfo';
   const masterDownMs = isMasterDown ? now - master.sDownSinceMs : 0;

@@ -5,7 +5,11 @@
 import { exitFatally } from '../server/fatalExit.ts';
 import type { Sentinel } from './SentinelState.ts';
 
-/** @returns whether the process has exited */
+/**
+ * Crashes the Sentinel if SENTINEL SIMULATE-FAILURE requested a crash at this stage of a failover.
+ *
+ * @returns whether the process has exited
+ */
 export function simFailureCrash(
   { world, server, state }: Sentinel,
   moment: 'crashAfterElection' | 'crashAfterPromotion',

@@ -38,7 +38,7 @@ export function sentinelTimer(world: World, server: ServerState): void {
   let done: Master | null = null;
   for (const master of me.state.masters) {
     handleRedisInstance(me, master);
-    // SENTINEL SIMULATE-FAILURE has ended the process.
+    // Stop if SENTINEL SIMULATE-FAILURE has just crashed the process.
     if (world.servers[server.process] !== server) return;
     for (const other of master.replicas) handleRedisInstance(me, other);
     for (const other of master.sentinels) handleRedisInstance(me, other);

@@ -11,8 +11,8 @@ export interface CallStats {
   lastUs: number;
   lastCalls: number;
   /**
-   * A histogram of the earlier calls, which maps each bucket's upper bound in ns to its number of
-   * calls.
+   * A latency histogram of the calls before those counted in `lastCalls`. It maps each bucket's
+   * upper bound in ns to its number of calls.
    */
   durations: Map<number, number>;
 }

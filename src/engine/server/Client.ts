@@ -26,14 +26,15 @@ export interface WaitingCall {
 
 export interface Blocked {
   /**
-   * `wait`, `postponed` (CLIENT PAUSE), or the type of the awaited keys, such as `list` or `zset`.
+   * What the client is blocked on: `wait`, `postponed` (CLIENT PAUSE), or the type of the awaited
+   * keys, such as `list` or `zset`.
    */
   readonly kind: string;
   /** The deadline in virtual µs, or Infinity for no timeout. */
   deadlineUs: number;
   /** Extra data for the code that blocked the client. */
   readonly facts: Readonly<Record<string, unknown>>;
-  /** Null for a postponed client, whose command has not run yet. */
+  /** The blocked command, or null for a postponed client, whose command has not run yet. */
   call: WaitingCall | null;
 }
 
@@ -41,7 +42,10 @@ export interface Transaction {
   commands: Command[];
   /** The combined flags of all queued commands. The pre-command checks apply them to EXEC. */
   flags: CommandFlag[];
-  /** The permissive flags (`loading`, `stale`) that some queued command lacks. */
+  /**
+   * The flags `loading` and `stale`, if some queued command lacks them. EXEC is allowed while
+   * loading or with stale data only if every queued command is.
+   */
   lacking: CommandFlag[];
   /** Whether an error occurred while queueing, so that EXEC will abort. */
   isDirty: boolean;
@@ -88,8 +92,8 @@ export interface Client {
   /** The client's subscriptions, or null if it has none. */
   subscriptions: Subscriptions | null;
   /**
-   * While EXEC runs: messages for this client, which are interleaved with the replies to its
-   * commands.
+   * Push messages for this client that are held back while its EXEC runs, to be interleaved with
+   * the replies to its commands. Null outside EXEC.
    */
   held: Reply[] | null;
   /** Whether the client is in MONITOR mode. */

@@ -16,8 +16,8 @@ export interface Command {
    */
   readonly keyNumber?: number | undefined;
   /**
-   * The position in the write log (the ledger's history of changes) of the dataset that propagated
-   * the command; see `provenance.ts`.
+   * The position that the propagating server's dataset had in the ledger's write log. It lets the
+   * ledger track which writes a replica or file holds; see `provenance.ts`.
    */
   readonly stamp?: number;
   /**

@@ -11,7 +11,7 @@ import type { NoReply, Reply } from './Reply.ts';
 import type { ServerState } from './ServerState.ts';
 import type { CommandTexts } from './table/commandTexts.table.ts';
 
-/** The arguments of a handler. */
+/** The context that a command handler receives. */
 export interface Call {
   readonly world: World;
   readonly server: ServerState;
@@ -24,7 +24,7 @@ export interface Call {
 export interface CommandSpec {
   /** The name in lower case. A subcommand is written as `parent|sub`. */
   readonly name: string;
-  /** Index in the command table of 7.0.15, starting at 1. */
+  /** The command's index in the command table of Redis 7.0.15, starting at 1. */
   readonly index?: number;
   /**
    * The number of arguments, including the command and subcommand names. A negative value -n means
@@ -37,11 +37,17 @@ export interface CommandSpec {
    * the end, and [0, 0, 0] means no keys.
    */
   readonly keys: readonly [number, number, number];
-  /** Finds the key positions of a command whose keys `keys` cannot describe. */
+  /**
+   * Finds the key positions of a command such as EVAL, for which the fixed positions in `keys` are
+   * not enough.
+   */
   readonly movableKeys?: (argv: readonly string[]) => number[];
   /** Positions of shard channels, which hash like keys, in the same format as `keys`. */
   readonly shardChannels?: readonly [number, number, number];
-  /** Whether the command only reads or modifies key values (see `activity.ts`). */
+  /**
+   * Whether the command only reads or modifies key values, which qualifies it for the fast path in
+   * `activity.ts`.
+   */
   readonly isPlain?: boolean;
   /** Help texts for a command that is not in `commandTexts.table.ts`. */
   readonly texts?: CommandTexts;

@@ -106,7 +106,10 @@ export const CronOrder = {
 
 export type ServerStep = (world: World, server: ServerState) => void;
 
-/** A hook with its position within a phase. */
+/**
+ * A periodic task of a server, with its position (`at`) among the before-sleep tasks or the cron
+ * tasks.
+ */
 export interface OrderedStep {
   readonly at: number;
   readonly step: ServerStep;
@@ -137,7 +140,8 @@ export interface KeyspaceEvent {
 }
 
 /**
- * The connections of a subsystem: how many count against maxclients, and the size of their buffers.
+ * The non-client connections of a subsystem, such as cluster bus links: how many count against
+ * maxclients, and the size of their buffers.
  */
 export interface OwnLinks {
   readonly connections: number;

@@ -7,12 +7,12 @@ import { createReplyRoom, type ReplyBufferUsage } from './clientBuffers.ts';
 import { createWire, type Wire } from './encodeReply.ts';
 import { createQueryBuffer, type QueryBuffer } from './QueryBuffer.ts';
 
-/** The input and output sides of the connection. */
+/** The input and output buffers of a connection from an external client. */
 export interface ExternalBuffers {
   query: QueryBuffer;
   wire: Wire;
   replies: ReplyBufferUsage;
-  /** Bytes written to the socket so far. The contents of `wire` come after them. */
+  /** Bytes written to the socket so far, excluding the pending output in `wire`. */
   sentBytes: number;
 }
 

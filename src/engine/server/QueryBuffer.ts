@@ -27,7 +27,7 @@ export interface QueryBuffer {
   pieces: string[];
   crumbs: string[];
   gatheredBytes: number;
-  /** The memory that this buffer would take in a real server. */
+  /** The memory that this query buffer would take in a real server. */
   room: QueryBufferUsage;
 }
 
@@ -60,7 +60,7 @@ export function unparsedBytes(query: QueryBuffer): number {
   return query.text.length - query.at + query.gatheredBytes;
 }
 
-/** The first unparsed bytes. */
+/** The first `count` bytes that have not been parsed yet. */
 export function firstBytes(query: QueryBuffer, count: number): string {
   const gathered = [...query.pieces.slice(0, 1), ...query.crumbs].join('');
   return (gathered + query.text.slice(query.at, query.at + count)).slice(0, count);

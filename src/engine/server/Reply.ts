@@ -81,8 +81,8 @@ export interface SeveralReplies {
 }
 
 /**
- * The `*n` header of an array without its elements. They follow one by one, or not at all if a
- * transaction runs CLIENT REPLY OFF.
+ * The `*n` header of an array reply without its elements. The elements are sent as separate
+ * replies, or not at all if a transaction runs CLIENT REPLY OFF.
  */
 export interface ArrayHead {
   readonly arrayHead: number;
@@ -93,7 +93,10 @@ export const QUEUED: SimpleReply = { simple: 'QUEUED' };
 export const PONG: SimpleReply = { simple: 'PONG' };
 export const NULL_ARRAY: NullArrayReply = { nullArray: true };
 
-/** Returned by a handler that answers later (blocked) or never (replica stream). */
+/**
+ * Returned by a command handler that sends no reply now: either the client is blocked and gets its
+ * reply later, or the command has no reply (as in the replication stream).
+ */
 export const NO_REPLY = { noReply: true } as const;
 export type NoReply = typeof NO_REPLY;
 

@@ -42,7 +42,10 @@ export interface ServerStats {
   syncPartialErr: number;
   unexpectedErrorReplies: number;
   totalErrorReplies: number;
-  /** Indexed by the command's position in the 7.0.15 command table. Null if it was never called. */
+  /**
+   * The call statistics of each command, indexed by its position in the Redis 7.0.15 command table.
+   * An entry is null if the command was never called.
+   */
   calls: (CallStats | null)[];
   /** Error replies by their first word (INFO errorstats). */
   errors: Map<string, number>;
@@ -51,15 +54,18 @@ export interface ServerStats {
   /** How often the cron shrank or expanded a client's reply buffer. */
   replyShrinks: number;
   replyExpands: number;
-  /** Values, and keys of flushed databases, that were freed in the background. */
+  /**
+   * Number of objects that were freed in the background: large values, and the keys of flushed
+   * databases.
+   */
   lazyFreed: number;
   /** Number of saves to disk that were started. */
   saves: number;
   /** CPU time used, µs. */
   cpuUs: number;
   /**
-   * The CPU time used in the last full second, for the UI, and the total CPU time at the end of
-   * that second.
+   * `cpuLastSecondUs` is the CPU time used in the last full second, for the UI. `cpuThenUs` is the
+   * total CPU time at the end of that second.
    */
   cpuLastSecondUs: number;
   cpuThenUs: number;
@@ -92,8 +98,8 @@ export interface ServerState extends ServerSlices {
   clients: Map<number, Client>;
   nextClientId: number;
   /**
-   * Clients with pending output, in the order in which the event loop will write to them (newest
-   * first).
+   * Clients with pending output, oldest first. The event loop writes to them in reverse order,
+   * starting with the newest.
    */
   pendingWrites: Client[];
   /** Clients to be closed before the event loop sleeps because they have too much unread output. */
@@ -107,7 +113,10 @@ export interface ServerState extends ServerSlices {
   /** Deadline of serverCron on the monotonic clock. */
   cronAtUs: number;
   cronLoops: number;
-  /** The next cron tick that has periodic work. Earlier ticks have none. */
+  /**
+   * The number of the next cron tick in which a periodic task is due. An idle server can skip those
+   * tasks until then.
+   */
   idleUntilLoop: number;
   /** The start times of the latest serverCron run and of the one before it. */
   cronRanUs: number;
@@ -119,7 +128,10 @@ export interface ServerState extends ServerSlices {
    * `markActive`; see `loop.ts`.
    */
   idle: number;
-  /** The `loopStartUs` of the iteration in which the server was last marked active. */
+  /**
+   * The start time (`loopStartUs`) of the event loop iteration in which the server was last marked
+   * active.
+   */
   activeUs: number;
   /**
    * True while simple key-value commands can skip the pre-command checks, because nothing is in
@@ -134,8 +146,8 @@ export interface ServerState extends ServerSlices {
   dirty: number;
   readonly provenance: ServerProvenance;
   /**
-   * Whether the server is a replica. Replication sets this flag, which expiry, cluster and
-   * scripting read more often than the master link itself.
+   * Whether the server is a replica. Replication keeps this flag up to date, so that expiry,
+   * cluster and scripting code can check the role without looking at the master link.
    */
   isReplica: boolean;
   isLoading: boolean;

@@ -15,7 +15,7 @@ const BLOCK = 256;
 
 interface Block {
   readonly numbers: Int32Array;
-  /** Commands that cannot be derived from numbers, by their index in the block. */
+  /** The commands that have no compact numeric form, by their index in the block. */
   readonly others: Map<number, Command>;
 }
 

@@ -1,10 +1,11 @@
 /**
- * Finds work that a server can skip. A *plain* command only reads or modifies key values. A server
- * can skip the pre-command checks (gates) for plain commands while nothing is in progress that
- * could affect them: no client is paused or blocked, memory is not short and no data is loading.
- * Each check and periodic task reports this through its `isIdle` function. It is then skipped until
- * something other than a plain command happens, which `markActive` signals. Every serverCron tick
- * that runs all its tasks checks again.
+ * Determines which work a server can skip, for speed. A *plain* command only reads or modifies key
+ * values. A server can skip the pre-command checks (gates) for plain commands while nothing is in
+ * progress that could affect them: no client is paused or blocked, memory is not short and no data
+ * is loading. Each check and periodic task reports through its `isIdle` function whether it can be
+ * skipped. It is then skipped until something other than a plain command happens, which
+ * `markActive` signals. The `isIdle` functions are evaluated again in every serverCron tick that
+ * runs all its tasks.
  */
 import type { Client } from './Client.ts';
 import { kit, kitOf } from './kit.ts';

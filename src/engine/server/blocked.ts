@@ -55,7 +55,7 @@ export function registerUnblockHook(kind: string, end: UnblockHook): void {
 }
 
 /**
- * Source: blocked.c, blockClient.
+ * Blocks a client until it is unblocked or its deadline passes. Source: blocked.c, blockClient.
  *
  * @param deadlineUs virtual µs, or Infinity for no deadline
  */
@@ -87,8 +87,8 @@ function endWait(server: ServerState, client: Client): void {
 }
 
 /**
- * A client that was closed while blocked keeps its `blocked` field, so callers can see how it
- * ended.
+ * Removes a closed client from the set of blocked clients. The client keeps its `blocked` field, so
+ * callers can see that it was blocked when it was closed.
  */
 function forgetWait(server: ServerState, client: Client): void {
   if (client.blocked === null) return;
@@ -132,7 +132,7 @@ export function noteServedChange(world: World, server: ServerState, client: Clie
   );
 }
 
-/** The kinds of wait that Redis does not count as blocked clients. */
+/** The values of `Blocked.kind` that Redis does not count as blocked clients. */
 const NOT_WAITING_KINDS: ReadonlySet<string> = new Set(['postponed', 'script']);
 
 /**
@@ -195,7 +195,8 @@ function processUnblockedClients(world: World, server: ServerState): void {
       if (client !== undefined)
         (queueRunners.get(client.kind) ?? drainQueue)(world, server, client);
       if (world.servers[server.process] !== server) return;
-      // The process is now blocked in a system call, so the remaining clients have to wait.
+      // If one of this client's commands has blocked the process in a system call, the remaining
+      // clients have to wait until the call returns.
       if (world.processes[server.process]?.awaits === NOT_WAITING) continue;
       server.blocking.unblocked.unshift(...ids.slice(place + 1));
       return;

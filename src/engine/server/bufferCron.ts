@@ -12,11 +12,14 @@ import { EMPTY_QUERY_BYTES, isSettled, resizeQuery, resizeReplies } from './clie
 import { serverMs } from './clock.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
-/** Number of seconds of history. Source: CLIENTS_PEAK_MEM_USAGE_SLOTS. */
+/**
+ * Number of seconds for which the largest client buffer sizes are remembered. Source:
+ * CLIENTS_PEAK_MEM_USAGE_SLOTS.
+ */
 const RECENT_S = 8;
 /**
- * CLIENTS_CRON_MIN_ITERATIONS: at least this many clients are checked per tick, and all of them
- * within a second.
+ * Minimum number of clients whose buffers are checked in one cron tick (CLIENTS_CRON_MIN_ITERATIONS
+ * in Redis). All clients are checked within a second.
  */
 const CLIENTS_PER_TICK_MIN = 5;
 /** Seconds since the client last sent or received anything, as shown by CLIENT LIST. */
@@ -39,7 +42,11 @@ export function resizeBuffers(world: World, server: ServerState): void {
   }
 }
 
-/** @returns true if the client does not need to be checked again for now */
+/**
+ * Resizes one client's query and reply buffers.
+ *
+ * @returns true if the cron does not need to check this client again until it has more traffic
+ */
 function resizeBuffersOf(world: World, server: ServerState, client: Client): boolean {
   const { outside, outputBytes } = client;
   if (outside === null) return true;

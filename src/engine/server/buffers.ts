@@ -31,7 +31,10 @@ export interface BuffersSlice {
   /** IDs of clients whose buffers the cron must check. */
   unsettled: Set<number>;
   replies: ReplyResizing;
-  /** A ring buffer with one entry per second. */
+  /**
+   * The largest client buffer sizes of the last few seconds, as a ring buffer with one entry per
+   * second.
+   */
   recent: RecentBuffers[];
 }
 
@@ -101,7 +104,7 @@ const CLIENT_BYTES = 2352;
 export interface BufferCounts {
   /** The total number of bytes that the subsystem holds. */
   readonly all: (server: ServerState) => number;
-  /** The part of `all` that does not count toward eviction. */
+  /** The part of the subsystem's memory that does not count toward the maxmemory limit. */
   readonly uncounted: (server: ServerState) => number;
   /**
    * The part of the subsystem's memory that is still to be sent to a client: the number of blocks
@@ -112,7 +115,8 @@ export interface BufferCounts {
 
 const counts = new Map<string, BufferCounts>();
 /**
- * The registered counters as an array, because every cron tick of a busy server iterates over them.
+ * The memory counters of all registered subsystems. They are also kept in this array because every
+ * cron tick of a busy server iterates over them.
  */
 const counted: BufferCounts[] = [];
 
@@ -132,7 +136,7 @@ export function bytesHeldBy(server: ServerState, name: string): number {
   return counts.get(name)?.all(server) ?? 0;
 }
 
-/** Bytes that do not count toward eviction. */
+/** Total bytes of buffer memory that do not count toward the maxmemory limit. */
 export function uncountedBytes(server: ServerState): number {
   let bytes = 0;
   for (const { uncounted } of counted) bytes += uncounted(server);

@@ -7,10 +7,16 @@
 import { cString } from '../../base/cString.ts';
 import { INT64_MAX, INT64_MIN } from '../keyspace/integers.ts';
 
-/** Leading whitespace, a sign and leading zeros are all accepted. */
+/**
+ * Matches an integer as strtoll accepts it, with optional leading whitespace, sign and leading
+ * zeros.
+ */
 const LONG = /^[\t-\r ]*([+-]?)(\d+)$/;
 
-/** Clamps to 64 bits. Returns 0 for an empty string and null if the text is not a number. */
+/**
+ * Parses an integer like strtoll, clamping it to 64 bits. Returns 0 for an empty string and null if
+ * the text is not a number.
+ */
 export function readCLong(text: string): bigint | null {
   const word = cString(text);
   if (word === '') return 0n;

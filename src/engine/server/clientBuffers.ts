@@ -24,7 +24,10 @@ export interface QueryBufferUsage {
   counted: number;
   /** Peak usage since the cron last checked. */
   peak: number;
-  /** Whether the long argument that is being read will be the only content of the buffer. */
+  /**
+   * Whether the big argument that is being read will be the query buffer's only content, in which
+   * case Redis reuses the buffer for the argument.
+   */
   isWordAlone: boolean;
 }
 
@@ -45,8 +48,8 @@ const READ_BYTES = 16_384;
 const BIG_ARGUMENT_BYTES = 32_768;
 const LARGE_BYTES = 32_768;
 /**
- * The query buffer may keep up to `SPARE_BYTES` of unused space, and more than that for `IDLE_S`
- * seconds after a read.
+ * The cron shrinks a query buffer only if it has more than `SPARE_BYTES` of unused space. It treats
+ * the client as idle after `IDLE_S` seconds without a read.
  */
 const SPARE_BYTES = 4096;
 const IDLE_S = 2;
@@ -113,7 +116,7 @@ function ensureCapacity(query: QueryBufferUsage, more: number, isGreedy: boolean
 }
 
 /**
- * Called before a read adds bytes.
+ * Updates a query buffer's capacity before a read adds bytes to it.
  *
  * @param wordBytes the length of the argument being read, or -1 if unknown
  */
@@ -127,9 +130,9 @@ export function noteRead(query: QueryBufferUsage, bytes: number, wordBytes: numb
 }
 
 /**
- * Called after the length of an argument was read.
+ * Updates a query buffer's capacity after the length of an argument was parsed.
  *
- * @param unparsed the bytes that follow it in the buffer
+ * @param unparsed the number of bytes that follow the length in the buffer
  */
 export function noteArgumentLength(
   query: QueryBufferUsage,
@@ -159,7 +162,7 @@ export function trimParsed(query: QueryBufferUsage, unparsed: number): void {
 }
 
 /**
- * Called after a reply was added.
+ * Updates a reply buffer's peak usage after a reply was added.
  *
  * @param outputBytes all output that is waiting to be sent
  */
@@ -179,7 +182,10 @@ export function resizeQuery(query: QueryBufferUsage, idleS: number, wordBytes: n
   query.peak = inUse;
 }
 
-/** A large sds string that shrinks only a little keeps its header type. */
+/**
+ * Shrinks a query buffer to `bytes`. As in Redis, a large sds string that shrinks only a little
+ * keeps its header type.
+ */
 function shrink(query: QueryBufferUsage, bytes: number): void {
   const fitting = headerBytes(bytes);
   const keeps = fitting === query.header || (fitting < query.header && fitting > 3);

@@ -15,7 +15,10 @@ import { serverNowUs, type ServerState } from './ServerState.ts';
 
 /** The size of the client structure. */
 const RECORD_BYTES = 768;
-/** The query buffer: its capacity for one read, and the size that the allocator returns for it. */
+/**
+ * The capacity of a query buffer that is sized for one read, and the number of bytes that the
+ * allocator returns for it.
+ */
 const QUERY_CAPACITY_BYTES = 20_474;
 const QUERY_BYTES = 20_480;
 /** The query buffer is freed after this much idle time. */
@@ -33,8 +36,8 @@ const QUEUED_BYTES = 24;
 const WATCH_BYTES = 56;
 const SUBSCRIPTION_BYTES = 24;
 /**
- * The hash table of subscriptions: its minimum size, and the fraction of buckets in use when it is
- * full.
+ * Parameters of a client's hash table of subscriptions: its minimum number of buckets, and the
+ * fraction of buckets that are non-empty when it has as many entries as buckets.
  */
 const SLOTS_MIN = 4;
 const USED_FRACTION = 0.63;
@@ -94,7 +97,7 @@ function queryMemory(server: ServerState, client: Client, argv: readonly string[
     const { length, room, allocated } = client.outside.query.room;
     return { length, free: Math.max(0, room - length), allocated };
   }
-  // The running command is still in the buffer.
+  // The bytes of the command that is being executed still count as part of the query buffer.
   const queued = client.queue.reduce((sum, command) => sum + command.bytes, 0);
   const running = argv.length > 0 && client.blocked === null ? commandBytes(argv) : 0;
   const length = Math.max(running, queued);
@@ -121,7 +124,7 @@ function argvMemory(argv: readonly string[]): number {
   return wordBytes(argv) + argv.length * ARGUMENT_POINTER_BYTES;
 }
 
-/** The array of queued commands has a capacity of 2, 4, 8, … */
+/** The memory of a transaction's array of queued commands, whose capacity grows as 2, 4, 8, … */
 function tableBytes({ multi }: Client): number {
   const queued = multi?.commands.length ?? 0;
   if (queued === 0) return 0;

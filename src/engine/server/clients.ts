@@ -101,7 +101,7 @@ export function onClientSocket(
     raise(world, socket, SocketBit.eof);
 }
 
-/** A read that returns end of file still counts as a read. */
+/** Closes a client whose read returned end of file. That read still counts in the statistics. */
 function closeRead(world: World, server: ServerState, client: Client): void {
   server.stats.reads++;
   closeClient(world, server, client);
@@ -138,7 +138,7 @@ function readExternal(
 }
 
 /**
- * The client whose commands are being read. It has no meaning between events, so it is not part of
+ * The client whose commands are being read. It is used only within one event, so it is not part of
  * the simulation state.
  */
 let reading: Client | null = null;
@@ -170,7 +170,8 @@ export function drainQueue(world: World, server: ServerState, client: Client): v
 }
 
 /**
- * Removes the first `count` items. Popping all of them preserves the array's capacity for reuse.
+ * Removes the first `count` items of an array. If that empties the array, the items are popped,
+ * which preserves its capacity for reuse.
  */
 export function dropFirst(list: unknown[], count: number): void {
   if (count < list.length) list.splice(0, count);
@@ -178,8 +179,8 @@ export function dropFirst(list: unknown[], count: number): void {
 }
 
 /**
- * A spare empty array that is swapped with a server's `pendingWrites`. It has no meaning between
- * events, so it is not part of the simulation state.
+ * A spare empty array that is swapped with a server's `pendingWrites` to avoid an allocation. It is
+ * always empty between events, so it is not part of the simulation state.
  */
 let spare: Client[] = [];
 afterFailure(() => {

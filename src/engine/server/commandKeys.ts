@@ -30,5 +30,8 @@ function tripled(triple: readonly [number, number, number], words: number): read
   return positions;
 }
 
-/** Shared results for the common case of one key. */
+/**
+ * Preallocated results of `keyPositions` for the common case of a single key, indexed by the key's
+ * position.
+ */
 const ONE: readonly (readonly number[])[] = [[0], [1], [2], [3]];

@@ -27,7 +27,10 @@ export interface ConfigSpec {
   readonly alias?: string;
   /** Accepted numbers outside this range are clamped to it (hz). */
   readonly clamp?: readonly [number, number];
-  /** Formats the value for CONFIG GET if it is not shown in full. */
+  /**
+   * Formats the stored value for CONFIG GET, for directives whose value Redis does not print in
+   * full.
+   */
   readonly print?: (value: string) => string;
   /**
    * Returns the reason why the server cannot run with this new value, or null. Called after all

@@ -26,7 +26,7 @@ export function saveConfig(world: World, server: ServerState): boolean {
   const path = pathOf(server.process, NAME);
   for (const extension of kitOf(server).extensions) extension.beforeConfigSaved?.(server);
   const shared = { ...Object.fromEntries(server.config), ...server.fileLines };
-  // In Cluster mode, the replication topology is stored in nodes.conf.
+  // Omit `replicaof` in Cluster mode, where the replication topology is stored in nodes.conf.
   if (server.config.get('cluster-enabled') === 'yes') delete shared['replicaof'];
   if (!writeFile(world, host, path, { bytes: fileBytes(server), shared })) {
     const text = 'Failed after writing (0) bytes to tmp config file (No space left on device)';

@@ -14,6 +14,8 @@ import { parseMemory } from './memoryValue.ts';
 const INT64_MAX = 2n ** 63n - 1n;
 
 /**
+ * Parses and validates a directive's value.
+ *
  * @param current the directive's current value, for directives whose value can be partially updated
  * @returns the value as CONFIG GET prints it, or Redis's error text without its prefix
  */

@@ -33,7 +33,10 @@ function callStatsOf(server: ServerState, spec: CommandSpec): CallStats {
  */
 const NOT_IN_TABLE = 0;
 
-/** Fills the array up to `index`, so that it has no holes. */
+/**
+ * Creates a command's initial statistics, after padding `calls` up to `index` so that the array has
+ * no holes.
+ */
 function freshStats(calls: (CallStats | null)[], index: number, name: string): CallStats {
   while (calls.length <= index) calls.push(null);
   return withCopyLayout({

@@ -15,7 +15,11 @@ import { log } from './ServerState.ts';
 
 const ASSERTION = 'assertion failed: ';
 
-/** @param words the arguments of the command that the server was executing */
+/**
+ * Logs a bug report and kills the server process.
+ *
+ * @param words the arguments of the command that the server was executing
+ */
 export function crashServer(
   world: World,
   process: Process,

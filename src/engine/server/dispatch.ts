@@ -212,8 +212,8 @@ function rejectCommand(call: Call, refusal: ErrorReply, spec?: CommandSpec): voi
 }
 
 /**
- * Number of hooks that get their own call site, so that the compiler can inline them (see
- * `gateRow.ts`).
+ * Number of hooks of each kind that are called individually instead of in a loop, so that the
+ * compiler can inline them (see `gateRow.ts`).
  */
 const NAMED = 2;
 
@@ -223,8 +223,8 @@ function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
   updateClock(world, server);
   beginUnit(call.argv);
   const reply = callCommand(call, spec, startCpuUs);
-  // Queue the reply before propagating to replicas, because the client queued last is written first
-  // (rule TB6).
+  // Queue the reply before propagating the command. The client that is queued last is written to
+  // first, so replicas get the write before the client gets its reply (rule TB6).
   if (reply !== NO_REPLY) addReply(server, client, reply as Reply);
   endCommand(call, spec);
   const { onCommandDone, afterReply } = kitOf(server);

@@ -104,7 +104,10 @@ function putBulk(wire: Wire, text: string): void {
   putBody(wire, text);
 }
 
-/** Appends a text and the CRLF after it. */
+/**
+ * Appends the body of a string reply and the CRLF after it. A long body is stored as slices instead
+ * of being concatenated.
+ */
 function putBody(wire: Wire, text: string): void {
   if (text.length < PIECE_BYTES) return put(wire, `${text}${CRLF}`);
   endPiece(wire);

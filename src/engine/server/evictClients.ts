@@ -77,7 +77,7 @@ export function evictClients(world: World, server: ServerState): void {
   if (clients === null || touched === null) return;
   for (const id of touched) {
     const client = server.clients.get(id);
-    // Clients that cannot be evicted are only measured by the cron.
+    // Skip clients that cannot be evicted, because only the cron measures those.
     if (client !== undefined && isEvictable(client)) measureClient(server, clients, client);
   }
   touched.clear();
@@ -120,7 +120,11 @@ export function forgetUsage(server: ServerState, client: Client): void {
   clients.usages.delete(client.id);
 }
 
-/** @returns false if no evictable client is left */
+/**
+ * Evicts one client from the bucket of the largest clients.
+ *
+ * @returns false if no evictable client is left
+ */
 function evictLargest(world: World, server: ServerState, clients: ClientUsage): boolean {
   let first: [Client, Usage] | null = null;
   for (const [id, usage] of clients.usages) {

@@ -17,7 +17,8 @@ export function hzOf(server: ServerState): number {
   // a variable key would take as long as the rest of their cron tick.
   let hz = server.numbers['hz'] ?? 0;
   const clients = server.clients.size;
-  // Redis uses integer division here.
+  // Compare with `CLIENTS_PER_TICK_MAX + 1` to match Redis, which uses integer division to compute
+  // the clients per tick.
   if (clients < (CLIENTS_PER_TICK_MAX + 1) * hz || !configBool(server, 'dynamic-hz')) return hz;
   while (hz < HZ_MAX && clients >= (CLIENTS_PER_TICK_MAX + 1) * hz) hz = Math.min(hz * 2, HZ_MAX);
   return hz;

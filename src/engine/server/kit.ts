@@ -51,9 +51,15 @@ export interface Phase<Step extends OrderedStep> {
   all: ServerStep[];
   /** The tasks that can never be skipped. Only these run on an idle server. */
   neverIdle: ServerStep[];
-  /** The tasks of `neverIdle`, as the fixed-length tuple that `tickIdle` calls. */
+  /**
+   * The tasks that can never be skipped (`neverIdle`), as the fixed-length tuple that the idle fast
+   * path (`tickIdle`) calls.
+   */
   lastSteps: LastSteps;
-  /** The tasks that can never be skipped, plus the periodic tasks. */
+  /**
+   * The tasks that can never be skipped, plus the periodic tasks. An idle server runs these in cron
+   * ticks in which a periodic task is due.
+   */
   awake: ServerStep[];
   /** The predicates that must all return true for the server to be idle in this phase. */
   idleTests: ((server: ServerState) => boolean)[];

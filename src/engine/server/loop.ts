@@ -45,7 +45,7 @@ export function runServerLoop(world: World, process: Process, socket: number): v
   if (process.awaits !== NOT_WAITING) return;
   if (isAlive(world, server) && server.cronAtUs <= serverNowUs(server))
     runCron(world, server, process);
-  // After SHUTDOWN, from a client or from the cron, there is nothing left to do.
+  // Stop if the process has exited, which SHUTDOWN can cause from a client or from the cron.
   if (!isAlive(world, server)) return;
   const { beforeSleep } = kitOf(server);
   if ((server.idle & IdlePhase.beforeSleep) !== 0) runSteps(world, server, beforeSleep.neverIdle);
@@ -125,8 +125,8 @@ export const IDLE_BEFORE_SLEEP = IdlePhase.beforeSleep;
  */
 export const QUIET = 4;
 /**
- * A bit of `ServerState.idle` that means that the rates in INFO are up to date (`metrics.ts`).
- * Marking the server active clears it.
+ * A bit of `ServerState.idle` that means that the per-second rates in INFO need no update
+ * (`metrics.ts`). Marking the server active clears it.
  */
 export const COUNTED = 8;
 
@@ -165,15 +165,15 @@ function handleReady(world: World, server: ServerState, process: Process, socket
   if (socket >= 0) return handleIfOurs(world, server, socket);
   const count = Math.min(ready.length, EVENTS_PER_LOOP);
   for (let i = 0; i < count; i++) {
-    // A process that died while handling another socket has nothing left to do.
+    // Stop if the process exited while handling an earlier socket.
     if (!isAlive(world, server)) return;
     // A process that is blocked in a system call handles the remaining sockets when the call
     // returns.
     if (process.awaits !== NOT_WAITING) return dropFirst(ready, i);
     handleIfOurs(world, server, ready[i] as number);
   }
-  // The array keeps its capacity. Sockets that became ready in the meantime stay for the next
-  // iteration.
+  // Remove only the sockets that were handled. Sockets that became ready in the meantime stay in
+  // the list for the next iteration.
   dropFirst(ready, count);
 }
 
@@ -250,11 +250,12 @@ function runCron(world: World, server: ServerState, process: Process): void {
   const { cron } = kitOf(server);
   const steps = stepsOfTick(server);
   runSteps(world, server, steps);
-  // Periodic tasks handle clients and the master link, and may have created work for other tasks.
+  // On an idle server with clients or a master link, the periodic tasks may have created work for
+  // other tasks, so check again whether the server is idle.
   const mayHaveWork = steps === cron.awake && (server.clients.size > 0 || server.isReplica);
   if (mayHaveWork && (server.idle & IDLE) !== 0) updateIdleState(server);
-  // An idle server's state has not changed since the last check, so check again only in a tick that
-  // ran all tasks.
+  // Check whether the pre-command checks can be skipped only in a tick that ran all tasks. In other
+  // ticks the server is idle, so the result cannot have changed.
   if (steps === cron.all) noteSkippableGates(server);
   if (isPeriod(server, SECOND_MS)) countCpu(server.stats);
   endTick(world, server, process);
@@ -351,7 +352,8 @@ export function onServerTimer(world: World, index: number, incarnation: number):
  * cron ticks instead of comparing times (rule TB2).
  */
 export function isPeriod({ cronLoops, tickMs }: ServerState, periodMs: number): boolean {
-  // Most callers run on every tick, and the modulo would cost more than everything else here.
+  // Test the period first, because most callers run on every tick and the modulo would cost more
+  // than everything else here.
   return periodMs <= tickMs || cronLoops % ticksPerPeriod(periodMs, tickMs) === 0;
 }
 

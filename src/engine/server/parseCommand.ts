@@ -33,8 +33,8 @@ const UNAUTHENTICATED_BYTES_MAX = 16_384;
  */
 const STRING_LENGTH_MAX = 536_870_888;
 
-const ARRAY = 42; // *
-const BULK = 36; // $
+const ARRAY = 42; // ASCII `*`, which starts an array
+const BULK = 36; // ASCII `$`, which starts a bulk string
 const MINUS = 45;
 const ZERO = 48;
 
@@ -117,7 +117,10 @@ function parseLength(
   return null;
 }
 
-/** An error reply must be a single line. */
+/**
+ * A character as it appears in a protocol error. Line breaks become spaces, because an error reply
+ * must be a single line.
+ */
 function printed(char: string): string {
   return char === '\r' || char === '\n' ? ' ' : char;
 }

@@ -120,9 +120,9 @@ function createServer(world: World, process: Process, options: StartOptions): Se
 }
 
 /**
- * Merges the initial directives with those of a rewritten file. A Sentinel's rewritten file holds
- * its entire state, and any rewritten file holds all users, so entries that were removed from it
- * must not come back.
+ * Merges a process's initial directives with those of its rewritten configuration file. A
+ * Sentinel's rewritten file holds its entire state, and any rewritten file holds all ACL users, so
+ * initial entries that were removed from the file must not come back.
  */
 function fileOf(kind: NodeKind, first: Directives, saved: Directives): Directives {
   if (Object.keys(saved).length === 0) return first;

@@ -130,7 +130,8 @@ export function endUnit(world: World, server: ServerState, isWhole = true): void
   if (isWrapped) feedAsIs(world, server, dbs[0] as number, asCommand(['MULTI']));
   for (let i = 0; i < effects.length; i++) {
     const effect = effects[i] as Effect;
-    // A transaction takes effect only at EXEC, so only EXEC carries the write log position.
+    // A transaction takes effect only at EXEC, so of its commands only EXEC is tagged with the
+    // position in the ledger's write log.
     const sent = isWrapped ? effect : withStamp(effect, server.provenance.position);
     if (effect.only !== 'replicas') append(world, server, dbs[i] as number, sent);
     if (effect.only !== 'file') replicate(world, server, dbs[i] as number, sent);

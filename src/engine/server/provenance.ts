@@ -49,7 +49,9 @@ export function provenanceOf({ provenance }: HasProvenance): Provenance {
   return { position: provenance.position, localPositions: provenance.localPositions };
 }
 
-/** Called when the dataset was emptied or loaded. */
+/**
+ * Replaces the record of which writes a dataset contains, after the dataset was emptied or loaded.
+ */
 export function replaceProvenance({ provenance }: HasProvenance, source: Provenance): void {
   provenance.position = source.position;
   provenance.localPositions = source.localPositions;

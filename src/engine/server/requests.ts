@@ -15,7 +15,12 @@ import { SocketRole } from './Extension.ts';
 import { machineProfile } from './MachineProfile.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
-/** @returns false if the socket holds anything else, in which case nothing has been done */
+/**
+ * Reads and executes an ordinary request on the fast path.
+ *
+ * @returns false if the socket holds anything other than such a request, in which case nothing has
+ *   been done
+ */
 export function serveRequest(world: World, server: ServerState, socket: number): boolean {
   const { net } = world;
   const row = socket * SOCKET_FIELDS;

@@ -21,8 +21,8 @@ export function isScriptClient(client: Client): client is ScriptClient {
 }
 
 /**
- * Whether a script that started in an earlier event is still running. The data is then partly
- * changed, and nothing else may access it.
+ * Whether a script that started in an earlier event is still running. The dataset then holds the
+ * script's partial changes, so nothing else may access it.
  */
 export function isInsideYieldingLongCommand({ scripting }: Partial<ServerState>): boolean {
   return scripting !== undefined && scripting.running !== null;

@@ -8,7 +8,10 @@
 const SILENCE_FLAGS = ['off', 'skip', 'armed'] as const;
 type SilenceFlag = (typeof SILENCE_FLAGS)[number];
 
-/** A client's reply mode: `on`, or the set flags in the order of `SILENCE_FLAGS`. */
+/**
+ * A client's CLIENT REPLY mode: `on`, or the flags that are set, joined by spaces in the order of
+ * `SILENCE_FLAGS`.
+ */
 export type Silence =
   | 'on'
   | SilenceFlag

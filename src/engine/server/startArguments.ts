@@ -10,7 +10,10 @@ import { parseConfig } from './configValue.ts';
 import { kit } from './kit.ts';
 import { splitWords } from '../../base/splitWords.ts';
 
-/** Directives that define the node's identity in the simulation. */
+/**
+ * Directives that cannot be given on the command line, because they define the node's identity in
+ * the simulation.
+ */
 const FIXED = new Set(['port', 'cluster-enabled', 'cluster-port', 'bind']);
 
 /** Returns the directives by name, or an error that names the first invalid one. */

@@ -9,8 +9,8 @@ import type { Client, Subscriptions } from './Client.ts';
 import type { ServerState } from './ServerState.ts';
 
 /**
- * The three kinds have separate namespaces: channel `a`, pattern `a` and shard channel `a` are
- * distinct.
+ * The kind of a subscription. The three kinds have separate namespaces: channel `a`, pattern `a`
+ * and shard channel `a` are distinct.
  */
 export type SubscriptionKind = keyof Subscriptions;
 

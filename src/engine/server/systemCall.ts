@@ -13,8 +13,8 @@ import { serverNowUs, type ServerState } from './ServerState.ts';
 declare module './ServerState.ts' {
   interface ServerSlices {
     /**
-     * The number of blocking system calls so far. It keeps the timeout of an earlier call from
-     * ending a later call.
+     * The number of blocking system calls so far. Each timeout event carries this number, so that
+     * the timeout of an earlier call cannot end a later call.
      */
     waits: number;
   }
@@ -49,8 +49,8 @@ export function awaitSocket(
 }
 
 /**
- * Blocks the server until `untilUs` regardless of socket events, then continues with the function
- * registered for the role `OWN_WORK`.
+ * Blocks the server during long-running work such as a script, until `untilUs` and regardless of
+ * socket events. It then runs the continuation that is registered for `OWN_WORK`.
  */
 export function awaitOwnWork(world: World, server: ServerState, untilUs: number): void {
   server.stats.cpuUs += server.cpuUs;

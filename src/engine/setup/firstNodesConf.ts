@@ -48,8 +48,8 @@ function generateIds(world: World, processes: readonly ProcessSetup[]): readonly
   return processes.map(({ files }, index) => {
     const conf = files?.nodesConf;
     if (conf === undefined) return NONE;
-    // An ID is generated for every process, so that a preset ID does not change the IDs of the
-    // others.
+    // Generate an ID even for a process that has a preset ID, so that presetting one ID does not
+    // change the random IDs of the other processes.
     const drawn = nextHex(world.random, ids, 40);
     return columnFor(world, (conf !== 'alone' && conf.id) || drawn, index);
   });

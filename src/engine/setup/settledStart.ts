@@ -73,7 +73,8 @@ function startLongAgo(world: World, process: Process, stream: number): ServerSta
   server.cronLoops = draw(LOOPS_ROUND);
   server.replication.cronLoops = draw(LOOPS_ROUND);
   if (server.cluster !== null) server.cluster.ticks = server.cronLoops;
-  // The new deadline is later than the timer that was set at startup, so that timer has no effect.
+  // Move the first cron tick to a random later time. The timer that was set at startup then fires
+  // before the new deadline and has no effect.
   server.cronAtUs += 1 + draw(server.tickMs * 1000);
   world.wheel.push(server.cronAtUs, EventKind.serverTimer, process.index, process.incarnation);
   return server;

@@ -13,7 +13,11 @@ import { clusterAt, isAlive, nodeCountOf, ownCell } from './identity.ts';
 
 const NO_OWNER = -1;
 
-/** @param seenBy the node whose table is shown, or -1 for the global view */
+/**
+ * Fills `owners` with the process that owns each slot.
+ *
+ * @param seenBy the node whose slot table is used, or -1 for the global view
+ */
 export function fillSlotOwners(world: World, seenBy: number, owners: Int16Array): void {
   owners.fill(NO_OWNER);
   if (seenBy < 0) return fillGlobalView(world, owners);

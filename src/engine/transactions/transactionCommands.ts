@@ -57,7 +57,10 @@ function unwatch(call: Call): Reply {
   return OK;
 }
 
-/** A watched key that has since expired counts as changed, even if it has not been deleted yet. */
+/**
+ * Whether a key that the client watches has expired since WATCH. Such a key counts as changed, even
+ * if it has not been deleted yet.
+ */
 function hasExpiredWatch(server: ServerState, client: Client): boolean {
   for (const name of client.watched) {
     if (watchedAsExpired(server, client, name)) continue;

@@ -28,7 +28,7 @@ export class Side {
     return !isAlive(world, node) || !this.nodes.some((one) => canTalk(world, one, node));
   }
 
-  /** Names a node by its port, because that is how users identify it. */
+  /** Formats a node as its port number, because that is how users identify it. */
   name(node: number): string {
     return String(this.world.processes[node]?.port ?? 'an unknown node');
   }

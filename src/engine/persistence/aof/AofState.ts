@@ -52,14 +52,14 @@ export interface AofState {
   /** Duration of the last rewrite, or -1 if there has been none. */
   lastRewriteSeconds: number;
   /**
-   * The back-off after repeated failures: its length in minutes and its end time; 0 if there is
-   * none.
+   * The back-off after repeated AOF rewrite failures: its length in minutes, and the Unix time at
+   * which it ends. Both are 0 if there is no back-off.
    */
   delayMinutes: number;
   nextRewriteUnix: number;
   /** Time of the last timestamp annotation (aof-timestamp-enabled), in Unix seconds. */
   stampedUnix: number;
-  /** The load in progress at startup. */
+  /** The state of the AOF load that is in progress at startup, or null if there is none. */
   replay: Replay | null;
   /** Whether the server loaded its data from the AOF at startup. */
   hasLoaded: boolean;

@@ -23,8 +23,8 @@ export interface OpenFile {
   /** Offset of the next command. */
   at: number;
   /**
-   * The offset at which a truncated tail is cut off: after the last executed command, not counting
-   * an RDB preamble.
+   * The offset at which the file is cut off if its end turns out to be truncated. It is the end of
+   * the last executed command; an RDB preamble does not advance it.
    */
   validUpTo: number;
   /** The value of `validUpTo` at the last MULTI. */

@@ -20,7 +20,7 @@ import { log, type ServerState } from '../../server/ServerState.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import { getAofManifestAsString, type Manifest } from './manifest.ts';
 
-/** The system's message for errno 28. */
+/** The operating system's message for ENOSPC (errno 28). */
 export const NO_SPACE = 'No space left on device';
 /** The fatal error of a server that cannot write its manifest at startup. */
 export const UNWRITTEN_MANIFEST = 'The manifest of the append-only file cannot be written';
@@ -30,8 +30,8 @@ export interface RawFile {
   /** The content as a binary string. */
   readonly text: string;
   /**
-   * The write log positions that the file contains, ordered by byte offset. Absent in uploaded
-   * files.
+   * The positions in the ledger's write log that the file's data corresponds to, ordered by byte
+   * offset. Absent in uploaded files.
    */
   readonly stamps?: readonly StampAt[];
 }

@@ -24,7 +24,7 @@ export function aofLines(server: ServerState): string[] {
   ];
 }
 
-/** These lines are shown only while `appendonly` is enabled. */
+/** The AOF size lines of INFO persistence, which are shown only while `appendonly` is enabled. */
 export function aofSizeLines(server: ServerState): string[] {
   if (!configBool(server, 'appendonly')) return [];
   const aof = server.aof ?? createAof(server);

@@ -47,8 +47,8 @@ export function rewriteAppendOnlyFile(
 
 function writeCommands(world: World, server: ServerState, path: string, image: RdbImage): boolean {
   const host = hostOfServer(world, server);
-  // Attach the write log position to the file itself, because an empty dataset has no command that
-  // could carry it.
+  // Store the dataset's position in the ledger's write log with the file itself, because an empty
+  // dataset has no command that could carry it.
   const stamps = [{ end: 0, stamp: image.shared.dataset.provenance?.position ?? 0 }];
   if (!writeFile(world, host, path, { bytes: 0, shared: { text: '', stamps } })) return false;
   openToAppend(world, host, path, new StreamEntries());

@@ -11,8 +11,10 @@ import { flushAppendOnlyFile, syncNow } from './flushAppendOnlyFile.ts';
 import { killAppendOnlyChild } from './switching.ts';
 
 /**
- * @returns false if the initial rewrite is unfinished, so that shutting down would lose data and
- *   the server keeps running
+ * Finishes the AOF during SHUTDOWN.
+ *
+ * @returns false if the initial rewrite is unfinished; shutting down would then lose data, so the
+ *   server keeps running
  */
 export function endAof(world: World, server: ServerState, isForced: boolean): boolean {
   const aof = aofOf(server);

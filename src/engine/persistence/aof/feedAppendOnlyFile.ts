@@ -25,8 +25,8 @@ export function feedAppendOnlyFile(
   command: Command,
 ): void {
   const aof = aofOf(server);
-  // Enabling the AOF starts a rewrite, which will contain all writes made before the rewrite
-  // begins.
+  // After the AOF is enabled, commands are not buffered until the initial rewrite has started,
+  // because that rewrite will contain all earlier writes.
   if (aof.buffer.length === 0) aof.bufferedUs = serverNowUs(server);
   const isBegun = aof.state === 'waitRewrite' && server.persistence.child?.target === 'aof';
   const isKept = aof.state === 'on' || isBegun;

@@ -24,8 +24,8 @@ const POSTPONED_MAX = 2;
 /** Minimum number of seconds between log lines about the same error (AOF_WRITE_LOG_ERROR_RATE). */
 const ERROR_LOG_SECONDS = 30;
 /**
- * A child syncs its file every 4 MiB (REDIS_AUTOSYNC_BYTES), so a concurrent fsync waits for up to
- * that much data.
+ * Maximum amount of unsynced data of a forked child, which syncs its file every 4 MiB
+ * (REDIS_AUTOSYNC_BYTES). A concurrent AOF fsync waits for up to that much data.
  */
 const CHILD_DIRTY_BYTES_MAX = 4_194_304;
 
@@ -181,7 +181,11 @@ export function closeInBackground(world: World, server: ServerState, aof: AofSta
   aof.fileSyncEndsUs = 0;
 }
 
-/** @returns when the fsync will complete; it does not start before `freeUs` */
+/**
+ * Schedules a background fsync of the open AOF, which starts no earlier than `freeUs`.
+ *
+ * @returns the time at which the fsync will complete
+ */
 function syncLater(world: World, server: ServerState, aof: AofState, freeUs: number): number {
   const durationUs = Math.ceil(syncUs(world, server, aof));
   const endsUs = Math.max(world.nowUs, serverNowUs(server), freeUs) + durationUs;

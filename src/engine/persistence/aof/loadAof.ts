@@ -116,7 +116,11 @@ function currentFile(world: World, server: ServerState, replay: Replay): OpenFil
   return replay.file;
 }
 
-/** @returns false if the server has exited */
+/**
+ * Loads the next part of an AOF file: a chunk of its RDB data, or a batch of commands.
+ *
+ * @returns false if the server has exited
+ */
 function loadPart(world: World, server: ServerState, replay: Replay, file: OpenFile): boolean {
   if (file.partsLeft > 0) {
     return loadBase(world, server, replay, file);
@@ -137,7 +141,11 @@ function keyDelayUs(server: ServerState): number {
   return Math.max(0, configNumber(server, 'key-load-delay'));
 }
 
-/** @returns false if the server has exited */
+/**
+ * Loads the next chunk of an AOF file's RDB base or preamble.
+ *
+ * @returns false if the server has exited
+ */
 function loadBase(world: World, server: ServerState, replay: Replay, file: OpenFile): boolean {
   const base = file.shared.base as RdbImage;
   const { loadPerKeyUs, loadPerKilobyteUs } = machineProfile(server.machine);

@@ -15,7 +15,7 @@ import { manifestFault } from './damage.ts';
 import { loadManifestFromFile } from './manifest.ts';
 
 /**
- * Source: aof.c, aofLoadManifestFromDisk.
+ * Reads the AOF manifest. Source: aof.c, aofLoadManifestFromDisk.
  *
  * @returns false if the manifest is corrupt and the server has exited
  */

@@ -13,7 +13,8 @@ import { hostOfServer, type AofState } from './AofState.ts';
 import { aofPath, persistAofManifest, UNWRITTEN_MANIFEST } from './aofFiles.ts';
 
 /**
- * Source: aof.c, aofUpgradePrepare.
+ * Moves an old-style single AOF into the AOF directory, if necessary. Source: aof.c,
+ * aofUpgradePrepare.
  *
  * @returns false if the disk is full and the server has exited
  */
@@ -36,8 +37,8 @@ export function upgradePrepare(world: World, server: ServerState, aof: AofState)
 }
 
 /**
- * Whether the old file still has to be moved: either there is no newer file, or the server exited
- * after writing the manifest but before moving it.
+ * Whether an old-style single AOF still has to be moved into the AOF directory: either there is no
+ * newer file, or the server exited after writing the manifest but before moving the file.
  */
 function isAwaited(
   world: World,

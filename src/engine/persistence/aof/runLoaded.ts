@@ -18,7 +18,11 @@ import { unknownWord } from './damage.ts';
 import { ANNOTATION } from './feedAppendOnlyFile.ts';
 import type { OpenFile, Replay } from './Replay.ts';
 
-/** @returns false if the command is unknown and the server has exited */
+/**
+ * Executes one command that was read from the AOF.
+ *
+ * @returns false if the command is unknown and the server has exited
+ */
 export function runLoaded(
   world: World,
   server: ServerState,

@@ -55,16 +55,16 @@ function schedule(world: World, server: ServerState, aof: AofState, when: string
 }
 
 /**
- * Whether an EXEC is running. This is inferred from a client whose push messages are being held
- * back.
+ * Whether an EXEC is running. This is inferred from the existence of a client whose push messages
+ * are being held back, which happens during EXEC.
  */
 function isInTransaction({ clients }: ServerState): boolean {
   return [...clients.values()].some(({ held }) => held !== null);
 }
 
 /**
- * Restarts the rewrite, because a rewrite that is already running does not capture concurrent
- * writes.
+ * Starts the rewrite that is needed when the AOF is enabled. A rewrite that is already running is
+ * restarted, because it does not capture concurrent writes.
  */
 function rewriteAnew(world: World, server: ServerState, aof: AofState): boolean {
   if (server.persistence.child !== null) {

@@ -17,7 +17,11 @@ import { cutShort, malformed, NOT_THE_LAST } from './damage.ts';
 import type { OpenFile, Replay } from './Replay.ts';
 import { fileProvenance, overwriteWithBytes } from '../fileProvenance.ts';
 
-/** @returns false if the server has exited */
+/**
+ * Handles the end of an AOF file that is being loaded.
+ *
+ * @returns false if the server has exited
+ */
 export function endFile(
   world: World,
   server: ServerState,
@@ -46,8 +50,8 @@ export function endFile(
 }
 
 /**
- * Commands that were parsed from bytes carry no write log position, so the position is taken from
- * the file as a whole.
+ * Sets the server's position in the ledger's write log from the AOF file as a whole. This is needed
+ * because commands that were parsed from raw bytes do not carry their own positions.
  */
 function takeFilePosition(world: World, server: ServerState, name: string): void {
   const inode = diskOf(world, hostOfServer(world, server)).names.get(aofPath(server, name));

@@ -15,7 +15,11 @@ import { flushConfigAndReply } from './flushConfigAndReply.ts';
 
 interface Setting {
   readonly read: (state: SentinelState) => string;
-  /** @returns false if the value is invalid */
+  /**
+   * Sets the option from its text value.
+   *
+   * @returns false if the value is invalid
+   */
   readonly write: (state: SentinelState, value: string) => boolean;
   /** Whether a change requires reconnecting to the other Sentinels. */
   readonly isCredential?: true;

@@ -31,7 +31,10 @@ export function isMasterDown(me: Sentinel, words: readonly string[]): Reply {
   return [isDown ? 1 : 0, leader ?? '*', leaderEpoch];
 }
 
-/** The candidate's latest event about this master, for the trace. */
+/**
+ * The sequence number of the candidate Sentinel's latest trace event about this master, which the
+ * vote cites as its cause.
+ */
 function lastEventOf({ world }: Sentinel, { name }: Master, candidate: string): number {
   const sentinel = world.servers.find((server) => server?.sentinel?.id === candidate)?.sentinel;
   return sentinel?.masters.find((master) => master.name === name)?.eventSeq ?? -1;

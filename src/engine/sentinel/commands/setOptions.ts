@@ -104,7 +104,12 @@ function setOption(
   return error(`ERR Invalid argument '${printableArgument(bad)}' for SENTINEL SET '${name0}'`);
 }
 
-/** @returns the value if it is invalid, an error, or null on success */
+/**
+ * Applies one option of SENTINEL SET.
+ *
+ * @returns the value if it is invalid, an error reply if the option cannot be set, or null on
+ *   success
+ */
 function setOne(
   me: Sentinel,
   master: Master,
@@ -116,7 +121,7 @@ function setOne(
 }
 
 function rename({ renamed }: Master, [from = '', to = '']: readonly string[]): string | null {
-  // Redis's error message quotes the empty argument.
+  // Return the empty argument as the invalid value, because Redis's error message quotes it.
   if (from === '' || to === '') return to === '' ? to : from;
   const name = from.toUpperCase();
   renamed.delete(name);

@@ -24,14 +24,21 @@ const HIDDEN_FLAGS: Readonly<Record<string, readonly CommandFlag[]>> = {
   pfcount: ['may_replicate'],
 };
 
-/** The flags of commands that only operate on keys. */
+/**
+ * The flags that a command may have and still count as a simple key-value command
+ * (`CommandSpec.isPlain`).
+ */
 const PLAIN_FLAGS: readonly string[] = ['write', 'readonly', 'denyoom', 'fast'];
 
 function isPlain(flags: readonly string[], [firstKey]: CommandSpec['keys']): boolean {
   return firstKey === 1 && flags.every((flag) => PLAIN_FLAGS.includes(flag));
 }
 
-/** @param name lower case; a subcommand is `parent|sub` */
+/**
+ * Builds the command table entry for a Redis command from its handler.
+ *
+ * @param name the command's name in lower case; a subcommand is `parent|sub`
+ */
 export function commandRow(name: string, run: CommandSpec['run']): CommandSpec {
   const facts = must(commandFacts(name), `7.0.15 has a command ${name}`);
   const flags = [...facts.flags.split(' '), ...(HIDDEN_FLAGS[name] ?? [])].filter(Boolean);

@@ -28,7 +28,7 @@ const FLAGS: Readonly<Record<string, (words: readonly string[], place: number) =
   georadiusbymember: (_words, place) => (place === 0 ? READ : OVERWRITE),
 };
 
-/** Shard channels hash like keys but do not count as keys. */
+/** Whether a command has key arguments. Shard channels hash like keys but do not count as keys. */
 export function hasKeys({ keys, movableKeys, shardChannels }: CommandSpec): boolean {
   return (keys[0] !== 0 || movableKeys !== undefined) && shardChannels === undefined;
 }

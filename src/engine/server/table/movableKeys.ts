@@ -39,7 +39,8 @@ export function keysBySpecs(facts: CommandFacts, argv: Argv): SpecKey[] | null {
   for (const spec of facts.keySpecs) {
     const [flags = '', begin = '', find = ''] = spec.split('; ');
     const first = beginOf(begin.split(' '), argv);
-    // A missing keyword is not a mismatch. The spec simply has no keys.
+    // If a key spec's keyword is missing from the arguments, that is not a mismatch. The spec then
+    // simply yields no keys.
     if (first === 0 && begin.startsWith('keyword')) continue;
     const found = first === 0 ? null : keysFrom(find.split(' '), first, argv);
     if (found === null || flags.includes('incomplete')) return null;
@@ -49,8 +50,8 @@ export function keysBySpecs(facts: CommandFacts, argv: Argv): SpecKey[] | null {
 }
 
 /**
- * The index at which a spec begins, or 0 if there is none. The keyword search stops one argument
- * before the end of its range.
+ * The argument index at which a key spec's keys begin, or 0 if there is none. As in Redis, the
+ * search for a keyword stops one argument before the end of its range.
  */
 function beginOf(words: Argv, argv: Argv): number {
   if (words[0] === 'index') return Number(words[1]);
@@ -83,8 +84,8 @@ function keysFrom(words: Argv, first: number, argv: Argv): number[] | null {
 function ranged(words: Argv, first: number, argv: Argv): Span {
   const [last = 0, step = 1, limit = 0] = words.slice(1).map(Number);
   if (last >= 0) return { first, last: first + last, step };
-  // A limit of n selects the first 1/n of the remaining arguments, such as XREAD's keys before its
-  // IDs.
+  // A key spec's limit of n selects the first 1/n of the remaining arguments. For example, XREAD's
+  // keys are the first half, and its IDs the second.
   const end = limit > 1 ? first + Math.floor((argv.length - first) / limit) : argv.length;
   return { first, last: end + last, step };
 }

@@ -21,8 +21,8 @@ export interface Tracker {
   /** True if the redirect target no longer existed when a message had to be sent. */
   isRedirectBroken: boolean;
   /**
-   * `optin` tracks only the keys that the client asks for, `optout` all keys except those, and
-   * `bcast` tracks no keys and notifies by prefix.
+   * The tracking mode. `optin` tracks only the keys that the client asks for, `optout` tracks all
+   * keys except those that it excludes, and `bcast` tracks no keys and notifies by prefix.
    */
   mode: 'default' | 'optin' | 'optout' | 'bcast';
   /** NOLOOP: the client is not notified of its own changes. */

@@ -15,6 +15,8 @@ import { sendTrackingMessage, trackingHandlePendingKeyInvalidations } from './tr
 import { NO_CLIENT, type Invalidated, type Tracker, type TrackingSlice } from './TrackingState.ts';
 
 /**
+ * Notifies the clients that may have cached a key that it has changed.
+ *
  * @param isByServer true if the key has expired, so that the change is not attributed to the
  *   running command's client
  */
@@ -51,7 +53,8 @@ function notifyTracker(
 ) {
   if (tracker.client !== tracking.current) return sendTrackingMessage(server, tracker, keys);
   tracking.pending.push({ tracker, keys });
-  // Keys that are evicted before the command starts can be invalidated immediately.
+  // If the key was evicted before the command started, there is no reply to interrupt, so the
+  // invalidation is sent immediately.
   const isBefore = tracking.changer === NO_CLIENT && currentCommand().length === 0;
   if (isBefore) trackingHandlePendingKeyInvalidations(server, tracking);
 }
