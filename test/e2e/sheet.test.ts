@@ -32,7 +32,7 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await expect(
     sheet
       .getByRole('button', { name: like('topbar.scenario_minority') })
-      .filter({ hasText: like('story.writesLost', { count: 110 }) }),
+      .filter({ hasText: like('start.lost', { many: 110 }) }),
   ).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('run-name')).toHaveText(t('topbar.scenario_minority'));
