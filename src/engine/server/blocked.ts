@@ -87,8 +87,8 @@ function endWait(server: ServerState, client: Client): void {
 }
 
 /**
- * Removes a closed client from the set of blocked clients. The client keeps its `blocked` field, so
- * callers can see that it was blocked when it was closed.
+ * Removes a client from the set of blocked clients without clearing its `blocked` field, so that
+ * callers can still see that a closed client was blocked.
  */
 function forgetWait(server: ServerState, client: Client): void {
   if (client.blocked === null) return;
