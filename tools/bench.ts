@@ -90,8 +90,8 @@ const codec: Codec = {
 type Figures = Record<string, unknown>;
 
 /**
- * Idle clusters, measured in CPU time. The columns are masters, replicas, node timeout, and virtual
- * seconds of warm-up and of measurement.
+ * The idle clusters to benchmark, measured in CPU time. The columns are masters, replicas per
+ * master, node timeout, and virtual seconds of warm-up and of measurement.
  */
 const IDLE = [
   [3, 1, 2_000, 60, 2_000],
@@ -102,7 +102,10 @@ const IDLE = [
   [500, 1, 15_000, 240, 20],
 ] as const;
 
-/** Masters without replicas, so that only the cluster bus does any work. */
+/**
+ * Idle clusters of masters without replicas, so that only the cluster bus does any work. The
+ * columns are the same as in `IDLE`.
+ */
 const BUS_ONLY = [
   [6, 0, 5_000, 60, 4_000],
   [30, 0, 5_000, 60, 800],
@@ -169,8 +172,8 @@ function seek(quick: boolean): Figures[] {
 }
 
 /**
- * Measures the round trip of a 1000-node frame as a transferred buffer, and of the same data as
- * objects.
+ * Measures the round trip to a worker thread of a 1000-node frame, once as a transferred buffer and
+ * once as cloned objects.
  */
 async function workerBoundary(): Promise<Figures> {
   const echo = `const {parentPort} = require('node:worker_threads');
@@ -181,7 +184,8 @@ async function workerBoundary(): Promise<Figures> {
       worker.once('message', resolve);
       worker.postMessage(message, transfer);
     });
-  // The size of a frame of 1000 nodes with every section, while a third of them are partitioned.
+  // The buffer has the size of a 1000-node frame that includes all optional data, while a third of
+  // the nodes are partitioned.
   let buffer = new ArrayBuffer(2 ** 21);
   const transferred: number[] = [];
   const cloned: number[] = [];

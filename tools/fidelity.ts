@@ -56,7 +56,7 @@ const RUNS = 200;
 const COMPARISON = 'src/views/truth/comparison.json';
 /** Number of simulated runs shown on the page, each as a dot. */
 const SHOWN_RUNS = 40;
-/** The deployment that the recorded Sentinels monitored. */
+/** The numbers of masters and replicas that the Sentinels monitored in the recorded experiments. */
 const WATCHED = { masters: 1, replicas: 2 };
 
 const MARKS: Readonly<Record<Agreement, string>> = {

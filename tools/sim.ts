@@ -118,7 +118,8 @@ type Result = SwarmResult | WordsResult | WritesResult;
 interface Tally {
   readonly failed: number;
   /**
-   * Adds one result. It must be called only with results of the kind of run that this tally counts.
+   * Adds one run's result to the totals. The result must be from the kind of run that this tally
+   * counts.
    */
   add(result: Result): string[];
   summary(): string[];

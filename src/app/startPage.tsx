@@ -39,7 +39,10 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   if (!isLive) keepAddressBar();
 }
 
-/** @param opensEntry whether to open the content of the current history entry */
+/**
+ * @param opensEntry whether to open the run or lesson that the current browser history entry refers
+ *   to
+ */
 async function start(makePort: () => WorkerPort, opensEntry: boolean): Promise<void> {
   runStore.setState({ phase: 'loading', crash: null, linkError: null });
   // A worker's messages arrive asynchronously, so `onmessage` is set before any can arrive.
@@ -60,7 +63,10 @@ async function start(makePort: () => WorkerPort, opensEntry: boolean): Promise<v
   sendSubscription(true);
 }
 
-/** Opens the default run, keeping the link error visible until another run is opened. */
+/**
+ * Opens the default run as a fallback. If a shared link failed to open, its error stays visible
+ * until another run is opened.
+ */
 async function openInstead(): Promise<void> {
   const { linkError } = runStore.getState();
   await openRun(DEFAULT_SETUP);

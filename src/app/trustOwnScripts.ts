@@ -16,6 +16,7 @@ export function trustOwnScripts(): void {
         new URL(address, location.href).href.startsWith(folder) ? address : null,
     });
   } catch {
-    // The site has its own default policy or forbids creating one, so its rules apply.
+    // Ignore the error. The hosting site either has its own default Trusted Types policy or forbids
+    // creating one, so the site's rules apply.
   }
 }

@@ -53,7 +53,10 @@ export async function loadChinese(): Promise<Chinese> {
   return { cause: causes, fault: faults, ...Object.fromEntries(parts) } as Chinese;
 }
 
-/** `../views/setup/texts/english.ts` → `texts` */
+/**
+ * Returns the name of the folder that contains a strings file, such as `texts` for
+ * `../views/setup/texts/english.ts`.
+ */
 function partAt(path: string): string {
   return path.split('/').at(-2) ?? '';
 }

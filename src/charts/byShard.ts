@@ -1,7 +1,7 @@
 import type { NodeSummary } from '../protocol/Summary.ts';
 
 /**
- * Sorts nodes by shard, with each replica after its master. The run's own order has all masters
+ * Sorts nodes by shard, with each replica after its master. By default, a run lists all masters
  * first.
  */
 export function byShard(nodes: readonly NodeSummary[]): readonly NodeSummary[] {

@@ -23,8 +23,8 @@ const OF_REDIS =
   /^(?:REDIS\d{4}|(?:#TS:\d+\r?\n)?\*\d+\r\n\$\d+\r\n|file \S+ seq \d+ type [bhi]\b)/;
 
 /**
- * Office documents are zip files too. They are recognized by the name of their first entry, at this
- * offset.
+ * Offset of the first entry's name in a zip file. Office documents are zip files too, and are
+ * recognized by that name.
  */
 const ZIPPED_NAME_AT = 30;
 const IN_DOCUMENTS = /^(?:\[Content_Types\]|_rels\/|docProps\/|word\/|xl\/|mimetype)/;

@@ -9,7 +9,10 @@ import { notifyTooLarge } from '../store/notices.ts';
 import { openJson } from './openJson.ts';
 import { decodeText } from '../formats/decodeText.ts';
 
-/** Text files that are dropped together are treated as one deployment. */
+/**
+ * Opens files that were dropped on the page. Text files that are dropped together are treated as
+ * describing one deployment.
+ */
 export async function dropFiles(files: readonly File[]): Promise<void> {
   const texts: File[] = [];
   for (const file of await withoutBinaries(files)) {

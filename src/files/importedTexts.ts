@@ -1,6 +1,6 @@
 /**
- * Collects texts that were dropped, pasted or typed. They are merged as one deployment until
- * another run is opened.
+ * Collects the texts that the user dropped, pasted or typed, such as a redis.conf or CLUSTER NODES
+ * output. They are merged into one deployment description until another run is opened.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -41,7 +41,10 @@ interface ImportedTexts {
 const NONE: ImportedTexts = { gathered: NOTHING, isShown: false, generation: -1 };
 const importedTextsStore = createStore<ImportedTexts>()(() => NONE);
 
-/** Returns the texts that the setup form should show. */
+/**
+ * Returns the imported texts, such as a redis.conf or CLUSTER NODES output, that the setup form
+ * should show.
+ */
 export function useGathered(): Gathered {
   return useStore(importedTextsStore, shownOf);
 }
@@ -68,8 +71,8 @@ export async function readImportedText(
 }
 
 /**
- * Imports texts. A description of the user's cluster is opened immediately, with any settings that
- * were supplied earlier. Other texts go to the setup form.
+ * Imports pasted or dropped texts. A description of the user's cluster is opened as a run
+ * immediately, with any settings that were imported earlier. Other texts go to the setup form.
  */
 export async function importTexts(texts: readonly ImportedText[]): Promise<void> {
   const badLine = texts.find((one) => one.badLine !== undefined)?.badLine;
@@ -105,8 +108,8 @@ async function openNodes({ nodes, settings }: Gathered): Promise<boolean> {
 }
 
 /**
- * Keeps the texts after a run was created from them, because another file of the same deployment
- * may follow.
+ * Keeps the imported texts after a run was created from them, because the user may still import
+ * another file of the same deployment.
  */
 export function keepGathered(gathered = shownOf(importedTextsStore.getState())): void {
   const { generation } = runStore.getState();
@@ -118,14 +121,18 @@ export function forgetGathered(): void {
   importedTextsStore.setState(NONE);
 }
 
-/** Fallback readers: unrecognized text is parsed as the kind that its field expects. */
+/**
+ * The fallback parser for each form field. Text whose format is not recognized is parsed as the
+ * format that the field expects.
+ */
 const FIELDS = { settings: readDirectives, traffic: readCommands } as const;
 export type TextField = keyof typeof FIELDS;
 
 let lastTyped = 0;
 
 /**
- * Reads text typed into a form field. It may be of any recognized kind, regardless of the field.
+ * Imports text that was typed into a field of the setup form. Any recognized format is accepted,
+ * whichever field it was typed into.
  */
 export async function importFieldText(field: TextField, text: string): Promise<void> {
   lastTyped += 1;
@@ -133,13 +140,16 @@ export async function importFieldText(field: TextField, text: string): Promise<v
   const told = text.trim() === '' ? [] : await readTexts(text, engineChecks);
   const all =
     told.length > 0 || text.trim() === '' ? told : [await FIELDS[field](text, engineChecks)];
-  // The user typed more while this text was being read.
+  // Discard this result if the user typed more while the text was being parsed.
   if (serial !== lastTyped) return;
   importedTextsStore.setState((now) => ({ gathered: withoutSource(now.gathered, field) }));
   if (all.length > 0) await importTexts(all.map((one) => ({ ...one, source: field })));
 }
 
-/** Discards one part of the information extracted from the texts. */
+/**
+ * Discards one part of the imported information: the Sentinel configuration (`watched`), the
+ * cluster's nodes or the traffic.
+ */
 export function discardImported(part: 'watched' | 'nodes' | 'traffic'): void {
   importedTextsStore.setState((now) => ({ gathered: { ...now.gathered, [part]: null } }));
 }

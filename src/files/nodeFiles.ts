@@ -30,7 +30,10 @@ async function filesOf(node: NodeIndex): Promise<UploadedFile[]> {
   return answer.value.rows.map(([name, text]) => ({ name: String(name), text: String(text) }));
 }
 
-/** A node name such as `A/1` is not a valid file name. */
+/**
+ * Converts a node name to a file name. A name such as `A/1` contains a slash, which file names
+ * cannot contain.
+ */
 function fileName(name: string): string {
   return name.replaceAll('/', '-');
 }
@@ -69,8 +72,8 @@ export async function uploadFiles(node: NodeIndex, chosen: readonly File[]): Pro
 }
 
 /**
- * The kinds of file that cannot be uploaded to a node, which cannot unpack a zip file. Other
- * invalid files are rejected by the node itself.
+ * The kinds of file that cannot be uploaded to a node. Zip files are included because they cannot
+ * be unpacked. Other invalid files are rejected by the node itself.
  */
 const NOT_FOR_NODES: ReadonlySet<string> = new Set(['zip', 'document', 'unreadable']);
 

@@ -9,7 +9,8 @@ import { runStore } from '../store/run.ts';
 import { download } from './download.ts';
 
 /**
- * A run file has at most two bytes per character, so a larger file is rejected without being read.
+ * Maximum size of a run file in bytes, allowing two bytes per character. A larger file is rejected
+ * without being read.
  */
 const FILE_BYTES_MAX = 2 * RUN_FILE_CHARS_MAX;
 

@@ -39,8 +39,8 @@ async function readText(stream: ReadableStream<Uint8Array>): Promise<string> {
   for (let length = 0; length <= GIVEN_BYTES_MAX;) {
     const { done, value } = await reader.read();
     if (done) return parts.join('');
-    // Widening each byte and decoding as UTF-16 is many times faster than building the string
-    // character by character.
+    // Convert the bytes to a binary string by widening them to 16 bits and decoding them as UTF-16,
+    // which is many times faster than appending one character at a time.
     parts.push(wide.decode(new Uint16Array(value)));
     length += value.length;
   }

@@ -14,7 +14,7 @@ import { isolate } from '../base/isolate.ts';
  */
 export interface PageWords {}
 
-/** A string's name without its plural suffix. */
+/** The key of a UI string without its plural suffix (`_zero`, `_one` or `_other`). */
 type Stem<Name extends string, All> = Name extends `${infer Start}_${'zero' | 'one' | 'other'}`
   ? `${Start}_one` extends All
     ? Start

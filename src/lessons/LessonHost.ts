@@ -11,8 +11,8 @@ export interface LessonHost {
   /** Called when a different run has been opened. */
   readonly opened: (run: RunOpened) => void;
   /**
-   * Plays the slow-motion segments, and resolves when the run has paused at the end of the last
-   * segment.
+   * Plays the given slow-motion segments of the run, and resolves when playback has paused at the
+   * end of the last segment.
    */
   readonly play: (beats: readonly SlowSegment[]) => Promise<void>;
   readonly changed: (state: LessonState) => void;

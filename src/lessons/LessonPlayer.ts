@@ -36,9 +36,9 @@ export class LessonPlayer {
   state: LessonState | null = null;
   private readonly host: LessonHost;
   private readonly world: LessonRun;
-  /** The state and run position at which each step was shown. */
+  /** The lesson state and run position at which each step was shown, for returning to it. */
   places: SuspendedLesson['places'][number][] = [];
-  /** The result of simulating ahead to the next step's event. */
+  /** The result of simulating ahead to the event that the next lesson step waits for. */
   private ahead: Lookahead | null = null;
   /** A request counter, used to discard the results of superseded requests. */
   private wish = 0;
@@ -83,10 +83,7 @@ export class LessonPlayer {
     await this.goTo(state.at);
   }
 
-  /**
-   * Handles a run that has diverged from the lesson by cancelling the pending step. `goTo` returns
-   * to the lesson.
-   */
+  /** Cancels the pending lesson step, because the run has diverged from the lesson. */
   stray(): void {
     this.scout?.close();
     this.wish++;
@@ -134,7 +131,7 @@ export class LessonPlayer {
     if (!isThere) return this.giveUp();
     this.places.length = at;
     const { bets, missed, truths, round } = state;
-    // An attempt that was not played to its end does not count.
+    // Discard any attempt at the lesson's task that was interrupted before its result was known.
     const tries = state.tries.filter(({ isSolved }) => isSolved !== null);
     const others = at === state.at ? state.others : [];
     await this.tell({ ...former.state, bets, tries, missed, truths, round, others }, true);
@@ -171,8 +168,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Repeats the learner's actions with another seed, up to the same step, and shows the playback
-   * and its result. Continuing returns to the lesson's own run.
+   * Reruns the lesson with another seed, repeating the learner's actions up to the current step,
+   * and shows the result. Continuing then returns to the lesson's original run.
    *
    * @param seed defaults to the next seed
    */
@@ -260,7 +257,7 @@ export class LessonPlayer {
     await this.goOn();
   }
 
-  /** Performs one of the step's actions and continues. */
+  /** Performs one of the actions that the current lesson step offers, then continues the lesson. */
   async act(act: LessonAction, travels = true, plays = true): Promise<void> {
     if (this.state === null) return;
     const { at, deeds } = this.state;
@@ -276,8 +273,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Continues after an action at the current time, provided that the next step's event still
-   * occurs.
+   * Continues the lesson after the learner has acted, provided that the event that the next step
+   * waits for still occurs.
    *
    * @param travels whether to show the playback up to the next step
    * @param plays whether the next step starts playing immediately
@@ -299,7 +296,7 @@ export class LessonPlayer {
     if (isReached && wish === this.wish && act !== undefined) await this.actDone(act);
   }
 
-  /** Continues after an action that the step did not offer. */
+  /** Continues the lesson after an action that the current step did not offer. */
   async goOwnWay(): Promise<void> {
     this.note(OWN_WAY);
     await this.goOn();
@@ -320,7 +317,7 @@ export class LessonPlayer {
     else await this.goOn(false, plays);
   }
 
-  /** Records an action as an attempt, if the step offers several actions to choose from. */
+  /** Records the learner's action as an attempt, if the step offers a choice of actions. */
   private note(says: LocalizedText): void {
     if (this.state === null || !offersChoice(this.step)) return;
     const tries = [...this.state.tries, { says, isSolved: null }].slice(-TRIES_MAX);
@@ -341,15 +338,15 @@ export class LessonPlayer {
   }
 
   /**
-   * Keeps the simulation playing while the learner reads the step. A step that rewinds to the start
-   * of the lesson is never entered automatically.
+   * Keeps the simulation playing while the learner reads the current step. The run stays paused if
+   * the step needs an answer, or if the next step would rewind to the start of the lesson.
    */
   private async setOut(state: LessonState): Promise<void> {
     const next = state.lesson.steps[nextStepIndex(state)];
     if (!isAsked(state) && next !== undefined && next.again === undefined) await this.leave(true);
   }
 
-  /** Advances the run towards the next step. */
+  /** Advances the run towards the event that the next lesson step waits for. */
   private async leave(plays: boolean): Promise<void> {
     const { state } = this;
     const next = state?.lesson.steps[nextStepIndex(state)];
@@ -380,7 +377,7 @@ export class LessonPlayer {
     await this.host.play(segmentsTo(ahead, fromUs, state));
   }
 
-  /** Shows the next step once the run has reached its event. */
+  /** Shows the next lesson step once the run has reached the event that the step waits for. */
   private async arrive(plays: boolean): Promise<void> {
     const { ahead, state } = this;
     const step = state?.lesson.steps[nextStepIndex(state)];

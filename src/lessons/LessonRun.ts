@@ -12,7 +12,10 @@ import { setupOf } from '../formats/lessons/setupOf.ts';
 
 export interface LessonPosition {
   readonly setup: RunSetup;
-  /** All inputs at that position, both applied and scheduled. */
+  /**
+   * All of the run's inputs at this position in the lesson, both those already applied and those
+   * scheduled for later.
+   */
   readonly inputs: readonly TimedInput[];
   readonly atUs: number;
   /** The simulated time at which the lesson starts. */
@@ -113,8 +116,8 @@ export class LessonRun {
   }
 
   /**
-   * Seeks back to the step's time if playback has moved on, because lesson actions must apply at
-   * that time.
+   * Seeks back to the time of the current lesson step if playback has moved on, because the step's
+   * actions must be applied at that time.
    */
   async comeBack(): Promise<void> {
     const nowUs = await this.look();
@@ -123,7 +126,8 @@ export class LessonRun {
   }
 
   /**
-   * Refreshes the inputs, which may have changed outside the lesson.
+   * Re-reads the run's inputs from the host, because the user may have added inputs without using
+   * the lesson's controls.
    *
    * @returns the run's current time
    */
@@ -174,8 +178,8 @@ export class LessonRun {
   }
 
   /**
-   * Returns the run's state at the end of a look-ahead. Events from before a restart or rewind are
-   * discarded.
+   * Returns the run's state at the end of a look-ahead (a simulation that runs ahead without being
+   * displayed). Events from before a restart or rewind are discarded.
    */
   factsOf({ summary, events, replies }: Lookahead, former: RunFacts): RunFacts {
     const { setup, opensAtUs } = this;

@@ -9,13 +9,17 @@ export interface LessonState {
   /** Index of the current step. */
   readonly at: number;
   /**
-   * `told`: the step's text is shown and the run is paused. `moving`: the run is playing towards
-   * the next step's event. `there`: it has reached that event. `missed`: the event never occurs.
+   * The state of the current lesson step. `told`: the step's text is shown and the run is paused.
+   * `moving`: the run is playing towards the event that the next step waits for. `there`: the run
+   * has reached that event. `missed`: the event never occurs.
    */
   readonly phase: 'told' | 'moving' | 'there' | 'missed';
   /** The run's state and metrics at the time when the current step was reached. */
   readonly facts: RunFacts;
-  /** Whether the step's `orElse` text is shown, because its event did not occur. */
+  /**
+   * Whether the step's fallback text (`orElse`) is shown, because the event that the step waited
+   * for did not occur.
+   */
   readonly isElse: boolean;
   /**
    * The option chosen for each prediction question, by step index. -1 means that a class voted by a
@@ -80,8 +84,8 @@ export function isAsked(state: Asking): boolean {
 }
 
 /**
- * Whether this step's result can be repeated with another seed, which requires all actions so far
- * to be known.
+ * Whether the lesson can be rerun up to this step with another seed. This requires that all of the
+ * learner's actions so far were recorded.
  */
 export function canRepeat({ lesson, at, phase, first, deeds }: LessonState): boolean {
   const isKnown = lesson.steps
@@ -91,7 +95,10 @@ export function canRepeat({ lesson, at, phase, first, deeds }: LessonState): boo
   return lesson.steps[at]?.reveals === true && isKnown && !isBusy;
 }
 
-/** A failover can be replayed at real speed if it ended at most this long ago. */
+/**
+ * A lesson offers to replay a failover at real speed if the failover ended at most this long before
+ * the current step.
+ */
 const JUST_US = 500_000;
 
 /** Returns the start time of the failover that ended at this step, or null if none did. */
@@ -125,7 +132,10 @@ export function offersChoice(step: Step | undefined): boolean {
   return (step?.acts?.length ?? 0) > 1;
 }
 
-/** Returns the index of the step at which the learner can try again. */
+/**
+ * Returns the index of the last step that offers a choice of actions, which is where the learner
+ * restarts for another attempt.
+ */
 export function puzzleOf({ steps }: Lesson): number {
   return Math.max(0, steps.findLastIndex(offersChoice));
 }
@@ -153,7 +163,10 @@ export function ownAnswer({
   return lesson.steps[asked]?.bet?.options[bets[asked] ?? -1];
 }
 
-/** Returns the index of the last step with a prediction up to this one, or -1. */
+/**
+ * Returns the index of the last step at or before `at` that has a prediction question, or -1 if
+ * there is none.
+ */
 export function predictionBefore({ steps }: Lesson, at: number): number {
   return steps.findLastIndex(({ bet }, place) => place <= at && bet !== undefined);
 }

@@ -8,7 +8,10 @@ import { placeholdersIn, REPLY } from '../formats/lessons/placeholders.ts';
 /** Formats a metric's value with its unit. */
 export type FormatMetric = (value: number, unit: ClaimMetric['unit']) => string;
 
-/** An unknown metric is shown as a dash. */
+/**
+ * Fills the placeholders in a lesson step's text with metrics from the run. An unknown metric is
+ * shown as a dash.
+ */
 export function formatStep(
   said: LocalizedText,
   language: keyof LocalizedText,
@@ -29,8 +32,8 @@ function lastReply({ replies }: RunFacts): string {
 }
 
 /**
- * Finds the last metric in the sentence that differs between the runs, and returns its range. Falls
- * back to the elapsed time, and returns null if the runs are identical.
+ * Finds the last metric in a step's text whose value differs between runs with different seeds, and
+ * returns its range. Falls back to the elapsed time, and returns null if the runs are identical.
  */
 export function spreadIn(sentence: string, runs: readonly RunFacts[], say: FormatMetric) {
   for (const name of ['elapsed', ...placeholdersIn(sentence)].toReversed()) {

@@ -8,10 +8,14 @@ import { readingSeconds } from './reading.ts';
 
 /** How long to wait for a step's event before giving up. */
 const WAIT_TIMEOUT_US = 60_000_000;
-/** Screen time for replaying a sequence that the learner has already seen. */
+/** Playback duration, in seconds, for a part of the run that the learner has already seen. */
 export const REPEAT_S = 8;
 
-/** @returns null if the step's event does not occur */
+/**
+ * Simulates ahead to the event that a lesson step waits for.
+ *
+ * @returns null if the event does not occur
+ */
 export async function lookFor(
   host: LessonHost,
   { waits, waitsS }: Step,

@@ -30,7 +30,8 @@ export async function playOtherSeeds(
   const workOn = async (host: LessonHost['ask']): Promise<void> => {
     const ask: LessonHost['ask'] = async (name, payload) => {
       const answer = await host(name, payload);
-      // An action may be rejected in some runs. That is part of the result, not an error.
+      // With some seeds, the host may reject one of the learner's actions. That is part of the
+      // run's result, so it is not reported as an error.
       if (!answer.ok && name !== 'input.give') failures.push(answer.error);
       return answer;
     };
@@ -50,7 +51,10 @@ export async function playOtherSeeds(
   return failures[0] ?? null;
 }
 
-/** Returns a subsequent seed, wrapping around at 32 bits. */
+/**
+ * Returns the seed of the extra run with index `at`, counting up from the lesson's seed and
+ * wrapping around at 32 bits.
+ */
 export function seedAfter(seed: number, at: number): number {
   return (seed + at + 1) % 2 ** 32;
 }

@@ -76,8 +76,9 @@ export function hasPuzzle({ steps }: Lesson): boolean {
 }
 
 /**
- * Whether to offer to repeat the incorrectly answered prediction questions. The questions must be
- * independent of each other. A lesson with a choice of actions offers to retry that choice instead.
+ * Whether to offer to repeat the prediction questions that the learner answered incorrectly. This
+ * requires the questions to be independent of each other. A lesson with a choice of actions offers
+ * another attempt at that choice instead.
  */
 export function canAskAgain({ lesson, missed }: LessonState): boolean {
   const isApart = missed.every((place) => lesson.steps[place]?.again !== undefined);

@@ -19,9 +19,9 @@ export type SlowSegmentName =
   | 'promote'
   | 'switch'
   | 'write'
-  /** Any other wait. */
+  /** A period that does not belong to any of the failover phases above. */
   | 'pass'
-  /** A replay of the whole span at real speed. */
+  /** A replay of the whole period at real speed. */
   | 'real';
 
 export interface SlowSegment extends PlaybackSegment {
@@ -33,13 +33,19 @@ interface Mark {
   /** The segment's duration on screen, in seconds. */
   readonly seconds: number;
   /**
-   * The end of the segment: an event kind (for Sentinel events, the event name), or a time in µs
-   * after the first vote by one Sentinel for another.
+   * Where the slow-motion segment ends. A string is an event kind or a Sentinel event name. A
+   * number is a time in µs after one Sentinel first votes for another.
    */
   readonly ends: string | number;
-  /** How many of the segment's seconds on screen show the triggering message in flight. */
+  /**
+   * The part of the segment's screen time, in seconds, that shows the flight of the message that
+   * ends the segment.
+   */
   readonly flies?: number;
-  /** The event must occur within this many µs. A later event is considered unrelated. */
+  /**
+   * The event that ends the segment must occur within this many µs. A later event is considered
+   * unrelated.
+   */
   readonly withinUs?: number;
   /** The segment ends at the last matching event instead of the first. */
   readonly isLast?: true;
@@ -48,7 +54,10 @@ interface Mark {
 /** Time after an election within which every node learns of the new master. */
 const PROPAGATION_US = 1_000_000;
 
-/** The segments in order. A segment whose event does not occur is skipped. */
+/**
+ * The slow-motion segments of a failover, in order. A segment is skipped if the event that ends it
+ * does not occur.
+ */
 const MARKS: readonly Mark[] = [
   { name: 'detect', seconds: 4, ends: 'node.pfail' },
   { name: 'agree', seconds: 4, ends: 'node.fail', flies: 2 },
@@ -61,8 +70,8 @@ const MARKS: readonly Mark[] = [
   { name: 'detect', seconds: 4, ends: '+sdown' },
   { name: 'agree', seconds: 4, ends: '+try-failover' },
   { name: 'elect', seconds: 4, ends: '+vote-for-leader', flies: 3 },
-  // A vote is written to disk before it is sent, and the candidate counts the votes at its next
-  // tick.
+  // The rest of the election is split into three segments, because a Sentinel writes its vote to
+  // disk before sending it, and the candidate counts the votes only at its next timer tick.
   { name: 'elect', seconds: 0.5, ends: 2_500 },
   { name: 'elect', seconds: 3.5, ends: 3_300 },
   { name: 'elect', seconds: 1, ends: '+elected-leader' },
@@ -82,7 +91,7 @@ const FASTEST = 20;
 export interface Span {
   readonly fromUs: number;
   readonly untilUs: number;
-  /** Events of the span, oldest first. */
+  /** The trace events in this period, oldest first. */
   readonly events: readonly TraceEvent[];
   /** Median one-way latency of the network. */
   readonly latencyUs: number;
@@ -146,7 +155,10 @@ export function realTimeSegment(fromUs: number, untilUs: number): SlowSegment {
   return { name: 'real', untilUs, seconds: (untilUs - fromUs) / 1_000_000 };
 }
 
-/** Speeds up all segments equally so that they fit in the given time. */
+/**
+ * Speeds up all slow-motion segments by the same factor, so that together they last at most the
+ * given number of seconds.
+ */
 export function shortened(beats: readonly SlowSegment[], seconds: number): readonly SlowSegment[] {
   const all = beats.reduce((sum, one) => sum + one.seconds, 0);
   const share = Math.min(1, seconds / all);
@@ -169,7 +181,10 @@ function beat(
   return { name, untilUs, seconds: Math.max(least, Math.min(most, seconds)) };
 }
 
-/** A segment shorter than this is assumed to show a single message in flight. */
+/**
+ * A slow-motion segment that covers less simulated time than this is assumed to show a single
+ * message in flight.
+ */
 const FLIGHT_US = 1_000;
 
 /**

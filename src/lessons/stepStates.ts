@@ -24,19 +24,25 @@ export function stepAfter(state: LessonState, facts: RunFacts, isElse: boolean):
   return { ...state, at: nextStepIndex(state), phase: 'told', facts, isElse, others: [] };
 }
 
-/** Whether an action restarts the run. */
+/**
+ * Whether a lesson action restarts the run, which is the case if it changes the deployment or the
+ * scripted faults.
+ */
 export function isOpening(act: LessonAction | undefined): boolean {
   return act?.world !== undefined || act?.script !== undefined;
 }
 
-/** Wraps an already known run state as a look-ahead result. */
+/**
+ * Wraps an already known run state in the `Lookahead` type, as if the host had simulated ahead to
+ * that state.
+ */
 export function aheadOf({ summary, events }: RunFacts, nowUs: number): Lookahead {
   return { foundUs: [], nowUs, summary, events, replies: [], inputs: [] };
 }
 
 /**
- * Evaluates the learner's last attempt. This happens only at the last step, because the result can
- * change until then.
+ * Evaluates whether the learner's last attempt reached the lesson's goal. This happens only at the
+ * last step, because the result can change until then.
  */
 export function evaluateLastAttempt({ tries, lesson, at, facts }: LessonState): readonly Attempt[] {
   const last = tries.at(-1);

@@ -7,7 +7,7 @@ import { operation, consoleCommand } from './operate/cluster.ts';
 import type { Scenario } from './Scenario.ts';
 import { at, cut, HEAL, kill } from './sentinel/watch.ts';
 
-/** B owns the slot of `jobs`. */
+/** Node indices of master B, which owns the slot of the key `jobs`, and of its replica. */
 const [B, B1] = [1, 4];
 const OTHERS = [0, 2, 3, 4, 5];
 

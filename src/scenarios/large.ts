@@ -42,8 +42,8 @@ function choicesOf(
 }
 
 /**
- * Master IQ is in the second site and its replica in the third. Master IP and its replica are in
- * the first two sites.
+ * Node indices of the masters named IP and IQ. IP and its replica are in the first two sites. IQ is
+ * in the second site, and its replica is in the third.
  */
 const [IP, IQ] = [249, 250];
 

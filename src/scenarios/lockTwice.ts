@@ -7,11 +7,11 @@ import { operation } from './operate/cluster.ts';
 import type { Scenario } from './Scenario.ts';
 import { at, cut, HEAL, kill } from './sentinel/watch.ts';
 
-/** B owns the slot of `lock:order`. */
+/** Node indices of master B, which owns the slot of the key `lock:order`, and of its replica. */
 const [B, B1] = [1, 4];
 const OTHERS = [0, 2, 3, 4, 5];
 
-/** Takes the lock for a minute if it is free, and returns its holder. */
+/** A Lua script that takes the lock for a minute if it is free, and returns the lock's holder. */
 const TAKE =
   "redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', 60000) return redis.call('GET', KEYS[1]) .. ' has the lock'";
 

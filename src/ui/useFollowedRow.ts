@@ -5,7 +5,7 @@ import type { RefObject } from 'react';
  * Scrolls a list automatically to keep a row in view. Auto-scrolling stops when the user scrolls
  * the row out of view, and resumes when they scroll it back or the list changes.
  *
- * @param row the row's index, or -1
+ * @param row the index of the row to keep in view, or -1 for none
  * @param listId changes when the container shows a different list
  */
 export function useFollowedRow(

@@ -11,13 +11,15 @@ import { selectionStore } from '../store/selection.ts';
 import { traceStore } from '../store/trace.ts';
 
 /**
- * A timeline model that is updated as the trace grows. In a large run, it has lanes only for the
- * shard of one node.
+ * A timeline model that is updated as the trace grows. In a large cluster, it has node rows (lanes)
+ * only for the shard of one node.
  */
 export class FollowedModel {
   #model: TimelineModel | null = null;
   #builtFor = '';
-  /** Number of events fed to the model, including those that the list has since dropped. */
+  /**
+   * Number of trace events fed to the model, including those that the trace list has since dropped.
+   */
   #fed = 0;
 
   /** Returns the up-to-date model, or null until a run is open. */
@@ -47,7 +49,7 @@ export class FollowedModel {
   }
 }
 
-/** Creates the lanes for the open run's nodes, with no events. */
+/** Creates a timeline model with a row (lane) for each of the open run's nodes and no events. */
 export function emptyModel(
   summary: RunSummary,
   focus = selectionStore.getState().node,
@@ -63,8 +65,8 @@ export function emptyModel(
 }
 
 /**
- * Returns the nodes that get a lane. In a large cluster these are the nodes of the selected node's
- * shard. Otherwise it returns undefined, which means all nodes.
+ * Returns the nodes that get a timeline row (lane). In a large cluster these are the nodes of the
+ * selected node's shard. Otherwise it returns undefined, which means all nodes.
  */
 function lanedNodes(
   { nodes, shards }: RunSummary,
@@ -75,7 +77,10 @@ function lanedNodes(
   return card === undefined ? [] : (shards[card.shard]?.nodes ?? [card.index]);
 }
 
-/** Starts the lane of each added node at the time when it was added. */
+/**
+ * For each node that was added during the run, starts its timeline row at the time when it was
+ * added.
+ */
 function beginJoined({ lanes }: TimelineModel, nodes: readonly NodeSummary[]): void {
   for (const { atUs, input } of inputsOfBranch()) {
     if (input.type !== 'process.add') continue;

@@ -6,7 +6,10 @@ import type { FrameSections } from '../store/link/subscriptions.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
 import type { DockName } from '../store/layout.ts';
 
-/** The parts of the page that have a tab, identified by their `tab` string. */
+/**
+ * The names of all panels. A part of the page counts as a panel if its UI strings include a `tab`
+ * label.
+ */
 export type PanelName = {
   [Part in keyof PageWords]: 'tab' extends keyof PageWords[Part] ? Part : never;
 }[keyof PageWords];
@@ -34,7 +37,10 @@ export interface Panel {
   readonly isFor?: (run: RunState) => boolean;
   /** The optional frame data that the panel reads while it is visible. */
   readonly wants?: FrameSections;
-  /** Set if the panel has its own focusable controls, and therefore needs no tab stop itself. */
+  /**
+   * Set if the panel has its own focusable controls, so that its container does not need to be a
+   * tab stop.
+   */
   readonly hasControls?: boolean;
   /** Called at page start to collect the history that the panel shows when it is opened later. */
   readonly startSampling?: () => void;
@@ -49,9 +55,12 @@ export interface Panel {
  * order.
  */
 export type PanelPlacement =
-  /** One of the main views. `key` is its shortcut, and tabs are ordered by key. */
+  /**
+   * The panel is one of the main views in the centre. `key` is its keyboard shortcut, and the tabs
+   * are ordered by key.
+   */
   | { readonly at: 'centre'; readonly key: string }
-  /** The navigation column, used only by the shard list. */
+  /** The panel is in the navigation column on the left, which only the shard list uses. */
   | { readonly at: 'left' }
   /** The panel is shown over the right-hand panels while it is open. See `coverSide`. */
   | { readonly at: 'cover' }

@@ -30,8 +30,8 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
         {...rest}
         look={isHarmful ? 'danger' : (look ?? 'plain')}
         onClick={({ currentTarget }) => {
-          // The button may be removed, so move the focus to its section, where a keyboard user can
-          // continue.
+          // This button may disappear after the click, so move the focus to the enclosing section,
+          // where a keyboard user can continue.
           currentTarget.closest('section')?.focus();
           if (isHarmful) setAsking(true);
           else act();

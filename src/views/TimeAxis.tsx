@@ -18,7 +18,10 @@ interface TimeAxisProps {
   readonly className?: string | undefined;
 }
 
-/** The horizontal axis of every chart. Its labels are text, and never overlap. */
+/**
+ * The horizontal axis that all charts share. Its labels are rendered as text elements and never
+ * overlap.
+ */
 export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: TimeAxisProps) {
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box);

@@ -18,9 +18,9 @@ export interface WhatIfRow {
 }
 
 interface TriedRowsProps {
-  /** The notable results, each with its full timeline. */
+  /** The notable what-if results, each shown in full with its time bar. */
   readonly rows: readonly WhatIfRow[];
-  /** Text shown if the tests have finished and `rows` is empty. */
+  /** Text shown if the what-if simulations have finished and `rows` is empty. */
   readonly noRows?: string;
   /** The other results, which are listed only briefly. */
   readonly rest: readonly WhatIfRow[];
@@ -30,8 +30,8 @@ interface TriedRowsProps {
 }
 
 /**
- * Lists the what-if results so far in two groups. The timeline shows the simulation of one row,
- * initially the first row.
+ * Lists the what-if results so far in two groups: the notable results and the others. The timeline
+ * shows the simulation of one row, initially the first row.
  */
 export function WhatIfRows({ rows, noRows, rest, restTitle, watchedUs, progress }: TriedRowsProps) {
   const t = useT();
@@ -67,7 +67,7 @@ export function WhatIfRows({ rows, noRows, rest, restTitle, watchedUs, progress 
 interface Props {
   readonly rows: readonly WhatIfRow[];
   readonly watchedUs: number;
-  /** Shows only one line per row. */
+  /** Whether to use the compact layout, with one line of text per result. */
   readonly isBrief?: boolean;
   /** Name of the row whose simulation the timeline shows. */
   readonly shown: string | undefined;
@@ -75,8 +75,8 @@ interface Props {
 }
 
 /**
- * Lists rows, each with a time bar that is green while all slots are served. The timeline shows the
- * hovered or focused row.
+ * Lists what-if results, each with a time bar that is green while all slots are served. The
+ * timeline shows the simulation of the hovered or focused result.
  */
 function List({ rows, watchedUs, isBrief = false, shown, onShow }: Props) {
   return (
@@ -109,7 +109,7 @@ function List({ rows, watchedUs, isBrief = false, shown, onShow }: Props) {
   );
 }
 
-/** Arrow keys move through all rows of the column, across both lists. */
+/** Moves the focus with the up and down keys through all what-if results, across both lists. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (by === undefined) return;

@@ -1,4 +1,7 @@
-/** Returns advice for a cause. The advice table is loaded after the first paint. */
+/**
+ * Looks up the advice on how to fix or prevent a cause of failure. The advice table is loaded after
+ * the first paint.
+ */
 import type { CauseId } from '../protocol/causes/causes.table.ts';
 import {
   ENGLISH_CAUSES,

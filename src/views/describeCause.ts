@@ -1,6 +1,6 @@
 /**
- * Formats the explanation of a cause from the cause tables. Every part of the page that explains a
- * cause uses this module.
+ * Formats the explanation of a failure's cause, using the tables in `i18n/causes`. Every part of
+ * the page that explains a cause uses this module.
  */
 import type { CauseId } from '../protocol/causes/causes.table.ts';
 import type { AdvisedCause, ForeseeableCause } from '../i18n/causes/english.table.ts';
@@ -18,7 +18,7 @@ export interface CauseFacts {
   /** The name of a Sentinel, and the name under which it monitors the master. */
   readonly sentinel?: string;
   readonly name?: string;
-  /** First word of an error. */
+  /** The first word of a Redis error reply, which is its error code. */
   readonly error?: string;
   /** A timeout that would be long enough to avoid the problem, in ms. */
   readonly enough?: number;
@@ -28,7 +28,10 @@ type Key =
   | `cause.why_${CauseId}`
   | `cause.advice_${AdvisedCause}`
   | `cause.beforehand_${ForeseeableCause}`;
-/** A translate function for the current language, or for a test. */
+/**
+ * A function that translates the keys of cause texts. The page passes the current language's
+ * function, and tests pass their own.
+ */
 export type TranslateCause = (
   key: Key,
   params: Readonly<Record<string, string | number>>,

@@ -15,7 +15,7 @@ import { describeCause } from './describeCause.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
-/** Above this many nodes, a count replaces the names. */
+/** Maximum number of nodes that a sentence lists by name. More nodes are reported as a count. */
 const NAMES_MAX = 4;
 
 export function describeNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {

@@ -1,4 +1,7 @@
-/** Returns the names and numbers to interpolate into sentences about an active cause. */
+/**
+ * Returns the node names and numbers to interpolate into sentences about a currently active cause
+ * of client errors.
+ */
 import type { ActiveCause } from '../protocol/Summary.ts';
 import { safeTimeoutMs } from '../analysis/story/safeTimeoutMs.ts';
 import type { CauseFacts } from './describeCause.ts';

@@ -1,7 +1,7 @@
 /**
- * Records the last minute of every node's lag in virtual time, from frames and, during a seek, from
- * the host. The samples live outside React and sampling never stops, so a panel opened later can
- * show the past minute.
+ * Records every node's replication lag over the last minute of virtual time. Samples come from
+ * frames and, during a seek, from the host. They are stored outside React and sampling never stops,
+ * so a panel opened later can show the past minute.
  */
 import { RingSeries } from '../charts/series/RingSeries.ts';
 import { FrameHeader, NodeField, type FrameView } from '../protocol/Frame.ts';

@@ -24,7 +24,10 @@ export function describeLoss(place: FailureDomain, nameOf: NameOf, t: T): string
   });
 }
 
-/** Describes a failure together with the affected nodes. */
+/**
+ * Describes the failure of a node, machine or site, and lists the affected nodes for a machine or
+ * site.
+ */
 export function describeRow(place: FailureDomain, nameOf: NameOf, t: T): string {
   const loss = describeLoss(place, nameOf, t);
   return place.kind === 'node'

@@ -25,8 +25,8 @@ function selectorOf<T>(derive: Derive<T>): (run: RunState) => T | null {
   return ({ summary }) => {
     const nodes = factsOfNow();
     return keep([summary, nodes], () => {
-      // Between two runs, or while a node is being added, the node states and the summary describe
-      // different sets of nodes.
+      // Keep the previous result while the node states and the summary describe different sets of
+      // nodes, which happens when another run is being opened or a node is being added.
       if (summary?.nodes.length !== nodes.length) return former;
       return (former = shareUnchanged(former, derive(summary, nodes)));
     });

@@ -97,8 +97,8 @@ async function leaveToOthers(event: FetchEvent): Promise<void> {
 }
 
 /**
- * Whether the HTML is the standalone Slotscope page. A page served by a bridge does not count,
- * because it is attached to that bridge's simulation.
+ * Whether the HTML is the standalone Slotscope page. A page served by the bridge server does not
+ * count, because it is attached to that server's live simulation.
  */
 function isOurs(html: string): boolean {
   return html.includes('<title>Slotscope</title>') && !html.includes('name="slotscope-live"');

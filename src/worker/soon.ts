@@ -1,8 +1,8 @@
 /**
  * Runs a function after the messages that are already queued.
  *
- * Nested `setTimeout(0)` calls are delayed by 4 ms, which is half a time slice. A MessageChannel
- * message has no such delay.
+ * Browsers delay nested `setTimeout(0)` calls by 4 ms, which is half of one of the host's time
+ * slices. A MessageChannel message has no such delay.
  */
 const channel = new MessageChannel();
 const turns: (() => void)[] = [];

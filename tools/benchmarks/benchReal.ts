@@ -116,7 +116,8 @@ export async function measureRealLoad(requests: number, nowMs: Clock): Promise<M
     const rows: Metrics[] = [];
     for (const pipeline of [1, 16]) {
       const real = await rates(master, requests * pipeline, pipeline, 'set,get');
-      // The load is half writes and half reads, so average their times, not their rates.
+      // The load is half writes and half reads, so average the time per command of the two, not
+      // their rates.
       const realUs = mean([...real.values()].map((perSecond) => 1e6 / perSecond));
       const workload = { clients: CLIENTS, ratePerSecond: 0, pipeline };
       const { usPerOperation } = measureLoad(workload, { warm: 6, measured: 2 }, nowMs);
@@ -243,7 +244,10 @@ function cpuOf(programs: readonly ChildProcess[]): number {
   return programs.reduce((sum, { pid }) => sum + spent(pid ?? 0), 0);
 }
 
-/** Measures idle processes: their CPU ms per second, and the rate of the given counter. */
+/**
+ * Measures idle Redis processes: their CPU ms per second, and the per-second increase of the
+ * counter that `count` returns.
+ */
 async function measureIdleProcesses(
   programs: readonly ChildProcess[],
   count: () => Promise<number>,

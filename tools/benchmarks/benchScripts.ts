@@ -1,7 +1,7 @@
 /**
- * Compares scripts in the engine and on a real redis-server in one run: the CPU time of one call,
- * and the virtual time charged to the simulated server. The real server's time includes reading and
- * replying, a hundred calls at a time.
+ * Benchmarks Lua scripts in the engine and on a real redis-server. It reports the CPU time of one
+ * call, and the virtual time that the engine charges to the simulated server. The real server's
+ * time includes reading requests and writing replies, in batches of a hundred calls.
  */
 import { measureScript } from './scriptBenchmark.ts';
 import type { Clock } from './measureSlices.ts';

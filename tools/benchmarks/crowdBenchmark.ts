@@ -38,7 +38,10 @@ export interface PhaseMetrics {
   /** The p99 and maximum time that the engine takes to simulate a sixtieth of a virtual second. */
   readonly sliceP99Ms: number;
   readonly sliceMaxMs: number;
-  /** The time of one host iteration: the engine's slice, frame, summary, trace and checkpoint. */
+  /**
+   * The p99 and maximum time of one iteration of the host's loop, which includes advancing the
+   * engine and building the frame, summary, trace update and checkpoint.
+   */
   readonly turnP99Ms: number;
   readonly turnMaxMs: number;
   readonly framesPerSecond: number;

@@ -19,7 +19,10 @@ export interface DiagnosisMetrics {
   readonly remediesMs: { readonly median: number; readonly worst: number };
 }
 
-/** Simulated time allowed for the last input to take effect. */
+/**
+ * Simulated time to run after a scenario's last input, so that the input takes effect before the
+ * diagnosis starts.
+ */
 const AFTER_US = 5_000_000;
 
 /**

@@ -125,7 +125,10 @@ export interface CheckpointMetrics {
   readonly worldCopyMs: number;
   readonly worldHashMs: number;
   readonly millionCopyMs: number;
-  /** Time in µs of the first write after a copy, which clones one chunk. */
+  /**
+   * Time in µs of the first write to a million-entry collection after it has been copied. That
+   * write clones one chunk (copy-on-write).
+   */
   readonly millionFirstWriteUs: number;
   readonly millionNextWriteUs: number;
 }

@@ -35,7 +35,7 @@ interface Row {
   readonly name: string;
   readonly fill?: () => Iterable<Words>;
   readonly words: (pick: number, n: number) => Words;
-  /** The fraction of `ROUND` to run, for expensive commands. */
+  /** For expensive commands, the fraction of the usual command count (`ROUND`) to run. */
   readonly share?: number;
 }
 
@@ -78,7 +78,7 @@ function mset(pick: number): Words {
   return words;
 }
 
-/** Yields one command for every `FILL` members. */
+/** Yields the commands that fill a collection, each adding up to `FILL` members. */
 function* filled(members: number, head: Words, member: (i: number) => Words): Iterable<Words> {
   for (let from = 0; from < members; from += FILL) {
     const words = [...head];
@@ -187,7 +187,10 @@ export interface ComplexityMetrics {
   readonly errors: number;
 }
 
-/** A command on one collection of `n` elements. `pick` is less than `n`. */
+/**
+ * A command to benchmark on a collection of `n` elements. `pick` is a pseudo-random element index
+ * below `n`.
+ */
 interface Growth {
   readonly name: string;
   readonly words: (pick: number, n: number) => Words;

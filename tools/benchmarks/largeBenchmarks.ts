@@ -37,7 +37,7 @@ function largeSetup(masters: number): RunSetup {
   return overSites(plain, 3, SITE_LATENCY_US);
 }
 
-/** Partitions the first `count` nodes from the others. */
+/** Returns the input that partitions the first `count` nodes from the others. */
 function cut(nodes: readonly number[], count: number): readonly WorldInput[] {
   const [from, to] = [nodes.slice(0, count), nodes.slice(count)];
   return [{ type: 'link.cut', from, to, ways: 'both', clients: false }];

@@ -1,6 +1,6 @@
 /**
- * Measures the cost of a virtual second in several slices, so that brief load from other programs
- * has little effect on the result.
+ * Measures the time needed to simulate one virtual second. The measurement is split into several
+ * slices, so that brief load from other programs has little effect on the result.
  */
 import { runEvents, type World } from '../../src/engine/index.ts';
 
@@ -10,7 +10,10 @@ export interface SliceMetrics {
   /** Virtual seconds per wall-clock second, computed from the median slice. */
   readonly virtualPerWall: number;
   readonly msPerVirtualSecond: number;
-  /** Time of the fastest slice, which approximates an otherwise idle machine. */
+  /**
+   * The cost of a virtual second in the fastest slice of the measurement, which approximates the
+   * cost on an otherwise idle machine.
+   */
   readonly leastMs: number;
   readonly eventsPerSecond: number;
 }

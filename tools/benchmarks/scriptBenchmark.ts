@@ -1,6 +1,6 @@
 /**
- * Benchmarks one script on one node, without the network. The script must finish in its first time
- * slice, because virtual time does not advance.
+ * Benchmarks one Lua script on one node, without the network. The script must be short enough to
+ * finish without yielding, because the benchmark does not advance virtual time.
  */
 import { directClient } from '../../src/engine/index.ts';
 import { loneWorld } from './executionBenchmarks.ts';

@@ -27,7 +27,10 @@ const ADD = 'XADD jobs * job mail to somebody';
 const read = (group: string, count: number): string =>
   `XREADGROUP GROUP ${group} worker COUNT ${count} STREAMS jobs >`;
 
-/** Generates each benchmark's n-th command, for a stream with the entries 1-0 to `entries`-0. */
+/**
+ * For each benchmark, a function that returns its n-th command. The stream's entry IDs run from
+ * `1-0` to `<entries>-0`.
+ */
 const ROWS: Readonly<Record<string, (n: number, entries: number) => string>> = {
   XADD: () => ADD,
   'XREADGROUP (1; all others pending)': () => read('busy', 1),

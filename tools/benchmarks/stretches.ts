@@ -86,7 +86,10 @@ function copying(): Stretch {
   };
 }
 
-/** Each entry prepares a workload whose slices take a few hundredths of a second. */
+/**
+ * The workloads by name. Each function prepares its workload and returns a function that runs one
+ * slice of it, which takes a few hundredths of a second.
+ */
 export const STRETCHES: Readonly<Record<string, () => Stretch>> = {
   'idle: 6 nodes': () => living(benchWorld(3, 1, 2_000), 300),
   'idle: 30 nodes': () => living(benchWorld(15, 1, 5_000), 50),

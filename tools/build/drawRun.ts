@@ -9,14 +9,17 @@ import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { Choice } from '../../src/scenarios/Scenario.ts';
 import { miniatureOf } from '../../src/views/start/miniatureOf.ts';
 
-/** Simulated time allowed for the last input to take effect. */
+/** Simulated time to run after a scenario's last input, so that the thumbnail shows its effect. */
 const AFTERMATH_US = 20_000_000;
-/** Extra time to wait if clients are still failing. TILT mode lasts 30 s. */
+/**
+ * Extra simulated time to run if clients are still failing. It is longer than a Sentinel's TILT
+ * mode, which lasts 30 s.
+ */
 const EXTRA_WAIT_US = 40_000_000;
 
 /**
- * With Redis's default timeout, split elections are retried every minute. This allows for three
- * attempts.
+ * Extra simulated time for election retries. With Redis's default node timeout, a split election is
+ * retried every minute, so this allows three attempts.
  */
 const RETRIES_US = 180_000_000;
 

@@ -1,7 +1,10 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Opening, OpeningJson } from '../../src/protocol/Opening.ts';
 
-/** Serializes the file format described in `Opening.ts`. */
+/**
+ * Serializes the recording of the default run's first seconds, in the file format described in
+ * `Opening.ts`.
+ */
 export function packOpening(opening: Opening): Uint8Array {
   const frames: Uint8Array[] = [];
   const told = opening.told.map(({ atMs, message }) => {

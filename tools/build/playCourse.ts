@@ -8,7 +8,9 @@ import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
 import { drawRun } from './drawRun.ts';
 
 export interface CourseJob {
-  /** Each setup, with its file and position for error messages. */
+  /**
+   * Each setup to validate, with its file name and position in the file for use in error messages.
+   */
   readonly worlds: readonly (readonly [place: string, setup: RunSetup])[];
   readonly runs: readonly { readonly file: string; readonly text: string }[];
 }

@@ -10,7 +10,7 @@ export interface RecordedRun {
   readonly phases: Phases;
   /** The longest stall of the recording harness, in ms. */
   readonly lagMax?: number;
-  /** In stale-master runs, the length of the pause in node timeouts. */
+  /** In stale-master runs, how long the master was paused, in multiples of the node timeout. */
   readonly factor?: number;
   /**
    * The parameters of idle and MEET runs: node count, master count, node timeout, topology and
@@ -62,8 +62,8 @@ export interface RecordedRun {
   readonly policy?: string;
   readonly emulatedPowerLoss?: boolean;
   /**
-   * The events that were logged (`l:`) and published (`s:`). Only the first runs of a file include
-   * them.
+   * The events that the real servers logged (prefix `l:`) or published (prefix `s:`). Only the
+   * first runs in a recording include them.
    */
   readonly events?: readonly RecordedEvent[];
 }
@@ -104,8 +104,8 @@ export function cleanRuns(file: RecordedFile): RecordedRun[] {
 }
 
 /**
- * Like `cleanRuns`, but keeps all idle-bus runs. Their counters come from Redis itself, so a
- * stalled harness does not affect them.
+ * Like `cleanRuns`, but keeps all runs of the idle cluster bus recordings. Their counters come from
+ * Redis itself, so a stall of the recording harness does not affect them.
  */
 export function countedRuns(name: string, file: RecordedFile): readonly RecordedRun[] {
   return name.startsWith('h_bus') ? file.runs : cleanRuns(file);

@@ -37,7 +37,7 @@ export interface ScenarioOptions {
   readonly latencyMs: number;
   /** In the `ranks` experiment, whether the failed master's last replica lags behind. */
   readonly spread: boolean;
-  /** In the `stale` experiment, the length of the pause in node timeouts. */
+  /** In the `stale` experiment, how long the master is paused, in multiples of the node timeout. */
   readonly factor: number;
   /** In the `minority` experiment, the value of min-replicas-to-write. */
   readonly minReplicas: number;

@@ -77,7 +77,10 @@ function slotsOf(world: World, owner: number): [number, number] {
   return [slots[0] ?? 0, slots.at(-1) ?? 0];
 }
 
-/** Sends SIGSTOP, then SIGCONT after `factor` node timeouts. */
+/**
+ * Runs the stale-master experiment: pauses a master with SIGSTOP, then resumes it with SIGCONT
+ * after `factor` node timeouts.
+ */
 export function runStaleTrial(options: BoundTrialOptions & { readonly factor: number }): Phases {
   const trial = createTrial(options);
   const { world, sink } = trial;
@@ -160,7 +163,10 @@ interface Losses {
   lastAckUs: number;
 }
 
-/** Compares the acknowledged writes with the data of each key's current owner. */
+/**
+ * Counts lost writes by comparing the acknowledged writes with the data on each key's current
+ * owner.
+ */
 function countLost(
   world: World,
   group: number,
@@ -193,7 +199,10 @@ function firstRefusalUs(world: World, group: number, afterUs: number): number {
   return first;
 }
 
-/** Partitions one master and its clients for three node timeouts, then heals. */
+/**
+ * Runs the minority-master experiment: partitions one master and its clients from the cluster for
+ * three node timeouts, then heals the partition.
+ */
 export function runMinorityTrial(
   options: BoundTrialOptions & { readonly minReplicas: number },
 ): Phases {

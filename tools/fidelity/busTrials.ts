@@ -119,7 +119,10 @@ function allLinked(world: World, nodes: number): boolean {
   return true;
 }
 
-/** Checks every node's view, because a node learns another's epoch only from that node directly. */
+/**
+ * Whether every node sees distinct config epochs for all masters. Each node's view is checked,
+ * because a node learns another node's epoch only from that node directly.
+ */
 function epochsDiffer(world: World, nodes: number): boolean {
   for (let node = 0; node < nodes; node++) if (!seesDistinctEpochs(world, node)) return false;
   return true;

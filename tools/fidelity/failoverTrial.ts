@@ -71,7 +71,7 @@ interface Writers {
   readonly other: number;
 }
 
-/** Number of keys per writer, which is enough to cover many slots. */
+/** Number of keys that each writing client uses, which is enough to cover many slots. */
 const KEYS = 200;
 
 function startWriters(world: World, masters: number, victim: number): Writers {

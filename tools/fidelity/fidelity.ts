@@ -70,14 +70,14 @@ export function compareGroup(group: RecordedGroup, runs: number): GroupCompariso
 const MANY_KEYS = 100_000;
 const MANY_WRITES: readonly ScenarioName[] = ['repl-lag', 'repl-crash', 'disk-crash'];
 
-/** Whether a single run takes several seconds. */
+/** Whether one simulated run of this experiment takes several seconds of real time. */
 export function isLarge({ scenario, keys }: ScenarioOptions): boolean {
   return scenario === 'repl-sync' && keys > MANY_KEYS;
 }
 
 /**
- * Reduces the number of runs for slow experiments (many keys, or half a minute or more under load),
- * whose metrics vary little.
+ * Returns the fraction of the requested runs to simulate. Slow experiments (many keys, or half a
+ * minute or more under load) get fewer runs, because their metrics vary little.
  */
 function shareOfRuns({ scenario, keys }: ScenarioOptions): number {
   if (scenario === 'reshard' || (scenario === 'repl-sync' && keys >= MANY_KEYS)) return 0.05;

@@ -83,7 +83,8 @@ export function compareRate(
   if (recorded.length === 0 || !isComparable) return { ...samples, ...NOT_JUDGED };
   const difference = mean(simulated) - mean(recorded);
   const allowed = mean(recorded) * SHARE;
-  // The rate in a 30 s window varies with the offset of each node's cron ticks within the second.
+  // Allow for sampling error, because the message rate in a 30 s window depends on when each node's
+  // cron ticks fall within the second.
   const chance = (QUANTILE_99 * deviation(simulated)) / Math.sqrt(recorded.length);
   const agreement = agreementOf(difference, allowed, recorded.length < ENOUGH_RUNS ? chance : 0);
   return { ...samples, difference, allowed, agreement };
@@ -92,7 +93,10 @@ export function compareRate(
 /** The recorded and simulated values of one phase, for one recording file. */
 export interface PooledSample {
   readonly phase: string;
-  /** cluster-node-timeout, or down-after-milliseconds. */
+  /**
+   * The failure detection timeout in ms: cluster-node-timeout or, with Sentinels,
+   * down-after-milliseconds.
+   */
   readonly timeoutMs: number;
   readonly recorded: readonly number[];
   readonly simulated: readonly number[];

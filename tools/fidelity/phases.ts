@@ -1,4 +1,7 @@
-/** How each phase was measured in the recording, which determines its tolerance. */
+/**
+ * How each phase of the experiments was measured on the real servers. The method determines the
+ * tolerance for comparing it with the simulation.
+ */
 import type { Reading } from './judge.ts';
 
 const READINGS: Readonly<Record<string, Reading>> = {
@@ -18,8 +21,9 @@ const READINGS: Readonly<Record<string, Reading>> = {
   state_ok_first: 'log',
   state_ok_all: 'log',
   write_ok: 'client',
-  // This phase is uniformly distributed over a cron tick, so the median of a few runs varies by
-  // tens of ms. It therefore gets the tolerance of a polled phase.
+  // The time from FAIL to scheduling the election is uniformly distributed over a cron tick, so the
+  // median of a few runs varies by tens of ms. It therefore gets the wider tolerance of a polled
+  // phase.
   d_fail_to_sched: 'poll',
   d_start_to_won: 'log',
   elections: 'count',
@@ -115,7 +119,8 @@ const READINGS: Readonly<Record<string, Reading>> = {
   replica1_empty_after_kill: 'poll',
   replica2_empty_after_kill: 'poll',
   empty_after_restart: 'poll',
-  // Replication lag, measured by the replica's own offset and by its acknowledged offset.
+  // Metrics of the replication lag experiment, based on the replica's own offset and on the offset
+  // that it has acknowledged to the master.
   replica_behind_ms_med: 'poll',
   acked_behind_ms_med: 'poll',
   acked_behind_ms_max: 'poll',

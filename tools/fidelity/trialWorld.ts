@@ -51,7 +51,10 @@ export interface TrialOptions {
   readonly latencyMs: number;
   /** One-way latency between two processes in µs, excluding the receiver's wake-up time. */
   readonly loopbackUs?: number;
-  /** The distance from the median loopback latency to the 90th percentile, in µs. */
+  /**
+   * The jitter of the loopback latency, as the difference between its 90th percentile and its
+   * median, in µs.
+   */
   readonly loopbackJitterUs?: number;
   /** One-way latency between the recording harness and a node, in µs. */
   readonly harnessUs?: number;
@@ -59,7 +62,7 @@ export interface TrialOptions {
   readonly start?: 'formed' | 'strangers';
   /**
    * The machine profile. The cluster bus experiments were recorded on a less loaded machine than
-   * the failovers.
+   * the failover experiments.
    */
   readonly machine?: MachineName;
 }
@@ -67,7 +70,10 @@ export interface TrialOptions {
 export interface Trial {
   readonly world: World;
   readonly sink: TraceSink;
-  /** Returns random numbers for the experiment itself, separate from those of the simulation. */
+  /**
+   * Returns a random integer below `bound` for the experiment's own choices. It does not affect the
+   * simulation's random streams.
+   */
   readonly below: (bound: number) => number;
 }
 

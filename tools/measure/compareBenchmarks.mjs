@@ -55,11 +55,11 @@ function startWorker(checkout, row) {
 }
 
 /**
- * Runs one round.
+ * Runs one round of a benchmark, with fresh processes for both commits.
  *
- * @param {string} then
- * @param {string} row
- * @param {number} turns
+ * @param {string} then the folder of the earlier checkout
+ * @param {string} row the benchmark's name
+ * @param {number} turns the number of slices that each process runs
  * @returns {Promise<readonly [speed: number, again: number, us: number]>}
  */
 async function compareOnce(then, row, turns) {
@@ -78,9 +78,11 @@ async function compareOnce(then, row, turns) {
 }
 
 /**
- * @param {string} then
- * @param {string} row
- * @param {number} turns the total across all rounds
+ * Compares one benchmark between the two commits over all rounds.
+ *
+ * @param {string} then the folder of the earlier checkout
+ * @param {string} row the benchmark's name
+ * @param {number} turns the number of slices that each process runs, in total across all rounds
  * @returns {Promise<readonly [speed: number, noise: number, us: number]>}
  */
 async function compare(then, row, turns) {
@@ -121,6 +123,8 @@ let rows = 0;
 let worse = 0;
 
 /**
+ * Prints one row of the results table, and counts it if it is a regression.
+ *
  * @param {string} row
  * @param {readonly string[]} cells
  * @param {boolean} isWorse

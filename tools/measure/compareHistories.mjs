@@ -13,6 +13,8 @@ import { ROOT } from '../../scripts/run.mjs';
 const TELLER = 'test/simulation/history.ts';
 
 /**
+ * Runs the history script in a checkout and returns its output lines.
+ *
  * @param {string} checkout
  * @param {readonly string[]} args
  */

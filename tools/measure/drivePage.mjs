@@ -33,6 +33,8 @@ export async function waitUntil(page, expression) {
 }
 
 /**
+ * Runs a command from the page's command palette.
+ *
  * @param {Page} page
  * @param {string} name
  */
@@ -59,7 +61,7 @@ export async function fillSetup(page, masters, replicas) {
 
 /**
  * @param {Page} page
- * @param {string} name a node that the menu lists
+ * @param {string} name the name of a node that the "Kill a node" menu lists
  */
 export async function killNode(page, name) {
   await page.getByRole('button', { name: 'Kill a node' }).click();

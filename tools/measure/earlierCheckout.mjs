@@ -11,7 +11,7 @@ const OUTPUT_BYTES_MAX = 1 << 30;
  */
 const MOVED_MODULES = [
   ['src/engine/engineApi.ts', 'src/host/engineDoor.ts', '{ engineDoor as engineApi }'],
-  // In earlier commits without this module, Lua is part of the engine's main module.
+  // In earlier commits that have no `lua.ts`, the engine's main module exports the Lua code.
   ['src/engine/lua.ts', 'src/engine/index.ts', '*'],
   ['src/formats/setup/expandSetup.ts', 'src/protocol/expandSetup.ts', '*'],
   ['src/formats/setup/sites.ts', 'src/protocol/sites.ts', '*'],

@@ -17,7 +17,8 @@ export async function usedMb(ask) {
  * only for pages, so the worker's messages are tunnelled through the page's session.
  *
  * @param {import('@playwright/test').CDPSession} session the page's session
- * @param {number} earlier the number of workers started before the wanted one
+ * @param {number} earlier the number of workers that the page started before the worker to attach
+ *   to
  * @returns {Promise<Ask>}
  */
 export async function askWorker(session, earlier = 0) {

@@ -51,8 +51,8 @@ async function open() {
 }
 
 /**
- * Observes the run for this many virtual seconds. The slowest speed is that of the worst two
- * wall-clock seconds.
+ * Observes the run for this many virtual seconds. The reported slowest speed is measured over the
+ * worst two wall-clock seconds.
  *
  * @param {string} what
  * @param {number} seconds
@@ -83,6 +83,8 @@ async function watch(what, seconds) {
 }
 
 /**
+ * Returns virtual seconds per wall-clock second between two samples of [wall ms, virtual seconds].
+ *
  * @param {readonly number[]} from
  * @param {readonly number[]} to
  */
@@ -95,7 +97,7 @@ async function memory() {
   return { pageMb, workerMb: await usedMb(worker) };
 }
 
-/** Each key press rewinds by a tenth of the run. */
+/** Measures the time to rewind twice, by a tenth of the run each time. */
 async function seekBack() {
   await page.keyboard.press('Space');
   await focusTimeCursor(page);

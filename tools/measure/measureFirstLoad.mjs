@@ -47,9 +47,11 @@ const WAIT_FOR_KILL = `new Promise((done) => {
 const FIRST_PAINT = `performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? 0`;
 
 /**
+ * Loads the page once with an empty cache and measures its startup times.
+ *
  * @param {import('@playwright/test').Browser} browser
  * @param {string} url
- * @param {number} slowness
+ * @param {number} slowness the CPU throttling factor
  */
 async function visit(browser, url, slowness) {
   // Each context begins with an empty cache.

@@ -12,7 +12,10 @@ import { fillSetup, IS_FAILOVER_OVER, killNode, spreadOf, waitForClock } from '.
 /** The size of the cluster that the page opens with. */
 const DEFAULT_NODES = 6;
 const SIZES = [DEFAULT_NODES, 60, 1000];
-/** A larger cluster gets Redis's default `cluster-node-timeout`, because a short one overloads it with heartbeats. */
+/**
+ * Clusters with more nodes than this get Redis's default `cluster-node-timeout`, because a short
+ * timeout would overload them with heartbeats.
+ */
 const SMALL_NODES_MAX = 60;
 const SETTLED_S = 5;
 

@@ -14,8 +14,9 @@ const SCRUBS = 7;
 const SCRUBBED_SECONDS = 60;
 
 /**
- * `watch(selector)` starts the `reaction` promise, which gives the ms from the next key press until
- * the first frame that shows different text in the element.
+ * A script for the page that defines `watch(selector)`. Calling it creates the `reaction` promise,
+ * which resolves to the ms from the next key press until the first frame in which the element's
+ * text has changed.
  */
 const WATCH = `globalThis.watch = (selector) => void (globalThis.reaction = new Promise((done) => {
   const text = () => document.querySelector(selector)?.textContent;
@@ -32,6 +33,8 @@ const WATCH = `globalThis.watch = (selector) => void (globalThis.reaction = new 
 /** @typedef {import('@playwright/test').Page} Page */
 
 /**
+ * Presses a key and returns the ms until the element's text changes.
+ *
  * @param {Page} page
  * @param {string} selector
  * @param {string} key

@@ -13,7 +13,8 @@ const FILE = join(ROOT, 'docs/slotscope.json');
 const CHARTS = ['slot-ownership', 'replication-lag', 'failover-timeline'];
 
 /**
- * Lists the parts of a page that is open at the size of the picture, once its charts have loaded.
+ * Lists the names and positions of the page's regions and controls, once its charts have loaded.
+ * The page must be open at the size of the README's screenshot.
  *
  * @param {import('@playwright/test').Page} page
  * @returns {Promise<readonly Part[]>}
@@ -35,12 +36,20 @@ export async function partsOf(page) {
   );
 }
 
-/** @returns {readonly Part[]} */
+/**
+ * Returns the page layout that was stored when the README's screenshot was taken.
+ *
+ * @returns {readonly Part[]}
+ */
 export function partsOfPicture() {
   return JSON.parse(readFileSync(FILE, 'utf8'));
 }
 
-/** @param {readonly Part[]} parts */
+/**
+ * Stores the page layout that belongs to the README's screenshot.
+ *
+ * @param {readonly Part[]} parts
+ */
 export function keepParts(parts) {
   const lines = parts.map((part) => `  ${JSON.stringify(part)}`);
   writeFileSync(FILE, `[\n${lines.join(',\n')}\n]\n`);

@@ -35,7 +35,7 @@ async function failOver(page) {
   await waitUntil(page, IS_FAILOVER_OVER);
   await waitForClock(page, Number(await page.evaluate(SECONDS)) + AFTER_S);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  // Clears the selection.
+  // Remove the focus and the node selection, so that neither appears in the screenshot.
   await page.getByRole('button', { name: 'Play', exact: true }).blur();
   await page.keyboard.press('Escape');
   await page.mouse.move(0, 0);

@@ -1,6 +1,7 @@
 /**
- * One point in a run, with the headline that the page shows there. Its methods determine the actual
- * behaviour by running copies of the simulation.
+ * One point in a run, with the headline that the page shows at that point. The methods find out
+ * what the deployment really does by running copies of the simulation, so that the headline can be
+ * checked.
  */
 import { beliefAt } from '../../src/base/Beliefs.ts';
 import { must } from '../../src/base/assert.ts';
@@ -120,7 +121,10 @@ export class Scene {
     return answer === undefined ? '' : firstWord(answer.text);
   }
 
-  /** Returns the same run some time later, with no inputs other than the given ones. */
+  /**
+   * Returns the state of a copy of this run after `afterUs`, with no further inputs except the
+   * given ones.
+   */
   later(afterUs: number, ...inputs: readonly WorldInput[]): Scene {
     const { world, events, given } = this.halt;
     const sandbox = Sandbox.ofWorld(engineApi, world, { trace: listTrace([...events]) });
@@ -145,7 +149,10 @@ export class Scene {
     return this.heirIn(this.ahead, master);
   }
 
-  /** Like `heirOf`, but looks ahead only up to a given time in the run. */
+  /**
+   * Returns the node that replaces a master before the time `untilUs` (and within 30 s) if nothing
+   * else happens, or -1.
+   */
   heirBefore(master: NodeIndex, untilUs: number): NodeIndex {
     const afterUs = Math.min(AHEAD_US, untilUs - this.halt.world.nowUs);
     return afterUs <= 0 ? -1 : this.heirIn(this.later(afterUs), master);
@@ -161,7 +168,10 @@ export class Scene {
     return [...last.values()].includes(true) || this.summary.clients.ok === 0;
   }
 
-  /** Like `heirOf`, but assumes that this running master is killed now. */
+  /**
+   * Returns the node that would replace this running master within 30 s if it were killed now, or
+   * -1.
+   */
   heirAfterDeath(master: NodeIndex): NodeIndex {
     return this.heirIn(this.later(AHEAD_US, { type: 'node.kill', node: master }), master);
   }
@@ -179,7 +189,8 @@ export class Scene {
       );
     const slot = this.frame.slots.indexOf(master);
     const owner = slot < 0 ? -1 : (ahead.frame.slots[slot] ?? -1);
-    // A slot that migrates to another master does not count as a failover.
+    // Require the slot's new owner to be a replica now, because a slot that migrates to another
+    // master does not count as a failover.
     return isMasterUp(ahead.nodes[owner]) && this.nodes[owner]?.isMaster === false ? owner : -1;
   }
 
@@ -193,8 +204,8 @@ export class Scene {
   }
 
   /**
-   * Returns the last second at which a replica is still connected, looking up to 30 s ahead with no
-   * inputs.
+   * Returns the last time, in steps of one second, at which a replica is still connected to its
+   * master. It looks up to 30 s ahead, with no further inputs.
    */
   linkEndsUs(node: NodeIndex, withinUs = AHEAD_US): number {
     const next = withinUs > 0 ? this.later(SECOND_US) : null;

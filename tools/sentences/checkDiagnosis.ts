@@ -1,7 +1,7 @@
 /** Checks a diagnosis by applying its advice to the run and waiting as long as it predicts. */
 import type { Scene } from './Scene.ts';
 
-/** Extra time allowed beyond the prediction. */
+/** Extra time that the recovery may take beyond what the diagnosis predicted. */
 const GRACE_US = 5_000_000;
 
 /**

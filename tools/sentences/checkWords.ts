@@ -15,7 +15,10 @@ import { Scene } from './Scene.ts';
 
 export interface WordsResult {
   readonly seed: number;
-  /** The codes of the checked sentences, and of the diagnoses that made no testable prediction. */
+  /**
+   * The codes of the headlines that were checked, and of the diagnoses that could not be checked
+   * because they made no testable prediction.
+   */
   readonly checked: readonly string[];
   readonly unchecked: readonly string[];
   readonly wrong: readonly WrongSentence[];
@@ -40,7 +43,7 @@ const DIAGNOSIS = 'diagnosis';
  */
 const PROPAGATION_US = 500_000;
 
-/** The run generators, used in rotation. */
+/** The generators of random runs. Consecutive seeds use them in rotation. */
 const GENERATORS: readonly ((seed: number) => Swarm)[] = [
   drawOperated,
   (seed) => drawSwarm(seed),
@@ -89,7 +92,10 @@ export function checkWords(seed: number, { halts = HALTS, diagnoses = true } = {
   return { ...result, wrong };
 }
 
-/** Returns the error if the same sentence is still shown, and still false, shortly afterwards. */
+/**
+ * Returns the error for a false headline if the same headline is still shown, and still false,
+ * shortly afterwards.
+ */
 function stillWrong(scene: Scene): string | null {
   const after = scene.later(PROPAGATION_US);
   const isSame =

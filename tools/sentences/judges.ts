@@ -9,9 +9,9 @@ import { isMasterUp, isOut, isUp } from '../../src/analysis/story/storyNodes.ts'
 import { ALL_SLOTS, type Scene } from './Scene.ts';
 import { STATE_JUDGES } from './stateJudges.ts';
 
-/** Returns why the sentence is false, or null if it is true. */
+/** A check of one headline. It returns why the headline is false, or null if it is true. */
 type Judge = (scene: Scene) => string | null;
-/** A check for a sentence about a failover. */
+/** A check of a headline about a failover. */
 type FailoverJudge = (scene: Scene, failover: FailoverPhases) => string | null;
 
 const about =
@@ -28,7 +28,10 @@ const SOON_US = 200_000;
  */
 const MOMENT_US = 2_000_000;
 
-/** A slot that was left open must still be open after this time. */
+/**
+ * If the headline says that a slot is stuck in migration, the slot must still be open after this
+ * time.
+ */
 const AGE_US = 10_000_000;
 
 /** Combines checks, returning the first error. */
@@ -103,8 +106,8 @@ function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
  */
 const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
   const candidate = waitingFor?.candidate ?? -1;
-  // The replica stops being blocked for this reason as soon as a FAIL message arrives, which can
-  // happen at any time.
+  // Check only the current state for `masterNotFail`, because a FAIL message can arrive at any time
+  // and unblock the replica.
   if (waitingFor?.block === 'masterNotFail')
     return scene.doubters(master, 'fail').includes(candidate)
       ? 'it holds its master for failed'

@@ -37,7 +37,8 @@ const named =
 function isOutOfSync(scene: Scene): string | null {
   const [node = -1] = scene.story.cause?.nodes ?? [];
   if (!scene.isLinked(node)) return null;
-  // A link can be up while no data passes through it.
+  // Check the replication lag too, because a replication link can be up while no data passes
+  // through it.
   return scene.lagOf(node) > 0 ? null : `${scene.nameOf(node)} has all that its master has`;
 }
 

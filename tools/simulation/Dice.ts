@@ -1,7 +1,10 @@
-/** Random sampling for random runs. Each part of a run uses its own stream. */
+/**
+ * Random sampling helpers for generating random test runs. Each aspect of a run uses its own random
+ * stream.
+ */
 import { nextBelow, type RandomStreams } from '../../src/base/random.ts';
 
-/** One random number stream, derived from a random run's seed. */
+/** One random number stream, derived from the seed of a random test run. */
 export interface Dice {
   readonly streams: RandomStreams;
   readonly stream: number;

@@ -8,7 +8,10 @@ import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type Dice } from './Dice.ts';
 import type { Swarm } from './drawSwarm.ts';
 
-/** Each node and command gets its own console, so that no command waits behind another. */
+/**
+ * The first console ID for these commands. Each command on each node gets its own console, so that
+ * no command waits behind another.
+ */
 const FIRST_CONSOLE = 500;
 
 function diceOf({ seed }: Swarm, name: string): Dice {

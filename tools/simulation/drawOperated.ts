@@ -26,7 +26,7 @@ export function drawOperated(seed: number): Swarm {
       continue;
     }
     for (const input of drawOperation(dice, swarm)) operations.push({ atUs, input });
-    // The `redis-cli --cluster` job is either interrupted or left to finish.
+    // Interrupt 40 % of the `redis-cli --cluster` jobs, and let the others finish.
     if (!chance(dice, 40)) continue;
     const crashUs = atUs + below(dice, pick(dice, [20_000, 200_000, 2_000_000]));
     operations.push({ atUs: crashUs, input: { type: 'console.interrupt', console: OPERATOR } });
@@ -39,8 +39,8 @@ export function drawOperated(seed: number): Swarm {
 
 /**
  * Like `drawOperated`, but after the faults some nodes restart at new addresses, one at a time so
- * that the other nodes can learn each new address. This feature was added later, so it uses its own
- * random stream and is opt-in, which keeps existing seeds unchanged.
+ * that the other nodes can learn each new address. The restarts use their own random stream, so
+ * that the rest of a seed's run does not change.
  */
 export function drawMoved(seed: number): Swarm {
   const swarm = drawOperated(seed);
@@ -102,8 +102,8 @@ function drawOperation(dice: Dice, { setup }: Swarm): WorldInput[] {
 }
 
 /**
- * Makes a node announce a wrong address. It announces the correct address again later, or once it
- * is certain to be running.
+ * Generates inputs that make a node announce a wrong address and later its correct address again.
+ * The correction is sent after a random delay, or at a time when the node is certain to be running.
  */
 function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
   const { setup, calmAtUs, nodeTimeoutMs } = swarm;
@@ -144,7 +144,10 @@ function command(
   return { type: 'console.command', console: ORDERS + node, node, argv, follow: false };
 }
 
-/** A placeholder for a node's ID, which the run generates later. */
+/**
+ * Returns a placeholder for a node's ID. The real ID is generated when the run starts, and
+ * `withIds` substitutes it.
+ */
 function idOf(node: number): string {
   return `@${node}`;
 }

@@ -78,8 +78,8 @@ function drawConfig(dice: Dice): Record<string, string> {
 }
 
 /**
- * Adds SENTINEL FAILOVER commands to a quarter of the runs. They are at least one failover apart,
- * because two concurrent failovers may use the same epoch.
+ * Adds SENTINEL FAILOVER commands to a quarter of the runs. The commands are spaced so that their
+ * failovers do not overlap, because two concurrent failovers may use the same epoch.
  */
 function addOrders(dice: Dice, storm: Storm, { processes }: RunSetup): Storm {
   if (!chance(dice, 25)) return storm;

@@ -15,7 +15,10 @@ import { drawOperated } from './drawOperated.ts';
 import { addMachineFaults, drawStorm, type Storm } from './drawStorm.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
 
-/** The node counts of each size, and the node timeouts that work at that size. */
+/**
+ * For each cluster size category, the range of node counts and the node timeouts that work at that
+ * size.
+ */
 const SIZES = {
   dozens: { nodes: [21, 60], timeoutsMs: [1_000, 2_000, 5_000] },
   hundreds: { nodes: [100, 300], timeoutsMs: [5_000, 5_000, 15_000] },
@@ -23,14 +26,14 @@ const SIZES = {
 
 type Size = 'small' | keyof typeof SIZES;
 
-/** The mix of sizes in every ten runs. */
+/** The mix of cluster sizes in every ten runs. */
 const USUAL_SIZES: readonly Size[] = [
   ...Array.from({ length: 6 }, (): Size => 'small'),
   ...Array.from({ length: 3 }, (): Size => 'dozens'),
   'hundreds',
 ];
 
-/** @param wanted the size; chosen at random if absent */
+/** @param wanted the cluster size category; chosen at random if absent */
 export function drawSettled(seed: number, wanted?: Size): Swarm {
   const streams = createRandomStreams(seed);
   const dice = (name: string): Dice => ({

@@ -28,8 +28,8 @@ export interface Storm {
 }
 
 /**
- * The fault type for each value of the random integer that selects a fault. Each row of the fault
- * table lists the values that select it.
+ * A lookup table from a random integer to the fault type to inject. Each entry of the fault table
+ * (`FAULT_ROWS`) lists the integers that select it.
  */
 const FACES: readonly FaultType[] = FAULT_TYPES.flatMap((type) => {
   const { storm } = FAULT_ROWS[type];
@@ -47,7 +47,8 @@ export function drawStorm(dice: Dice, nodes: number, nodeTimeoutMs: number): Sto
   for (let i = 0; i < faults; i++) {
     const input = drawFault(dice, health, losesFiles);
     if (input !== null) inputs.push({ atUs, input });
-    // Mixes bursts, gaps shorter than failure detection, and gaps long enough for a failover.
+    // Pick the gap before the next fault, mixing bursts, gaps shorter than failure detection, and
+    // gaps long enough for a failover.
     const scaleMs = pick(dice, [10, 200, nodeTimeoutMs, nodeTimeoutMs * 2, nodeTimeoutMs * 4]);
     atUs += 1 + below(dice, scaleMs * 1000);
   }
@@ -57,8 +58,8 @@ export function drawStorm(dice: Dice, nodes: number, nodeTimeoutMs: number): Sto
 }
 
 /**
- * Adds disk and clock faults, which are all undone when the other faults end. They were added
- * later, so they use their own random stream and are opt-in, which keeps released seeds unchanged.
+ * Adds disk and clock faults, which are all undone when the other faults end. They are opt-in and
+ * use their own random stream, so that the runs of existing seeds do not change.
  */
 export function addMachineFaults(dice: Dice, storm: Storm, nodes: number): Storm {
   const drawn: TimedInput[] = [];
@@ -117,12 +118,18 @@ function drawLinkFault(dice: Dice, type: FaultType, nodes: number): FaultInput |
   return made(type, { from, to, ...drawFields(dice, FAULT_ROWS[type].fields, false) });
 }
 
-/** The cast is safe because each field was generated from its type in the table row. */
+/**
+ * Builds a fault input. The cast is safe because each field was generated from its type in the
+ * fault table.
+ */
 function made(type: FaultType, fields: Readonly<Record<string, unknown>>): FaultInput {
   return { type, ...fields } as FaultInput;
 }
 
-/** Generates all fields except the target, as the fault's row describes them. */
+/**
+ * Generates random values for a fault's fields, except its target, as the fault table describes
+ * them.
+ */
 function drawFields(
   dice: Dice,
   fields: Readonly<Record<string, Field>>,
@@ -156,7 +163,7 @@ function drawField(dice: Dice, field: Field, losesFiles: boolean): unknown {
   }
 }
 
-/** Returns the input that restores a process from this state. */
+/** Returns the input that brings a killed, paused or powered-off node back up. */
 function undoing(state: NodeState, node: number, files: 'kept' | 'lost'): FaultInput {
   const fault = FAULT_TYPES.map((type) => FAULT_ROWS[type]).find(
     ({ leaves, undoneBy }) => leaves === state && undoneBy !== undefined,

@@ -58,8 +58,9 @@ function drawConfig(dice: Dice, nodeTimeoutMs: number): Record<string, string> {
     'cluster-node-timeout': String(nodeTimeoutMs),
     'cluster-require-full-coverage': pick(dice, ['yes', 'yes', 'no']),
     'cluster-replica-validity-factor': pick(dice, ['10', '10', '10', '0', '1']),
-    // A repl-timeout below the ping period would always break the link. The default of 60 s is also
-    // avoided, because a replica whose master lost power would still be waiting when the test ends.
+    // Pick a repl-timeout above the ping period, because a shorter timeout would always break the
+    // replication link. The default of 60 s is also avoided, because a replica whose master lost
+    // power would still be waiting when the test ends.
     ...pick(dice, [
       { 'repl-timeout': '30', 'repl-ping-replica-period': '10' },
       { 'repl-timeout': '30', 'repl-ping-replica-period': '1' },

@@ -21,12 +21,15 @@ const POLL_US = 100_000;
 /** Time for the last repair to reach every node. */
 const PROPAGATION_US = 5_000_000;
 /**
- * Maximum number of repairs. One repair may reveal another problem, so the repair is repeated until
- * no slot is open.
+ * Maximum number of `redis-cli --cluster fix` runs. One run may reveal another problem, so it is
+ * repeated until no slot is open.
  */
 const RUNS = 3;
 
-/** Replaces `@3` in an input with the ID of node 3, or of its current master. */
+/**
+ * Replaces a placeholder such as `@3` in a console command with the ID of that node (node 3), or of
+ * its current master.
+ */
 export function withIds(world: World, input: WorldInput): WorldInput {
   if (input.type !== 'console.command') return input;
   const argv = input.argv.map((word) => {
@@ -62,7 +65,7 @@ const REFUSALS = [
 export interface Repair {
   /** Number of open slots that the repair closed. */
   readonly closed: number;
-  /** A finding for any slot that could not be closed. */
+  /** A test finding for each slot that the repair could not close. */
   readonly findings: readonly Finding[];
 }
 

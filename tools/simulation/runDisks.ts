@@ -38,7 +38,10 @@ type End = 'node.kill' | 'host.powerCut';
 const TICK_MS = 250;
 /** The maximum time for which Redis postpones an AOF write while an fsync is in progress. */
 const POSTPONED_MS = 2_000;
-/** The kernel writes back data that is 30 s old, and checks every 5 s. */
+/**
+ * Maximum time until the kernel flushes a write by itself. It writes back data that is 30 s old,
+ * and checks every 5 s.
+ */
 const WRITE_BACK_MS = 36_000;
 
 /**

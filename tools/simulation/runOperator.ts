@@ -5,16 +5,14 @@
 import { giveInput, type World } from '../../src/engine/index.ts';
 
 export interface OperatorOptions {
-  /** The console to run the job in. */
+  /** The ID of the console to run the `redis-cli --cluster` job in. */
   readonly console: number;
   readonly limitUs: number;
   /** Advances time by a small step. */
   readonly advance: () => void;
 }
 
-/**
- * The prompt that `--cluster-yes` does not answer, because redis-cli requires an interactive reply.
- */
+/** The redis-cli prompt that requires an interactive reply even with `--cluster-yes`. */
 const QUESTION = "(type 'yes' to accept): ";
 
 /**

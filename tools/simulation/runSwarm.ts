@@ -37,7 +37,10 @@ export interface SwarmResult {
   readonly ledger: LedgerSummary;
   /** Number of slots that ended in a different shard. */
   readonly movedSlots: number;
-  /** Number of slots that operator jobs left open and a repair closed. */
+  /**
+   * Number of slots that interrupted redis-cli jobs left open and that `redis-cli --cluster fix`
+   * then closed.
+   */
   readonly closedSlots: number;
   readonly virtualSeconds: number;
 }
@@ -150,7 +153,9 @@ function advance(world: World, untilUs: number): void {
     throw new Error(`${EVENTS_MAX} events and the clock stands at ${world.nowUs}`);
 }
 
-/** A persistent violation is reported once, when it is first seen. */
+/**
+ * Records an invariant violation. A violation that persists is recorded only when it is first seen.
+ */
 function note(broken: (Finding & { atUs: number })[], finding: Finding, atUs: number): void {
   if (broken.length >= 50 || broken.some(({ detail }) => detail === finding.detail)) return;
   broken.push({ ...finding, atUs });

@@ -1,4 +1,7 @@
-/** Sends jobs to a deployment and keeps its own record of every acknowledged write. */
+/**
+ * A test application that sends short command sequences (jobs) to a deployment and keeps its own
+ * record of every acknowledged write.
+ */
 import { writeOf } from '../../src/engine/clients/keys.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { below, chance, pick, type Dice } from '../simulation/Dice.ts';
@@ -28,7 +31,10 @@ export class Application {
     this.clients = clients;
   }
 
-  /** Starts a job, or takes the next step of one. */
+  /**
+   * Starts a new job (a short command sequence from `JOBS`), or sends the next step of an
+   * unfinished job.
+   */
   work(): void {
     const { dice, open } = this;
     if (open.length === 0 || chance(dice, 50)) {
@@ -65,7 +71,10 @@ export class Application {
     });
   }
 
-  /** Resends a redirected step to its new target, unless part of it has already been executed. */
+  /**
+   * Resends a pipeline or transaction that got a redirection to its new target, unless part of it
+   * has already been executed.
+   */
   private follow(step: Step, replies: readonly Reply[], redirections: number): void {
     const answers = step.isTransaction ? replies.slice(1, 2) : replies;
     const [first] = answers;

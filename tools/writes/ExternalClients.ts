@@ -4,7 +4,7 @@
  */
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 
-/** An error reply is an `Error`. */
+/** A decoded RESP reply. An error reply is represented as an `Error`. */
 export type Reply = string | number | null | Error | readonly Reply[];
 
 interface Connection {

@@ -75,7 +75,8 @@ export class Operator {
     clients.wait(RECOVERY_MS);
     while (this.migration.length > 0) this.migration.shift()?.();
     const isStandalone = this.deployment.mode === 'standalone';
-    // TCP can deliver a REPLICAOF NO ONE a minute after it was sent to a node without power.
+    // Repeat until each shard has one master, because TCP can deliver a REPLICAOF NO ONE a minute
+    // after it was sent to a node without power.
     do {
       if (isStandalone) this.followOneMaster();
       clients.wait(RECOVERY_MS);

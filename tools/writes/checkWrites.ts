@@ -24,7 +24,10 @@ import { Operator } from './Operator.ts';
 export interface WritesResult {
   readonly seed: number;
   readonly disagreements: readonly string[];
-  /** The write counts while the faults were active, and after the repair. */
+  /**
+   * The write ledger's counts while the faults were active (`broken`), and after they were
+   * repaired.
+   */
   readonly broken: LedgerSummary;
   readonly repaired: LedgerSummary;
 }
@@ -86,13 +89,13 @@ function inputsOf({ tape }: LiveWorld): readonly TimedInput[] {
 }
 
 /**
- * Replays the run as an experiment, and advances the live simulation to the time at which the
- * experiment was measured.
+ * Replays the run as a `slotscope try` experiment to compare the write counts, and advances the
+ * live simulation to the time at which the experiment was measured.
  */
 function compareWithTry({ live, clients }: Scene): readonly string[] {
   const plan = { setup: live.setup, before: [], faultUs: WARM_UP_MS * 1_000 };
-  // An experiment ends some time after its last input. This no-op input ensures that the end is not
-  // in the past.
+  // An experiment ends some time after its last input, so add a no-op input now to ensure that the
+  // end is not in the live simulation's past.
   live.give({ type: 'console.interrupt', console: 0 });
   const scripts = [inputsOf(live)];
   const measured = measureRuns(engineApi, { ...plan, noticeUs: TIMEOUT_MS * 1_000, scripts });

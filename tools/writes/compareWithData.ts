@@ -71,8 +71,9 @@ function listedWrites(
 }
 
 /**
- * `mayBeStray` means that the write's master dropped its slot, so copies of the key in that
- * master's replicas and files do not count.
+ * Returns the ledger statuses that are consistent with the data for a write. `mayBeStray` means
+ * that the write's master dropped its slot, so copies of the key in that master's replicas and
+ * files do not count.
  */
 type Allowed = (write: RecordedWrite, mayBeStray: boolean) => readonly WriteStatus[];
 
@@ -86,7 +87,8 @@ function statusesByData(scene: Scene, depth: 'held' | 'readable'): Allowed {
   const workloadKeys = writes.filter(({ argv }) => argv.length === 0).flatMap(keysOf);
   return (write, mayBeStray) => {
     const [key = ''] = keysOf(write);
-    // If the workload wrote a key twice, its value shows only the last write.
+    // If the workload wrote a key twice, allow any status, because the key's value shows only the
+    // last write.
     if (workloadKeys.indexOf(key) !== workloadKeys.lastIndexOf(key)) return STATUSES;
     if (!isPresent(write, (trace) => anywhere.some((one) => hasTrace(one, trace))))
       return keysOf(write).some((one) => scene.operator.isInTransit(one))

@@ -37,7 +37,7 @@ export function allDataSets(
   { servers }: Deployment,
 ): readonly (ServerState | null)[] {
   // Nodes on one machine cannot be partitioned from each other and would change each other's data,
-  // so they run one at a time.
+  // so start them in separate turns.
   const hostOf = (node: number): number | undefined => world.processes[node]?.host;
   const turnOf = (node: number): number =>
     servers.filter((other) => other < node && hostOf(other) === hostOf(node)).length;
@@ -95,8 +95,8 @@ export function answeringMasters(
       const key = keys[at] as string;
       const port = reply instanceof Error ? /^ASK .*:(\d+)$/.exec(reply.message)?.[1] : undefined;
       if (!(reply instanceof Error)) found.get(key)?.push(index);
-      // This master may be the key's real owner even though it rejects the read, while a master
-      // that does answer may belong to another cluster.
+      // Skip the key after CLUSTERDOWN. This master may be the key's real owner even though it
+      // rejects the read, while a master that does answer may belong to another cluster.
       else if (reply.message === 'CLUSTERDOWN The cluster is down') found.delete(key);
       if (port === undefined) continue;
       const target = live.ports().indexOf(Number(port));

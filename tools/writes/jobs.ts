@@ -1,6 +1,7 @@
 /**
- * Short command sequences on their own keys. Each write describes how to recognize its effect in a
- * dataset, so the check is independent of the ledger.
+ * Defines the test application's jobs: short command sequences that each use their own keys. Each
+ * write describes how to recognize its effect in a dataset, so the check is independent of the
+ * write ledger.
  */
 import type { Value } from '../../src/engine/keyspace/Entry.ts';
 import type { Hash } from '../../src/engine/keyspace/Hash.ts';
@@ -91,7 +92,7 @@ export const JOBS: readonly Job[] = [
   (a) =>
     steps(command(`SET ${a} x`, [exists(a), exists(a, 1)]), command(`MOVE ${a} 1`, [exists(a, 1)])),
   (a, b) => steps(...queue(a, b)),
-  // The consumer blocks before the job is added.
+  // The queue job in reverse order, so that the consumer blocks before the item is added.
   (a, b) => steps(...queue(a, b).toReversed()),
   (a) =>
     steps(

@@ -57,7 +57,8 @@ export function clusterPhases(
     ...(hasClients ? [firstWrite(failover, nowUs)] : []),
     phase('spread', [wonAtUs, spreadAtUs], [0, isReachable(failover) ? nodeTimeoutUs : Infinity], {
       nowUs,
-      // Propagation continues after the election has been won.
+      // A won election does not end the `spread` phase, because the other nodes still have to learn
+      // about the new master.
       isOver: moments.isOver && failover.outcome !== 'won',
     }),
   ];

@@ -65,7 +65,10 @@ export function shownMs(
   return msAt(endUs) - msAt(startUs);
 }
 
-/** Returns the end of the last phase reached, or -1 if no phase is in progress. */
+/**
+ * Returns the end time of the last sequential phase that the failover has reached, or -1 if the
+ * failover is stuck before a phase that has not started.
+ */
 export function wholeEndUs(phases: readonly FailoverPhase[]): number {
   const summed = summedPhases(phases);
   const isStuck =

@@ -35,8 +35,8 @@ export interface FailoverPhase {
   readonly promisedMinUs: number;
   readonly promisedMaxUs: number;
   /**
-   * The comparison with the expected range, if there is one. A running phase can only be `late` or
-   * `unknown`.
+   * How the phase's duration compares with its expected range, if it has one. A phase that is still
+   * running can only be `late` or `unknown`.
    */
   readonly verdict: 'early' | 'within' | 'late' | 'unknown' | 'free';
 }
@@ -71,8 +71,8 @@ export interface PhaseContext {
 }
 
 /**
- * Returns the client recovery phase. In a partition, the old master's clients may never have
- * failed, so the new master's first write can be immediate.
+ * Returns the phase from the promotion to the first successful write. During a partition, the old
+ * master's clients may never have seen an error, so this phase can have zero length.
  */
 export function firstWrite(failover: FailoverPhases, nowUs: number): FailoverPhase {
   const { wonAtUs, writeOkAtUs, outcome, waitingFor } = failover;

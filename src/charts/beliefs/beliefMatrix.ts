@@ -89,7 +89,10 @@ export function isDisputed(counts: BeliefCounts): boolean {
   return opinions.length > 1;
 }
 
-/** Returns the node of each row and column: shard by shard, then the nodes without a shard. */
+/**
+ * Returns the node indices in the order of the matrix rows and columns: shard by shard, then the
+ * nodes without a shard.
+ */
 export function matrixOrder(
   nodeCount: number,
   shards: readonly { readonly nodes: readonly number[] }[],

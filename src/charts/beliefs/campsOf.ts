@@ -22,7 +22,10 @@ export interface Camp {
   readonly counts: Readonly<Record<Verdict, Uint16Array>>;
 }
 
-/** Maximum number of groups. More than this cannot be read at a glance. */
+/**
+ * Maximum number of groups of nodes with the same view of the cluster. A chart with more groups
+ * cannot be read at a glance.
+ */
 const CAMPS_MAX = 5;
 
 /** Returns the index in `VERDICTS`, or -1 for a healthy node. */
@@ -32,7 +35,10 @@ function verdictOf(word: number): number {
   return belief === Belief.fail ? 0 : belief === Belief.pfail ? 1 : 2;
 }
 
-/** Returns undefined if the subject is healthy or is the observer itself. */
+/**
+ * Returns the flag that the observer node has set on the subject node, or undefined if it considers
+ * the subject healthy or is the subject itself.
+ */
 export function verdictAbout(
   beliefs: Beliefs,
   nodeCount: number,

@@ -23,7 +23,7 @@ export interface Area extends Box {
 export interface Areas {
   readonly bands: readonly { readonly x: number; readonly width: number }[];
   readonly rows: readonly { readonly y: number; readonly height: number }[];
-  /** In paint order, with lines last. */
+  /** The marked areas in paint order. Areas that are drawn as lines come last. */
   readonly areas: readonly Area[];
 }
 

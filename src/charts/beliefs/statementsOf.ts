@@ -20,7 +20,10 @@ export interface Statement {
 
 const NAMED_MAX = 3;
 
-/** Returns the statements with FAIL first, and large groups before exceptions. */
+/**
+ * Summarizes which nodes a group of observers has flagged. Statements about FAIL come first, and
+ * statements about many nodes come before those about individual nodes.
+ */
 export function statementsOf(camp: Camp, crowd: LargeCluster): readonly Statement[] {
   const own = new Set(camp.nodes);
   return VERDICTS.flatMap((verdict) => {

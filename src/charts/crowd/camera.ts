@@ -31,14 +31,14 @@ export interface CrowdView extends StageLayout {
 
 const PITCH_NEAREST = 132;
 /**
- * The distance between nodes that is needed to draw a line of text below each disc, and to draw
- * rings around it.
+ * Minimum node spacing, in px, for drawing a line of text below each node's circle (`PITCH_WORDS`)
+ * and for drawing rings around it (`PITCH_RINGS`).
  */
 const PITCH_WORDS = 100;
 const PITCH_RINGS = 18;
 /** Maximum number of full node symbols. Drawing more would take longer than one frame. */
 const MARKS_MAX = 330;
-/** The radius at which a four-letter name fits in the disc. */
+/** Minimum radius, in px, at which a four-letter node name fits inside the node's circle. */
 const RADIUS_NAMES = 14;
 const RADIUS_MAX = 27;
 

@@ -29,7 +29,10 @@ export interface CrowdLayout {
 
 const PITCH_MAX = 64;
 const PITCH_MIN = 2;
-/** A disc with its rings is three times as wide as its radius. */
+/**
+ * A node's radius as a fraction of the node spacing. A node's circle with its rings is about three
+ * radii wide.
+ */
 const RADIUS_SHARE = 0.3;
 /**
  * The gap between shards and between groups of nodes in a site, as a fraction of the node spacing.
@@ -38,7 +41,7 @@ const GAP = 0.6;
 const EDGE_PX = 8;
 /** The gap between sites, which leaves space for a partition line. */
 const GUTTER_PX = 28;
-/** Discs smaller than this are drawn as dots. */
+/** Minimum node radius, in px, for the tree layout. Smaller nodes are drawn as dots. */
 const TREE_RADIUS_MIN = 5;
 const STRETCHES = [1.3, 1.15, 1] as const;
 
@@ -62,8 +65,8 @@ function sentinelsOf({ cards }: LargeCluster): readonly number[] {
 }
 
 /**
- * Lays out each shard as a tree. The shard detail row reduces the available height, so rows are
- * moved closer together if that avoids shrinking the nodes.
+ * Lays out each shard as a tree. The detail view of the selected shard takes up some of the height,
+ * so the rows of trees are moved closer together if that avoids shrinking the nodes.
  */
 function layoutTrees(crowd: LargeCluster, width: number, height: number) {
   const shards = crowd.shards.map(({ index, nodes }) => ({ shard: index, nodes }));
@@ -146,7 +149,7 @@ function rowsOf(blocks: Blocks, across: number): number {
 
 function layoutSites(crowd: LargeCluster, width: number, height: number) {
   const sites = crowd.sites.map(({ nodes }) => blocksOf(crowd, nodes));
-  // A small site still needs space for its name.
+  // Give each site a minimum width, so that even a site with few nodes has space for its name.
   const weights = crowd.sites.map(({ nodes }) =>
     Math.max(nodes.length, crowd.cards.length / sites.length / 2),
   );

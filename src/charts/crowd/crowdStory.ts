@@ -98,7 +98,8 @@ export function describeMassFailure(
       ? { have: standing.voters, need: standing.votersNeeded }
       : null,
     isNobodyServing: crowd.isCluster && !nodes.all.some(isOk),
-    // Suggest nothing while elections alone will fix the problem, so that the user can watch them.
+    // Suggest no recovery action if automatic failovers will fix the problem, so that the user can
+    // watch the elections.
     deed:
       stuck.length > 0 || lost.length === 0 ? recoveryActionFor(stuck, hit, nodes, cutOff) : null,
   };
@@ -114,8 +115,8 @@ function kindOf(
 }
 
 /**
- * Suggests first restoring the masters that no replica can replace. If those masters are
- * partitioned, it suggests healing the partition instead.
+ * Chooses the recovery action to suggest. Failed masters that no replica can replace are restored
+ * first. If those masters are partitioned, the suggestion is to heal the partition.
  */
 function recoveryActionFor(
   stuck: readonly number[],

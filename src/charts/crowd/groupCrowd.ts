@@ -46,7 +46,8 @@ export function groupCrowd(
 ): LargeCluster {
   const ofHost = setup.network.sites?.ofHost;
   const subnets = ofHost === undefined ? subnetsOf(cards, shards) : null;
-  // Nodes that were added later are in the first site.
+  // Nodes that were added during the run are not in the setup, so they are assigned to the first
+  // site.
   const keys = cards.map(
     ({ index }) => subnets?.[index] ?? String(ofHost?.[setup.processes[index]?.host ?? -1] ?? 0),
   );

@@ -1,5 +1,6 @@
 /**
- * Votes arrive quickly, so a candidate with too few votes after this long has lost the election.
+ * Time after which the display treats a candidate with too few votes as having lost the election.
+ * Votes normally arrive much sooner.
  */
 const COUNTED_US = 2_000_000;
 

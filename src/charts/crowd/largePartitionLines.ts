@@ -44,7 +44,8 @@ function isWholeSites({ sites, siteOf }: LargeCluster, group: readonly number[])
 }
 
 function lineBetween(view: CrowdView, { from, to }: Ends): PartitionLine | null {
-  // Treat the discs and their rings as points, so that any line between two nodes separates them.
+  // Shrink each node's circle and rings to a point, so that a partition line fits between any two
+  // nodes, however close they are.
   const places = view.places.map((place) => ({ ...place, radius: -1.8 }));
   const directions = [from, to].flatMap((group) => acrossEdges(view, group));
   const wall = layoutPartitionLine({ ...view, places }, from, to, directions);

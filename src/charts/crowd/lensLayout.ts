@@ -12,7 +12,7 @@ export interface LensLayout extends StageLayout {
 }
 
 const RADIUS_MAX = 24;
-/** Height of the text line below a disc, including its top margin. */
+/** Height of the line of text below a node's circle, including its top margin. */
 const WORDS_PX = 28;
 const STRIDE_MIN_PX = 68;
 const STRIDE_MAX_PX = 170;
@@ -35,8 +35,8 @@ export function shardOfNode(
 }
 
 /**
- * Returns the master, its replicas, and any other node that started in the shard and has not joined
- * another.
+ * Returns the members of a node's shard: the master, its replicas, and any other node that started
+ * in the shard and has not joined another shard.
  */
 export function membersOf(
   crowd: LargeCluster,

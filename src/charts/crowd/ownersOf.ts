@@ -20,7 +20,8 @@ export function ownersOf(
   const beaten = new Set(
     won.filter(({ master, epoch }) => epochOf(master) < epoch).map(({ master }) => master),
   );
-  // After replica migration, a replica can be promoted in a shard other than its original one.
+  // Map each promoted replica to the master that it replaced, because after replica migration it
+  // can be promoted in a shard other than its original one.
   const former = new Map(won.map(({ winner, master }) => [winner, master]));
   const shardOf = (node: number): number | undefined => cards[former.get(node) ?? node]?.shard;
   const greatest = new Map<number | undefined, number>();

@@ -1,6 +1,6 @@
 /**
  * Counts a large cluster's slots by availability, and finds the masters with far more or fewer
- * slots than the rest.
+ * slots than the other masters.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ShardStatus } from './ClusterStatus.ts';

@@ -7,7 +7,7 @@ export interface DotsFrame {
   readonly heightPx: number;
   /** The value at the right end of the axis. */
   readonly top: number;
-  /** Whether to reserve space after the axis for infinite values. */
+  /** Whether to reserve space to the right of the axis for dots whose value is infinite. */
   readonly hasBeyond: boolean;
 }
 
@@ -18,10 +18,12 @@ export interface Dot {
 
 const MARGIN_PX = 5;
 const BEYOND_PX = 30;
-/** Dots are drawn larger if there are at most this many. */
+/** A plot with at most this many dots draws them larger. */
 const FEW = 30;
 
-/** Returns a round number that no finite value exceeds, or 1 if all values are 0. */
+/**
+ * Returns the axis maximum: a round number that no finite value exceeds, or 1 if all values are 0.
+ */
 export function axisTop(values: readonly number[]): number {
   const most = values.reduce(
     (top, value) => (Number.isFinite(value) ? Math.max(top, value) : top),

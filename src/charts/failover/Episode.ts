@@ -13,8 +13,8 @@ export interface EpisodePhase {
    */
   readonly name: PhaseName | HandoverPhase['name'] | 'operator';
   /**
-   * `blocked`: waiting will not end the phase. `abandoned`: the failover ended in another way
-   * during the phase.
+   * The phase's state. `blocked` means that the phase will not end by itself, and `abandoned` means
+   * that the failover ended in another way during the phase.
    */
   readonly state: 'waiting' | 'running' | 'blocked' | 'done' | 'abandoned' | 'skipped';
   /** The start time, or -1 if the phase has not started. */

@@ -13,7 +13,10 @@ export interface ClientOutage {
   readonly isOver: boolean;
 }
 
-/** The time span that is shown while waiting for the operator. */
+/**
+ * The time span that the timeline shows while a failed master is waiting for an operator to promote
+ * a replica.
+ */
 const EXPECTED_US = 10_000_000;
 const FAULT_KINDS: Readonly<Record<number, string>> = {
   [ProcessState.killed]: 'fault.kill',
@@ -21,7 +24,10 @@ const FAULT_KINDS: Readonly<Record<number, string>> = {
   [ProcessState.powerCut]: 'fault.powerCut',
 };
 
-/** @param nowUs the current time; after a rewind, the lanes may extend beyond it */
+/**
+ * @param nowUs the current virtual time; after a rewind, the nodes' timeline rows (`lanes`) may
+ *   contain later events
+ */
 export function unmonitoredEpisodes(
   lanes: readonly NodeLane[],
   outages: readonly ClientOutage[],

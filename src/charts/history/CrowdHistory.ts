@@ -14,7 +14,10 @@ import { SpanTrack } from '../timeline/SpanTrack.ts';
 import { Losses } from './Losses.ts';
 import { TracedNodes, type Present, type TracedSetup } from './TracedNodes.ts';
 
-/** Changes within one cron tick are batched and get the timestamp of the first change. */
+/**
+ * State changes within this interval (one cron tick) are evaluated as one batch, with the timestamp
+ * of the first change.
+ */
 const TOGETHER_US = 100_000;
 
 /**
@@ -22,17 +25,20 @@ const TOGETHER_US = 100_000;
  * non-zero.
  */
 export interface SiteTracks {
-  /** Serving masters, by the site in which their shard started. */
+  /**
+   * Number of masters that are serving clients, with one time series for each site in which their
+   * shards started.
+   */
   readonly served: readonly SpanTrack[];
-  /** Running masters that keep their role but see the cluster as down. */
+  /** Number of running masters that keep their role but see the cluster as down. */
   readonly refusing: SpanTrack;
   /**
-   * Partitioned masters: those that still accept writes, and those that have detected the
-   * partition.
+   * Number of partitioned masters that still accept writes (`unaware`), and of those that have
+   * detected the partition (`minority`).
    */
   readonly unaware: SpanTrack;
   readonly minority: SpanTrack;
-  /** Nodes of any role that are down. */
+  /** Number of nodes of any role that are down. */
   readonly out: SpanTrack;
 }
 
@@ -44,7 +50,10 @@ export interface Stuck {
 export class CrowdHistory {
   readonly crowd: LargeCluster;
   readonly sites: readonly SiteTracks[];
-  /** Shards that are waiting for an election, by the site in which they started. */
+  /**
+   * Number of shards that are waiting for an election, with one time series for each site in which
+   * the shards started.
+   */
   readonly waiting: readonly SpanTrack[];
   /**
    * Time series of the shards whose master cannot fail over automatically. The values are indices
@@ -78,14 +87,15 @@ export class CrowdHistory {
   }
 
   /**
-   * Starts from the current state when the run's first events have been dropped. Earlier times stay
-   * blank.
+   * Starts the history from the cluster's current state. This is used when the run's earliest trace
+   * events have been dropped, and the chart stays blank before that time.
    */
   resume(present: Present): void {
     this.traced.resume(present);
     this.sinceUs = this.resumedUs = present.atUs;
     this.judge();
-    // The times at which these masters failed are unknown.
+    // Discard the recorded master failures. When the history resumes from a snapshot, the failure
+    // times of masters that are already down are unknown.
     this.losses.waves.length = 0;
   }
 

@@ -41,7 +41,10 @@ export class EventSums {
     this.siteOf = siteOf;
   }
 
-  /** @returns whether the event starts a row; passing an event again has no effect */
+  /**
+   * @returns whether the event starts a new row of the event log; passing the same event twice has
+   *   no effect
+   */
   take(event: TraceEvent): boolean {
     if (event.seq <= this.lastSeq) return this.bySeq.has(event.seq);
     this.lastSeq = event.seq;
@@ -63,7 +66,7 @@ export class EventSums {
     return isNew;
   }
 
-  /** Returns the aggregate of the row that this event starts. */
+  /** Returns the aggregated log row that starts with the event that has this sequence number. */
   of(seq: number): EventSum | undefined {
     return this.bySeq.get(seq);
   }

@@ -1,12 +1,14 @@
 /**
- * Lays out the timeline rows of a large cluster: a band for each site, one for shards without a
- * master, then the lanes of the selected shard.
+ * Lays out the timeline rows of a large cluster: a summary row for each site, a summary row for the
+ * shards without a master, then one row for each node of the selected shard.
  */
 import { layoutRows, type Row, type TimelineRows } from '../timeline/layoutRows.ts';
 
 const BAND_MIN_PX = 11;
 const BAND_MAX_PX = 40;
-/** The preferred lane height, used if the site bands leave enough space. */
+/**
+ * The preferred height of a node's timeline row, used if the site summary rows leave enough space.
+ */
 const LANE_PX = 18;
 
 export function layoutCrowdRows(size: {

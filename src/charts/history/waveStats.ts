@@ -5,7 +5,10 @@
 import type { Loss, Wave } from './Losses.ts';
 
 export interface Step {
-  /** Number of masters that have completed this step. */
+  /**
+   * Number of failed masters whose failover has completed this step (detection, agreement or
+   * replacement).
+   */
   readonly count: number;
   /** The shortest and longest duration in µs, or 0 if no master has completed the step. */
   readonly leastUs: number;
@@ -48,7 +51,8 @@ export function waveStats(waves: readonly Wave[], nowUs: number): WaveStats | nu
   const ended = losses.filter(({ endAtUs }) => endAtUs <= nowUs);
   const replaced = ended.filter(({ isReplaced }) => isReplaced);
   const step = (of: readonly Loss[], from: Moment, to: Moment): Step => {
-    // Clamp durations at 0, because a manual takeover skips a step.
+    // Clamp durations at 0, because a manual takeover skips a failover step, so the timestamps can
+    // be out of order.
     const tookUs = of
       .filter((loss) => loss[to] <= nowUs)
       .map((loss) => Math.max(0, loss[to] - loss[from]));

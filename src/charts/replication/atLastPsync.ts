@@ -5,7 +5,10 @@ import type {
   SyncVerdict,
 } from '../../protocol/replication/StreamView.ts';
 
-/** PSYNC requests this close to the last one are assumed to have the same cause. */
+/**
+ * PSYNC requests that arrive within this interval of the latest request are assumed to have the
+ * same cause.
+ */
 const TOGETHER_US = 1_000_000;
 
 export interface PastStream {
@@ -14,8 +17,9 @@ export interface PastStream {
 }
 
 /**
- * Returns the stream as it was at the last PSYNC. Returns null if no replica requested an offset in
- * this master's replication history, because the backlog ring then has nothing to show.
+ * Returns the replication stream as it was at the last PSYNC. Returns null if no replica requested
+ * an offset in this master's replication history, because the backlog chart then has nothing to
+ * show.
  */
 export function atLastPsync(stream: StreamView): PastStream | null {
   const asked = stream.replicas.flatMap((follower) =>

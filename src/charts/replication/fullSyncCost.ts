@@ -34,7 +34,7 @@ export interface FullSyncCost {
 }
 
 const SECOND_US = 1_000_000;
-/** The time shown before and after the sync. */
+/** The length of time that the chart shows before and after the full sync. */
 const BEFORE_US = 4 * SECOND_US;
 const AFTER_US = 3 * SECOND_US;
 const TICKS_MAX = 8;

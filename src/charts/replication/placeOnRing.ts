@@ -55,7 +55,7 @@ export function ringPath(ring: Ring, radius: number, fromTurns: number, toTurns:
   return `M${from.x.toFixed(2)} ${from.y.toFixed(2)}A${radius} ${radius} 0 ${isLong} 0 ${to.x.toFixed(2)} ${to.y.toFixed(2)}`;
 }
 
-/** Labels closer than this would overlap. */
+/** Minimum distance between replica labels, in px. Closer labels would overlap. */
 const LABEL_GAP_PX = 27;
 
 /**

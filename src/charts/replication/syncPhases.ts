@@ -9,7 +9,7 @@ export interface SyncPhase {
   readonly isRunning: boolean;
 }
 
-/** Returns the phases that have started. */
+/** Returns the phases of a full sync that have started so far. */
 export function syncPhases(sync: FullSyncView, nowUs: number): readonly SyncPhase[] {
   const ends: readonly (readonly [SyncPhaseName, number])[] = [
     ['wait', sync.forkedAtUs],

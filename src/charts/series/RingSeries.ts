@@ -62,7 +62,7 @@ export class RingSeries {
     this.#ids.fill(-1);
   }
 
-  /** Returns a field's value in a bucket, or NaN if it was not sampled. */
+  /** Returns a field's value in a time bucket, or NaN if the bucket has no sample. */
   at(bucket: number, field: number): number {
     const slot = bucket % this.buckets;
     if (bucket < 0 || this.#ids[slot] !== bucket) return Number.NaN;

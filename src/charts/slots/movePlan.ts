@@ -6,7 +6,10 @@ import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { SlotOwner, SlotRun } from './slotRanges.ts';
 import { joinSpans, type SlotSpan } from './slotSpans.ts';
 
-/** Skips slots that the target already owns, and unassigned slots, which cannot be migrated. */
+/**
+ * Returns the transfers that move the selected slots to the target master. Skips slots that the
+ * target already owns, and unassigned slots, which cannot be migrated.
+ */
 export function planTransfers(
   runs: readonly SlotRun[],
   spans: readonly SlotSpan[],
@@ -59,7 +62,7 @@ export function slotChanges(transfers: readonly SlotTransfer[]): ReadonlyMap<num
   return changes;
 }
 
-/** Returns the transfers that remain after the first `done` slots. */
+/** Returns the slot transfers that remain after the first `done` slots have been migrated. */
 export function transfersAfter(
   transfers: readonly SlotTransfer[],
   done: number,

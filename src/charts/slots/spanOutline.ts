@@ -5,8 +5,8 @@ import type { SlotSpan } from './slotSpans.ts';
 export type Corner = readonly [column: number, row: number];
 
 /**
- * Returns clockwise polygons: one, or two if the range's ends are in adjacent rows and do not
- * touch.
+ * Returns the outline of a slot range on the slot map as clockwise polygons. There is one polygon,
+ * or two if the range wraps from one row to the next and its two parts do not touch.
  */
 export function spanOutline({ from, to }: SlotSpan): readonly (readonly Corner[])[] {
   const first = slotCell(from);

@@ -17,14 +17,17 @@ export interface BeliefTick {
   readonly angle: number;
 }
 
-/** With more nodes than this, healthy ticks are merged into one arc. */
+/**
+ * In a cluster with more nodes than this, the ticks for healthy peers on a node's ring are merged
+ * into one arc.
+ */
 export const TICKS_MAX = 24;
 
 export function angleOf(subject: number, nodeCount: number): number {
   return -Math.PI / 2 + (2 * Math.PI * subject) / Math.max(1, nodeCount);
 }
 
-/** Angle between two ticks. */
+/** Returns the angle between two adjacent ticks on a node's peer-state ring, in radians. */
 export function tickSpan(nodeCount: number): number {
   return (2 * Math.PI) / Math.max(1, nodeCount);
 }

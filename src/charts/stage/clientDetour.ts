@@ -5,7 +5,8 @@
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 
 /**
- * Above this many nodes, no detour is computed, because every path would cross another node anyway.
+ * Above this many nodes, client paths are not bent around other nodes, because every path would
+ * cross a node anyway.
  */
 const NODES_MAX = 24;
 const STEP = 0.05;
@@ -16,9 +17,11 @@ const AIR_PX = 3;
 const known = new WeakMap<StageLayout, Map<number, number>>();
 
 /**
- * @param bendShare the base curvature of each of the two directions
- * @returns a fraction of the path's length, positive to the right when facing from the clients to
- *   the node
+ * Returns how far to bend the path from the clients to a node so that it avoids the other nodes.
+ *
+ * @param bendShare the default curvature of the request path and of the reply path
+ * @returns a sideways offset as a fraction of the path's length, positive to the right when facing
+ *   from the clients to the node
  */
 export function clientDetour(layout: StageLayout, node: number, bendShare: number): number {
   const detours = known.get(layout) ?? new Map<number, number>();

@@ -3,8 +3,8 @@ import { ENDED, NodeField, NodeRole, type FrameView } from '../../protocol/Frame
 import { voteGauge, type Segment, type VoteGauge } from './voteGauge.ts';
 
 /**
- * Builds a candidate's vote gauge. A frame has the number of votes but not the voters, so dead
- * masters are assumed not to have voted.
+ * Builds a candidate's vote gauge. A frame contains the number of votes but not which masters cast
+ * them, so dead masters are assumed not to have voted.
  */
 export function electionGauge({ nodes }: Pick<FrameView, 'nodes'>, candidate: number): VoteGauge {
   const votes = nodes[candidate * NodeField.size + NodeField.votes] ?? 0;

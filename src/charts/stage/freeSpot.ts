@@ -1,6 +1,6 @@
 /**
- * Finds a free position for a message's label, beside the message or slightly along its path, clear
- * of discs and other labels.
+ * Finds a free position for the label of a message in flight, beside the message or slightly along
+ * its path, so that it covers no node and no other label.
  */
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 import type { Point } from './stagePick.ts';
@@ -33,9 +33,9 @@ const STEPS = 64;
 const NEARER = 0.8;
 
 /**
- * Finds the position of a message's label. One side is chosen for the whole path, so that the label
- * does not jump when the message passes a disc. Instead, the label stays at the nearest free
- * position ahead of or behind the message.
+ * Finds the position of a message's label. The label stays on one side of the message for the whole
+ * path, so that it does not jump when the message passes a node. Instead, the label stays at the
+ * nearest free position ahead of or behind the message.
  *
  * @param fixed labels that do not move
  * @param moving other boxes to avoid in this frame
@@ -73,7 +73,10 @@ export function freeSpot(
   return found ?? null;
 }
 
-/** Returns the gap between a message and a label on this side of it. */
+/**
+ * Returns the distance from a message to the edge of its label, when the label's centre is at the
+ * given offset.
+ */
 function gapTo({ halfX, halfY }: MessageLabel, { x, y }: Point): number {
   return Math.hypot(Math.max(0, Math.abs(x) - halfX), Math.max(0, Math.abs(y) - halfY));
 }

@@ -18,7 +18,10 @@ export interface PartitionLine {
 
 const DIRECTIONS = 48;
 const FENCE_PAD = 12;
-/** Minimum distance from the edge at which a handle is fully visible. */
+/**
+ * Minimum distance from the edge of the drawing, in px, at which a partition line's drag handle is
+ * fully visible.
+ */
 const EDGE = 14;
 
 const ALL_AROUND: readonly Point[] = Array.from({ length: DIRECTIONS }, (_, k) => {
@@ -104,7 +107,10 @@ function lineWall(layout: StageLayout, gap: Gap, parted: readonly NodePosition[]
   return { shape: 'line', points: ends, handle: freest(layout, ends), across };
 }
 
-/** Returns the point of the line that is furthest from nodes and clients, avoiding its ends. */
+/**
+ * Chooses the position of a partition line's drag handle: the point on the line that is furthest
+ * from the nodes and clients, avoiding the line's ends.
+ */
 function freest(layout: StageLayout, ends: readonly Point[]): Point {
   const [a, b] = ends;
   if (!a || !b) return { x: 0, y: 0 };
@@ -114,7 +120,8 @@ function freest(layout: StageLayout, ends: readonly Point[]): Point {
   for (let share = 0.08; share <= 0.92; share += 0.04) {
     const point = { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
     const room = Math.min(...busy.map((one) => Math.hypot(one.x - point.x, one.y - point.y)));
-    // Penalize the ends slightly, because a handle near the middle is easier to find.
+    // Penalize positions near the ends of the partition line, because a drag handle near the middle
+    // is easier to find.
     const worth = Math.min(room, 120) - Math.abs(share - 0.5) * 30;
     if (worth <= bestPx) continue;
     best = point;

@@ -19,7 +19,8 @@ export function pickLink(layout: StageLayout, at: Point): Link | null {
   for (const a of places)
     for (const b of places) {
       if (a.index === b.index) continue;
-      // Each direction has its own curve, and a replication link runs straight between them.
+      // Test the curved message path in each direction, and also the straight line on which a
+      // replication link is drawn.
       for (const bend of a.index < b.index ? [undefined, 0] : [undefined]) {
         const route = layoutRoute(layout, a.index, b.index, bend);
         const distance = route === null ? Infinity : distanceToRoute(route, at);

@@ -18,12 +18,15 @@ import {
 const ROW_SHARE = 0.29;
 const ROW_MIN_PX = 96;
 const ROW_MAX_PX = 190;
-/** Padding above the row's rings, and space for the labels below them. */
+/** Padding above the Sentinel row, and space for the labels below it, in px. */
 const TOP_PX = 10;
 const WORDS_PX = 22;
 /** Maximum distance between Sentinels, so that they still look like a group. */
 const STRIDE_MAX_PX = 250;
-/** Outer radius of a disc's ring and gauge, as a multiple of the disc's radius. */
+/**
+ * Outer radius of the ring and vote gauge around a Sentinel, as a multiple of the radius of its
+ * circle.
+ */
 const REACH = 1.5;
 /**
  * A Sentinel is drawn smaller than a master because it holds no data, but large enough for its ring

@@ -87,7 +87,7 @@ export interface Direction {
 
 /**
  * Groups the Sentinels by the master address that they report, most common address first. Sentinels
- * may disagree after a failover or across a partition.
+ * may disagree after a failover or during a partition.
  */
 export function directionsOf(views: readonly SentinelView[]): readonly Direction[] {
   const ways = new Map<string, Direction>();

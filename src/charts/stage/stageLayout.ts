@@ -15,7 +15,7 @@ export interface NodePosition {
   readonly shard: number;
   readonly x: number;
   readonly y: number;
-  /** Radius of the disc in px, not including `ringWidth`. */
+  /** Radius of the node's circle in px, not including the rings around it (`ringWidth`). */
   readonly radius: number;
 }
 
@@ -38,9 +38,9 @@ export interface StageLayout {
    * below its Sentinels.
    */
   readonly arrangement: 'ellipse' | 'grid' | 'row';
-  /** Font size of the labels below the discs, in px. */
+  /** Font size of the labels below the node circles, in px. */
   readonly labelPx: number;
-  /** Number of label lines below each disc. Defaults to one. */
+  /** Number of label lines below each node circle. Defaults to one. */
   readonly labelLines?: 1 | 2;
   /** Scale factor for names and message labels: 1 normally, more in presentation mode. */
   readonly wordScale: number;
@@ -82,12 +82,15 @@ export function radiusMax(width: number, height: number): number {
   return Math.max(RADIUS_MAX, Math.min(RADIUS_HALL, room));
 }
 
-/** Returns the font size of the labels below the discs, in px. */
+/** Returns the font size of the labels below the node circles, in px. */
 export function labelPx(radius: number): number {
   return Math.max(LABEL_PX, Math.min(15, Math.round(radius * 0.33)));
 }
 
-/** Returns the width of the rings around a disc: the slot arc and the peer-state ring. */
+/**
+ * Returns the total width of the two rings around a node's circle, which show its slots and its
+ * view of its peers.
+ */
 export function ringWidth(radius: number): number {
   return Math.max(3, Math.min(20, radius * 0.5));
 }
@@ -191,7 +194,10 @@ function largestThatFits(
   return best;
 }
 
-/** Places the clients in the middle of the groups, so that their routes have similar lengths. */
+/**
+ * Places the clients at the centre of the shards, so that the paths from the clients to the nodes
+ * have similar lengths.
+ */
 function centreOf(places: readonly NodePosition[], groups: number) {
   const sum = places.reduce((at, place) => ({ x: at.x + place.x, y: at.y + place.y }), {
     x: 0,
@@ -240,8 +246,8 @@ function fits(
 }
 
 /**
- * Spaces the groups evenly on an ellipse that fills the area. An even number of groups is rotated
- * so that pairs sit left and right.
+ * Spaces the shards evenly on an ellipse that fills the area. With an even number of shards, the
+ * layout is rotated so that they form pairs on the left and right.
  */
 function onEllipse(
   groups: readonly StageShard[],
@@ -300,8 +306,8 @@ function groupSpan(members: number, radius: number, isWide: boolean) {
 }
 
 /**
- * Returns the distance from a master to its replicas, which leaves space for a link that shows the
- * lag.
+ * Returns the distance from a master to its replicas, which leaves space to draw the replication
+ * link and its lag.
  */
 function memberGap(radius: number, isWide: boolean): number {
   const half = halfBox(radius);

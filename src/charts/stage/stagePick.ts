@@ -1,6 +1,6 @@
 /**
  * Hit testing for the topology: the node under a point, the next node in a direction, and the nodes
- * inside a stroke.
+ * inside a loop that the user draws.
  */
 import { ringWidth, type NodePosition } from './stageLayout.ts';
 
@@ -74,8 +74,8 @@ export function insideLasso(
 }
 
 /**
- * A stroke counts as a loop, not a line, if its length is this many times the distance between its
- * ends.
+ * A pointer stroke counts as a loop rather than a line if its length is this many times the
+ * distance between its ends.
  */
 const LOOP_RATIO = 1.4;
 

@@ -16,7 +16,7 @@ export type Segment =
   | 'missing';
 
 export interface VoteGauge {
-  /** The segments clockwise from the top, with yes votes first. */
+  /** The gauge's segments, one per voter, clockwise from the top, with yes votes first. */
   readonly segments: readonly Segment[];
   readonly needed: number;
 }
@@ -33,7 +33,7 @@ function countOf({ segments }: VoteGauge, wanted: Segment): number {
   return segments.filter((one) => one === wanted).length;
 }
 
-/** Whether the remaining possible votes would be enough. */
+/** Whether the required number of votes can still be reached if all undecided voters vote yes. */
 export function canReach(gauge: VoteGauge): boolean {
   return countOf(gauge, 'yes') + countOf(gauge, 'open') >= gauge.needed;
 }

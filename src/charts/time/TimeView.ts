@@ -7,7 +7,7 @@
 
 export interface TimeView {
   readonly fromUs: number;
-  /** Exclusive; always greater than `fromUs`. */
+  /** The end of the visible time range. It is exclusive and always greater than `fromUs`. */
   readonly toUs: number;
 }
 
@@ -25,7 +25,7 @@ export interface TimeBounds {
  */
 export const SPAN_MIN_US = 200;
 
-/** The span shown while following playback at 1×. */
+/** The time span that the timeline shows while it follows playback at 1× speed. */
 export const FOLLOWED_SPAN_US = 12_000_000;
 const FOLLOWED_SPAN_MAX_US = 120_000_000;
 
@@ -70,7 +70,7 @@ export function panView(view: TimeView, byUs: number, bounds: TimeBounds): TimeV
   return clampView({ fromUs: view.fromUs + byUs, toUs: view.toUs + byUs }, bounds);
 }
 
-/** Shows `[fromUs, toUs]` with a margin of 8 % on both sides. */
+/** Returns a view that shows the range `[fromUs, toUs]` with a margin of 8 % on both sides. */
 export function fitView(fromUs: number, toUs: number, bounds: TimeBounds): TimeView {
   const span = clampSpan((toUs - fromUs) * 1.16, bounds);
   const middle = (fromUs + toUs) / 2;

@@ -23,8 +23,8 @@ export interface AxisScale {
 export interface PlacedTick extends AxisTick {
   readonly xPx: number;
   /**
-   * The label is centred on its tick unless it would then extend past the axis. Null if there is no
-   * space for it.
+   * The label's alignment. It is centred on its tick unless it would then extend past the end of
+   * the axis. Null if there is no space for the label.
    */
   readonly anchor: 'start' | 'middle' | 'end' | null;
 }

@@ -33,7 +33,7 @@ export const ShapeKind = {
 
 export class ShapeList {
   kinds = new Uint8Array(256);
-  /** x0, y0, x1, y1 of each shape. */
+  /** The bounding box of each shape, as four consecutive values: x0, y0, x1, y1. */
   boxes = new Float32Array(1_024);
   values = new Float64Array(256);
   refs = new Int32Array(256);

@@ -12,20 +12,24 @@ import { MarkTrack } from './MarkTrack.ts';
 import { SpanTrack } from './SpanTrack.ts';
 
 /**
- * Values of `NodeLane.election` spans. `leads` is an elected Sentinel that is leading the failover.
+ * The election phases stored in `NodeLane.election`. `leads` means that a Sentinel has been elected
+ * and is leading the failover.
  */
 export const ElectionSpan = { delay: 1, votes: 2, leads: 3 } as const;
-/** Values of `NodeLane.votes` marks: this node's answer to a vote request. */
+/** The values stored in `NodeLane.votes`, which record how a node answered a vote request. */
 export const VoteMark = { denied: 0, granted: 1 } as const;
 
 export interface NodeLane {
   readonly node: number;
   readonly name: string;
-  /** Index of the shard that determines the lane's initial colour. */
+  /** Index of the shard that determines the initial colour of the node's timeline row. */
   readonly shard: number;
   /** The node's role over time. The values come from `roleValue(shard, isMaster)`. */
   readonly role: SpanTrack;
-  /** The `ProcessState`, with spans only while the process is not up. */
+  /**
+   * The node's `ProcessState` over time. Only the periods in which the process is not up are
+   * stored.
+   */
   readonly process: SpanTrack;
   /**
    * Number of live observers that have marked this node PFAIL, with spans only while it is
@@ -92,9 +96,12 @@ export interface FaultSpan {
 
 export interface TimelineModel {
   readonly lanes: readonly NodeLane[];
-  /** The lane index of each node. */
+  /** For each node, the index of its timeline row in `lanes`. */
   readonly laneOfNode: readonly number[];
-  /** The number of nodes in the run, with or without a lane, and how many of them are Sentinels. */
+  /**
+   * The number of nodes in the run, including those without a timeline row, and how many of them
+   * are Sentinels.
+   */
   readonly nodeCount: number;
   readonly sentinelCount: number;
   readonly shards: readonly ShardLane[];
@@ -118,7 +125,7 @@ export interface TimelineModel {
   readonly failCounts: Int32Array;
   readonly sdownCounts: Int32Array;
   readonly odownCounts: Int32Array;
-  /** Latest `atUs` seen. */
+  /** The time of the latest trace event consumed. */
   lastUs: number;
   /** Incremented on every change, so that views can detect a stale drawing. */
   version: number;
@@ -128,7 +135,7 @@ export function roleValue(shard: number, isMaster: boolean): number {
   return (shard + 1) * 2 + (isMaster ? 1 : 0);
 }
 
-/** Whether a lane belongs to a Sentinel, which is the only kind of node without a shard. */
+/** Whether a timeline row belongs to a Sentinel, which is the only kind of node without a shard. */
 export function isSentinelLane({ shard }: Pick<NodeLane, 'shard'>): boolean {
   return shard < 0;
 }
@@ -138,10 +145,10 @@ export function readRole(value: number): { readonly shard: number; readonly isMa
 }
 
 /**
- * Creates an empty model with one lane per node, in shard order.
+ * Creates an empty timeline model with one row (lane) per node, in shard order.
  *
- * @param areStrangers the nodes boot as masters without slots, regardless of their names
- * @param only the nodes that get a lane; defaults to all
+ * @param areStrangers whether the nodes boot as masters without slots, regardless of their names
+ * @param only the nodes that get a row; defaults to all
  */
 export function createTimelineModel(
   run: Pick<RunSummary, 'nodes' | 'shards'>,
@@ -199,7 +206,7 @@ export function servedFromUs({ firstServedUs }: ShardLane, ok: number): number {
   return ok === 1 ? 0 : Number.POSITIVE_INFINITY;
 }
 
-/** Returns a lane's process state at a given time. */
+/** Returns a node's process state at a given time, according to its timeline row. */
 export function processAt(lane: NodeLane, atUs: number): number {
   const index = lane.process.indexAt(atUs);
   return index < 0 ? ProcessState.up : (lane.process.values[index] ?? ProcessState.up);

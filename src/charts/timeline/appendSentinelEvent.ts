@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import { Belief, beliefOf, believe, numberFact, setBelief } from './beliefs.ts';
 import { ElectionSpan, VoteMark, type NodeLane, type TimelineModel } from './TimelineModel.ts';
 
-/** @param lane the Sentinel's lane */
+/** @param lane the timeline row of the Sentinel that emitted the event */
 export function appendSentinelEvent(
   model: TimelineModel,
   event: TraceEvent,

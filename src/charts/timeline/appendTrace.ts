@@ -40,8 +40,8 @@ function onFault(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
     case 'paused':
       return lane?.process.open(event.atUs, ProcessState.paused, event.seq);
     case 'up':
-      // A node restarted without its files has a new ID, so flags on the old ID no longer apply to
-      // its lane.
+      // A node restarted without its files has a new ID, so clear the failure flags that other
+      // nodes had set on its old ID.
       if (event.facts['files'] === 'lost')
         for (let node = 0; node < model.nodeCount; node++)
           setBelief(model, event, node, event.node, Belief.fine);
@@ -63,8 +63,8 @@ function spanOf({ kind, node }: Pick<TraceEvent, 'kind' | 'node'>): string {
 }
 
 /**
- * Ends fault spans. Link faults are healed by ID or all at once, and a machine fault is ended by
- * its undo event.
+ * Closes the timeline spans of faults that have ended. Link faults are healed by ID or all at once,
+ * and a machine fault ends with the event that undoes it.
  */
 function endSpans(model: TimelineModel, event: TraceEvent): void {
   const healed = numberFact(event, 'fault');
@@ -126,7 +126,7 @@ function laneOf({ lanes, laneOfNode }: TimelineModel, node: number): NodeLane | 
   return lanes[laneOfNode[node] ?? -1];
 }
 
-/** Returns the `waiting` track of the shard that this node serves. */
+/** Returns the time series of write pauses (`waiting`) for the shard that this node belongs to. */
 function waitingAt(model: TimelineModel, lane: NodeLane | undefined): SpanTrack | undefined {
   return model.shards[readRole(lane?.role.lastValue ?? 0).shard]?.waiting;
 }
@@ -187,8 +187,8 @@ function onClients(model: TimelineModel, event: TraceEvent): void {
     return;
   }
   const wasFailing = shard.failing.isOpen;
-  // If the shard's first event is a failure, it was served from the start. If the first event is a
-  // recovery, it had not been served before.
+  // If the shard's first client event is a failure, its clients were served from the start of the
+  // run. If it is a recovery, they were not served before that event.
   if (Number.isNaN(shard.firstServedUs))
     shard.firstServedUs = event.kind === 'client.failing' ? 0 : event.atUs;
   if (event.kind === 'client.failing') shard.failing.open(event.atUs, 1, event.seq);

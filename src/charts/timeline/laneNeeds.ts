@@ -13,7 +13,7 @@ import {
   type TimelineModel,
 } from './TimelineModel.ts';
 
-/** @param chosen the selected node, or null */
+/** @param chosen the index of the selected node, or null if no node is selected */
 export function laneNeeds(
   { lanes }: Pick<TimelineModel, 'lanes'>,
   atUs: number,

@@ -40,7 +40,7 @@ interface Span extends Window {
   readonly value: number;
 }
 
-/** @param areStrangers the nodes boot as masters without slots */
+/** @param areStrangers whether the nodes boot as masters without slots */
 export function layoutMiniature(
   summary: RunSummary,
   trace: readonly TraceEvent[],
@@ -50,8 +50,8 @@ export function layoutMiniature(
   const events = trace.filter(({ atUs }) => atUs <= summary.nowUs);
   const model = createTimelineModel(summary, areStrangers);
   appendTrace(model, events);
-  // Start each lane at its node's first event. Otherwise the timeline would treat a node that was
-  // stopped and restarted at the same instant as newly added.
+  // Start each node's row at the node's first event. Otherwise the timeline would treat a node that
+  // was stopped and restarted at the same instant as newly added.
   for (const { node, role } of model.lanes)
     role.beginAt(events.find((event) => event.node === node)?.atUs ?? 0);
   const late = events.filter(isAfterBoot);

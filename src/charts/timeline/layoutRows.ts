@@ -1,6 +1,7 @@
 /**
- * Lays out the timeline's rows: the fault row at the top, one lane per node, and the client
- * availability rows fixed at the bottom. Positions are CSS pixels from the top of the drawing.
+ * Lays out the timeline's rows: the fault row at the top, one row (called a lane) per node, and the
+ * client availability rows fixed at the bottom. Positions are CSS pixels from the top of the
+ * drawing.
  *
  * If the lanes do not fit, their height is reduced first. If that is not enough, unlabelled lanes
  * are made thinner, shards with problems move to the top, and the rest scroll.
@@ -14,11 +15,14 @@ export interface TimelineRows {
    * shard.
    */
   readonly crowd?: CrowdBands;
-  /** The viewport in which the node lanes scroll. */
+  /** The viewport in which the per-node rows (lanes) scroll. */
   readonly lanes: Row;
-  /** The row of each lane, relative to the top of the first lane. */
+  /** The position and height of each node's row, relative to the top of the first node's row. */
   readonly laneRows: readonly Row[];
-  /** Total height of the lanes. They scroll if this exceeds `lanes.heightPx`. */
+  /**
+   * Total height of all node rows. They scroll if this exceeds the viewport height,
+   * `lanes.heightPx`.
+   */
   readonly lanesTotalPx: number;
   readonly scrollPx: number;
   readonly clients: Row;
@@ -35,14 +39,16 @@ export interface CrowdBands {
   readonly masterless: Row;
 }
 
-/** A lane's priority when not all lanes fit. */
+/**
+ * The priority of a node's timeline row (lane), used when there is not enough height for all rows.
+ */
 export interface LaneNeed {
   /**
-   * Whether the lane must be tall enough to show its name. This applies to masters, Sentinels and
-   * the selected node.
+   * Whether the node's row must be tall enough to show the node's name. This applies to masters,
+   * Sentinels and the selected node.
    */
   readonly isNamed: boolean;
-  /** Whether the lane belongs to a shard that currently has a problem. */
+  /** Whether the node belongs to a shard that currently has a problem. */
   readonly isWrong: boolean;
 }
 
@@ -54,7 +60,9 @@ export interface Row {
 const AXIS_PX = 16;
 const FAULTS_PX = 20;
 const LANE_MIN_PX = 13;
-/** Lane heights for when not all lanes fit. */
+/**
+ * Heights of a node's row, with and without its name, when there is not enough space for all rows.
+ */
 const NAMED_PX = 12;
 const SLIM_PX = 4;
 const LANE_MAX_PX = 24;
@@ -115,20 +123,20 @@ function layoutLanes(needs: readonly LaneNeed[], windowPx: number): readonly Row
 
 const NO_ROW: Row = { yPx: 0, heightPx: 0 };
 
-/** Returns a lane's row in drawing coordinates, after scrolling. */
+/** Returns the position and height of a node's row in drawing coordinates, after scrolling. */
 export function laneRow(rows: TimelineRows, lane: number): Row {
   const { yPx, heightPx } = rows.laneRows[lane] ?? NO_ROW;
   return { yPx: rows.lanes.yPx + yPx - rows.scrollPx, heightPx };
 }
 
-/** Returns the nearest scroll position at which a lane is fully visible. */
+/** Returns the nearest scroll position at which a node's timeline row (lane) is fully visible. */
 export function scrollToLane(rows: TimelineRows, lane: number): number {
   const { yPx, heightPx } = rows.laneRows[lane] ?? NO_ROW;
   const low = yPx + heightPx - rows.lanes.heightPx;
   return Math.max(0, Math.min(yPx, Math.max(low, rows.scrollPx)));
 }
 
-/** Returns the lanes that are at least partly visible. */
+/** Returns the indices of the node rows (lanes) that are at least partly visible. */
 export function visibleLanes({ laneRows, lanes, scrollPx }: TimelineRows): readonly number[] {
   return [...laneRows.keys()].filter((lane) => {
     const { yPx, heightPx } = laneRows[lane] ?? NO_ROW;
@@ -136,7 +144,7 @@ export function visibleLanes({ laneRows, lanes, scrollPx }: TimelineRows): reado
   });
 }
 
-/** Returns the lane under a point, or -1 if there is none. */
+/** Returns the index of the node row (lane) at a y coordinate, or -1 if there is none. */
 export function laneAtPx({ laneRows, lanes, scrollPx }: TimelineRows, yPx: number): number {
   const insidePx = yPx - lanes.yPx;
   if (insidePx < 0 || insidePx >= lanes.heightPx) return -1;

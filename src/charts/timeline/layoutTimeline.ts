@@ -1,8 +1,8 @@
 /**
- * Converts tracks to shapes for one time range. It finds each track's visible range by binary
- * search and merges shapes narrower than a pixel, so the cost depends on the pixel width and not on
- * the length of the run. A merged shape keeps the highest value, so that a 200 µs FAIL stays
- * visible when zoomed out.
+ * Converts the timeline's time series (tracks) to shapes for one time range. It finds each track's
+ * visible range by binary search and merges shapes narrower than a pixel, so the cost depends on
+ * the pixel width and not on the length of the run. A merged shape keeps the highest value, so that
+ * a 200 µs FAIL stays visible when zoomed out.
  */
 import type { TimeView } from '../time/TimeView.ts';
 import { laneRow, visibleLanes } from './layoutRows.ts';
@@ -17,7 +17,9 @@ import type { NodeLane, TimelineModel } from './TimelineModel.ts';
 export interface TimelineSpace {
   readonly view: TimeView;
   readonly widthPx: number;
-  /** The latest computed time, at which open spans end. */
+  /**
+   * The latest time that has been simulated. Spans that are still open are drawn up to this time.
+   */
   readonly headUs: number;
   readonly rows: TimelineRows;
   /**
@@ -27,8 +29,8 @@ export interface TimelineSpace {
 }
 
 /**
- * The fraction of a lane's height that shows how other nodes see the lane's node. The rest shows
- * the node's actual state.
+ * The fraction of a node's timeline row that shows how other nodes see that node. The rest of the
+ * row shows the node's actual state.
  */
 const BELIEF_SHARE = 0.38;
 const NARROW_PX = 1;
@@ -51,8 +53,8 @@ export function layoutTimeline(model: TimelineModel, space: TimelineSpace, out: 
 }
 
 /**
- * Returns the height of the strip at the top of a lane that shows failure flags. In the thinnest
- * lanes it is one pixel.
+ * Returns the height of the strip at the top of a node's timeline row that shows its failure flags.
+ * In the thinnest rows it is one pixel.
  */
 function beliefHeightPx(laneHeightPx: number): number {
   return Math.min(laneHeightPx / 2 - 1, Math.max(4, Math.round((laneHeightPx - 2) * BELIEF_SHARE)));
@@ -85,7 +87,8 @@ function layoutFaults(model: TimelineModel, space: TimelineSpace, out: ShapeList
     const x0 = px(space, span.startUs);
     const x1 = px(space, Math.min(span.endUs, space.headUs));
     if (x1 < 0 || x0 > space.widthPx) return;
-    // Overlapping faults are staggered over three levels so that each can be told apart.
+    // Draw consecutive faults at three alternating heights, so that overlapping faults can be told
+    // apart.
     const y = yPx + heightPx - 3 - (index % 3) * 2;
     const fault = typeof span.fault === 'number' ? span.fault : -1;
     out.add(ShapeKind.faultSpan, -1, [x0, y, Math.max(x1, x0 + 1), y + 1], fault, span.ref);

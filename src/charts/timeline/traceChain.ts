@@ -1,6 +1,6 @@
 /**
- * Follows the trace's cause links forwards to find an event's effects. `TraceList` follows them
- * backwards.
+ * Finds the effects of a trace event, which are the later events that name it as their cause.
+ * `TraceList` follows the same links backwards to find causes.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 

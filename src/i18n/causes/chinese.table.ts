@@ -2,7 +2,10 @@ import type { Advice, CauseText } from '../../protocol/causes/CauseRow.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { AdvisedCause, ForeseeableCause } from './english.table.ts';
 
-/** The type requires the same advice fields in both languages. */
+/**
+ * The type of the Chinese cause texts. It requires the same advice fields as the English texts
+ * have.
+ */
 type Words = Readonly<Record<CauseId, CauseText>> &
   Readonly<Record<AdvisedCause, { readonly advice: Advice }>> &
   Readonly<Record<ForeseeableCause, { readonly beforehand: string }>>;

@@ -1,10 +1,13 @@
-/** The text and advice for each cause. The placeholders are the fields of `CauseFacts`. */
+/**
+ * The English description and advice for each cause that a diagnosis can report. The placeholders
+ * are the fields of `CauseFacts`.
+ */
 import type { Advice, CauseText } from '../../protocol/causes/CauseRow.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 
 /**
- * SENTINEL FAILOVER does not consult the other Sentinels, so it cannot detect that the master is
- * only partitioned.
+ * The advice to force a failover manually. It comes with a warning, because SENTINEL FAILOVER does
+ * not consult the other Sentinels and so cannot detect that the master is only partitioned.
  */
 const BY_HAND = {
   do: 'Restart {{node}}. Alternatively, run SENTINEL FAILOVER {{name}} on {{sentinel}}, which needs no agreement from the other Sentinels.',
@@ -398,7 +401,7 @@ type English = typeof ENGLISH_CAUSES;
 export type ForeseeableCause = {
   [Id in CauseId]: English[Id] extends { readonly beforehand: string } ? Id : never;
 }[CauseId];
-/** Causes for which the page can suggest a fix. */
+/** The IDs of the failure causes for which the page can suggest a fix. */
 export type AdvisedCause = {
   [Id in CauseId]: English[Id] extends { readonly advice: Advice } ? Id : never;
 }[CauseId];

@@ -1,7 +1,10 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** Matches whichever of B and C learns of the other first. */
+/**
+ * The condition that B and C have met. It matches whichever of the two nodes learns of the other
+ * first.
+ */
 const MET: Claim = {
   any: [
     { event: 'node.met', node: 'B', facts: { subject: 'C' } },

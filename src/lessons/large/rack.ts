@@ -3,8 +3,9 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const REPLACED: Claim = { figure: 'replaced', atLeast: 40 };
 /**
- * The step waits for a state instead of an event, because if all replicas win at once, the event
- * would occur before the last step starts waiting for it.
+ * The condition that the masters have been replaced and clients are served again. It tests a state
+ * instead of an event, because if all replicas win at once, the event would occur before the
+ * lesson's last step starts waiting for it.
  */
 const SERVES: Claim = { all: [REPLACED, { figure: 'rate', atLeast: 1 }] };
 

@@ -65,7 +65,7 @@ export const ONE_KEY: Lesson = {
     },
     {
       waits: { figure: 'rate', atLeast: 200_000 },
-      // After 5 s, the clients have refreshed their list of replicas.
+      // Wait 5 s, so that the clients have refreshed their list of replicas.
       waitsS: 5,
       says: {
         en: 'Throughput is now {rate} commands a second, with {stale} stale reads.',

@@ -123,7 +123,7 @@ const REPLACED = [
   ...at(35, type(A, 'CONFIG SET masteruser copier masterauth secret')),
 ];
 
-/** Clients need no password, but replicas do. */
+/** ACL rules under which clients need no password, but replicas need one to replicate. */
 const GUARDED = {
   'user default': 'on nopass ~* &* +@all -psync -sync',
   'user copier': 'on >secret +psync +replconf +ping',

@@ -96,8 +96,8 @@ export function consoleCommand(
 }
 
 /**
- * The console ID for application commands. `redis-cli -c` stays connected to the node that it was
- * last redirected to.
+ * The ID of the console that sends application commands. They get their own console because
+ * `redis-cli -c` stays connected to the node that it was last redirected to.
  */
 export const CLIENT_CONSOLE = 3;
 

@@ -16,7 +16,7 @@ import { fill, keyOf, migrate, migrateFirst, open } from './openSlot.ts';
 
 const [A, B, C, A1, B1] = [0, 1, 2, 3, 4];
 
-/** A key that has been migrated, and one that has not. */
+/** Two keys of the half-migrated slot: one that has been migrated, and one that has not. */
 const MOVED = keyOf(40);
 const STAYED = keyOf(1);
 
@@ -45,7 +45,9 @@ export const SOURCE_DIES = operation(
   ]),
 );
 
-/** A client that is redirected in a loop until the user presses Ctrl-C. */
+/**
+ * A GET for the migrated key, which is redirected in a loop until `STOP` interrupts it like Ctrl-C.
+ */
 const LOOK_FOR_MOVED = clientCommand(B, `GET ${MOVED}`);
 const STOP: WorldInput = { type: 'console.interrupt', console: CLIENT_CONSOLE };
 
@@ -77,7 +79,10 @@ export const TARGET_DIES = operation(
   ]),
 );
 
-/** The fifth master. With five masters, a majority remains while two are frozen. */
+/**
+ * Node index of the fifth master. The scenario uses five masters so that a majority remains while
+ * two are frozen.
+ */
 const E = 4;
 
 /**

@@ -113,7 +113,10 @@ export const NEW_ADDRESSES = operation(
   ]),
 );
 
-/** Returns an unused address. The six nodes and their clients have taken the first seven. */
+/**
+ * Returns an unused IP address for a node. The six nodes and their clients already use the first
+ * seven addresses.
+ */
 function newIp(node: number): string {
   return hostIp(7 + node);
 }

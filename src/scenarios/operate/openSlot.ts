@@ -16,7 +16,7 @@ export function keyOf(number: number): string {
   return `{t}:${number}`;
 }
 
-/** Writes forty keys of the slot to its owner. */
+/** Builds an MSET that writes forty keys of the test slot to the slot's owner. */
 export function fill(owner: number): WorldInput {
   const pairs = Array.from({ length: KEYS }, (_, at) => [keyOf(at + 1), `v${at + 1}`]);
   return consoleCommand(owner, ['MSET', ...pairs.flat()]);
@@ -30,7 +30,7 @@ export function open(source: number, target: number): readonly WorldInput[] {
   ];
 }
 
-/** Migrates `count` keys, starting from the last. */
+/** Builds a MIGRATE command for the last `count` keys of the test slot. */
 export function migrate(source: number, target: number, count: number): WorldInput {
   const keys = Array.from({ length: count }, (_, at) => keyOf(KEYS - at));
   const port = String(FIRST_PORT + target);
@@ -46,7 +46,10 @@ export function migrate(source: number, target: number, count: number): WorldInp
   ]);
 }
 
-/** Migrates only the first key, from a separate redis-cli that blocks until it finishes. */
+/**
+ * Builds a MIGRATE command for only the first key of the test slot. It is sent from a separate
+ * redis-cli, which blocks until the command finishes.
+ */
 export function migrateFirst(source: number, target: number, timeoutMs: number): WorldInput {
   const port = String(FIRST_PORT + target);
   return consoleCommand(

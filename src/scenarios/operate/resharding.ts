@@ -16,8 +16,8 @@ const [A, B, C, D, E, F] = [0, 1, 2, 3, 4, 5];
 const NEWCOMERS = [D, E, F];
 
 /**
- * Each node joins from its own console, because a running job would read the next line as an answer
- * to its prompt.
+ * Each `add-node` command runs in its own console, because a redis-cli job that is still running
+ * would read the next command as the answer to its prompt.
  */
 const JOIN = NEWCOMERS.flatMap((node, place) =>
   at(6 + place * 2, cli(`add-node ${addressOf(node)} ${addressOf(A)}`, A, OPERATOR + place)),
@@ -96,7 +96,10 @@ export const CRASH_MIDWAY = operation(
   ]),
 );
 
-/** The slot of `key:0`, the only key in a key space of size one. A owns it. */
+/**
+ * The slot of `key:0`, which is the only key that the workload uses when its key space has size
+ * one. Master A owns this slot.
+ */
 const HOT = slotOf('key:0');
 
 export const HOT_SLOT = operation(
@@ -119,7 +122,7 @@ export const HOT_SLOT = operation(
 const TAGGED = '{u}:1 {u}:2';
 const TAG_SLOT = slotOf('u');
 
-/** The slot of both keys migrates from C to A, with the first key moved before the second. */
+/** Starts migrating the slot that two keys share from C to A, and moves only the first key. */
 const SPLIT = [
   ...at(8, consoleCommand(A, `CLUSTER SETSLOT ${TAG_SLOT} IMPORTING ${idOf(C)}`)),
   ...at(8, consoleCommand(C, `CLUSTER SETSLOT ${TAG_SLOT} MIGRATING ${idOf(A)}`)),

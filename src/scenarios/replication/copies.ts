@@ -34,8 +34,8 @@ export const SLOW_LINK = scenario(
 );
 
 /**
- * The link times out after two to four seconds of silence, and the backlog holds about nine seconds
- * of writes.
+ * Settings under which the replication link times out after two to four seconds of silence, and the
+ * backlog holds about nine seconds of writes.
  */
 const CUT_CONFIG = { 'repl-timeout': '2', 'repl-backlog-size': '131072' };
 
@@ -97,8 +97,8 @@ export const ENDLESS_SYNC = scenario(
     [
       { en: '300 kB', zh: '300 kB' },
       {
-        // If the output buffer limit is below the backlog size, Redis uses the backlog size as the
-        // limit.
+        // Lower the backlog size too, because if the output buffer limit is below the backlog size,
+        // Redis uses the backlog size as the limit.
         config: {
           ...DATA_CONFIG,
           'client-output-buffer-limit': 'replica 300kb 0 0',

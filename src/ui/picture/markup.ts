@@ -1,6 +1,9 @@
 /** Builds SVG markup as strings, escaping all attribute values and text. */
 
-/** Undefined attributes are omitted. */
+/**
+ * The attributes of an SVG element. Attributes whose value is undefined are omitted from the
+ * markup.
+ */
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** @param inner the element's content, as markup */
@@ -20,7 +23,7 @@ export function escaped(text: string): string {
   return text.replaceAll(NOT_XML, '\uFFFD').replaceAll(/[&<>"]/g, (c) => `&#${c.charCodeAt(0)};`);
 }
 
-/** Rounds to a hundredth of a pixel. */
+/** Rounds a coordinate to a hundredth of a pixel, to keep the markup short. */
 export function short(value: number): number {
   return Math.round(value * 100) / 100;
 }
@@ -42,7 +45,11 @@ export class Definitions {
     return `url(#${id})`;
   }
 
-  /** @param shape markup of the outline */
+  /**
+   * Wraps markup in a group that is clipped to a shape.
+   *
+   * @param shape the SVG markup of the clipping shape
+   */
   clip(shape: string, inner: string): string {
     return inner === '' ? '' : tag('g', { 'clip-path': this.refer('clipPath', {}, shape) }, inner);
   }

@@ -49,7 +49,8 @@ function framed(width: number, height: number, parts: readonly string[]): Pictur
 }
 
 /**
- * Measures the drawn area from the top left corner, because a panel is often larger than its chart.
+ * Measures the part of the image that has content, from the top left corner, because a panel is
+ * often larger than its chart.
  */
 async function usedSize(picture: Picture): Promise<{ width: number; height: number }> {
   const context = await painted(picture, 1);
@@ -75,7 +76,7 @@ export function svgFile({ svg }: Picture): Blob {
 
 /** PNG pixels per CSS pixel, so that the image is sharp on a slide. */
 const DENSITY = 2;
-/** The maximum canvas size of mobile Safari. */
+/** The maximum canvas area in mobile Safari, in pixels. */
 const PIXELS_MAX = 4096 * 4096;
 
 async function painted(picture: Picture, wanted: number): Promise<CanvasRenderingContext2D> {

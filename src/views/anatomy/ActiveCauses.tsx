@@ -7,7 +7,8 @@ import { activeCauseSentence } from './activeCauseSentence.ts';
 /** Shows the problems that currently block writes or would block the next failover. */
 export function ActiveCauses() {
   const t = useT();
-  // Select a string, so that this re-renders when a cause changes and not on every summary.
+  // Select the causes as a JSON string, so that the component re-renders only when they change and
+  // not on every run summary.
   useRun(({ summary }) => JSON.stringify(summary?.causes ?? []));
   const { summary } = runStore.getState();
   return summary?.causes.map((cause) => (

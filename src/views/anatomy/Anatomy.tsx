@@ -129,7 +129,8 @@ function isKnown(seq: number): boolean {
  */
 function NoFailover() {
   const t = useT();
-  // The node list is empty before the first frame.
+  // The node list is empty until the first frame arrives, so assume until then that there are
+  // replicas.
   const nodes = useNodeFacts();
   const hasReplicas =
     nodes.length === 0 || nodes.some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
@@ -176,7 +177,8 @@ const OUTCOMES = {
  */
 function progressOf(one: FailoverPhases): string {
   const { id, outcome, winner, epoch, wonAtUs, chain } = one;
-  // Include the settings, because another run can have the same failover at the same time.
+  // Include the failover's settings in the key, because a run with different settings can have the
+  // same failover at the same time.
   const own = one.by === 'cluster' ? clusterProgress(one) : sentinelProgress(one);
   return [id, outcome, winner, epoch, wonAtUs, chain.length, ...own].join('/');
 }

@@ -108,7 +108,10 @@ function totalHint(failover: FailoverPhases, t: ReturnType<typeof useT>): string
   return t('anatomy.hintSentinelTotal', { downAfter: `${failover.downAfterMs} ms` });
 }
 
-/** Formats the sum of the phases so far, or returns null if no phase is in progress. */
+/**
+ * Formats the total duration of the failover's phases so far, or returns null if the failover is
+ * stuck before a phase that has not started.
+ */
 function totalText(id: string): string | null {
   const { phases, axis } = livePhases(id);
   const endUs = wholeEndUs(phases);

@@ -14,7 +14,8 @@ const LABELS = {
 } as const;
 
 /**
- * Shows the last manual failover as a table. It is so short that numbers are more useful than bars.
+ * Shows the phases of the last manual failover as a table. A manual failover is so short that
+ * numbers are more useful than bars.
  */
 export function HandoverTable() {
   const t = useT();

@@ -8,7 +8,7 @@ import { factsOfCause } from '../factsOfCause.ts';
 import { adviceFor } from '../causeAdvice.ts';
 import { describeCause, type TranslateCause } from '../describeCause.ts';
 
-/** Maximum number of additional nodes that are listed by name. */
+/** Maximum number of additional affected nodes that the sentence lists by name. */
 const NAMED_MAX = 5;
 
 const KEYS = {

@@ -9,7 +9,7 @@ import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import { preventionFor } from '../causeAdvice.ts';
 import { describeCause, type TranslateCause } from '../describeCause.ts';
 
-/** Maximum number of additional nodes that are listed by name. */
+/** Maximum number of additional at-risk masters that the warning lists by name. */
 const NAMED_MAX = 5;
 
 export function exposedSentence(

@@ -39,7 +39,8 @@ function wonSentence({ failover, hasClients }: Facts, params: Params, t: T): str
   if (failover.isForced) return say(t, 'whyWonOrdered', params);
   const outage = recoveryUs(failover);
   if (outage === null) return say(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
-  // During a partition, the old master may have kept serving clients for a while.
+  // A partition gets its own sentence, because the old master may have kept serving clients for a
+  // while.
   const key = faultKey(failover.faultKind) === 'faultCut' ? 'whyWonCut' : 'whyWon';
   return say(t, key, { ...params, outage: formatDuration(outage) });
 }

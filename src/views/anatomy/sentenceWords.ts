@@ -40,7 +40,8 @@ export function faultKey(kind: string): string {
     busy: 'faultBusy',
     crashed: 'faultCrashed',
     exited: 'faultExited',
-    // The trace has no fault event, only the Sentinels' own events about the master.
+    // Used when the trace has no fault event for the master, only the Sentinels' own events about
+    // it.
     'sentinel.event': 'faultUnfit',
   };
   return known[deed] ?? 'faultOther';

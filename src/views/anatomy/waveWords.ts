@@ -22,7 +22,10 @@ interface WaveFacts {
   readonly standing: Pick<ClusterStatus, 'shards' | 'votersNeeded'>;
   /** cluster-node-timeout, or 0 if unknown. */
   readonly timeoutMs: number;
-  /** Number of failed masters in this group that will be replaced automatically. */
+  /**
+   * Number of failed masters in this group of overlapping failovers that will be replaced
+   * automatically.
+   */
   readonly waiting: number;
 }
 

@@ -16,7 +16,7 @@ const SIGNS = [
   Belief.unknown,
 ];
 
-/** The legend of the matrix's symbols. */
+/** The legend for the symbols in the failure detection matrix. */
 export function BeliefLegend() {
   const t = useT();
   return (

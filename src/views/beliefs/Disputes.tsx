@@ -4,7 +4,9 @@ import { useBeliefTable } from './beliefTable.ts';
 import styles from './Disputes.module.css';
 import { useBeliefWords } from './useBeliefWords.ts';
 
-/** Describes the disagreements in text. */
+/**
+ * Describes in text which nodes the running nodes disagree about in the failure detection matrix.
+ */
 export function Disputes() {
   const t = useT();
   const disputes = useBeliefTable((table) => table?.disputes);

@@ -11,7 +11,7 @@ import { formatStatement } from '../crowd/beliefs/formatStatement.ts';
 
 const FIRST_ROWS = 8;
 
-/** Shows the views of the given nodes, one row per node. */
+/** Shows how each of the given nodes sees the rest of the cluster, with one row per node. */
 export function SingleRows({
   now,
   nodes,

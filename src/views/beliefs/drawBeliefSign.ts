@@ -1,5 +1,6 @@
 /**
- * Draws the symbol of a node state. Both shape and colour differ, so either alone identifies it.
+ * Draws the symbol for a node state such as PFAIL or FAIL. The states differ in both shape and
+ * colour, so either one identifies the state.
  */
 import { Belief } from '../../protocol/Frame.ts';
 import type { Palette } from '../../ui/palette.ts';

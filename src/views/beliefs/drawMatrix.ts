@@ -1,6 +1,6 @@
 /**
- * Draws the matrix on a canvas: labels, a symbol per cell, missing links, and highlighted disputed
- * columns.
+ * Draws the failure detection matrix on a canvas: labels, a symbol per cell, disconnected links,
+ * and highlights on the columns of nodes that the observers disagree about.
  */
 import { isObserving, readBelief } from '../../charts/beliefs/beliefMatrix.ts';
 import { labelledPlaces } from '../../charts/beliefs/labelledPlaces.ts';

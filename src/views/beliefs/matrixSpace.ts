@@ -15,7 +15,10 @@ const LABEL_TOP_PX = 34;
 const CELL_MAX_PX = 56;
 const CELL_MIN_PX = 9;
 
-/** Uses the largest square cells that fit. With many nodes, the matrix may overflow and scroll. */
+/**
+ * Lays out the failure detection matrix with the largest square cells that fit. With many nodes,
+ * the matrix may overflow and scroll.
+ */
 export function matrixSpace(width: number, height: number, count: number): MatrixSpace {
   const room = Math.min(width - LABEL_LEFT_PX - 8, height - LABEL_TOP_PX - 8);
   const even = Math.floor(room / Math.max(1, count));

@@ -7,7 +7,7 @@ import { Belief } from '../../protocol/Frame.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import type { BeliefTable } from './beliefTable.ts';
 
-/** Returns functions that describe cells and counts in text. */
+/** Returns functions that describe the cells and counts of the failure detection matrix in text. */
 export function useBeliefWords() {
   const t = useT();
   const nameOf = useNameOf();

@@ -114,7 +114,7 @@ function Numbers({
   );
 }
 
-/** Shows the outage next to the range expected from this alternative's settings. */
+/** Shows a compared run's longest outage next to the range expected from that run's settings. */
 function Wait({ failover, outageUs }: NonNullable<ComparedOutcome['longest']>) {
   const t = useT();
   const [minUs, maxUs] = expectedTotalUs(failover);

@@ -66,7 +66,7 @@ function Losses({ byReason }: { readonly byReason: Readonly<Record<string, numbe
   );
 }
 
-/** @param part `loss` for the reason's name, `how` for its explanation */
+/** @param part `loss` for the name of the reason why writes were lost, `how` for its explanation */
 function describeReason(part: 'loss' | 'how', reason: string, fallback: string): string {
   const key = `clients.${part}${reason.charAt(0).toUpperCase()}${reason.slice(1)}`;
   return translateCode(key, {}, fallback);

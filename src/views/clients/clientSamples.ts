@@ -8,7 +8,10 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import { onClientSeconds } from '../../store/clientSeconds.ts';
 import { runStore } from '../../store/run.ts';
 
-/** How far back the user can rewind and still see the preceding minute. */
+/**
+ * How much history is kept. The user can rewind this far and still see the chart of the preceding
+ * minute.
+ */
 const SPAN_US = 600_000_000;
 export const ClientField = { ok: 0, errors: 1, redirects: 2, p50Us: 3, p99Us: 4, size: 5 } as const;
 

@@ -34,7 +34,7 @@ const BOTTOM_PX = 18;
 const TOP_PX = 8;
 const X_PARTS = 2;
 
-/** One buffer per line, with four numbers per bucket. */
+/** Reusable point buffers, one for each line of the chart, with four numbers per time bucket. */
 const buffers = [0, 1, 2].map(() => new Float32Array(4 * 610));
 
 export function drawClientChart(surface: Surface, facts: ClientChartFacts): void {

@@ -26,7 +26,7 @@ export function lossSentence(
 }
 
 /**
- * Returns the time by which all writes of the group had been reported as lost. Returns null if that
+ * Returns the time by which all writes in the group had been reported as lost. Returns null if that
  * has not happened yet because the shard has no master.
  */
 function goneAtUs(group: UnsafeGroup, losses: readonly TraceEvent[]): number | null {

@@ -47,7 +47,8 @@ export function remediesFor(
   setup: Setup,
   beside = 0,
 ): readonly Change[] {
-  // No failover was involved: the server that had the writes lost them itself.
+  // If no failover was involved and the server lost the writes itself, only persistence settings
+  // can help.
   if (reasons.length > 0 && reasons.every((reason) => reason === 'notOnDisk')) return byDisk(setup);
   if (reasons.length > 0 && reasons.every((reason) => reason === 'notPersisted'))
     return [{ config: { appendonly: 'yes', appendfsync: 'always' } }];

@@ -83,7 +83,10 @@ function isInterrupt({ ctrlKey, key, currentTarget }: KeyboardEvent<HTMLInputEle
   return ctrlKey && key.toLowerCase() === 'c' && !isCopying;
 }
 
-/** Fetches the command table once, because it never changes. */
+/**
+ * Returns the table of Redis commands used for completion. It is fetched only once, because it
+ * never changes.
+ */
 function useCommands(): readonly CommandHelp[] {
   const [commands, setCommands] = useState<readonly CommandHelp[]>([]);
   const generation = useRun((run) => run.generation);

@@ -20,7 +20,7 @@ export function ConsoleLog() {
     if (box) box.scrollTop = box.scrollHeight;
   }, [entries]);
   return (
-    // A scrollable region must be reachable by keyboard.
+    // The log is focusable so that keyboard users can scroll it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <div ref={element} className={styles.log} role="log" aria-label={t('console.log')} tabIndex={0}>
       {entries.length === 0 && (

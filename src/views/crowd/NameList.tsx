@@ -8,7 +8,7 @@ const FIRST_NAMES = 12;
 interface NameListProps {
   readonly title: string;
   readonly nodes: readonly number[];
-  /** Marks nodes that need manual action. */
+  /** Whether to highlight the listed nodes as needing manual action. */
   readonly isBad?: boolean;
   /** Returns a note to show after a node's name. */
   readonly noteOf?: (node: number) => string;

@@ -9,7 +9,7 @@ interface SiteTableProps {
   readonly crowd: LargeCluster;
   readonly caption: string;
   readonly columns: readonly string[];
-  /** Returns one cell for each column. */
+  /** Returns the cells of a site's table row, one for each column. */
   readonly cellsOf: (site: SiteGroup) => readonly ReactNode[];
 }
 

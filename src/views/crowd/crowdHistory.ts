@@ -12,7 +12,9 @@ const FEEDING_MS = 2;
 
 let history: CrowdHistory | null = null;
 let builtFor = '';
-/** Number of events fed to the history, including those that the list has since dropped. */
+/**
+ * Number of trace events fed to the history, including those that the trace list has since dropped.
+ */
 let fed = 0;
 
 /**

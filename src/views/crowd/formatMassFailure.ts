@@ -38,7 +38,10 @@ function sayWho(t: T, crowd: LargeCluster, { kind, sites, nodes }: MassFailure):
   return t(second === undefined ? `crowd.site_${kind}` : `crowd.sites_${kind}`, { first, second });
 }
 
-/** Describes the affected masters. Returns null if the rest of the sentence already covers them. */
+/**
+ * Describes the masters that a mass failure affected. Returns null if the rest of the headline
+ * already covers them.
+ */
 function describeMasters(t: T, { masters, replaced, waiting, sites }: MassFailure): string | null {
   if (masters === 0) return t('crowd.noMasters');
   if (replaced === 0 && waiting === 0) return null;
@@ -57,7 +60,10 @@ function sayVerdict(t: T, { cards }: LargeCluster, { stuck, minority }: MassFail
   return t(minority === null ? 'crowd.stuck' : 'crowd.minority', { names, ...minority });
 }
 
-/** Returns the label of the button that acts on several nodes. */
+/**
+ * Returns the label of the headline's recovery button, which heals a partition or restores several
+ * nodes at once.
+ */
 export function formatRecoveryAction(
   t: T,
   crowd: LargeCluster,

@@ -67,9 +67,12 @@ interface LayerProps {
   readonly name: string;
   readonly kind: 'process' | 'cache' | 'medium';
   readonly end: number;
-  /** The position on the axis of the latest write that the process has received. */
+  /**
+   * The position on the time axis, from 0 to 1, of the latest write that the Redis process has
+   * executed.
+   */
   readonly upTo: number;
-  /** The positions of the fsync calls on the axis. */
+  /** The positions of the fsync calls on the time axis. */
   readonly strokes?: readonly number[];
 }
 

@@ -35,10 +35,10 @@ export function readDepth(row: readonly (string | number)[]): Durability {
   };
 }
 
-/** The possible axis spans in seconds, each divisible into three equal parts. */
+/** The possible lengths of the time axis, in seconds. Each is divisible into three equal parts. */
 const SPANS_S = [3, 9, 30, 60] as const;
 
-/** Returns the shortest axis span that includes every node's latest durable write. */
+/** Returns the shortest length of the time axis that includes every node's latest durable write. */
 export function spanOf(depths: readonly Durability[], nowUs: number): number {
   const oldestUs = Math.min(nowUs, ...depths.map(({ durableUs }) => durableUs));
   const neededS = (nowUs - oldestUs) / 1_000_000;

@@ -58,8 +58,8 @@ export function nodeRows({ t, model, view, episode }: LaneFacts): readonly LaneR
 }
 
 /**
- * Returns the lanes of the failed master and of the promoted replica. Until a replica is chosen,
- * the master's first replica is used.
+ * Returns the timeline rows of the failed master and of the promoted replica. Until a replica is
+ * chosen, the master's first replica is used.
  */
 function lanesOf({ master, successor }: Episode, { lanes }: TimelineModel): readonly NodeLane[] {
   const own = lanes.find(({ node }) => node === master);

@@ -64,8 +64,8 @@ function sideOf(before: number, after: number): PhaseRow['side'] {
 }
 
 /**
- * Formats a phase's duration. Its start and end are rounded to whole milliseconds since the start
- * of the failover, so that the phases add up to the total.
+ * Formats a failover phase's duration. Its start and end are rounded to whole milliseconds since
+ * the start of the failover, so that the phases add up to the total.
  */
 export function formatLength(
   phase: Pick<EpisodePhase, 'startUs' | 'endUs'>,

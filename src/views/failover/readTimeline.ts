@@ -43,8 +43,8 @@ export interface TimelineOptions {
   readonly choice: TimelineChoice;
   readonly isNarrow: boolean;
   /**
-   * The time of the page's cursor. After a rewind, it is earlier than the time of the summary that
-   * the timeline is drawn from.
+   * The playback position. After a rewind, it is earlier than the time of the run summary that the
+   * timeline is drawn from.
    */
   readonly cursorUs: number;
 }

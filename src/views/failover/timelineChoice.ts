@@ -10,8 +10,8 @@ export interface TimelineChoice {
   /** The key of the failover to show, or null to show the most relevant failover. */
   readonly episode: string | null;
   /**
-   * The start time of the newest failover when the user made this choice. A later fault overrides
-   * the choice and is shown, except in `whole` mode.
+   * The start time of the newest failover when the user made this choice. If a later fault occurs,
+   * the timeline switches to that fault, unless it is showing the whole run.
    */
   readonly newestUs: number;
 }

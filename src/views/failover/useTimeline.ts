@@ -10,8 +10,8 @@ import { readTimeline, type TimelineData } from './readTimeline.ts';
 import { AUTOMATIC, useTimelineChoice } from './timelineChoice.ts';
 
 /**
- * The summary at the latest time that has been displayed on this branch. The chart is drawn from
- * it, so that a rewind moves only the cursor.
+ * The latest run summary that has been displayed on the current branch of the run. The failover
+ * timeline is drawn from it, so that a rewind moves only the cursor.
  */
 let latest: { readonly place: string; readonly summary: RunSummary } | null = null;
 
@@ -21,8 +21,8 @@ export function knownUs(): number {
 }
 
 /**
- * @param isInLesson if true, the chart never shows future events, which the lesson may be about to
- *   ask the learner to predict
+ * @param isInLesson if true, the chart never shows future events, because the lesson may ask the
+ *   learner to predict them
  */
 export function useTimeline(isInLesson: boolean): TimelineData | null {
   const [t, isNarrow, chosen] = [useT(), useIsNarrow(), useTimelineChoice()];

@@ -1,4 +1,4 @@
-/** The items of the fault menus. They render only while their menu is open. */
+/** The items of the fault menus. They are rendered only while their menu is open. */
 import { byShard } from '../../charts/byShard.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
@@ -20,12 +20,15 @@ import { FAULT_ICONS } from './faultIcons.tsx';
 
 const SiteItems = lazyComponent(() => import('./SiteItems.tsx').then((part) => part.SiteItems));
 
-/** Maximum number of nodes in the menu. Other nodes are selected in the topology. */
+/**
+ * Maximum number of nodes that a fault menu lists. To target another node, the user selects it in
+ * the topology.
+ */
 const LISTED_MAX = 9;
 const LISTED_OF_MANY = 4;
 const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate', 'heal']);
 
-/** Menu items to kill the selection or another running node. */
+/** Menu items to kill the selected nodes or another running node. */
 export function KillItems() {
   const t = useT();
   const facts = useNodeFacts();
@@ -84,7 +87,10 @@ export function PartitionItems() {
   );
 }
 
-/** Menu items for all other faults on the selection, and for faults on whole sites. */
+/**
+ * Items of the More menu: the faults on the selected nodes that have no menu of their own, and
+ * faults on whole sites.
+ */
 export function MoreItems() {
   const t = useT();
   const group = useSelection((selection) => selection.group);

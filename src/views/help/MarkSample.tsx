@@ -21,7 +21,10 @@ export function MarkSample({ mark }: { readonly mark: MarkName }) {
   );
 }
 
-/** Returns an arc around (26, 18). Angles are in degrees, clockwise from the top. */
+/**
+ * Returns the SVG path of an arc around the centre of the sample, (26, 18). Angles are in degrees,
+ * clockwise from the top.
+ */
 function arc(radius: number, from: number, to: number): string {
   const at = (degrees: number) => {
     const angle = ((degrees - 90) * Math.PI) / 180;

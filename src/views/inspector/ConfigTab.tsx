@@ -21,7 +21,7 @@ export function ConfigTab({ node }: { readonly node: number }) {
   const { answer, error } = useInspect(node, 'config');
   if (error) return <EmptyState>{t('inspector.refused', { text: error.text })}</EmptyState>;
   if (!answer) return null;
-  // A Sentinel does not support CONFIG SET.
+  // A Sentinel's directives are read-only here, because it does not support CONFIG SET.
   const isFixed = isSentinel(card);
   const wanted = filter.trim().toLowerCase();
   const all = answer.rows.map((row) => row.map(String));
@@ -109,7 +109,7 @@ function ValueInput({ name, value, onEnter, onEnd }: ValueInputProps) {
     <input
       className={styles.input}
       aria-label={name}
-      // The field replaces the button that was just pressed, so it takes the focus.
+      // Focus the input field, because it replaces the button that the user just pressed.
       // oxlint-disable-next-line jsx-a11y/no-autofocus
       autoFocus
       autoComplete="off"

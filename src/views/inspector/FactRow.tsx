@@ -4,7 +4,7 @@ import styles from './FactRow.module.css';
 
 interface FactRowProps {
   readonly name: string;
-  /** A definition of the term, for newcomers. */
+  /** A definition of the row's name, for users who are new to Redis. */
   readonly hint?: string | undefined;
   readonly children: ReactNode;
 }

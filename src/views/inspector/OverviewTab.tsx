@@ -263,8 +263,8 @@ function Keys({ node }: { readonly node: number }) {
 }
 
 /**
- * Opens another inspector tab. The clicked button disappears with its own tab, so the focus is
- * moved to the new tab.
+ * Opens another inspector tab from a button inside the current tab. That button disappears when the
+ * tab changes, so the focus is moved to the new tab.
  */
 function leadTo(tab: InspectorTab, { currentTarget }: MouseEvent): void {
   const inspector = currentTarget.closest('section');

@@ -15,8 +15,8 @@ export interface ShareRun {
 }
 
 /**
- * The number of rows in the slot chart. It is low enough for a single shard out of 500 to remain
- * visible.
+ * The number of rows in the slot chart. It is kept low so that the area of a single shard out of
+ * 500 is still visible.
  */
 const LINES = 32;
 

@@ -1,6 +1,9 @@
 /** Parses CLUSTER NODES of a large cluster and sorts its lines by relevance. */
 
-/** The kinds of line, in display order. All but the last are Redis's own flags. */
+/**
+ * The kinds of CLUSTER NODES line, in display order. All but the last are named after Redis's own
+ * flags.
+ */
 export const LINE_KINDS = [
   'myself',
   'fail',
@@ -20,7 +23,10 @@ export interface NodeLine {
   readonly kind: LineKind;
 }
 
-/** The fields of a line are: ID, address, flags, master, ping, pong, epoch, link state, slots. */
+/**
+ * Field positions in a CLUSTER NODES line, whose fields are: ID, address, flags, master, ping,
+ * pong, epoch, link state, slots.
+ */
 const FLAGS_AT = 2;
 const LINK_AT = 7;
 
@@ -40,8 +46,8 @@ export function nodeLines(
 }
 
 /**
- * Filters the lines by a query. A node's name matches the lines of its shard, and any other query
- * is searched for in the text.
+ * Filters CLUSTER NODES lines by a search query. A node's name matches the lines of all nodes in
+ * its shard, and any other query is matched against the text of each line.
  */
 export function findLines(lines: readonly NodeLine[], typed: string): readonly NodeLine[] {
   const wanted = typed.trim().toLowerCase();

@@ -9,8 +9,8 @@ export interface Inspected {
 
 const PERIOD_MS = 500;
 /**
- * Finding streams and big keys requires a scan of every key, so the polling interval grows by one
- * base interval for every this many keys.
+ * The polling interval grows by one base interval for each multiple of this key count, because
+ * finding streams and big keys requires a scan of every key.
  */
 const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };

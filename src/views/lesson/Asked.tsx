@@ -17,8 +17,8 @@ import { PredictionResult } from './PredictionResult.tsx';
 import { useLocalized } from '../useLocalized.ts';
 
 /**
- * The area below the step's text: a prediction question, the available actions, or the result of an
- * answer.
+ * The area below a lesson step's text. It shows a prediction question, the available actions, or
+ * whether the learner's answer was correct.
  */
 export function Asked({ state }: { readonly state: LessonState }) {
   const { lesson, at } = state;

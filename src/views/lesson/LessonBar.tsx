@@ -23,10 +23,11 @@ import { MainButton } from './MainButton.tsx';
 import { sayFigure, useLanguage, useLocalized } from '../useLocalized.ts';
 
 /**
- * Shows the step's text, what the learner is asked to do, and one button that always continues.
+ * The lesson bar. It shows the step's text, what the learner is asked to do, and one button that
+ * always continues.
  *
- * @param story the page's own headline, shown instead of the lesson's text when the learner does
- *   something else
+ * @param story the page's status headline, shown instead of the lesson's text when the learner
+ *   departs from the lesson
  */
 export function LessonBar({ story }: { readonly story: ReactNode }) {
   const t = useT();
@@ -51,8 +52,8 @@ export function LessonBar({ story }: { readonly story: ReactNode }) {
 }
 
 /**
- * Shown while the earlier steps are being replayed to reach a later one, which can take a few
- * seconds.
+ * A placeholder for the lesson bar, shown while the earlier steps are replayed to reach a later
+ * step, which can take a few seconds.
  */
 function Coming() {
   const t = useT();
@@ -130,7 +131,10 @@ function Head({ state }: { readonly state: LessonState }) {
   );
 }
 
-/** Above this many steps, a number replaces the dots. */
+/**
+ * Maximum number of lesson steps that are shown as progress dots. A longer lesson shows the step
+ * number instead.
+ */
 const DOTS_MAX = 10;
 
 function Steps({ state }: { readonly state: LessonState }) {
@@ -180,8 +184,8 @@ function told({ lesson, at, facts, isElse }: LessonState, language: keyof Locali
 }
 
 /**
- * Returns a note to show instead of the step's text when the run has diverged from the lesson, so
- * that the text would be wrong.
+ * Returns a note to show instead of the step's text, which would be wrong once the run has diverged
+ * from the lesson.
  */
 function noteOf(state: LessonState, t: T): string | null {
   const { phase, first, facts } = state;

@@ -24,8 +24,8 @@ export function MainButton({ state }: { readonly state: LessonState }) {
   const { at, phase } = state;
   const isAway = useLesson(({ own }) => own === 'aside') || phase === 'missed';
   const hasEnded = isAtEnd(state);
-  // Show progress only for a large cluster, because a small run finishes before the label could be
-  // read.
+  // Show a progress label only for a large cluster, because a small cluster is simulated before the
+  // label could be read.
   const isSlow = useIsWorking() && isLargeCluster(state.facts.summary.nodes.length);
   return (
     <div className={styles.main}>

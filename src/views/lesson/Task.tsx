@@ -13,7 +13,10 @@ import { useLocalized } from '../useLocalized.ts';
 import { commandAfterType } from './commandAfterType.ts';
 import styles from './LessonBar.module.css';
 
-/** Keeps a presentation remote working while the field has the focus. */
+/**
+ * Handles the keys of a presentation remote (Page Up and Page Down), so that it keeps working while
+ * the command field has the focus.
+ */
 function onClickerKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.key === 'Escape') event.currentTarget.blur();
   if (event.key === 'PageDown') void goOn();
@@ -84,9 +87,9 @@ export function Task({
 }
 
 /**
- * Focuses the field, because letters typed elsewhere trigger faults (K kills a node). This is
- * skipped on phones, where the on-screen keyboard would cover the view, and in presentation mode,
- * which has its own shortcuts.
+ * Focuses the command field, because letters typed elsewhere trigger faults (K kills a node). This
+ * is skipped on phones, where the on-screen keyboard would cover the view, and in presentation
+ * mode, which has its own shortcuts.
  */
 function takeKeys(field: HTMLInputElement | null): void {
   if (matchMedia('(pointer: fine)').matches && !layoutStore.getState().isPresenting) field?.focus();

@@ -18,8 +18,8 @@ import { useTimeoutCosts } from './useTimeoutCosts.ts';
 /** The maximum of the outage bar, slightly above the outage that the longest timeout causes. */
 const OUTAGE_S_MAX = 25;
 /**
- * The timeouts to compare in the "Many runs" panel, which allows fewer values than the slider has
- * positions.
+ * The node timeouts to compare in the "Many runs" panel. They are a subset of the slider's values,
+ * because the panel limits the number of compared configurations.
  */
 const COMPARED_MS = [100, 500, 1_000, 2_000, 5_000, 15_000];
 

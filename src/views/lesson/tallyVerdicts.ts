@@ -11,7 +11,10 @@ type Verdict = 'true' | 'false';
 /** Whether each statement was true, by the index of the step that presents it. */
 type Verdicts = Readonly<Record<number, Verdict>>;
 
-/** A lesson with fewer statements than this shows no tally. */
+/**
+ * Minimum number of true-or-false statements that a lesson must have for their results to be shown
+ * as a tally.
+ */
 const CLAIMS_MIN = 4;
 
 /**
@@ -24,8 +27,8 @@ export function claimsOf({ steps }: Lesson): readonly number[] {
 }
 
 /**
- * Adds the result that this step reveals. The first answer option always means that the statement
- * is true.
+ * Records whether the statement that this lesson step resolves was true or false. The first answer
+ * option always means that the statement is true.
  */
 export function withVerdict(known: Verdicts, state: LessonState): Verdicts {
   const { lesson, at, facts, phase, first } = state;
@@ -50,7 +53,8 @@ function note(state: LessonState | null): void {
   if (now !== verdicts) verdictStore.setState({ name: state.lesson.name, verdicts: now });
 }
 
-// The first step may have been shown before this module loaded.
+// Process the current lesson state once, because the first step may have been shown before this
+// module loaded.
 note(lessonStore.getState().state);
 lessonStore.subscribe(({ state }) => note(state));
 

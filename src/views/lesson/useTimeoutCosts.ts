@@ -11,8 +11,8 @@ import type { Workers } from '../../analysis/experiments/Workers.ts';
 import { STOPPED, WorkerPool } from '../../store/runs/WorkerPool.ts';
 
 /**
- * Executes the runs for one timeout in the background. Choosing another timeout stops them, and
- * finished results are kept in case the user returns.
+ * Runs the simulations for one node timeout value in the background. Choosing another value stops
+ * them, and finished results are cached in case the user returns to a value.
  *
  * @param setup must not change while the component is mounted
  */

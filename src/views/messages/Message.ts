@@ -16,7 +16,7 @@ export interface Message {
   readonly event: TraceEvent | null;
 }
 
-/** A message's decoded fields, tagged with the code of the text that displays them. */
+/** A message's decoded fields. `code` selects the UI string that displays them. */
 export type MessageContent =
   | { readonly code: 'onWay'; readonly bytes: number; readonly progress: number }
   | { readonly code: 'report'; readonly reports: number; readonly needed: number }

@@ -10,7 +10,10 @@ import type { Message } from './Message.ts';
 export interface Flying {
   /** The next node-to-node message to arrive comes first, and the others are sorted by progress. */
   readonly messages: readonly Message[];
-  /** Whether stepping by one message would advance to the first message in the list. */
+  /**
+   * Whether the first message in the list is the one that the next single-message step of the
+   * simulation would deliver.
+   */
   readonly hasNext: boolean;
   /** Whether playback is too fast for the list to be readable. */
   readonly isTooFast: boolean;

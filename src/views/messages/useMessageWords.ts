@@ -24,7 +24,8 @@ export function useMessageWords(): MessageWords {
       nameOf,
       kindOf: ({ kind, about, event }) => {
         const doubted = about < 0 ? null : nameOf(about);
-        // The event does not record whether the heartbeat was a PING or a PONG.
+        // Name both message types, because the trace event does not record whether the heartbeat
+        // was a PING or a PONG.
         const isEither = event !== null && kind === PacketKind.ping && doubted !== null;
         return isEither
           ? t('stage.packetDoubts', { name: 'PING / PONG', about: doubted })

@@ -179,7 +179,8 @@ function paled(ranges: readonly SlotRange[]): readonly BarSegment[] {
  * out.
  */
 function emphasized(segments: readonly SlotSegment[]): readonly BarSegment[] {
-  // When the whole cluster is down, every master rejects writes, so that state is not highlighted.
+  // If no slots are served, the whole cluster is down and every master rejects writes, so treat
+  // `rejected` as the normal state and do not highlight it.
   const usual = segments.some(({ state }) => state === 'served') ? 'served' : 'rejected';
   const isUsual = ({ state, previous }: SlotSegment): boolean => state === usual && previous < 0;
   if (segments.length > NAMED_SEGMENTS_MAX)

@@ -16,7 +16,7 @@ export interface Finding {
   readonly tone: Exclude<SlotState, 'served'> | 'moved' | 'plain';
 }
 
-/** Returns the caption below a segment, which describes its state. */
+/** Returns the caption below a segment of the slot bar, which describes the state of its slots. */
 export function captionOf(t: T, segment: SlotSegment, nameOf: NameOf): Finding {
   const { state, previous } = segment;
   if (state !== 'served') return { text: t(`overview.caption_${state}`), tone: state };
@@ -26,8 +26,8 @@ export function captionOf(t: T, segment: SlotSegment, nameOf: NameOf): Finding {
 }
 
 /**
- * Returns one line for each kind of abnormal segment, worst first. These lines replace the captions
- * when the segments are too narrow.
+ * Returns one line of text for each abnormal slot state, worst first. These lines replace the
+ * captions below the slot bar when its segments are too narrow.
  */
 export function findingsOf(
   t: T,

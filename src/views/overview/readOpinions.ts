@@ -73,7 +73,8 @@ function stateOf(view: SentinelView, nodes: readonly NodeFacts[]): OpinionState 
   const { step, address } = view;
   if (view.tiltUntilUs >= 0) return 'tilt';
   if (step === 'reconf_slaves' || step === 'update_config') return 'reconfiguring';
-  // Require ODOWN here, because SENTINEL FAILOVER also promotes a replica while the master is up.
+  // Report an election or promotion only if the master is ODOWN, because SENTINEL FAILOVER also
+  // promotes a replica while the master is up.
   if (step !== 'none' && view.isOdown) return step === 'wait_start' ? 'electing' : 'promoting';
   if (view.isOdown) return 'odown';
   if (view.isSdown) return 'sdown';

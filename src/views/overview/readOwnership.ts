@@ -29,7 +29,10 @@ export interface Ownership {
   readonly contested: number;
   readonly sides: readonly SideView[];
   readonly migration: Migration | null;
-  /** Slots that are stuck in migration: they are open, but no job is migrating them. */
+  /**
+   * Slots that are stuck in migration: they are marked MIGRATING or IMPORTING, but no redis-cli job
+   * is moving them.
+   */
   readonly openSlots: readonly number[];
 }
 

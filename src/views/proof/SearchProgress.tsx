@@ -8,7 +8,10 @@ import { useRun } from '../../store/run.ts';
 import { describeNodes } from '../diagnosisWords.ts';
 import { TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
 
-/** Shows the partial findings and the current step while the what-if simulations are running. */
+/**
+ * Shows the partial findings and the progress of the diagnosis while its what-if simulations are
+ * running.
+ */
 export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const t = useT();
   const facts = useNodeFacts();

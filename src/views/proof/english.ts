@@ -1,4 +1,7 @@
-/** Strings for the diagnosis. Each cause is a clause that ends a sentence. */
+/**
+ * Strings for the Diagnosis view. The text of each cause is a clause that completes the `because`
+ * template.
+ */
 export const english = {
   tab: 'Diagnosis',
   close: 'Close',

@@ -12,7 +12,7 @@ import styles from './BacklogRing.module.css';
 
 const RING: Ring = { centre: 130, radius: 78, outerRadius: 106 };
 const SIZE = 2 * RING.centre;
-/** The top and bottom margin, where there are no labels. */
+/** The margin above and below the backlog ring. It is small because no labels are drawn there. */
 const MARGIN = 8;
 
 interface BacklogRingProps {

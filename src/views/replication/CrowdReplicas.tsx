@@ -15,7 +15,10 @@ import { SiteTable } from '../crowd/SiteTable.tsx';
 
 const NAMED = ['behind', 'copying', 'unlinked', 'down'] as const;
 
-/** The lag changes without triggering a render, so it is re-read at this interval in virtual µs. */
+/**
+ * Interval, in virtual µs, at which the component re-reads the replication lag. A change in lag
+ * does not trigger a render by itself.
+ */
 const AGAIN_US = 250_000;
 
 /**

@@ -19,7 +19,10 @@ import styles from './Replication.module.css';
 
 interface ReplicaRowProps {
   readonly node: number;
-  /** Puts the chart on its own row and omits the master and the offset. */
+  /**
+   * Whether the panel is narrow. If so, the chart gets its own row, and the master and the offset
+   * are omitted.
+   */
   readonly isNarrow: boolean;
 }
 

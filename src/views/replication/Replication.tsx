@@ -28,8 +28,9 @@ const CrowdReplicas = lazyComponent(() =>
 );
 
 /**
- * The replication lag of every replica, followed by the details of one master's replication stream. A large run shows
- * both for the selected shard, and counts for the rest.
+ * Shows the replication lag of every replica, followed by the details of one master's replication
+ * stream. In a large cluster, it shows these only for the selected shard, with counts for the other
+ * shards.
  */
 export function Replication() {
   const t = useT();

@@ -9,7 +9,7 @@ import styles from './StreamSection.module.css';
 
 interface RingMomentsProps {
   readonly stream: StreamView;
-  /** The stream at the time of the last PSYNC, or null if there has been none. */
+  /** The replication stream as it was at the last PSYNC, or null if there has been no PSYNC. */
   readonly past: PastStream | null;
   readonly nameOf: (node: number) => string;
 }

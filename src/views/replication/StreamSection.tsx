@@ -95,7 +95,10 @@ export function StreamSection({ shard }: StreamSectionProps) {
   );
 }
 
-/** Returns the latest full sync first, followed by earlier ones that are still running. */
+/**
+ * Returns the replicas whose full sync should be shown: the replica with the latest full sync
+ * first, then those whose earlier full syncs are still running.
+ */
 function latestSyncs(replicas: readonly StreamReplicaView[]): readonly StreamReplicaView[] {
   return replicas
     .toSorted((a, b) => (b.sync?.askedAtUs ?? 0) - (a.sync?.askedAtUs ?? 0))

@@ -1,8 +1,8 @@
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
 
 /**
- * Returns the smallest power-of-two backlog that would have held the missed bytes, or null if the
- * backlog size was not the cause.
+ * Returns the smallest power-of-two backlog size that would have allowed a partial resync, or null
+ * if the full sync was not caused by the backlog size.
  */
 export function enoughBacklog({ fullReason, newestByte, askedByte }: SyncVerdict): number | null {
   if (fullReason !== 'beforeBacklog') return null;

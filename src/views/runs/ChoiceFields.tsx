@@ -4,7 +4,10 @@ import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 
-/** An example of each Slotscope-specific setting. */
+/**
+ * An example of each setting that an experiment can compare in addition to the ordinary Redis
+ * directives.
+ */
 const EXAMPLES = [
   'cluster-node-timeout 5000',
   'masters 5; replicas 2',

@@ -8,8 +8,8 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './Runs.module.css';
 
 /**
- * The "Many runs" button in the top bar. It shows the experiment's progress while the user views
- * the open run.
+ * The "Many runs" button in the top bar. It shows the progress of a background experiment while the
+ * user is viewing a single run.
  */
 export function RunsButton() {
   const t = useT();

@@ -73,8 +73,8 @@ function OpenPage({ question }: { readonly question: Question }) {
 }
 
 /**
- * Pauses the open run while it is hidden, so that it does not slow down the other runs and stays
- * where the user left it.
+ * Pauses the open run while the "Many runs" page hides it, so that it does not slow down the
+ * experiment's runs and stays where the user left it.
  */
 function usePausedRun(): void {
   const isPlaying = useRun((run) => run.transport.playing);

@@ -43,7 +43,8 @@ export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }:
   };
   const onClick = ({ clientX, clientY, currentTarget }: MouseEvent): void => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    // In a bar, the runs in which the event occurred come first, starting with the worst.
+    // A bar shows the affected runs first, starting with the worst, so its order is the reverse of
+    // `runs`.
     if (isBar) pick(runs.length - 1 - Math.floor(((clientX - left) / frame.widthPx) * runs.length));
     else pick(nearestDot(dots, clientX - left, clientY - top));
   };
@@ -98,7 +99,10 @@ export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }:
   );
 }
 
-/** @param at the selected run's index, or -1, in which case the first step selects the median */
+/**
+ * @param at the index of the selected run, or -1 if there is none, in which case the first key
+ *   press selects the median run
+ */
 function stepOf(key: string, at: number, count: number): number | null {
   const tenth = Math.ceil(count / 10);
   const steps: Readonly<Record<string, number>> = {

@@ -105,7 +105,9 @@ function sayVerdict(t: T, many: ManyRuns, verdict: Verdict, runs: number): reado
   return [`${head} ${cost}`, ...against];
 }
 
-/** Describes the median, but only if the median itself exceeds the limit. */
+/**
+ * Describes a metric's median across runs, but only if the median exceeds the requirement's limit.
+ */
 function describeMedian(
   t: T,
   { figure, spread: { median, runs }, atMost }: RequirementResult,

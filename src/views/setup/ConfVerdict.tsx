@@ -10,8 +10,8 @@ export function ConfVerdict({ conf }: { readonly conf: ConfFile }) {
   const of = (kind: ConfDirective['kind']) => conf.directives.filter((one) => one.kind === kind);
   const names = (some: readonly ConfDirective[]) => some.map(({ name }) => name).join(', ');
   const taken = of('taken');
-  // Show an empty value as `""`, except for Sentinel directives, whose name can be the whole line
-  // and which then have no value at all.
+  // Show an empty value as `""`. Sentinel directives are exempt, because the whole line can be
+  // stored as the directive's name, which leaves no value.
   const values = taken
     .map(({ name, value }) =>
       `${name} ${value || (name.startsWith('sentinel ') ? '' : '""')}`.trim(),
@@ -24,7 +24,7 @@ export function ConfVerdict({ conf }: { readonly conf: ConfFile }) {
           {t('setup.confTaken', { count: taken.length })} {values}
         </p>
       )}
-      {/* A Sentinel adds many lines to its own configuration file that the user never wrote. */}
+      {/* Collapse the directives of a sentinel.conf, because a Sentinel adds many lines of its own. */}
       {taken.length > 0 && conf.sentinels !== null && (
         <details>
           <summary>{t('setup.confTaken', { count: taken.length })}</summary>

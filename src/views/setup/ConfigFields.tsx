@@ -19,8 +19,8 @@ interface AllConfigProps extends ConfigFieldsProps {
 }
 
 /**
- * Fields for every directive except the node timeout, which is higher up in the form, and an input
- * for importing a file.
+ * Form fields for every directive except the node timeout, which appears earlier in the form, and
+ * an input for importing a configuration file.
  */
 export function ConfigFields({ mode, config, confs, onChange }: AllConfigProps) {
   const t = useT();

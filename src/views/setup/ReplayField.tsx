@@ -8,10 +8,11 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './ReplayField.module.css';
 
 interface ReplayFieldProps {
-  /** The parsed replay, or null if there is none. */
+  /** The parsed commands to replay, or null if there are none. */
   readonly parsed: ReturnType<typeof parseReplay> | null;
   /**
-   * Whether a replay is set, including one inherited from the run that was used to fill the form.
+   * Whether the form has commands to replay, including commands inherited from the run that the
+   * form was filled from.
    */
   readonly hasReplay: boolean;
   /** Whether the target is a Cluster, which has only database 0. */

@@ -46,7 +46,8 @@ function SetupBody() {
   const opened = useRun((run) => run.setup);
   const setup = opened && countSetup(opened);
   const [form, setForm] = useState<SetupForm | null>(setup && formToBegin(setup));
-  // A replay that fails to parse must not be ignored silently.
+  // Remember whether the traffic to replay failed to parse, so that the run cannot start without it
+  // unnoticed.
   const [isReplayWrong, setReplayWrong] = useState(false);
   const change = (part: Partial<SetupForm>) => setForm((now) => now && { ...now, ...part });
   const onReplay = (replay: SetupForm['replay'], isWrong: boolean): void => {
@@ -56,7 +57,8 @@ function SetupBody() {
   const gathered = useGathered();
   const [taken, setTaken] = useState(NOTHING);
   const [parsed, setParsed] = useState<ReturnType<typeof parseReplay> | null>(null);
-  // Texts may be imported while the form is open. Keep what the user has typed.
+  // If texts are imported while the form is open, merge them into the form and keep what the user
+  // has typed.
   if (taken !== gathered) {
     setTaken(gathered);
     setForm(form && withTexts(form, gathered, taken));

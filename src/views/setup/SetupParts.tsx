@@ -26,7 +26,7 @@ interface PartProps {
 interface SetupPartsProps extends PartProps {
   /** The deployment information extracted from imported texts. */
   readonly gathered: Gathered;
-  /** The commands among the imported texts. */
+  /** The commands to replay that were parsed from the imported texts, or null if there are none. */
   readonly parsed: ReturnType<typeof parseReplay> | null;
   readonly onReplay: (replay: SetupForm['replay'], isWrong: boolean) => void;
 }
@@ -108,7 +108,10 @@ export function SetupParts(props: SetupPartsProps) {
   );
 }
 
-/** Summarizes the non-default directives, except two that are shown elsewhere. */
+/**
+ * Summarizes the non-default directives, except the node timeout and `cluster-enabled`, which the
+ * form shows elsewhere.
+ */
 function configNote(form: SetupForm, t: T): string {
   const changed = Object.entries(configOf(form)).filter(
     ([directive]) => directive !== TIMEOUT_ROW.directive && directive !== 'cluster-enabled',

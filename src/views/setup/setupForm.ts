@@ -147,7 +147,10 @@ export function setupOf(form: SetupForm): CountedSetup {
   };
 }
 
-/** Only a formed cluster can start in a steady state. */
+/**
+ * Whether the form's run can start in a steady state, which is possible only for an already formed
+ * cluster.
+ */
 export function canSettle(form: SetupForm): boolean {
   return form.mode === 'cluster' && (!form.isStrangers || form.nodes !== null);
 }

@@ -38,7 +38,7 @@ export function topologyRows(mode: Mode, hasShards: boolean): readonly NumberRow
   return hasShards && mode !== 'cluster' ? [LONE_MASTERS, ...rows] : rows;
 }
 
-/** Latencies are entered in ms, but a run stores µs. */
+/** The form's network fields. Latencies are entered in ms, although a run stores them in µs. */
 export const NETWORK_ROWS = [
   { name: 'latency', min: 0.001, max: 10_000, decimals: 3 },
   { name: 'jitter', min: 0, max: 10_000, decimals: 3 },

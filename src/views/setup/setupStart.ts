@@ -28,8 +28,8 @@ export function isColdSlow(form: SetupForm): boolean {
 }
 
 /**
- * Returns the form's initial state for a run. Small runs start cold by default, so only a large
- * run's cold start is treated as the user's choice.
+ * Returns the form's initial state for an existing run. Small runs start cold (all nodes boot at
+ * once) by default, so the cold start option is ticked only for a large run.
  */
 export function formToBegin(setup: CountedSetup): SetupForm {
   const form = formOf(setup);
@@ -37,8 +37,8 @@ export function formToBegin(setup: CountedSetup): SetupForm {
 }
 
 /**
- * Returns the form for repeating a run. The run keeps its original start mode unless the user
- * changed it.
+ * Returns the form for repeating a run. The run keeps its original start mode (cold or steady
+ * state) unless the user changed it.
  */
 export function formToRepeat(form: SetupForm, setup: CountedSetup): SetupForm {
   const isUntouched = form.isCold === formToBegin(setup).isCold;

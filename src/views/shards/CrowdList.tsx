@@ -39,7 +39,8 @@ export function CrowdList() {
           const first =
             currentTarget.parentElement?.querySelector<HTMLElement>('[data-found] li button');
           if (key === 'Enter') first?.click();
-          // Leave the search field, so that letters work as fault shortcuts again.
+          // Move the focus from the search field to the first result, so that letter keys work as
+          // fault shortcuts again.
           if (key === 'Enter' || key === 'ArrowDown') first?.focus();
         }}
       />

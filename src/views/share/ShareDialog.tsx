@@ -65,7 +65,8 @@ function ShareBody() {
   if (shared.error !== null) return <NoLink error={shared.error} />;
   const name = title.trim();
   const link = name === '' ? shared.link : `${shared.link}?title=${encodeURIComponent(name)}`;
-  // Never show a link whose start time differs from the selected one, even briefly.
+  // Check that the link was made for the selected start time, so that an outdated link is never
+  // shown, even briefly.
   const isMade = shared.start === start;
   return (
     <>
@@ -152,7 +153,10 @@ function Link({ link, hash }: { readonly link: string; readonly hash: string }) 
   );
 }
 
-/** A run that is too long for a link is offered as a file. */
+/**
+ * Shown when no link could be created. If the run is too long for a link, it offers a file download
+ * instead.
+ */
 function NoLink({ error }: { readonly error: RequestError }) {
   const t = useT();
   if (error.code !== 'linkTooLong')

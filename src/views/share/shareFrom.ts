@@ -44,8 +44,8 @@ export function startTimeOf(start: Start, nowUs: number): number | null {
 const inTurn = oneAtATime();
 
 /**
- * `interrupted` identifies the run that was playing when it was paused for sharing. `holders`
- * counts the dialogs that keep it paused.
+ * `interrupted` is the generation number of the run that was paused for sharing while it was
+ * playing, or 0. `holders` counts the share dialogs that keep it paused.
  */
 let interrupted = 0;
 let holders = 0;
@@ -55,7 +55,7 @@ const openRun = (): number => runStore.getState().generation;
 /**
  * Pauses the run for sharing.
  *
- * @returns the exact time, which the page's clock may not show yet
+ * @returns the exact virtual time at which it paused, which the page's clock may not show yet
  */
 export function pauseForSharing(): Promise<number> {
   holders++;

@@ -10,7 +10,7 @@ interface Disc {
 const CLIENT: Disc = { x: 84, y: 84 };
 const SOURCE: Disc = { x: 24, y: 20 };
 const TARGET: Disc = { x: 144, y: 20 };
-/** The routes of the four messages, in order. */
+/** The sender and receiver of each of the four messages of an ASK redirection, in order. */
 const WAYS = [
   [CLIENT, SOURCE],
   [SOURCE, CLIENT],
@@ -63,7 +63,7 @@ function Node({ card, disc: { x, y } }: { readonly card: NodeSummary; readonly d
   );
 }
 
-/** Returns a path from one disc's edge to the other's, bent to the right. */
+/** Returns an SVG path from the edge of one circle to the edge of another, bent to the right. */
 function wayBetween(from: Disc, end: Disc): { readonly path: string; readonly middle: Disc } {
   const length = Math.hypot(end.x - from.x, end.y - from.y);
   const [ux, uy] = [(end.x - from.x) / length, (end.y - from.y) / length];
@@ -74,7 +74,8 @@ function wayBetween(from: Disc, end: Disc): { readonly path: string; readonly mi
   const edge = RADIUS + AIR;
   const [start, middle, stop] = [
     place(edge, BEND / 2),
-    // A quadratic curve reaches only halfway to its control point.
+    // Offset the control point by more than the bend, because a quadratic curve reaches only
+    // halfway to its control point.
     place(length / 2, BEND * 1.5),
     place(length - edge, BEND / 2),
   ];

@@ -4,8 +4,8 @@ import styles from './CommandLines.module.css';
 import type { Plan } from './usePlan.ts';
 
 /**
- * Shows the equivalent manual commands: a single line if there is one, otherwise the commands for
- * each slot.
+ * Shows the commands that would perform the planned migration by hand: a single redis-cli command
+ * if there is one, otherwise the commands for each slot.
  */
 export function CommandLines({ plan }: { readonly plan: Plan }) {
   const t = useT();

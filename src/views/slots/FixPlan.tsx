@@ -12,7 +12,10 @@ import { fixSteps, type FixStep } from './fixSteps.ts';
 import { KeyRow } from './KeyRow.tsx';
 import { useDryRun } from './useDryRun.ts';
 
-/** For a slot that is stuck in migration, shows what clients experience and what `fix` would do. */
+/**
+ * For a slot that is stuck in migration, shows what clients experience and what `redis-cli
+ * --cluster fix` would do.
+ */
 export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: number }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);

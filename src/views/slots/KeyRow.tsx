@@ -11,8 +11,8 @@ interface KeyRowProps {
   readonly title: string;
   readonly sides: readonly SlotSide[];
   /**
-   * The earlier state of the slot. Nodes that had keys then keep their position even if they are
-   * now empty.
+   * The slot's keys per node in an earlier state. Nodes that had keys then keep their position in
+   * the row even if they are now empty.
    */
   readonly former?: readonly SlotSide[];
 }

@@ -65,7 +65,8 @@ function MigrationCost({ plan: { foresight, count } }: { readonly plan: Plan }) 
   if (foresight === null) return <p className={styles.trying}>{t('slots.trying')}</p>;
   if (foresight === 'unknown') return <p className={styles.trying}>{t('slots.unforeseen')}</p>;
   const { keys, bytes, lastsUs, isOver, answers, transfers } = foresight;
-  // If the job would migrate nothing, the last line of its output gives the reason.
+  // If the redis-cli job would migrate nothing, show the last line of its output, which gives the
+  // reason.
   if (transfers.length === 0)
     return <p className={styles.refused}>{foresight.text.trimEnd().split('\n').at(-1)}</p>;
   const lasts = formatDuration(lastsUs);

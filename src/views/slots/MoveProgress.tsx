@@ -71,8 +71,8 @@ export function MoveProgress({ operator }: { readonly operator: OperatorView }) 
 }
 
 /**
- * Returns a label such as `A → D`, or the job's name if it has no plan yet or has many source and
- * target pairs.
+ * Returns a label for a redis-cli job, such as `A → D`. Falls back to the job's name if it has no
+ * plan yet or has many source and target pairs.
  */
 export function useWay(operator: OperatorView | null): string {
   const nodes = useRun((run) => run.summary?.nodes);

@@ -6,7 +6,10 @@ import { SlotSides } from './SlotSides.tsx';
 import type { Moves } from './useMoves.ts';
 import { WayOfAsk } from './WayOfAsk.tsx';
 
-/** A detail view of one open slot: its keys on both sides, and the effect on clients. */
+/**
+ * A detail view of one open (migrating) slot: its keys on the source and target nodes, and the
+ * effect on clients.
+ */
 export function OpenSlotView({ moves, open }: { readonly moves: Moves; readonly open: OpenSlot }) {
   const t = useT();
   const isLeft = !moves.isAtWork;

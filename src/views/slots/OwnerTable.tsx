@@ -19,7 +19,8 @@ const RANGES_MAX = 4;
 const CROWD_ROWS = 8;
 
 /**
- * The map's legend: each owner with its slot count and, if there is a plan, its resulting count.
+ * The slot map's legend: each owner with its slot count and, if a migration is planned, its slot
+ * count afterwards.
  */
 export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
   const t = useT();
@@ -32,7 +33,8 @@ export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
     .map((owner) => ({ owner, count: 0, runs: [] }));
   const isCrowd = useIsLargeCluster();
   const chosen = useSelection(({ node }) => nodes?.[node ?? -1]?.shard);
-  // In a large cluster, list only the owners that the plan affects, or else the selected shard.
+  // In a large cluster, list only the owners that the planned migration affects or, if none is
+  // planned, the owners in the selected shard.
   const isListed = (one: SlotOwner): boolean =>
     !isCrowd || (changes?.has(one.owner) ?? shardOf(one) === chosen);
   const inOrder = [...owners, ...newcomers]
@@ -79,7 +81,9 @@ export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
 
 interface OwnerRowProps {
   readonly owner: SlotOwner;
-  /** The planned change in slot count, or null if there is no plan. */
+  /**
+   * The change in the owner's slot count under the planned migration, or null if none is planned.
+   */
   readonly change: number | null;
 }
 

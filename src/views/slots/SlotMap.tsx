@@ -27,7 +27,10 @@ import { useOwnerWords } from './useOwnerWords.ts';
 import type { Plan } from './usePlan.ts';
 import { useSlotPointer } from './useSlotPointer.ts';
 
-/** The gap between the map and the detail view, which a leader line crosses. */
+/**
+ * The gap between the slot map and the detail view of an open slot. The line that connects the two
+ * crosses this gap.
+ */
 const GAP_PX = 16;
 
 interface SlotMapProps {
@@ -155,8 +158,8 @@ function drawTable(surface: Surface, nameOf: (owner: number) => string): void {
 const keepMarks = memoizeLast<string>();
 
 /**
- * Returns the part of the redraw key for a large cluster, whose map also depends on the owners'
- * status and the selected shard.
+ * Returns an extra part of the slot map's redraw key for a large cluster, where the map also
+ * depends on the owners' status and the selected shard.
  */
 function crowdStamp(): string {
   const standing = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0)

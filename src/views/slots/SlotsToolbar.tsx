@@ -24,8 +24,8 @@ interface ToolbarProps {
 }
 
 /**
- * Selects the map's point of view and what it is compared with. During a migration, it shows the
- * progress.
+ * The slot map's toolbar. It selects which node's slot table is shown and which table it is
+ * compared with. During a migration, it shows the progress.
  */
 export function SlotsToolbar({ moves, chart }: ToolbarProps) {
   const t = useT();
@@ -53,7 +53,10 @@ export function SlotsToolbar({ moves, chart }: ToolbarProps) {
   );
 }
 
-/** How long the result of a finished job stays on screen if it left no slot open, in µs. */
+/**
+ * How long the result of a finished redis-cli job stays on screen if the job left no slot open, in
+ * µs.
+ */
 const RECENT_US = 20_000_000;
 
 /** Reports a migration that was started but not finished. */

@@ -3,7 +3,7 @@ import { selectSlot } from '../../store/selection.ts';
 import { forgetChoice } from './slotChoice.ts';
 import type { Plan } from './usePlan.ts';
 
-/** Runs the plan's command and then clears the selection. */
+/** Starts the redis-cli command of a planned slot migration, then clears the slot selection. */
 export async function carryOut({ argv, count }: Plan): Promise<void> {
   if (count === 0 || !(await startJob(0, argv))) return;
   forgetChoice();

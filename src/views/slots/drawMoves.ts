@@ -11,7 +11,7 @@ export interface MoveMarks {
   /** The slots that redis-cli plans to migrate, and the slots that it has not migrated yet. */
   readonly planned: readonly SlotSpan[];
   readonly toGo: readonly SlotSpan[];
-  /** A label with the slot count, drawn in the largest span. */
+  /** A label with the slot count, drawn inside the largest slot range. */
   readonly label: string;
   readonly open: readonly number[];
   /** The open slot that the detail view shows. */
@@ -19,7 +19,7 @@ export interface MoveMarks {
   readonly isLeftOpen: boolean;
 }
 
-/** Maximum number of outlines. More would merge into a solid grey area. */
+/** Maximum number of slot ranges to outline. More outlines would merge into a solid grey area. */
 const SPANS_MAX = 400;
 const HANDLE_PX = 5;
 const OPEN_PX = 11;
@@ -80,7 +80,7 @@ function drawHandles({ context: c, palette }: Surface, { cellPx }: MapBox, span:
   }
 }
 
-/** Draws the label in the middle of the largest span, or not at all if it does not fit. */
+/** Draws the slot count in the middle of the largest slot range, unless it does not fit. */
 function drawLabel({ context: c, palette }: Surface, { cellPx }: MapBox, marks: MoveMarks): void {
   const spans = [...marks.chosen, ...marks.planned, ...marks.toGo];
   const largest = spans.toSorted((a, b) => countSlots([b]) - countSlots([a]))[0];

@@ -37,8 +37,8 @@ export interface MapBox {
 }
 
 /**
- * Returns the largest square that fits. Cell sizes may be fractional; their edges are rounded when
- * drawn.
+ * Returns the position and cell size of the largest square slot map that fits the canvas. Cell
+ * sizes may be fractional, so cell edges are rounded when drawn.
  */
 export function mapBox(width: number, height: number): MapBox {
   const room = Math.min(width - LABELS_PX - 4, height - TOP_PX * 2);
@@ -72,7 +72,10 @@ export function drawSlots(surface: Surface, facts: SlotMapFacts): void {
   c.restore();
 }
 
-/** Outlines the selected and hovered cells, with hairlines to both edges. */
+/**
+ * Outlines the selected and hovered cells of the slot map, with thin guide lines to the map's
+ * edges.
+ */
 export function drawCells(surface: Surface, chosen: number | null, hovered: number | null): void {
   const { context: c, palette, width, height } = surface;
   const { xPx, yPx, cellPx } = mapBox(width, height);

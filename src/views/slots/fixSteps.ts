@@ -13,8 +13,8 @@ export type FixStep =
   | { readonly kind: 'elects'; readonly owner: number }
   | { readonly kind: 'carries'; readonly from: number; readonly to: number; readonly keys: number }
   /**
-   * The slot's migration state is simply cleared, because the migration had moved either none or
-   * all of its keys.
+   * The repair only clears the slot's migration state, because the migration had moved either none
+   * or all of its keys.
    */
   | { readonly kind: 'closes'; readonly at: number }
   | { readonly kind: 'tells'; readonly owner: number }

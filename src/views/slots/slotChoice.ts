@@ -8,9 +8,15 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 export interface SlotChoice {
   /** All selected ranges, sorted and disjoint, including the active one. */
   readonly spans: readonly SlotSpan[];
-  /** The selected ranges other than the active one. */
+  /**
+   * The selected slot ranges, except the one that the user is currently extending (the active
+   * range).
+   */
   readonly kept: readonly SlotSpan[];
-  /** The fixed end and the moving end of the active range, or null if there is no active range. */
+  /**
+   * The fixed end and the moving end of the slot range that the user is extending, or null if there
+   * is no such range.
+   */
   readonly ends: readonly [fixed: number, moving: number] | null;
   /** The target master, or null until it is chosen. */
   readonly target: NodeIndex | null;
@@ -30,7 +36,7 @@ export function useSlotChoice<T>(select: (choice: SlotChoice) => T): T {
 }
 
 /**
- * Starts a range of one slot.
+ * Starts selecting a new slot range, which initially contains one slot.
  *
  * @param isAdded whether to keep the existing selection
  */
@@ -39,7 +45,10 @@ export function beginSpan(slot: number, isAdded = false): void {
   setSpan(isAdded ? spans : [], [slot, slot]);
 }
 
-/** Moves the active range's end to `to`. If there is no active range, one starts at `from`. */
+/**
+ * Extends the slot range that is being selected to the slot `to`. If no range is being selected, a
+ * new range starts at `from`.
+ */
 export function extendSpan(to: number, from: number): void {
   const { kept, ends } = slotChoiceStore.getState();
   setSpan(kept, [ends?.[0] ?? from, to]);
@@ -65,7 +74,10 @@ export function chooseTarget(target: NodeIndex): void {
   slotChoiceStore.setState({ target });
 }
 
-/** Selects the slots that a job has not migrated yet, so that it can be continued. */
+/**
+ * Selects the slots that an interrupted redis-cli job has not migrated yet, so that the user can
+ * finish the migration.
+ */
 export function chooseRest(transfers: readonly SlotTransfer[]): void {
   const spans = joinSpans(transfers.map(({ first, last }) => ({ from: first, to: last })));
   slotChoiceStore.setState({ ...NOTHING, spans, target: transfers[0]?.target ?? null });

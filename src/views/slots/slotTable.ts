@@ -21,7 +21,9 @@ export interface SlotTable {
 export interface SlotTables {
   /** The current slot table, or null until a frame with slots has arrived. */
   readonly now: SlotTable | null;
-  /** The table that `now` is compared with. */
+  /**
+   * The slot table that the user pinned as the baseline for comparison, or null if there is none.
+   */
   readonly pinned: SlotTable | null;
   readonly differences: readonly SlotRun[];
   /** Incremented on every change, so that canvases know when to redraw. */

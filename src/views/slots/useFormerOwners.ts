@@ -10,8 +10,8 @@ import { useOwnerWords } from './useOwnerWords.ts';
 const OWNERS_MAX = 3;
 
 /**
- * Describes a slot's previous owners at the displayed time, for appending to its owner. Empty if
- * there are none.
+ * Describes a slot's previous owners as of the displayed time. The text is appended to the
+ * description of the current owner, and is empty if there are none.
  */
 export function useFormerOwners(slot: number | null): string {
   const t = useT();

@@ -8,7 +8,7 @@ import { useSlotChoice } from './slotChoice.ts';
 import type { Moves } from './useMoves.ts';
 import type { Plan } from './usePlan.ts';
 
-/** Returns the map's overlays for a plan or for running migrations. */
+/** Returns the slot map's overlays for a planned or running slot migration. */
 export function useMarks(plan: Plan | null, moves: Moves): MoveMarks {
   const t = useT();
   const chosen = useSlotChoice((choice) => choice.spans);

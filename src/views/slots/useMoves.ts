@@ -5,7 +5,7 @@ import { useSelection } from '../../store/selection.ts';
 
 /** The slots that are migrating or are stuck in migration. */
 export interface Moves {
-  /** The running job, or else the last job that migrated slots. */
+  /** The running `redis-cli --cluster` job, or else the last job that migrated slots. */
   readonly operator: OperatorView | null;
   readonly isAtWork: boolean;
   readonly open: readonly OpenSlot[];
@@ -31,7 +31,10 @@ export function useMoves(): Moves {
   return { operator, isAtWork, open, shown: useShown(wanted, open, operator?.state === 'running') };
 }
 
-/** While the job is running, keeps showing the previous slot until the next one opens. */
+/**
+ * Returns the open slot to show in the detail view. While a redis-cli job is running, the previous
+ * slot stays on screen until the next one opens.
+ */
 function useShown(
   wanted: OpenSlot | null,
   open: readonly OpenSlot[],

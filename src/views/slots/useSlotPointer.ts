@@ -5,7 +5,10 @@ import { selectSlot } from '../../store/selection.ts';
 import { mapBox, type MapBox } from './drawSlots.ts';
 import { beginSpan, extendSpan, slotChoiceStore, takeEnd } from './slotChoice.ts';
 
-/** Distance from a range's end within which a press grabs it, in px. */
+/**
+ * Maximum distance, in px, from the end of a selected slot range at which a click or touch starts
+ * dragging that end.
+ */
 const REACH_PX = { mouse: 9, touch: 22 };
 
 /**

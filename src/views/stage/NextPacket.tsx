@@ -8,7 +8,7 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import { nextPacketAt } from './nextPacketAt.ts';
 import { packetName } from '../packetWords.ts';
 
-/** The text of the topology's label for the next message, for screen readers. */
+/** Gives screen readers the label that the topology draws on the next message to arrive. */
 export function NextPacket() {
   const t = useT();
   const read = (): string => {

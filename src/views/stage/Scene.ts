@@ -44,15 +44,18 @@ export interface Scene {
   /** The node whose view is shown, or -1 for the actual state. */
   readonly seenBy: number;
   /**
-   * Each node's slot count according to `seenBy`. Null for the actual state, or until such a frame
-   * arrives.
+   * Each node's slot count in the slot table of the observer node `seenBy`. Null if the actual
+   * state is shown, or until a frame with that table arrives.
    */
   readonly slotsSeen: Float64Array | null;
   readonly walls: readonly DrawnPartition[];
   readonly hoveredFault: number | null;
-  /** The line or lasso being drawn. */
+  /** The partition line or selection lasso that the user is currently drawing. */
   readonly stroke: { readonly kind: 'wall' | 'lasso'; readonly points: readonly Point[] } | null;
-  /** The nodes on the far side of the partition that is being drawn. */
+  /**
+   * While the user draws a partition line, the nodes that would be cut off by it. They are drawn
+   * faded.
+   */
   readonly lost: ReadonlySet<number>;
   readonly timeMs: number;
   readonly isPlaying: boolean;
@@ -62,10 +65,16 @@ export interface Scene {
    */
   readonly hasSinglePackets: boolean;
   readonly isSlow: IsSlow;
-  /** The current slow-motion segment, or null at normal speed. */
+  /**
+   * The name of the slow-motion segment (such as a failover phase) that is playing, or null at
+   * normal speed.
+   */
   readonly beat: SlowSegmentName | null;
   readonly isMotionReduced: boolean;
-  /** The boxes of the fixed labels drawn so far, which message labels avoid. */
+  /**
+   * The bounding boxes of the stationary labels drawn so far. The labels of moving messages avoid
+   * these boxes.
+   */
   readonly written: Box[];
 }
 

@@ -31,14 +31,20 @@ export interface MenuTarget {
   readonly link: Link | null;
 }
 
-/** The remote end of a link that the menu offers to break, which may be one node or several. */
+/**
+ * A target that the context menu offers for a link fault from the selected nodes. It may be one
+ * node or several.
+ */
 export interface LinkEnd {
   readonly name: string;
   readonly nodes: readonly number[];
 }
 
 interface Ends {
-  /** Returns the link endpoints that the menu offers. Defaults to every other node. */
+  /**
+   * Returns the targets that the context menu offers for a link fault. Defaults to every other
+   * node.
+   */
   readonly endsOf?: ((group: readonly number[]) => readonly LinkEnd[]) | undefined;
 }
 
@@ -168,7 +174,7 @@ function FaultItem({ action }: { readonly action: FaultAction }) {
   );
 }
 
-/** Menu items for each individual link of the node or group. */
+/** Menu items for faults on each individual link of the selected nodes. */
 function LinksTo({ group, endsOf }: Ends & { readonly group: readonly number[] }) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];

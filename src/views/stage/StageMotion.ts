@@ -7,11 +7,11 @@ const APPEAR_MS = 260;
 const STAGGER_MS = 45;
 
 export class StageMotion {
-  /** Each node's fill: 1 for a filled disc (a running master), 0 for a hollow disc. */
+  /** The fill of each node's circle: 1 for filled (a running master), 0 for hollow. */
   fill = new Float32Array(0);
   /** Each node's fraction of all slots, from 0 to 1. */
   share = new Float32Array(0);
-  /** Progress of the entry animation, 0..1. */
+  /** Progress of each node's entry animation, from 0 to 1. */
   appear = new Float32Array(0);
   #lastMs = 0;
   #run = -1;

@@ -17,7 +17,7 @@ import { useStageCanvas } from './useStageCanvas.ts';
 import { useStagePointer } from './useStagePointer.ts';
 import styles from './StageView.module.css';
 
-/** Up to this width, the topology has no space for enlarged text. */
+/** Up to this width, as on a phone, the topology is too narrow for the enlarged text of lessons. */
 const PHONE_PX = 600;
 
 /** The topology: a canvas, overlaid with a list of buttons for keyboard and screen reader users. */
@@ -36,7 +36,8 @@ export function StageView() {
     if (isRoom) return forPresentation(usual);
     return isLesson && width > PHONE_PX ? forPresentation(usual, TEXT_SCALES.lesson) : usual;
   }, [shape, width, height, isRoom, isLesson]);
-  // When one node's view is shown, the slot arcs come from that node's slot table.
+  // When one node's view is shown, subscribe to the slot table too, because the slot arcs are then
+  // drawn from that node's table.
   const isEye = useLayout((state) => state.seenBy >= 0);
   useEffect(() => subscribeToSections({ beliefs: true, packets: true, slots: isEye }), [isEye]);
   const pen = useStageCanvas(canvas, layout);

@@ -1,6 +1,6 @@
 /**
- * Draws the messages that slow motion focuses on: enlarged, with their routes and content. All
- * other messages are faint.
+ * During slow motion, highlights the messages of the current failover phase by drawing them
+ * enlarged, with their routes and content. All other messages are faint.
  */
 import { freeSpot, type Box } from '../../charts/stage/freeSpot.ts';
 import { pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
@@ -47,8 +47,8 @@ export function drawBeatWords(scene: Scene): void {
   const loud = speakingPackets(scene).filter(({ says }) => says !== '');
   if (loud.length > LABELS_MAX) return;
   const moving = loud.flatMap(({ at }) => markOf(scene, at) ?? []);
-  // FAIL messages and votes take priority over the failure reports and vote requests that precede
-  // them.
+  // Label FAIL messages and votes first, so that they get space before the failure reports and vote
+  // requests that precede them.
   for (const one of loud.toSorted((a, b) => weightOf(scene, b) - weightOf(scene, a)))
     drawWords(scene, one, moving);
 }
@@ -57,7 +57,7 @@ function weightOf({ frame }: Scene, { at }: SpeakingPacket): number {
   return WEIGHTY.has(frame.packets[at + PacketField.kind] ?? 0) ? 1 : 0;
 }
 
-/** Returns the box of a message's current position. */
+/** Returns the bounding box of a message at its current position. */
 function markOf(scene: Scene, at: number): Box | null {
   const route = routeOf(scene, at);
   if (route === null) return null;
@@ -179,7 +179,8 @@ function drawWords(scene: Scene, { at, says }: SpeakingPacket, moving: Box[]): v
   const sides = [
     { x: aside, y: 0 },
     { x: -aside, y: 0 },
-    // If two nodes nearly touch, place the label above or below both.
+    // Also try positions further above and below the message, in case its two nodes nearly touch
+    // and leave no space between them.
     ...[-1, 1, -2, 2, -3, 3, -4, 4].map((times) => ({ x: 0, y: over * times })),
   ];
   const spot = freeSpot(layout, { route, progress, halfX, halfY, sides }, scene.written, moving);

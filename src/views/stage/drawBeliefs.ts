@@ -1,6 +1,6 @@
 /**
- * Draws the peer-state rings. PFAIL and FAIL differ in length, width and distance as well as in
- * colour.
+ * Draws the ring around each node that has one tick for the node's view of each peer. PFAIL and
+ * FAIL ticks differ in length, width and distance from the node as well as in colour.
  */
 import type { Beliefs } from '../../base/Beliefs.ts';
 import {
@@ -14,8 +14,8 @@ import { Belief, ENDED, NodeField } from '../../protocol/Frame.ts';
 import { field, type Scene } from './Scene.ts';
 
 /**
- * Maximum angular width of a tick, in radians. In a small cluster, a tick would otherwise span a
- * third of the circle.
+ * Maximum angular width of a tick on a node's peer-state ring, in radians. In a small cluster, a
+ * tick would otherwise span a third of the circle.
  */
 const SPAN_MAX = 0.62;
 

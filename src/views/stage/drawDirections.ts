@@ -14,7 +14,10 @@ import { goneIn, watchOf } from './watch.ts';
 const SWING_MS = 450;
 const HEAD_PX = 7;
 
-/** The animation state of one master's clients: their previous target, and when they switched. */
+/**
+ * The animation state of the line from the clients to one master: its current and previous target,
+ * and when the clients switched.
+ */
 interface Swing {
   readonly to: number;
   readonly from: number;
@@ -24,7 +27,10 @@ interface Swing {
 const swings = new Map<string, Swing>();
 let isMoving = false;
 
-/** Whether the animation needs another frame even though there is no new data. */
+/**
+ * Whether the line from the clients is still rotating to a new master, so that another frame must
+ * be drawn even without new data.
+ */
 export function isSwinging(): boolean {
   return isMoving;
 }
@@ -38,7 +44,10 @@ export function drawDirections(scene: Scene): void {
   scene.context.globalAlpha = 1;
 }
 
-/** A node that a master's clients connect to, or a different node that the Sentinels now report. */
+/**
+ * The target of a line from the clients: either the master that they are connected to, or a
+ * different node that the Sentinels now report as the master.
+ */
 interface Way {
   /** The Sentinels' name for the master, which does not change with a failover. */
   readonly name: string;
@@ -117,7 +126,10 @@ function drawWay(scene: Scene, { name, to, isMain }: Way): void {
   else drawHead(scene, tip, Math.atan2(way.y1 - way.cy, way.x1 - way.cx));
 }
 
-/** Returns a route around any nodes in the way, leaving space for the arrowhead. */
+/**
+ * Returns a route from the clients to a node that avoids other nodes and leaves space for the
+ * arrowhead.
+ */
 function wayTo({ layout }: Scene, to: number): Route | null {
   const way = layoutRoute(layout, CLIENT_END, to, 0);
   if (way === null) return null;
@@ -126,7 +138,10 @@ function wayTo({ layout }: Scene, to: number): Route | null {
   return { ...way, x1, y1 };
 }
 
-/** Returns the line's current route, interpolated between the previous and the new one. */
+/**
+ * Returns the current route of the animated line from the clients to their master, interpolated
+ * between the previous and the new master.
+ */
 function swingTo(scene: Scene, name: string, to: number): Route | null {
   const { timeMs, isMotionReduced } = scene;
   let swing = swings.get(name);

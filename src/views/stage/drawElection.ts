@@ -42,8 +42,8 @@ function drawHand(scene: Scene, { index, x, y, radius }: NodePosition): void {
 }
 
 /**
- * Draws a ring between the disc and the peer-state ring, with a segment for every voting master,
- * dead or alive.
+ * Draws a candidate's vote gauge between its circle and its peer-state ring, with a segment for
+ * every voting master, dead or alive.
  */
 function drawVotes(scene: Scene, { index, x, y, radius }: NodePosition): void {
   const place = {

@@ -88,7 +88,7 @@ function strokeLines(c: Pen, scene: Scene): void {
   const faint = (count > 400 ? 0.1 : count > 100 ? 0.22 : 0.4) * quiet;
   for (let at = 0; at < count; at++) {
     const flow = readFlow(scene, at);
-    // Replication traffic runs along the replication link, which drawReplication draws.
+    // Skip replication traffic, because `drawReplication` draws it along the replication link.
     if (!flow || flow.kind === PacketKind.replication) continue;
     const { route, isGossip } = flow;
     c.strokeStyle = flow.colour;
@@ -116,7 +116,7 @@ function drawBeads(scene: Scene): void {
     c.fillStyle = flow.colour;
     c.globalAlpha = flow.isGossip ? 0.55 : 0.9;
     const beads = Math.max(1, Math.min(5, Math.round(Math.log2(1 + flow.perSecond) / 2)));
-    // Each route gets its own phase, so that the dots do not move in unison.
+    // Give each route its own animation offset, so that the dots do not move in unison.
     const offset = ((flow.from * 7 + flow.to * 13 + flow.kind * 3) * 0.137) % 1;
     for (let bead = 0; bead < beads; bead++) {
       pointOnRoute(flow.route, (scene.timeMs / TRAVEL_MS + offset + bead / beads) % 1, point);

@@ -18,8 +18,8 @@ export type GateScene = Pick<Scene, 'layout' | 'frame' | 'walls'> & {
 };
 
 /**
- * Erases the partition lines along the routes on which clients currently get replies. This must run
- * before anything else is drawn.
+ * Erases the partition lines where they cross routes on which clients currently get replies. This
+ * must run right after the partition lines are drawn, or it would erase other layers too.
  */
 export function drawGates({ context: c, layout, frame, walls, palette }: GateScene): void {
   if (walls.length === 0) return;

@@ -4,7 +4,10 @@ import type { ColourName } from '../../ui/palette.ts';
 import { cross } from './packetStyle.ts';
 import type { Scene } from './Scene.ts';
 
-/** With more voters than this, proportional arcs replace the individual segments. */
+/**
+ * With more voters than this, a vote gauge shows proportional arcs instead of one segment per
+ * voter.
+ */
 const SEGMENTS_MAX = 24;
 const TOP = -Math.PI / 2;
 

@@ -1,5 +1,6 @@
 /**
- * Draws each node's name in its disc, and its role and state below. The layout reserves the space.
+ * Draws each node's name inside its circle, and its role and state below, in the space that the
+ * layout reserves.
  */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
@@ -57,7 +58,7 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
     c.fillText(name, x, y + size * 0.04);
     return;
   }
-  // The disc contains a symbol, so give the name a background halo to keep both readable.
+  // The node's circle contains a symbol, so give the name a background halo to keep both readable.
   c.lineWidth = 4;
   c.strokeStyle = palette.colour.paper;
   c.strokeText(name, x, y + size * 0.04);
@@ -65,7 +66,7 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
   c.fillText(name, x, y + size * 0.04);
 }
 
-/** Returns a font size at which three characters fit in the disc. */
+/** Returns a font size at which three characters fit inside a node's circle. */
 function namePx(radius: number, scale: number): number {
   const usual = Math.min(radius * 0.46, 16 + Math.max(0, radius - 46) * 0.35);
   return Math.max(9, Math.min(radius * 0.56, usual * scale));
@@ -121,7 +122,8 @@ function factsOf(scene: Scene, index: number): Label {
   if (state === ProcessState.paused) return { text: words.paused, tone: 'paused' };
   if (state === ProcessState.loading) return { text: words.loading, tone: 'ink-2' };
   if (state === ProcessState.starting) return { text: words.starting, tone: 'ink-2' };
-  // `watchLabels` supplies a Sentinel's label once it monitors a master.
+  // This is the default label for a Sentinel. Once the Sentinel monitors a master, `watchLabels`
+  // supplies its label instead.
   if (read(NodeField.role) === NodeRole.sentinel) return { text: words.sentinel, tone: 'ink-2' };
   const phase = read(NodeField.election);
   if (phase === ElectionPhase.delay) {

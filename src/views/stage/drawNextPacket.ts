@@ -74,8 +74,8 @@ function drawTag(scene: Scene, route: Route, progress: number, text: string): vo
   pointOnRoute(route, progress, point);
   const mark = { ...point, halfX: 8, halfY: 8 };
   const words = { route, progress: progress / 2, halfX, halfY, sides };
-  // This label must always be shown. If there is no free position, it is placed above the route,
-  // where it may cover rings but not node names.
+  // The next message's label must always be shown. If there is no free position, place it above the
+  // route, where it may cover the rings around nodes but not their names.
   pointOnRoute(route, 0.5, point);
   const spot = freeSpot(layout, words, scene.written, [mark]) ?? {
     x: point.x,

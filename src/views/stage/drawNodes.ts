@@ -1,4 +1,7 @@
-/** Draws discs, rings, slot arcs and process state symbols. No state is shown by colour alone. */
+/**
+ * Draws the node symbols: circles, rings, slot arcs and process state icons. No state is shown by
+ * colour alone.
+ */
 import { shardMark } from '../../charts/shardMark.ts';
 import { ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ProcessState } from '../../protocol/Frame.ts';
@@ -49,7 +52,7 @@ function drawSelection(scene: Scene, { index, x, y, radius }: NodePosition): voi
   c.stroke();
 }
 
-/** A running master is a solid disc in its shard's hue and pattern. */
+/** Draws a running master as a filled circle in its shard's hue and pattern. */
 function fillMaster(scene: Scene, { index, x, y }: NodePosition, hue: string, r: number): void {
   const fill = scene.motion.fill[index] ?? 0;
   if (fill <= 0.01) return;
@@ -74,7 +77,10 @@ function hueOf(scene: Scene, index: number): string {
   return shard[shardMark(shardOf(scene, index)).hue] ?? colour.ink;
 }
 
-/** Servers are round. A Sentinel, which has no data, is a square within the same circle. */
+/**
+ * Adds a node's outline to the path: a circle for a server, and a square that fits in the same
+ * circle for a Sentinel.
+ */
 function outlineOf(scene: Scene, { index, x, y }: NodePosition, r: number): void {
   const { context: c } = scene;
   const half = r * 0.72;

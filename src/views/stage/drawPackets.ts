@@ -13,7 +13,8 @@ export function drawPackets(scene: Scene): void {
   const count = Math.floor(frame.packets.length / PacketField.size);
   if (count === 0) return;
   const groups = groupByLook(scene, count);
-  // In slow motion, the relevant packets are drawn again on top.
+  // In slow motion, draw all packets faint. Those that belong to the current failover phase are
+  // drawn again on top.
   c.globalAlpha = scene.beat === null ? 1 : 0.22;
   for (const [key, members] of groups) {
     const kind = key % KINDS;

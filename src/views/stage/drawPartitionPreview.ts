@@ -11,8 +11,8 @@ import { field, type Scene } from './Scene.ts';
 const NO_NODES: ReadonlySet<number> = new Set();
 
 /**
- * Returns the nodes on the far side from the selection or, if nothing is selected, on the smaller
- * side.
+ * Returns the nodes that the partition line being drawn would cut off from the selected nodes. If
+ * nothing is selected, returns the nodes on the side with fewer nodes.
  */
 export function nodesBeyondPartition(
   layout: StageLayout,
@@ -34,7 +34,7 @@ export function drawPartitionPreview(scene: Scene): void {
   const [a, b] = ends;
   const { left, right } = sidesOfStroke(scene.layout.places, scene.stroke?.points ?? []);
   const length = Math.hypot(b.x - a.x, b.y - a.y);
-  // The stroke's normal, pointing towards `left`, which is the negative side of the line.
+  // The unit vector perpendicular to the drawn line. It points towards the nodes in `left`.
   const out = { x: (b.y - a.y) / length, y: -(b.x - a.x) / length };
   const all = mastersAmong(scene, [...left, ...right]);
   for (const [side, sign] of [

@@ -13,7 +13,10 @@ export function drawPartitions(scene: Scene): void {
   for (const one of scene.walls) drawPartition(scene, one);
 }
 
-/** Handles are drawn on top of everything, so that a fault can always be healed. */
+/**
+ * Draws the handle of each partition line. Handles are drawn on top of everything else, so that the
+ * user can always heal a fault.
+ */
 export function drawHandles(scene: Scene): void {
   for (const one of scene.walls) drawHandle(scene, one);
 }

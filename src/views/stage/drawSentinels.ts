@@ -29,8 +29,8 @@ export function silenceOf({ frame }: Scene, { silentSinceUs }: SentinelView): nu
 }
 
 /**
- * Draws a line beneath the discs from each Sentinel to a master that does not reply. It turns amber
- * at SDOWN.
+ * Draws a line, beneath the nodes, from each Sentinel to a master that does not reply. The line
+ * turns amber at SDOWN.
  */
 export function drawUnansweredPings(scene: Scene): void {
   const { context: c, palette, layout } = scene;
@@ -51,7 +51,7 @@ export function drawUnansweredPings(scene: Scene): void {
   }
 }
 
-/** Returns a radius just outside the rings and gauge. */
+/** Returns a radius just outside a node's rings and vote gauge. */
 function outside({ radius }: NodePosition): number {
   return radius + ringWidth(radius) + 6;
 }
@@ -86,7 +86,8 @@ function drawMajority(
     width: Math.max(3, radius * 0.17),
   };
   drawGauge(scene, place, gauge, 'vote');
-  // A quorum above the majority raises the number of votes needed.
+  // If the quorum is higher than the majority, more votes than a majority are needed, so the label
+  // must not say "majority".
   const isMajority = votesNeeded === Math.floor(known / 2) + 1;
   const word = isMajority ? 'sentinels.majority' : 'sentinels.votesNeeded';
   drawNotchWord(scene, place, gauge, scene.words.say(word, { count: votesNeeded }));

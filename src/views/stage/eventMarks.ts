@@ -30,7 +30,7 @@ export function drawBeneathAll(scene: Scene): void {
   drawGates(scene);
 }
 
-/** Returns the current slow-motion segment. */
+/** Returns the name of the slow-motion segment that is playing, or null at normal speed. */
 export function beatNow(): SlowSegmentName | null {
   const beat = currentSegment(slowMotionStore.getState(), runStore.getState());
   return beat === null || beat.name === 'real' ? null : beat.name;
@@ -43,7 +43,7 @@ export function labelsNow(scene: Scene): Labels {
     : watchLabels(scene);
 }
 
-/** Draws the layers that are above the traffic flows and beneath the node discs. */
+/** Draws the layers that are above the traffic flows and beneath the node symbols. */
 export function drawBeneathNodes(scene: Scene): void {
   drawUnansweredPings(scene);
   drawDirections(scene);

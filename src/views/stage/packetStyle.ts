@@ -63,8 +63,8 @@ export function tracePacket(
 const LONG = 1.5;
 
 /**
- * Replies are hollow and requests are filled, except that a vote is filled and a vote request is
- * hollow.
+ * Whether a packet is drawn hollow. Replies are hollow and requests are filled, except that a vote
+ * is filled and a vote request is hollow.
  */
 export function isHollow(kind: number): boolean {
   return (

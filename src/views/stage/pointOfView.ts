@@ -53,7 +53,10 @@ export function dimming(scene: Scene, subject: number): number {
 /** With more nodes than this, a failure is hard to spot, so healthy shards are dimmed. */
 const FEW_NODES = 12;
 
-/** Healthy shards are dimmed while another shard has a node down or a failover in progress. */
+/**
+ * Whether to dim a node because its shard is healthy while another shard has a node down or a
+ * failover in progress.
+ */
 function recedes(scene: Scene, node: number): boolean {
   const { summary, nodeCount, seenBy, frame } = scene;
   if (nodeCount <= FEW_NODES || nodeCount > FEW_NODES_MAX || seenBy >= 0) return false;

@@ -3,7 +3,7 @@ import type { T } from '../../i18n/useT.ts';
 import { packetName } from '../packetWords.ts';
 
 export interface StageWords {
-  /** Translates the less common strings. */
+  /** Translates any string that has no field of its own in this interface. */
   readonly say: T;
   readonly clients: string;
   readonly killed: string;

@@ -57,7 +57,8 @@ export function useStageCanvas(
         const { summary, transport, generation } = runStore.getState();
         if (!element || !frame || !summary || layout.width === 0) return;
         motion.enter(generation);
-        // The last frame before a pause still has its playing flag set.
+        // Check the transport state too, because the last frame before a pause still has its
+        // playing flag set.
         const isPlaying = frame.header[FrameHeader.playing] === 1 && transport.playing;
         const isAnimated = frame.flows.length > 0 && isPlaying && !isMotionReduced();
         if (!pen.isDirty && serial === lastSerial && !isAnimated) return;
@@ -113,8 +114,8 @@ function packetsOf({ setup, summary, transport: { speed } }: RunState, isPlaying
 }
 
 /**
- * Without a GPU, hundreds of small symbols take most of a frame, so they are limited to about
- * thirty frames a second.
+ * A topology with many nodes is redrawn only about thirty times a second, because without a GPU,
+ * drawing hundreds of small symbols takes most of a frame.
  */
 const MANY_NODES = 60;
 const MANY_PERIOD_MS = 30;

@@ -42,7 +42,7 @@ export interface StageTipAt {
   readonly link: Link | null;
 }
 
-/** A stroke shorter than this is a click. */
+/** A pointer movement shorter than this counts as a click rather than a drag. */
 export const DRAG_MIN_PX = 6;
 
 /**
@@ -236,7 +236,8 @@ function endOnWall(
 }
 
 /**
- * Selects the context menu's target.
+ * Determines what the context menu applies to, and selects the node under the pointer if there is
+ * one.
  *
  * @returns the link or fault under the pointer
  */

@@ -14,11 +14,14 @@ import { field, type Scene } from './Scene.ts';
 
 export interface Watch {
   /**
-   * For each master that is marked SDOWN, the view of the Sentinel whose agreement count is drawn
-   * around that master.
+   * For each master that is marked SDOWN, the view of one Sentinel. The quorum gauge around that
+   * master shows how many Sentinels agree according to this view.
    */
   readonly accused: readonly SentinelView[];
-  /** For each running Sentinel, its view of the master that its gauge and label describe. */
+  /**
+   * For each running Sentinel, its view of the one master that the Sentinel's vote gauge and label
+   * describe.
+   */
   readonly worries: readonly SentinelView[];
   readonly directions: readonly Direction[];
   readonly beliefs: Uint8Array;

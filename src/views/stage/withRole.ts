@@ -5,8 +5,8 @@ import { isSeenByOther } from './pointOfView.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 
 /**
- * Adds the role to a node's labels. If there is only one line and both texts do not fit, a problem
- * takes priority over the role.
+ * Adds the node's role to its labels. If there is only one label line and both texts do not fit, a
+ * label that reports a problem takes priority over the role.
  */
 export function withRole(scene: Scene, node: number, labels: readonly Label[]): readonly Label[] {
   const [state] = labels;

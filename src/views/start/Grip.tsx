@@ -33,7 +33,8 @@ export function Grip({ isTall, onTall, onClose }: GripProps) {
         else onTall(downPx < 0);
       }}
       onClick={({ detail }) => {
-        // A click from the keyboard has no preceding pointer event.
+        // Toggle the dialog's height unless this click ends a drag. A keyboard click (`detail ===
+        // 0`) has no preceding pointer event, so it is never a drag.
         if (detail === 0 || !touch.current.isDrawn) onTall(!isTall);
       }}
     />

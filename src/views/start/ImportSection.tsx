@@ -58,7 +58,10 @@ export function Decide({ isFound }: { readonly isFound: boolean }) {
   );
 }
 
-/** Multi-line text or a link pasted into the search is imported instead of searched for. */
+/**
+ * If multi-line text or a link is pasted into the search field, imports it instead of searching for
+ * it.
+ */
 export function takeIfLong(event: ClipboardEvent): void {
   const text = event.clipboardData.getData('text/plain').trim();
   if (text.includes('\n') || LINK.test(text)) takePasted(event);

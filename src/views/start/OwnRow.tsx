@@ -66,7 +66,7 @@ export function OwnRow({
             if (event.nativeEvent.isComposing || !['Enter', 'Escape'].includes(event.key)) return;
             event.preventDefault();
             if (event.key === 'Escape') flushSync(() => setDraft(name));
-            // Moving the focus out of the field finishes the rename.
+            // Move the focus out of the name field, which commits the new name.
             document.getElementById(`${id}open`)?.focus();
           }}
         />

@@ -19,7 +19,7 @@ function placed(from: number, to = from, shard = 0): CSSProperties {
 
 interface TimelineThumbnailProps {
   readonly miniature: Miniature;
-  /** Omits the node names. */
+  /** Whether to draw the small thumbnail, which omits the node names. */
   readonly isSmall?: boolean;
 }
 
@@ -62,8 +62,8 @@ export function TimelineThumbnail({ miniature, isSmall = false }: TimelineThumbn
 }
 
 /**
- * With more shards than this, they are drawn as columns of small dots. Only the first `COLUMNS_MAX`
- * are shown.
+ * Maximum number of shards that the thumbnail draws as rows. More shards are drawn as columns of
+ * small dots, of which only the first `COLUMNS_MAX` are shown.
  */
 const ROWS_MAX = 3;
 const COLUMNS_MAX = 50;

@@ -20,8 +20,8 @@ import { search } from './search.ts';
 import styles from './StartSheet.module.css';
 
 /**
- * Number of saved runs shown initially besides the open one. More would push the import section out
- * of view.
+ * Number of saved runs shown initially in addition to the open run. More would push the import
+ * section out of view.
  */
 const SHOWN_AT_FIRST = 3;
 
@@ -123,7 +123,8 @@ function KeptRow({ run }: { readonly run: SavedRun }) {
   const [nowMs] = useState(Date.now);
   const fileName = `slotscope-${run.name || run.scenario}.json`;
   const open = async (): Promise<void> => {
-    // Read the chosen run's file first, because saving the open run may evict it from storage.
+    // Read the chosen run's file before switching to it, because switching saves the open run,
+    // which may evict the chosen run from storage.
     const text = await fileOfSavedRun(run);
     if (text !== null) await leaveFor(() => openRunFile(new File([text], fileName)));
   };

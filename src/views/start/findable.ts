@@ -33,7 +33,10 @@ export function findableRun({ name, title, group, about, picture, runs }: BuiltI
 
 const LOST_WRITES = 'lost writes, data 数据';
 
-/** Collects every string in the data, and the names of its settings. */
+/**
+ * Recursively collects every string in a lesson's or scenario's data, and the names of its
+ * configuration directives.
+ */
 function wordsIn(data: unknown): string {
   if (typeof data === 'string') return data;
   if (typeof data !== 'object' || data === null) return '';

@@ -1,5 +1,5 @@
 /**
- * Saves the open run in the browser, immediately after each action and then periodically for a
+ * Saves the open run in the browser, immediately after each user action and then periodically for a
  * while. A built-in run is saved only after the user has changed or named it.
  */
 import type { Miniature } from '../../protocol/Miniature.ts';

@@ -17,7 +17,7 @@ const FILLERS = new Set(
   runs the them to what when where which who why will with 什么 怎么 怎样 为什 如何`.split(/\s+/),
 );
 
-/** Synonyms. Everything that a row's pattern matches is normalized to its first word. */
+/** Search synonyms. Any text that matches an entry's pattern is replaced by that entry's word. */
 const SAME_WORDS: readonly (readonly [string, RegExp])[] = [
   ['lost', /\b(?:los(?:e|es|ing|s|ses)|data loss)\b|丢失|丢了|丢/g],
   ['replica', /\b(?:slaves?|secondar(?:y|ies)|cop(?:y|ies)|replicas)\b|从节点|副本/g],
@@ -40,7 +40,8 @@ export function search<T>(
   const terms = termsOf(query, all.map(read));
   if (terms.length === 0) return all;
   const scored = all.map((one) => ({ one, ...judge(terms, read(one)) }));
-  // If nothing matches every term, require more than half of them.
+  // Keep only the items that match the most search terms, and require more than half of the terms
+  // to match.
   const needed = Math.max(Math.floor(terms.length / 2) + 1, ...scored.map(({ found }) => found));
   return scored
     .filter(({ found }) => found >= needed)
@@ -100,7 +101,7 @@ function judge(terms: readonly Term[], { title, topic, text }: Findable) {
   };
 }
 
-/** Cached because the same texts are searched on every keystroke. */
+/** A cache of normalized texts, because the same texts are searched on every keystroke. */
 const plainTexts = new Map<string, string>();
 const PLAIN_TEXTS_MAX = 2_000;
 

@@ -10,7 +10,10 @@ const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowUp: [0, -1],
   ArrowDown: [0, 1],
 };
-/** Weight of sideways distance relative to forward distance. */
+/**
+ * When an arrow key picks the nearest item, sideways distance counts this many times as much as
+ * distance in the key's direction.
+ */
 const ASIDE_WEIGHT = 4;
 const ALIGNED_PX = 8;
 

@@ -32,7 +32,8 @@ export function CrowdSentence({ children }: { readonly children: ReactNode }) {
   return (
     <Told
       text={formatMassFailure(t, crowd, story)}
-      // Counts change ten times a second, so only phase changes are announced to screen readers.
+      // The counts change ten times a second, so screen readers are notified only when this key
+      // changes, which happens when the failure enters a new phase.
       turn={
         story.kind === 'back'
           ? String(story.unaware > 0)
@@ -96,8 +97,8 @@ interface ToldProps {
 function Told({ text, turn, deed: wanted, label }: ToldProps) {
   const spoken = useSpoken(text, turn);
   const isCured = useRun(hasRemedy);
-  // If a script or link has more inputs scheduled, suggest no action, because it could interfere
-  // with them.
+  // If a scenario or shared link has more inputs scheduled, suggest no action, because it could
+  // interfere with them.
   const deed = useRun((run) => faultsApplied(run).hasMore) || isCured ? null : wanted;
   const offers: Suggestion[] = [];
   const isOfMany = deed !== null && deed.nodes.length > 1;

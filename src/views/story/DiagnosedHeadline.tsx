@@ -83,7 +83,7 @@ function Cure({ trial }: { readonly trial: RemedyResult }) {
   const t = useT();
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    // Ignore Enter if another element has the focus.
+    // Enter applies the remedy, unless another control has the focus.
     const onKeyDown = (event: KeyboardEvent): void => {
       const isOurs =
         event.target === document.body || event.target === button.current?.closest('section');
@@ -104,7 +104,8 @@ function Cure({ trial }: { readonly trial: RemedyResult }) {
 }
 
 /**
- * Links to the cause of a persistent symptom. Lost writes have their own link in the status line.
+ * A link to the diagnosis of a persistent client problem. It is hidden if writes were lost, because
+ * the status line then has its own link.
  */
 export function Why() {
   const t = useT();
@@ -115,7 +116,10 @@ export function Why() {
   return isExplained && <Button onClick={() => coverSide('proof')}>{t('proof.why')}</Button>;
 }
 
-/** Warns if the primary suggestion did harm, or did not help, in a what-if simulation. */
+/**
+ * Warns if the headline's primary suggested action did harm, or did not help, in a what-if
+ * simulation.
+ */
 export function SuggestionWarning({ offers }: { readonly offers: readonly Suggestion[] }) {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);

@@ -22,7 +22,9 @@ interface HeadlineProps {
   readonly children?: ReactNode;
 }
 
-/** Text widths above which a smaller font is used, so that the text fits on two lines. */
+/**
+ * Headline widths, in em, above which a smaller font is used so that the text fits on two lines.
+ */
 const LONG_EM = 52;
 const VERY_LONG_EM = 90;
 

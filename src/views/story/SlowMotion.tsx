@@ -14,7 +14,8 @@ import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './SlowMotion.module.css';
 
 /**
- * Renders nothing. It switches to slow motion for the failovers that the user asked to see slowly.
+ * A component that renders nothing. While mounted, it switches playback to slow motion when a
+ * failover starts, if the user has asked for that.
  */
 export function SlowMotionWatch() {
   useEffect(() => watchForFailovers(), []);

@@ -154,8 +154,8 @@ function useLeftLesson(): boolean {
 const STILL_MS = 400;
 
 /**
- * A Continue button, shown while the run is paused because the events that the headline describes
- * cannot progress.
+ * A Continue button, shown while the run is paused, because whatever the headline is describing
+ * cannot progress until playback resumes.
  */
 function ContinueButton() {
   const t = useT();

@@ -15,8 +15,8 @@ import { formatSuggestion } from './storyWords.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 
 /**
- * While no node is selected, makes the fault shortcut act on the target of the first suggestion
- * that has a shortcut.
+ * While no node is selected, makes the fault keyboard shortcut act on the node that the headline
+ * suggests. The first suggestion that has a shortcut is used.
  */
 export function useAim(offers: readonly Suggestion[]): void {
   const aimed = offers.find(({ deed, node }) => node >= 0 && KEYS[deed] !== undefined);
@@ -45,7 +45,8 @@ export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps
   const { deed, node } = offer;
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const own = KEYS[deed] ?? '';
-  // The shortcut acts on the selection, so show it only when it would do the same as the button.
+  // The keyboard shortcut acts on the selected nodes, so show it only when it would do the same as
+  // this button.
   const isAimed = useSelection((selection) => {
     const [first, ...others] = targetsOf(selection, own);
     return node < 0 || (first === node && others.length === 0);
@@ -61,8 +62,8 @@ export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps
     <Button
       look={deed === 'kill' ? 'danger' : isSecondary ? 'plain' : 'strong'}
       onClick={({ currentTarget }) => {
-        // The button may be removed, so move the focus to its section, where a keyboard user can
-        // continue.
+        // This button may disappear after the click, so move the focus to the enclosing section,
+        // where a keyboard user can continue.
         currentTarget.closest('section')?.focus();
         act();
       }}

@@ -75,7 +75,8 @@ function stageOf(run: RunState): string {
   });
   const causes = summary.causes.map((cause) => Object.values(cause).join());
   const move = migrationTopic(summary.operators, summary.openSlots);
-  // Leave out the current slot, which changes every few milliseconds.
+  // Leave the slot that is currently migrating out of the key, because it changes every few
+  // milliseconds.
   const moves =
     move &&
     [
@@ -122,7 +123,7 @@ export function faultsApplied({ branches, transport }: RunState): {
 } {
   const inputs = branches.find(({ id }) => id === transport.branch)?.inputs ?? NO_INPUTS;
   const given = faultsAmong(inputs).filter(({ atUs }) => atUs <= transport.nowUs);
-  // Inputs are in time order.
+  // Inputs are in time order, so checking the last one shows whether any are still scheduled.
   const hasMore = (inputs.at(-1)?.atUs ?? 0) > transport.headUs;
   return { given: given.map(({ input }) => input.type), hasMore };
 }

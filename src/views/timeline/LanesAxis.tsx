@@ -11,7 +11,7 @@ import { originMoment } from './origin.ts';
 import styles from './TimelinePlot.module.css';
 import { gutterPx } from './timelineSpace.ts';
 
-/** The time labels above the lanes, for the cursor, the pointer and the grid lines. */
+/** The time labels above the timeline's rows, for the cursor, the pointer and the grid lines. */
 export function LanesAxis({ widthPx }: { readonly widthPx: number }) {
   const left = gutterPx(widthPx);
   const scale = useCallback(() => scaleOf(widthPx - left), [widthPx, left]);

@@ -5,7 +5,10 @@ import { useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import styles from './PastNote.module.css';
 
-/** After a rewind, explains what the next action will do. */
+/**
+ * After a rewind, shows a note that explains what will happen if the user injects a fault or sends
+ * a command in the past.
+ */
 export function PastNote() {
   const t = useT();
   const behindUs = useRun(({ transport }) => transport.headUs - transport.nowUs);

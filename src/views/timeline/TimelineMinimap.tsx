@@ -72,12 +72,12 @@ function onKey(event: KeyboardEvent): boolean {
 
 let severities = new SeverityTrack();
 let readFor = '';
-/** Number of events read so far, including those that the list has since dropped. */
+/** Number of trace events read so far, including those that the trace list has since dropped. */
 let read = 0;
 
 /**
- * Returns the severity track. A long run drops its oldest events, but their marks stay on the
- * minimap.
+ * Returns the up-to-date record of event severities over time. A long run drops its oldest events,
+ * but their marks stay on the minimap.
  */
 function severitiesNow(): SeverityTrack {
   const { list, epoch } = traceStore.getState();

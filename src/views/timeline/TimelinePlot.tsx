@@ -34,7 +34,7 @@ interface PlotProps {
   readonly box: RefObject<HTMLDivElement | null>;
 }
 
-/** The lanes, their labels and the cursor over them. */
+/** The timeline's plot: a row (lane) for each node, the row labels, and the time cursor. */
 export function TimelinePlot({ words, box }: PlotProps) {
   const t = useT();
   const slider = useRef<HTMLInputElement>(null);
@@ -92,7 +92,10 @@ export function TimelinePlot({ words, box }: PlotProps) {
   );
 }
 
-/** If only some lanes are visible, scrolls to the lane of a node that is selected elsewhere. */
+/**
+ * Scrolls the timeline to the row of a node that is selected in another panel, if not all rows are
+ * visible.
+ */
 function useRevealedLane(box: RefObject<HTMLElement | null>): void {
   const node = useSelection((selection) => selection.node);
   useEffect(() => {
@@ -127,8 +130,8 @@ function baseStamp(): string {
   const { headUs, cursorUs } = runClock();
   const { node, hoverNode: hovered, event } = selectionStore.getState();
   const { scrollPx } = cameraStore.getState();
-  // The latest computed time affects the drawing only while it is in view. The cursor affects only
-  // the roles shown beside the node names.
+  // Limit how often the redraw key changes. The latest simulated time affects the drawing only
+  // while it is in view, and the cursor affects only the roles shown beside the node names.
   const head = Math.min(headUs, toUs);
   const roles = Math.floor(cursorUs / 100_000);
   return `${bandsStamp()}/${traceStamp()}/${fromUs}/${toUs}/${head}/${roles}/${node}/${hovered}/${event}/${scrollPx}`;
@@ -169,7 +172,7 @@ function drawOverlay(surface: Surface, t: T): void {
       return { atUs, y: row === undefined ? inFaults : row.yPx + row.heightPx / 2 };
     }),
   });
-  // Drawn above the overlay that dims the time after the cursor.
+  // Draw a large cluster's row labels last, above the overlay that dims the time after the cursor.
   crowdPart(model)?.drawWords(plot, { view, rows, headUs }, cursorUs, t);
   c.restore();
 }

@@ -61,7 +61,7 @@ export function TimelineTip({ words, box }: TimelineTipProps) {
   return <div ref={tip} className={styles.tip} hidden />;
 }
 
-/** The view may scroll under a stationary pointer, which changes the hovered time. */
+/** Updates the hovered time, because the timeline may scroll under a stationary pointer. */
 function keepHover(at: { readonly x: number; readonly y: number } | null, box: HTMLElement | null) {
   if (at === null || box === null) return;
   const { isGutter, atUs } = plotPoint(box, at.x, at.y);

@@ -1,6 +1,6 @@
 /**
- * The timeline's fills for the current theme and run. They are cached because a long run paints
- * thousands of bands per frame.
+ * The timeline's fill styles for the current theme and run. They are cached because a long run
+ * paints thousands of bars per frame.
  */
 import { readRole } from '../../charts/timeline/TimelineModel.ts';
 import { runStore } from '../../store/run.ts';

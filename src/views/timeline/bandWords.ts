@@ -21,7 +21,8 @@ function sumAt(tracks: readonly SpanTrack[], atUs: number): number {
 }
 
 /**
- * @param band a site's index; the index after the last site is the band of shards without a master
+ * @param band the index of a summary row (band): a site's index or, after the last site, the row of
+ *   shards without a master
  */
 export function bandName({ history: { crowd }, t }: BandMoment, band: number): string {
   const site = crowd.sites[band];
@@ -29,14 +30,17 @@ export function bandName({ history: { crowd }, t }: BandMoment, band: number): s
 }
 
 /**
- * Returns the count shown in a timeline band: the shards that a site serves, or the shards that
- * have no master.
+ * Returns the count shown in a summary row (band) of the timeline: the shards that a site serves,
+ * or the shards that have no master.
  */
 export function bandCount({ history, atUs }: BandMoment, band: number): number {
   return sumAt(history.sites[band]?.served ?? [...history.waiting, history.stuckCount], atUs);
 }
 
-/** Describes anything abnormal in a band, or returns an empty list. */
+/**
+ * Describes the problems that a summary row (band) of the timeline shows at this time, or returns
+ * an empty list if there are none.
+ */
 export function bandAnomalies(moment: BandMoment, band: number): readonly string[] {
   const { history, atUs, t } = moment;
   const said = (key: Parameters<T>[0], count: number, site = ''): readonly string[] =>
@@ -56,7 +60,7 @@ export function bandAnomalies(moment: BandMoment, band: number): readonly string
   ];
 }
 
-/** Describes the waiting shards, by name if there are only a few. */
+/** Describes the shards that are waiting for a failover, by name if there are only a few. */
 function waitingWords({ history, atUs, t }: BandMoment): readonly string[] {
   const count = sumAt(history.waiting, atUs);
   if (count === 0) return [];
@@ -80,7 +84,7 @@ export function stuckWords({ history, atUs, t }: BandMoment): string {
   return isCluster ? t('timeline.bandStuck', { names, slots: formatInteger(stuck.slots) }) : names;
 }
 
-/** Returns a band's full description for the tooltip. */
+/** Returns the tooltip text for a summary row (band) of the timeline. */
 export function describeBand(moment: BandMoment, band: number): readonly string[] {
   const { history, t } = moment;
   const isSite = band < history.sites.length;

@@ -22,7 +22,10 @@ export interface Camera {
   readonly isFollowing: boolean;
 }
 
-/** Minimum span, so that a short chain of causes is shown in context. */
+/**
+ * Minimum time span to show when zooming to an event's causes, so that a short chain of causes is
+ * shown in context.
+ */
 const SPAN_LEAST_US = 1_000_000;
 
 /**
@@ -51,8 +54,8 @@ runStore.subscribe((run, former) => {
 });
 
 /**
- * Everything takes longer in a large cluster, so the view is widened to show a fault together with
- * its last election.
+ * Returns the factor by which the timeline's time span is widened. A failover takes longer in a
+ * large cluster, and the fault should stay in view until the last election.
  */
 function widening({ setup }: Pick<RunState, 'setup'>): number {
   return isLargeCluster(setup?.processes.length ?? 0) ? CROWD_WIDENING : 1;
@@ -62,7 +65,8 @@ futureStore.subscribe(({ shown }, former) => {
   if ((shown === null) !== (former.shown === null)) magnify(runStore.getState().transport.speed);
 });
 
-// This module may load after a run has opened.
+// Apply the wider time span now if needed, because this module may load after a large cluster has
+// been opened.
 if (widening(runStore.getState()) > 1) magnify(runStore.getState().transport.speed);
 
 /**
@@ -90,7 +94,10 @@ function bounds(): TimeBounds {
   return { startUs: 0, headUs: runClock().headUs };
 }
 
-/** Returns the view for the current frame, advancing it if the camera is following. */
+/**
+ * Returns the visible time range for the current frame, advancing it if the timeline is following
+ * playback.
+ */
 export function currentView(): TimeView {
   const { view, isFollowing } = cameraStore.getState();
   const { nowUs, headUs } = runClock();
@@ -113,7 +120,7 @@ export function zoomAtCursor(factor: number): void {
   zoomAt(cursorUs >= fromUs && cursorUs <= toUs ? cursorUs : (fromUs + toUs) / 2, factor);
 }
 
-/** Pans by a fraction of the visible span, and stops following. */
+/** Pans the timeline by a fraction of the visible time span, and stops following playback. */
 export function panBy(share: number): void {
   const view = currentView();
   const byUs = share * (view.toUs - view.fromUs);

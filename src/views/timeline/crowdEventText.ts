@@ -1,6 +1,6 @@
 /**
- * Describes a large cluster's events: partition sides by site, simultaneous actions as one, and
- * aggregates of events from many nodes.
+ * Describes a large cluster's events briefly. The sides of a partition are named by site,
+ * simultaneous user actions are combined, and similar events from many nodes are aggregated.
  */
 import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import type { EventSum } from '../../charts/history/EventSums.ts';
@@ -59,7 +59,10 @@ export function sumText(
   return t('timeline.sumWithin', { sentence, lasts: formatDuration(lastsUs) });
 }
 
-/** Labels all actions at the time of this fault, such as `cut Site 3, kill IQ`. */
+/**
+ * Returns one label for all user actions that happened at the same time as this fault, such as `cut
+ * Site 3, kill IQ`.
+ */
 export function actionsLabel(
   t: T,
   crowd: LargeCluster,
@@ -85,7 +88,10 @@ function actionOf(
   return translateCode(key, { node: describeGroup(t, crowd, nodes) }, kind).trim();
 }
 
-/** Returns a fault's target nodes. For a link fault, that is the smaller side. */
+/**
+ * Returns a fault's target nodes. For a link fault between two groups of nodes, it returns the
+ * smaller group.
+ */
 function concerned({ node, facts }: TraceEvent): readonly number[] {
   if (facts['from'] === undefined) return node < 0 ? [] : [node];
   const [from = [], to = []] = [facts['from'], facts['to']].map((side) => String(side).split(','));

@@ -15,7 +15,9 @@ import { bandsOf, drawBandNames, drawBandWords, type WordSpace } from './drawBan
 import { drawCounts } from './drawCounts.ts';
 
 export const crowdTimeline = {
-  /** Returns a value that changes whenever the bands change. */
+  /**
+   * Returns a value that changes whenever the summary rows of the large cluster's timeline change.
+   */
   stamp: (): number => crowdHistory()?.version ?? -1,
 
   rows({ lanes, shards }: TimelineModel, heightPx: number, scrollPx: number): TimelineRows {
@@ -24,7 +26,7 @@ export const crowdTimeline = {
     return layoutCrowdRows({ ...counts, heightPx, scrollPx });
   },
 
-  /** Returns the timeline band of a node's site. */
+  /** Returns the timeline's summary row (band) for the site that a node is in. */
   bandOf: ({ crowd }: TimelineRows, node: number): Row | undefined =>
     crowd?.sites[crowdNow()?.siteOf[node] ?? -1],
 
@@ -34,8 +36,8 @@ export const crowdTimeline = {
   },
 
   /**
-   * Draws a what-if simulation with the open run's scale, so that the bands continue at the same
-   * height.
+   * Draws a what-if simulation with the same vertical scale as the open run, so that the site
+   * summary rows continue at the same height.
    */
   drawFuture(plot: Surface, space: TimelineSpace, shown: ShownFuture): void {
     const [history, future] = [crowdHistory(), futureOf(shown)];
@@ -54,7 +56,7 @@ export const crowdTimeline = {
     if (history !== null) drawBandNames(surface, { history, atUs, t }, rows, gutterPx);
   },
 
-  /** Describes the band under the pointer. */
+  /** Describes the summary row under the pointer, for the tooltip. */
   describe(rows: TimelineRows, yPx: number, atUs: number, t: T): readonly string[] {
     const history = crowdHistory();
     const band = bandsOf(rows).findIndex((row) => yPx >= row.yPx && yPx < row.yPx + row.heightPx);

@@ -1,5 +1,6 @@
 /**
- * Describes the point under the pointer: its time, lane, failure flags and the event behind a mark.
+ * Describes the point of the timeline under the pointer: its time, its node, that node's failure
+ * flags, and the event that a marker represents.
  */
 import { formatClock, formatDelta } from '../../charts/time/formatTime.ts';
 import { laneAtPx } from '../../charts/timeline/layoutRows.ts';

@@ -1,6 +1,6 @@
 /**
- * Draws the text of a large cluster's bands: names and counts in the gutter, and anything abnormal
- * beside the cursor.
+ * Draws the text of the summary rows (bands) in a large cluster's timeline: names and counts in the
+ * label column on the left, and any problems beside the cursor.
  */
 import { timeToPx } from '../../charts/time/TimeView.ts';
 import type { Row, TimelineRows } from '../../charts/timeline/layoutRows.ts';
@@ -11,7 +11,10 @@ import { bandCount, bandName, bandAnomalies, stuckWords, type BandMoment } from 
 
 export type WordSpace = Pick<TimelineSpace, 'view' | 'rows' | 'headUs'>;
 
-/** Minimum gutter width for showing counts. A narrower gutter has space only for the name. */
+/**
+ * Minimum width of the label column (gutter) for showing shard counts. A narrower column has space
+ * only for the site's name.
+ */
 const COUNTS_MIN_PX = 80;
 const PAD_PX = 6;
 const PLATE_PX = 12;

@@ -1,4 +1,7 @@
-/** Paints the lanes' shapes: node states, failure flags, elections, clients and lost writes. */
+/**
+ * Paints the shapes in the timeline's rows: node states, failure flags, elections, client
+ * availability and lost writes.
+ */
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
 import type { ShapeList } from '../../charts/timeline/ShapeList.ts';
 import { readRole } from '../../charts/timeline/TimelineModel.ts';
@@ -35,7 +38,10 @@ interface Box {
   readonly h: number;
 }
 
-/** @param part lanes are clipped to their scrolling viewport, but clients are not */
+/**
+ * @param part which shapes to draw; the node rows (`lanes`) are clipped to their scrolling
+ *   viewport, but the client rows are not
+ */
 export function drawBands(
   surface: Surface,
   shapes: ShapeList,
@@ -124,7 +130,8 @@ function drawRole(surface: Surface, value: number, { x, y, w, h }: Box): void {
 }
 
 /**
- * A stopped process is hollow, with a symbol for the reason: a cross, two bars or a broken outline.
+ * Draws the period in which a process is stopped as a hollow bar, with a symbol for the reason: a
+ * cross, two bars or a broken outline.
  */
 function drawProcess(surface: Surface, state: number, { x, y, w, h }: Box): void {
   const { context: c, palette } = surface;

@@ -1,7 +1,8 @@
 /**
- * Draws a large cluster's bands, whose heights show shard counts. A site's own shards are at the
- * bottom, and shards that it gained are above them in their original site's colour. Waiting shards
- * are pale, and shards that cannot fail over are red.
+ * Draws the summary rows of a large cluster's timeline as stacked areas whose heights show shard
+ * counts. A site's own shards are at the bottom, and shards that failed over to it are above them
+ * in their original site's colour. Shards that are waiting for a failover are pale, and shards that
+ * cannot fail over are red.
  */
 import type { CrowdHistory } from '../../charts/history/CrowdHistory.ts';
 import { stackCounts } from '../../charts/history/stackCounts.ts';
@@ -16,12 +17,15 @@ interface Layer {
   readonly fill: Fill;
 }
 
-/** Minimum layer height, so that one shard in five hundred is still visible. */
+/**
+ * Minimum height of one layer of the stacked chart, so that one shard in five hundred is still
+ * visible.
+ */
 const LAYER_MIN_PX = 2;
 const GAP_PX = 3;
 /**
- * Minimum shard count for a full-height band, so that a single failover does not look like a major
- * outage.
+ * Minimum number of shards that a summary row's full height represents, so that a single failover
+ * does not look like a major outage.
  */
 const FULL_MIN = 3;
 

@@ -14,7 +14,7 @@ export interface CursorFacts {
   readonly hoverUs: number | null;
   /** Whether the run has been rewound, so that times after the cursor are known. */
   readonly isPast: boolean;
-  /** Points of the cause chain, oldest first; y is null for an event without a lane. */
+  /** The points of the selected event's chain of causes, oldest first. */
   readonly chain: readonly { readonly atUs: number; readonly y: number }[];
 }
 
@@ -38,8 +38,8 @@ export function drawCursor(surface: Surface, facts: CursorFacts): void {
 }
 
 /**
- * Draws the chain of causes as a line from lane to lane, with a ring at each event and the selected
- * one filled.
+ * Draws the selected event's chain of causes as a line across the node rows, with a ring at each
+ * event. The selected event's ring is filled.
  */
 function drawChain({ context: c, palette, width }: Surface, { chain, view }: CursorFacts): void {
   if (chain.length === 0) return;

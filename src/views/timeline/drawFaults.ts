@@ -1,6 +1,6 @@
 /**
- * Draws the fault row: wedges with labels where they fit, a hairline through the lanes, and link
- * faults as spans.
+ * Draws the timeline's fault row: a wedge for each fault, labels where they fit, a thin vertical
+ * line through the node rows, and a horizontal bar for the duration of each link fault.
  */
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
 import type { ShapeList } from '../../charts/timeline/ShapeList.ts';
@@ -46,8 +46,8 @@ export function drawFaults(surface: Surface, shapes: ShapeList, row: FaultRow): 
 }
 
 /**
- * Draws the fault labels. Only a labelled fault gets a line through the lanes, because many lines
- * would hide the lanes.
+ * Draws the fault labels. Only a labelled fault gets a vertical line through the node rows, because
+ * many lines would hide those rows.
  */
 function drawLabels({ context: c, palette: { colour }, height }: Surface, row: FaultRow): void {
   const widthOf = (text: string): number => INDENT_PX + c.measureText(text).width + LABEL_GAP_PX;

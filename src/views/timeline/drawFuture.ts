@@ -69,7 +69,8 @@ export function drawFuture(
 function modelOf(shown: ShownFuture): TimelineModel | null {
   const { summary } = runStore.getState();
   const known = models.get(shown);
-  // In a large cluster, the lanes depend on the selected shard.
+  // Check that the cached model has the right node rows, because in a large cluster they depend on
+  // the selected shard.
   const isCurrent = known?.lanes[0]?.node === traceModel()?.lanes[0]?.node;
   if (summary === null || (known !== undefined && isCurrent)) return known ?? null;
   const model = emptyModel(summary);

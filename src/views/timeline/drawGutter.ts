@@ -11,12 +11,12 @@ import { markOf } from '../crowd/markOf.ts';
 import { drawCross, drawPauseBars } from './drawGlyphs.ts';
 
 /**
- * Minimum gutter width for showing shard letters. A narrower gutter has space only for the clients
- * label.
+ * Minimum width of the label column (gutter) for showing shard letters. A narrower column has space
+ * only for the clients label.
  */
 const LETTERS_MIN_PX = 80;
 
-/** Minimum lane height for showing the node's name. */
+/** Minimum height of a node's timeline row for showing the node's name. */
 const NAME_MIN_PX = 10;
 
 export interface GutterFacts {
@@ -44,7 +44,7 @@ export function drawGutter(surface: Surface, facts: GutterFacts): void {
   c.fillRect(gutter - 1, 0, 1, surface.height);
 }
 
-/** Draws a scroll indicator if there are more lanes than fit. */
+/** Draws a scroll indicator if not all node rows fit. */
 function drawScrollThumb({ context: c, palette }: Surface, { rows, gutter }: GutterFacts): void {
   const { lanes, lanesTotalPx, scrollPx } = rows;
   if (lanesTotalPx <= lanes.heightPx) return;

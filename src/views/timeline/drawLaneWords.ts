@@ -1,6 +1,6 @@
 /**
- * Draws labels inside bands that are wide enough: why a node is down, the length of a delay, and
- * how many nodes set each flag.
+ * Draws labels inside the timeline's bars if they are wide enough: why a node is down, the length
+ * of an election delay, and how many nodes set each failure flag.
  */
 import { laneRow, type TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
@@ -20,13 +20,13 @@ export interface LaneWords {
   readonly sentinels: number;
   readonly leads: string;
   /**
-   * Formats the election timer that the event `seq` set. The election delay phase is longer than
-   * this timer, because it includes waiting for cron ticks.
+   * Formats the duration of the election timer that the trace event `seq` started. The election
+   * delay phase is longer than this timer, because it includes waiting for cron ticks.
    */
   readonly timerOf: (seq: number) => string;
 }
 
-/** Minimum band height for 10 px text, not counting ascenders. */
+/** Minimum height of a timeline bar for a 10 px label, not counting ascenders. */
 const BAND_MIN_PX = 9;
 const PAD_PX = 5;
 const PLATE_PX = 12;
@@ -76,7 +76,10 @@ interface Taken {
   readonly x1: number;
 }
 
-/** Yields the shapes that are wide enough for a label. Most bands of a long run are narrower. */
+/**
+ * Yields the indices of the shapes that are wide enough for a label. In a long run, most shapes are
+ * too narrow.
+ */
 function* wideShapes(shapes: ShapeList): Generator<number> {
   for (let at = 0; at < shapes.count; at++) {
     const wide = (shapes.boxes[at * 4 + 2] ?? 0) - (shapes.boxes[at * 4] ?? 0);
@@ -102,12 +105,18 @@ function isTaken(taken: readonly Taken[], row: number, x0: number, x1: number): 
 interface InsideWord {
   readonly text: string;
   readonly indentPx: number;
-  /** The text colour on the label's background, or an empty string if the band is hollow. */
+  /**
+   * The colour of the text on the label's solid background, or an empty string if the bar is hollow
+   * and the label needs no background.
+   */
   readonly plateInk: string;
   readonly taken: readonly Taken[];
 }
 
-/** Draws a label inside a band if it fits, on a solid background if the band is filled. */
+/**
+ * Draws a label inside a timeline bar if it fits. If the bar is filled, the label gets a solid
+ * background.
+ */
 function drawInside(
   surface: Surface,
   shapes: ShapeList,
@@ -138,7 +147,10 @@ interface BeliefWord {
   readonly rows: TimelineRows;
 }
 
-/** Draws a PFAIL or FAIL label with its count below the flag strip, over the node's own state. */
+/**
+ * Draws a PFAIL or FAIL label with its count. It is placed below the strip of the node's row that
+ * shows failure flags, on top of the bar that shows the node's own state.
+ */
 function drawBelow(
   surface: Surface,
   shapes: ShapeList,
@@ -147,8 +159,8 @@ function drawBelow(
 ): void {
   const { context: c, palette, width } = surface;
   const [x0, y0, x1, y1] = boxOf(shapes, at);
-  // The strip that shows failure flags takes about two fifths of the lane's height, and the text
-  // must fit in the rest.
+  // The strip that shows failure flags takes about two fifths of the node row's height, and the
+  // text must fit in the rest.
   if ((y1 - y0) * 1.6 < BAND_MIN_PX - 1) return;
   c.font = `600 10px ${palette.sans}`;
   const size = c.measureText(text).width;
@@ -156,7 +168,7 @@ function drawBelow(
   if (x + size + PAD_PX > Math.min(width, x1)) return;
   const lane = laneRow(rows, shapes.rows[at] ?? 0);
   const bottom = lane.yPx + lane.heightPx;
-  // In a short lane, the label's background covers the band's edges, so that no line crosses the
+  // In a short row, the label's background covers the edges of the bar, so that no line crosses the
   // text.
   const top = Math.min(Math.round((y1 + bottom - PLATE_PX) / 2), bottom - PLATE_PX);
   taken.push({ row: shapes.rows[at] ?? -1, x0: x - 2, x1: x + size + 2 });

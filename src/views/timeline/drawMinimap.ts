@@ -1,4 +1,7 @@
-/** Draws the minimap: a bar for each bin with an event, taller and stronger for higher severity. */
+/**
+ * Draws the minimap: a bar for each time bin that contains an event. A higher severity gives a
+ * taller and more prominent bar.
+ */
 import { Severity } from '../../charts/timeline/eventSeverity.ts';
 import type { TimeView } from '../../charts/time/TimeView.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';

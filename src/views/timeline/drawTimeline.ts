@@ -1,4 +1,4 @@
-/** Draws the lanes. The layout is cached until its inputs change. */
+/** Draws the timeline's rows. The layout is cached until its inputs change. */
 import { layoutTimeline } from '../../charts/timeline/layoutTimeline.ts';
 import { ShapeList } from '../../charts/timeline/ShapeList.ts';
 import type { T } from '../../i18n/useT.ts';

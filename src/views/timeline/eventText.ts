@@ -86,7 +86,8 @@ export function eventText(
   }
   if (event.kind === 'role.master') return say(t, 'timeline.becameMaster', params);
   if (event.kind === 'role.replica') return say(t, 'timeline.becameReplica', params);
-  // The slots had no previous owner: they were learned at startup or after FLUSHSLOTS.
+  // The slots had no previous owner, which is the case when the node learned of them at startup or
+  // after FLUSHSLOTS.
   if (event.kind === 'slots.taken' && event.facts['from'] === -1) {
     return say(t, 'timeline.slotsLearned', params);
   }
@@ -100,7 +101,8 @@ export function eventText(
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
     return say(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
   }
-  // The master has exited, so its address no longer maps to a node.
+  // Use a text without the master's name if the master has exited, because its address then no
+  // longer maps to a node.
   if (event.kind === 'repl.lost' && event.facts['master'] === -1) {
     return say(t, 'timeline.replLostAny', params);
   }
@@ -141,7 +143,10 @@ export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, 
   return say(t, faultKey(event.kind, 'mark'), { node }).trim();
 }
 
-/** Returns the node names of a link fault's smaller side, or nothing if there are too many. */
+/**
+ * Returns the node names of the smaller of a link fault's two groups, or an empty string if there
+ * are too many.
+ */
 function smallerSide({ facts }: TraceEvent, nameOf: (node: number) => string): string {
   const [from = [], to = []] = [facts['from'], facts['to']].map((side) => String(side).split(','));
   const side = to.length < from.length ? to : from;

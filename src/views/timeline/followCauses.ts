@@ -13,8 +13,8 @@ import { reveal } from './camera.ts';
 
 export function chooseEvent(event: TraceEvent): void {
   selectEvent(event.seq);
-  // A large cluster has lanes for only one shard, so select the node that the event is about rather
-  // than one of the hundreds of nodes that emitted it.
+  // A large cluster's timeline has node rows for only one shard, so select the node that the event
+  // is about rather than one of the hundreds of nodes that emitted it.
   const isOfMany = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0);
   const node = isOfMany && subjectOf(event) >= 0 ? subjectOf(event) : event.node;
   if (node >= 0) selectNode(node);

@@ -1,9 +1,11 @@
 /** Maps pointer positions and key presses on the minimap to times. */
 
-/** A position this close to the end means the latest time. */
+/** A pointer within this distance of the minimap's right edge selects the latest time. */
 const END_PX = 3;
 
-/** @param xPx distance from the strip's left end; positions outside the strip are clamped */
+/**
+ * @param xPx the distance from the minimap's left edge; positions outside the minimap are clamped
+ */
 export function pointedUs(xPx: number, widthPx: number, headUs: number): number {
   if (widthPx <= 0 || xPx >= widthPx - END_PX) return headUs;
   return (Math.max(0, xPx) / widthPx) * headUs;

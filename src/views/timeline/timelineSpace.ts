@@ -8,7 +8,10 @@ import { selectionStore } from '../../store/selection.ts';
 import { cameraStore, clampScroll } from './camera.ts';
 import { crowdPart } from './crowdPart.ts';
 
-/** Returns the width of the fixed labels, which are narrower on a phone. */
+/**
+ * Returns the width of the label column (gutter) on the left of the timeline, which is narrower on
+ * a phone.
+ */
 export function gutterPx(widthPx: number): number {
   return widthPx < 600 ? 52 : 96;
 }

@@ -1,4 +1,4 @@
-/** The lanes' `TimelineModel`, which is fed new events from the trace list. */
+/** The timeline's `TimelineModel`, which is fed new events from the trace list. */
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { futureStore } from '../../store/time/future.ts';

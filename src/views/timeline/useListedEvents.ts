@@ -31,8 +31,8 @@ export function useListedEvents(filter: string, hasQuiet: boolean, words: RunWor
     return {
       sums: made,
       pick: (event: TraceEvent) => (isListed(event) ? event : null),
-      // Describing an aggregate visits each of its nodes, so the text is cached until the aggregate
-      // grows.
+      // A cache of the texts of aggregated rows. Building such a text visits each of the row's
+      // nodes, so it is reused until more events join the row.
       said: new Map<number, { readonly count: number; readonly text: string }>(),
     };
   }, [isSummed, siteOf, epoch, hasQuiet, wanted, words]);

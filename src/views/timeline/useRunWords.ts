@@ -17,7 +17,10 @@ import { eventText, faultLabel } from './eventText.ts';
 export interface RunWords {
   readonly nameOf: (node: number) => string;
   readonly textOf: (event: TraceEvent) => string;
-  /** Describes the aggregate row that this event starts in a large cluster's list. */
+  /**
+   * Describes a row of a large cluster's event list that aggregates similar events, starting with
+   * this event.
+   */
   readonly sumOf: (event: TraceEvent, sum: EventSum) => string;
   readonly drawn: TimelineWords;
 }
@@ -69,7 +72,8 @@ function withAlike(sentence: string, { alike = [] }: TraceEvent, t: T): string {
 
 /**
  * Returns a cached formatter for fault labels. Labels are drawn on every frame and each is built
- * from hundreds of events, so a label is rebuilt only if more actions occur at its time.
+ * from hundreds of events, so a label is rebuilt only if more faults are injected at the same
+ * simulated time.
  */
 function actionLabels(t: T, crowd: LargeCluster): (fault: TraceEvent) => string {
   const known = new WeakMap<TraceEvent, { readonly end: number; readonly label: string }>();

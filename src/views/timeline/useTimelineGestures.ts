@@ -1,5 +1,6 @@
 /**
- * Mouse, touch and wheel handling for the timeline: scrub, select, zoom, pan and scroll the lanes.
+ * Mouse, touch and wheel handling for the timeline: scrub, select, zoom, pan and scroll the node
+ * rows.
  */
 import { useEffect, useRef } from 'react';
 import type { PointerEvent as ReactPointerEvent, RefObject } from 'react';
@@ -19,7 +20,7 @@ interface Press {
   x: number;
   y: number;
   readonly isPan: boolean;
-  /** Whether the press started on the lane labels. */
+  /** Whether the press started on the label column (gutter) on the left of the timeline. */
   readonly isGutter: boolean;
   hasMoved: boolean;
 }
@@ -32,7 +33,7 @@ export interface PlotPoint {
   readonly yPx: number;
   readonly widthPx: number;
   readonly heightPx: number;
-  /** Whether the point is within the fixed labels. */
+  /** Whether the point is within the label column (gutter) on the left of the timeline. */
   readonly isGutter: boolean;
   readonly atUs: number;
 }
@@ -68,7 +69,7 @@ export function useTimelineGestures(box: RefObject<HTMLDivElement | null>) {
     const movedPx = Math.abs(now.isGutter ? event.clientY - now.y : event.clientX - now.x);
     if (!now.hasMoved && movedPx < CLICK_PX) return;
     now.hasMoved = true;
-    // Dragging the labels scrolls the lanes.
+    // Dragging the label column scrolls the node rows.
     if (now.isGutter && !now.isPan) {
       scrollLanes(now.y - event.clientY);
       now.y = event.clientY;

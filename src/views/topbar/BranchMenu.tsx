@@ -9,7 +9,10 @@ function nameOf(t: T, id: number): string {
   return id === 0 ? t('topbar.main') : t('topbar.branchName', { id });
 }
 
-/** A menu of the run's branches, shown once an action in the past has created a second one. */
+/**
+ * A menu of the run's branches. It appears once the user has created a second branch by rewinding
+ * and then acting.
+ */
 export function BranchMenu() {
   const t = useT();
   const name = nameOf(

@@ -89,7 +89,10 @@ function randomSeed(): number {
   return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
 }
 
-/** Downloads the recorded workload, which the bridge serves next to the page. */
+/**
+ * Downloads the recorded workload of a live simulation. The bridge server serves it at a URL next
+ * to the page.
+ */
 function downloadWorkload(): void {
   const anchor = document.createElement('a');
   anchor.href = `workload.txt${location.search}`;

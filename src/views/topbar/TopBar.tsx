@@ -15,7 +15,7 @@ import { Transport } from './Transport.tsx';
 interface TopBarProps {
   /** The description of the open scenario, shown below the rest of the bar. */
   readonly line: ReactNode;
-  /** The button that opens Many runs. */
+  /** The button that opens the "Many runs" page. */
   readonly manyRuns: ReactNode;
   readonly isNarrow: boolean;
 }

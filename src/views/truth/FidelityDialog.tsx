@@ -3,7 +3,10 @@ import { openDialog, useLayout } from '../../store/layout.ts';
 import { Modal } from '../../ui/Modal.tsx';
 import { FidelityReport } from './FidelityReport.tsx';
 
-/** The fidelity dialog. Its recordings are fetched when it opens. */
+/**
+ * The fidelity dialog, which compares the simulator with recordings of real servers. The recordings
+ * are fetched when it opens.
+ */
 export function FidelityDialog() {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'truth');

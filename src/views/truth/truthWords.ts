@@ -1,6 +1,6 @@
 /**
- * Formats experiments, metrics and values. The names come from the recordings, and a test checks
- * that each has a string.
+ * Formats the names and values of the fidelity experiments and their metrics. The names come from
+ * the recordings, and a test checks that each name has a UI string.
  */
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { translateCode } from '../../i18n/useT.ts';

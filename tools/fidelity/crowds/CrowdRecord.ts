@@ -1,6 +1,6 @@
 /**
- * Observations of a real large cluster, from this project or a public report: one line of
- * `test/fidelity/large.jsonl`.
+ * The type of one line of `test/fidelity/large.jsonl`: observations of a real large cluster, from
+ * this project's recordings or from a public report.
  */
 
 export interface CrowdShape {

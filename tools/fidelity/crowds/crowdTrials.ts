@@ -47,7 +47,7 @@ function idle({ world }: Trial, nodes: number): LargeClusterMetrics {
   const perSecond = (sent - first) / WINDOW_S;
   const byFifth = byTenth.map((count, at) => count + (byTenth[(at + 1) % TENTHS] ?? 0));
   return {
-    // Half of the heartbeats are PONGs.
+    // Divide by two to count only the PINGs, because half of the heartbeats are PONGs.
     pings: perSecond / 2,
     nodeKBps: (perSecond * heartbeatBytes) / nodes / 1_000,
     burstPercent: (100 * Math.max(...byFifth)) / (sent - first),

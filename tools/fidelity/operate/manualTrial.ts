@@ -30,17 +30,20 @@ export interface ManualOptions extends TrialOptions {
 }
 
 /**
- * Timing that matches the host of the real runs, where the recording harness got replies after 0.2
- * to 0.6 ms. That host had two processors and could not handle all messages at once. After
- * TAKEOVER, the old master therefore learned of the promotion early enough for a partial resync in
- * only half of the runs.
+ * Timing that matches the host on which the real runs were recorded, where replies took 0.2 to 0.6
+ * ms. That host had two processors and could not handle all messages at once. After TAKEOVER, the
+ * old master therefore learned of the promotion early enough for a partial resync in only half of
+ * the runs.
  */
 const MACHINE = { machine: 'recorded', harnessUs: 200, loopbackJitterUs: 300 } as const;
 
 const WRITING_US = 500_000;
 /** The interval between writes. The client in the recording wrote about 1,600 times a second. */
 const WRITE_US = 600;
-/** The number of keys. Each write uses its own key, and the client never makes this many writes. */
+/**
+ * The number of keys. It exceeds the number of writes in a run, so that each write can use its own
+ * key.
+ */
 const KEYS = 16_384;
 const VIEWS_LIMIT_US = 10_000_000;
 /** How long the client keeps writing after the failover. */
@@ -118,8 +121,8 @@ function resyncOf(events: readonly RecordedEvent[], master: string): 'partial' |
 }
 
 /**
- * Returns the client's results. It writes to the node that last acknowledged a write, until MOVED
- * redirects it to the new master.
+ * Returns the metrics of the writing client. The client writes to the node that last acknowledged a
+ * write, until MOVED redirects it to the new master.
  */
 function clientPhases(
   world: World,

@@ -25,7 +25,7 @@ export interface MigrationOptions extends TrialOptions {
   readonly killed: (typeof KILLED)[number];
 }
 
-/** The index of the shard in which a node is killed. */
+/** The index of the shard in which the experiment kills a node. */
 const FAILED_SHARD = 1;
 /**
  * The time limit, which is long enough for failure detection, an election and the five-second
@@ -39,8 +39,7 @@ const AFTERWARDS_US = 1_500_000;
 export function runMigrationTrial(options: MigrationOptions): OperateRun {
   const { masters, nodeTimeoutMs, killed } = options;
   const setup = trialSetup({ ...options, replicas: Math.max(2, options.replicas) });
-  // Nodes are ordered as masters, then one replica for each, then only the first master's further
-  // replicas.
+  // Keep all masters, the first replica of each, and the second replica of only the first master.
   const processes = setup.processes.filter(({ shard }, node) => node < masters * 2 || shard === 0);
   const trial = startTrial({
     ...setup,

@@ -24,8 +24,8 @@ export function operateGroups(
     group.runs.push(scenario === 'reshard' ? withAskShare(run, options) : run);
   }
   return [...groups].map(([name, { options, runs: own }]) => {
-    // The time that clients have to discover a slot's new owner depends on the speed of the
-    // recording host, so use its measured time per slot.
+    // Use the time per slot that was measured in the recording, because it determines how long
+    // clients have to discover a slot's new owner and depends on the speed of the recording host.
     const slotMs = scenario === 'reshard' ? median(valuesOf(own, 'ms_per_slot')) : 0;
     return { name, options: { ...options, slotMs }, runs: own };
   });

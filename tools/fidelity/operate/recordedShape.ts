@@ -13,7 +13,7 @@ const TITLES: Readonly<Record<OperateScenario, string>> = {
     'replica migration: M1 has more replicas; kill the only replica of M2 (what=replica) or M2 itself (what=master)',
 };
 
-/** Runs with the same options, and their statistics. */
+/** One variant of an experiment: the runs that share the same options, and their statistics. */
 export interface Variant {
   readonly options: ScenarioOptions;
   readonly stats: Readonly<Record<string, PhaseStats | { readonly n: 0 }>>;

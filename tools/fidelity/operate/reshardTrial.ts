@@ -42,8 +42,8 @@ export interface ReshardOptions extends TrialOptions {
 
 const CLIENTS = 6;
 /**
- * The clients' pause between operations. The recording harness's 1 ms timers fired late, so 1.4 ms
- * passed between operations.
+ * The clients' pause between operations. It exceeds 1 ms because the recording harness's 1 ms
+ * timers fired late, so that 1.4 ms passed between operations.
  */
 const THINK_US = 1_350;
 const CONSOLE = 0;
@@ -52,8 +52,8 @@ const LIMIT_US = 600_000_000;
 const PROGRESS_POLL_US = 200_000;
 const FINE_US = 1_000;
 /**
- * The interval at which the reshard job may be paused to imitate a slower machine. It is
- * deliberately not a multiple of the time per slot.
+ * The interval at which the redis-cli reshard job may be paused or resumed to imitate a slower
+ * machine. It is deliberately not a multiple of the time per slot.
  */
 const HOLD_US = 7_000;
 const SERIES_MS = 250;
@@ -61,7 +61,8 @@ const SERIES_MS = 250;
 const [SOURCE, TARGET] = [0, 1];
 
 /**
- * redis-cli sends one command at a time. On a similar machine, a reply over loopback takes 37 µs
+ * A near-zero network latency, because redis-cli sends one command at a time and the round trip
+ * determines its speed. On a machine like the recording host, a reply over loopback takes 37 µs
  * (redis-benchmark with one client), which is all server time.
  */
 const MACHINE = { machine: 'recorded', loopbackUs: 1 } as const;
@@ -131,8 +132,9 @@ function reshard(
     const sinceUs = world.nowUs - fromUs;
     const count = slotsAt(world, TARGET) - before;
     if (sinceUs % PROGRESS_POLL_US === 0) moved.push([sinceUs / 1000, count]);
-    // Check at long intervals, so that the job is paused at varying points, with or without an open
-    // slot, as on a slower machine.
+    // Pause the redis-cli reshard job while it is ahead of the target time per slot. This is
+    // checked only every `HOLD_US`, so that the job is paused at varying points, with or without an
+    // open slot, as on a slower machine.
     const isAhead = sinceUs % HOLD_US === 0 ? count * slotMs * 1000 > sinceUs : isHeld;
     if (isAhead !== isHeld)
       giveInput(world, {

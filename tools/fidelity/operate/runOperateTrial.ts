@@ -15,11 +15,14 @@ export type OperateScenario = Extract<
 
 interface Experiment {
   readonly run: (options: ScenarioOptions & { readonly seed: number }) => OperateRun;
-  /** All variants in the recording. */
+  /** The option overrides for each variant of the experiment that was recorded on real servers. */
   readonly sorts: readonly Partial<ScenarioOptions>[];
   /** Returns a variant's name in the recordings' statistics. Null if there is only one variant. */
   readonly nameOf: ((options: ScenarioOptions) => string) | null;
-  /** The minimum topology. A smaller one has no node to take over. */
+  /**
+   * The smallest topology that the experiment can run with. A smaller cluster has no node that
+   * could take over.
+   */
   readonly least: Pick<ScenarioOptions, 'masters' | 'replicas'>;
 }
 
@@ -76,8 +79,8 @@ export function runOperateTrial(
 }
 
 /**
- * Returns the variants to run, given the set of options (`told`) that the user specified
- * explicitly.
+ * Returns the variants of an experiment to run. `told` holds the names of the options that the user
+ * specified explicitly.
  */
 export function variantsOf(
   options: ScenarioOptions,

@@ -21,7 +21,10 @@ import type { OperateRun } from './OperateRun.ts';
  */
 const TIMEOUTS_OF_WAITING = 3;
 const WAITING_US = 500_000;
-/** The additional delay until the first replica receives CLUSTER FAILOVER TAKEOVER. */
+/**
+ * The additional delay, after that wait, until the first replica receives CLUSTER FAILOVER
+ * TAKEOVER.
+ */
 const ORDER_US = 2_000;
 const VIEWS_LIMIT_US = 30_000_000;
 

@@ -4,5 +4,5 @@
 export const FAILOVER_MODES = ['plain', 'FORCE', 'TAKEOVER'] as const;
 /** Which node of a shard is killed before a replica migrates to that shard. */
 export const KILLED = ['replica', 'master'] as const;
-/** The part of the slot map that clients refresh after MOVED. */
+/** How much of their slot map clients refresh after a MOVED reply: only that slot, or all slots. */
 export const REFRESHES = ['slot', 'all'] as const;

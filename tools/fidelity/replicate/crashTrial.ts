@@ -12,8 +12,8 @@ import { beginCount, lostMs, startWriting, stopWriting } from './writing.ts';
 
 const MASTER = 0;
 /**
- * The recorded clients wrote for several seconds, but only the last writes can be lost, so a short
- * time suffices.
+ * How long the clients write before the crash. The recorded clients wrote for several seconds, but
+ * only the last writes can be lost, so a short time suffices.
  */
 const WRITING_US = 300_000;
 /** Time for all clients to connect and start writing. */
@@ -53,8 +53,8 @@ export function runCrashTrial(
 }
 
 /**
- * At this one-way latency and above, the TCP window limited the replication stream in the real
- * full-speed runs.
+ * The one-way latency in ms from which the TCP window limited the replication stream in the real
+ * runs with unthrottled writes.
  */
 const WINDOW_MS = 50;
 

@@ -10,7 +10,7 @@ import { advance, FAULT_PHASE_US, HEALING_US } from '../trialWorld.ts';
 import { createStandaloneTrial, loggedMs, pollMs, type } from './standaloneServers.ts';
 
 const [MASTER, REPLICA] = [0, 1];
-/** SETs of 98 bytes each, at the recorded rate. */
+/** The write workload: SET commands of 98 bytes each, at the same rate as in the recording. */
 const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 65 } as const;
 /** The warm-up time. In the recording, the replication stream had been running for two seconds. */
 const WARM_US = 2_000_000;

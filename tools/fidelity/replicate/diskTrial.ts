@@ -30,8 +30,8 @@ export function runDiskTrial(
   const { seed, kept, crash, writeRate } = options;
   const trial = createStandaloneTrial({ seed, masters: 1, replicas: 0, config: CONFIGS[kept] });
   const { world, below } = trial;
-  // Save intervals count from the server's start, so restart the server at a random point within a
-  // second.
+  // Restart the server now, at a random point within a second, because its `save` intervals count
+  // from the time at which it started.
   giveInput(world, { type: 'node.kill', node: NODE });
   giveInput(world, { type: 'node.restart', node: NODE, files: 'lost' });
   advance(world, STARTED_US);

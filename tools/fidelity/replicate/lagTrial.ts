@@ -10,7 +10,7 @@ import { advance } from '../trialWorld.ts';
 import { createStandaloneTrial } from './standaloneServers.ts';
 
 const [MASTER, REPLICA] = [0, 1];
-/** SETs of 80 bytes each. */
+/** The write workload: SET commands of 80 bytes each. */
 const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 47 } as const;
 /** In the recording, the master was polled ten times a second for 15 s. */
 const [EVERY_US, SAMPLES] = [100_000, 151];

@@ -46,7 +46,10 @@ function toldBy(run: RecordedRun): Partial<ScenarioOptions> {
   };
 }
 
-/** Writes per second in the runs where clients paused between writes. */
+/**
+ * Writes per second in the recorded runs in which clients paused between writes, with replicas and
+ * on a single server.
+ */
 const [PACED_BESIDE_COPIES, PACED_ALONE] = [4_400, 4_100];
 
 const KEPT_WORDS: Readonly<Record<string, ScenarioOptions['kept']>> = {

@@ -69,8 +69,8 @@ export function loggedMs(world: World, node: number, line: RegExp, fromUs: numbe
 }
 
 /**
- * Polls as often as the recording harness did. Returns whole ms since `fromUs`, or null after a
- * minute.
+ * Advances the simulation until a condition holds, polling as often as the recording harness did.
+ * Returns whole ms since `fromUs`, or null if the condition does not hold within a minute.
  */
 export function pollMs(world: World, fromUs: number, isThere: () => boolean): number | null {
   const endUs = world.nowUs + 60_000_000;

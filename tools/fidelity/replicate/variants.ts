@@ -1,6 +1,5 @@
 /**
- * The full sync method: disk-based, or diskless with the number of seconds in the name as
- * repl-diskless-sync-delay.
+ * The full sync methods: disk-based, or diskless with a repl-diskless-sync-delay of 0 or 5 seconds.
  */
 export const SYNCS = ['disk', 'diskless0', 'diskless5'] as const;
 /**

@@ -65,7 +65,7 @@ export function lostMs(world: World, node: number, { acked, perMs }: Written): n
   return perMs === 0 ? 0 : Math.round((writesTo(lost.length) * 10) / perMs) / 10;
 }
 
-/** Estimates the number of random writes that touch this many distinct keys. */
+/** Estimates how many writes to random keys it takes to touch this many distinct keys. */
 function writesTo(keys: number): number {
   return -KEY_SPACE * Math.log1p(-Math.min(keys, KEY_SPACE - 1) / KEY_SPACE);
 }

@@ -19,13 +19,16 @@ export interface DeploymentOptions {
   readonly config?: Readonly<Record<string, string>>;
 }
 
-/** The first master is the one that fails. */
+/** Index of the node that the experiments kill, freeze or partition, which is the first master. */
 export const VICTIM = 0;
 
 const INFO_PERIOD_US = 10_000_000;
 const LIMIT_US = 60_000_000;
 
-/** Creates a settled deployment at a random point in the ten seconds between two INFO polls. */
+/**
+ * Creates a Sentinel deployment and runs it until it has settled, ending at a random point in the
+ * Sentinels' ten-second INFO period.
+ */
 export function createDeployment(options: DeploymentOptions): Trial {
   const { masters, replicas, sentinels, quorum, downAfterMs, failoverTimeoutMs } = options;
   const counted = countedSetup(options, {
@@ -79,7 +82,8 @@ function isSettled(world: World, { masters, replicas, sentinels }: DeploymentOpt
 }
 
 /**
- * Polls as often as the recording harness did, for at most a minute.
+ * Advances the simulation until a condition holds, polling as often as the recording harness did,
+ * for at most a minute.
  *
  * @returns whether the condition became true
  */

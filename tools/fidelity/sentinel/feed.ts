@@ -1,6 +1,7 @@
 /**
- * The Sentinels' events about the failed master, in the recording's shorthand: `master M`, `slave
- * R1`, `sentinel S2`, a vote `S2 1`, a switch `mm M R1`.
+ * Converts the Sentinels' events about the failed master to the shorthand used in the recordings,
+ * such as `master M`, `slave R1`, `sentinel S2`, `S2 1` for a vote, and `mm M R1` for a master
+ * switch.
  */
 import type { World } from '../../../src/engine/index.ts';
 import type { SentinelEvent } from '../../../src/protocol/sentinel/events.table.ts';
@@ -46,7 +47,7 @@ function isAbout(facts: Facts, master: string): boolean {
 const RECORDED_MASTER = 'mm';
 
 function payloadOf(world: World, facts: Facts, names: readonly string[]): string {
-  // The recorder dropped the `@ master` suffix and everything after it.
+  // Drop the ` @ <master>` suffix of the event text, as the recording harness did.
   let [text = ''] = String(facts['text']).split(' @ ');
   world.processes.forEach(({ host, port }, index) => {
     text = text.replaceAll(`${world.hosts[host]?.ip} ${port}`, names[index] ?? '');

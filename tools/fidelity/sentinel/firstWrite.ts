@@ -14,7 +14,7 @@ const PAUSE_US = 20_000;
 /** The client's reply timeout. A frozen master accepts the connection but does not reply. */
 const TIMEOUT_US = 300_000;
 
-/** After these events, a Sentinel directs clients to the new master. */
+/** The events after which a Sentinel directs clients to the new master. */
 const SENDS_ELSEWHERE: ReadonlySet<unknown> = new Set(['+promoted-slave', '+switch-master']);
 
 export function firstWriteMs(

@@ -9,16 +9,16 @@ import { drawAreas } from './drawAreas.ts';
 interface CampAreaProps {
   readonly now: Disagreement;
   /**
-   * If set, only this row is drawn, for a single node. If absent, a row is drawn for each group of
-   * nodes, below the column labels.
+   * If set, the chart draws only this row, which shows one node's view. Otherwise it draws column
+   * labels and a row for each group of nodes with the same view.
    */
   readonly row?: DescribedCamp;
   readonly className: string | undefined;
 }
 
 /**
- * Draws an area chart of which nodes have flagged which other nodes. The adjacent statements give
- * the same information as text.
+ * Draws an area chart of which nodes have marked which other nodes as failing. The text beside the
+ * chart gives the same information.
  */
 export function CampArea({ now, row, className }: CampAreaProps) {
   const t = useT();

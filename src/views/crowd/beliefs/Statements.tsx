@@ -13,7 +13,9 @@ import { formatStatement } from './formatStatement.ts';
 interface StatementsProps {
   readonly crowd: LargeCluster;
   readonly camp: DescribedCamp;
-  /** Expands this group, so that each of its nodes gets a separate row. */
+  /**
+   * Expands this group of nodes with the same view, so that each of its nodes gets a separate row.
+   */
   readonly onOpen: () => void;
   readonly isOpen?: boolean;
 }

@@ -1,6 +1,6 @@
 /**
- * Draws disagreement on a canvas: grey for healthy, hatched for FAIL, dotted for PFAIL, and a line
- * for a single node.
+ * Draws the area chart of failure flags in a large cluster: grey for healthy, hatched for FAIL,
+ * dotted for PFAIL, and a line where only a single node is flagged.
  */
 import type { Verdict } from '../../../charts/beliefs/campsOf.ts';
 import { layoutAreas, type DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
@@ -20,7 +20,10 @@ function verdictFill(
   return patternFill(context, PATTERNS[verdict], colour.paper, colour['ink-2'], 0.75);
 }
 
-/** @param labels the labels to draw above the bands; empty for no label row */
+/**
+ * @param labels the label to draw above each group of columns (band); if empty, the label row is
+ *   omitted
+ */
 export function drawAreas(
   surface: Surface,
   bands: readonly (readonly number[])[],
@@ -56,7 +59,10 @@ export function drawAreas(
   });
 }
 
-/** Draws the swatch shown before a statement. */
+/**
+ * Draws the colour swatch that precedes a statement about flagged nodes and matches their area in
+ * the chart.
+ */
 export function drawSwatch(surface: Surface, verdict: Verdict, isLine: boolean): void {
   const { context: c, palette, width, height } = surface;
   c.fillStyle = verdictFill(surface, verdict, isLine);

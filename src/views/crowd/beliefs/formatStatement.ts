@@ -5,8 +5,8 @@ import type { T } from '../../../i18n/useT.ts';
 import { describeGroup } from '../describeGroup.ts';
 
 /**
- * Formats a statement that says which sites or nodes have been flagged, with which flag, and by
- * what fraction of the nodes in the group.
+ * Formats a statement about what a group of observer nodes has flagged: which sites or nodes, with
+ * which flag, and what fraction of the observers did so.
  */
 export function formatStatement(t: T, crowd: LargeCluster, statement: Statement): string {
   const { verdict, subjects, scope, share } = statement;

@@ -11,7 +11,8 @@ export function shownBytes(bytes: string): string {
   if (bytes === '') return '""';
   const isCut = bytes.endsWith(GOES_ON);
   const codes = Uint8Array.from(isCut ? bytes.slice(0, -1) : bytes, (byte) => byte.charCodeAt(0));
-  // Decode as a stream, so that a character split by the truncation is dropped.
+  // Decode truncated bytes in streaming mode, so that a character split by the truncation is
+  // dropped.
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(codes, { stream: isCut });
   return isolate(text) + (isCut ? GOES_ON : '');
 }

@@ -25,7 +25,10 @@ import {
 import { chooseNode } from './chooseNode.ts';
 import type { MoveCamera } from './useCamera.ts';
 
-/** The state that gestures operate on. It changes with every camera move, even during a gesture. */
+/**
+ * The layout, camera view and drawing state that gestures operate on. It changes with every camera
+ * move, even during a gesture.
+ */
 export interface GestureContext {
   readonly layout: CrowdLayout;
   readonly view: CrowdView;
@@ -65,7 +68,7 @@ export class CrowdGestures {
     this.#down.set(event.pointerId, at);
     const [, other] = [...this.#down].find(([id]) => id !== event.pointerId) ?? [];
     if (other !== undefined) {
-      // Zoom around the stationary finger.
+      // A pinch zooms around the finger that did not move in this event.
       const factor = distance(at, other) / Math.max(1, distance(before, other));
       return move((camera) => zoomAt(layout, camera, other, factor));
     }
@@ -101,7 +104,8 @@ export class CrowdGestures {
 }
 
 /**
- * Selects the context menu's target.
+ * Determines what the context menu applies to, and selects the node under the pointer if there is
+ * one.
  *
  * @returns the link or fault under the pointer
  */

@@ -19,8 +19,8 @@ const keepCards = memoizeLast<readonly NodeSummary[]>();
 const keepSummaries = memoizeLast<readonly [RunSummary, RunSummary]>();
 
 /**
- * Returns a copy of the summary in which the nodes have the large cluster's colours, and which has
- * clients only if they should be drawn.
+ * Returns a copy of the run summary for drawing a large cluster. Its nodes have the colours of the
+ * large-cluster display, and it has clients only if they should be drawn.
  */
 export function tinted(crowd: LargeCluster, summary: RunSummary, hasClients: boolean): RunSummary {
   const nodes = keepCards([crowd], () =>

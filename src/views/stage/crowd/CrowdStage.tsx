@@ -27,8 +27,8 @@ import { useCamera } from './useCamera.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
 
 /**
- * The topology of a large run. The nodes are drawn as dots grouped by site, with the legend and the
- * shard detail row below. Each run starts zoomed out.
+ * The topology of a large cluster. The nodes are drawn as dots grouped by site, with the legend and
+ * a detail view of one shard below. Each run starts zoomed out.
  */
 export function CrowdStage() {
   const crowd = useCrowd();

@@ -34,7 +34,8 @@ export function ExceptionButtons({ view }: { readonly view: CrowdView }) {
     if (next !== null) chooseNode(next);
   }
 
-  // Sort by index, because a button that React moves would lose the focus.
+  // Sort the buttons by node index to keep their order stable, because a button loses the focus if
+  // React moves it.
   const listed = [...new Set([current, ...exceptions.slice(0, LISTED_MAX)])].toSorted(
     (a, b) => a - b,
   );

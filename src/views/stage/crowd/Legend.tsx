@@ -14,13 +14,16 @@ const RARE: readonly string[] = ['out', 'replaced', 'candidate', 'fine'];
 interface LegendProps {
   readonly crowd: LargeCluster;
   /**
-   * Whether nodes are drawn as full symbols. The legend keeps its size either way, because this
-   * flag depends on the space that the legend leaves.
+   * Whether nodes are drawn as full symbols rather than dots. The legend's size must not depend on
+   * this flag, because the flag itself depends on the space that the legend leaves.
    */
   readonly isNear: boolean;
 }
 
-/** Explains the dots, for the actual state or from one node's point of view. */
+/**
+ * The legend for the node dots of a large cluster, either for the actual state or from one node's
+ * point of view.
+ */
 export function Legend({ crowd, isNear }: LegendProps) {
   const t = useT();
   const isGod = useLayout(({ seenBy }) => seenBy < 0);

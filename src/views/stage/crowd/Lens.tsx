@@ -55,7 +55,10 @@ export function Lens({ crowd }: { readonly crowd: LargeCluster }) {
 
 interface LensCanvasProps {
   readonly crowd: LargeCluster;
-  /** A serialized `LensCast`, so that an unchanged status does not trigger a new layout. */
+  /**
+   * The nodes to show, as a serialized `LensCast`. A string is used so that an unchanged cluster
+   * status does not trigger a new layout.
+   */
   readonly cast: string;
   readonly isRed: boolean;
 }

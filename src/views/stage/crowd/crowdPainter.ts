@@ -23,8 +23,8 @@ function momentOf(scene: Scene, { isNear, inView, hasClients }: CrowdView): unkn
 }
 
 /**
- * Draws a large cluster in this view. Dots are static, so they are redrawn only when one of them
- * changes.
+ * Creates the painter that draws a large cluster for one camera position. Node dots are not
+ * animated, so they are redrawn only when one of them changes.
  */
 export function crowdPainter(crowd: LargeCluster, layout: CrowdView): StagePainter {
   const keepWalls = memoizeLast<readonly DrawnPartition[]>();

@@ -27,12 +27,15 @@ const NO_NODES: ReadonlySet<number> = new Set();
  */
 const FRAMED_MAX = 12;
 /**
- * The inner dot's size as a fraction of the radius. The gap to the outline distinguishes it from a
- * running master.
+ * The radius of the dot inside a dead master that is waiting for a failover, as a fraction of the
+ * node's radius. The gap to the outline distinguishes it from a running master.
  */
 const CORE = 0.7;
 
-/** @param paintDots an alternative way to draw the same dots */
+/**
+ * @param paintDots replaces the default function that draws the node dots, for example with a
+ *   cached version
+ */
 export function drawCrowd(
   given: CrowdScene,
   paintDots: (scene: CrowdScene) => void = drawDots,
@@ -95,8 +98,8 @@ function drawMarks(whole: CrowdScene): void {
   const { layout: view, palette, standing, crowd } = whole;
   const layout = { ...view, places: view.inView, byNode: view.places };
   const { hasClients } = view;
-  // A replication link between sites would cross a hundred unrelated nodes, so only the shard
-  // detail row shows it.
+  // Draw replication links only if the cluster has no sites. A link between sites would cross a
+  // hundred unrelated nodes, so only the shard detail view shows it.
   const hasTies = crowd.by === 'none';
   const summary = tinted(crowd, whole.summary, hasClients);
   const frame = frameFor(whole, layout, { hasClients, hasTies, hasBadNews: whole.beat !== null });

@@ -18,7 +18,10 @@ interface DotStyle {
   /** The dot's colour. Defaults to the node's hue. */
   readonly colour?: ColourName;
   readonly isPale?: true;
-  /** Whether the dot is drawn bolder than the others and is never dimmed. */
+  /**
+   * Whether the dot is emphasized, which means that it is drawn bolder than the others and is never
+   * dimmed.
+   */
   readonly isLoud?: true;
 }
 
@@ -116,8 +119,8 @@ const HEALTHY: readonly (number | undefined)[] = [
 const troubledShards = new WeakMap<ClusterStatus, ReadonlySet<number | undefined>>();
 
 /**
- * Whether to dim a node. While the user draws a partition, the nodes on its far side are dimmed.
- * Otherwise a node is dimmed if its shard is healthy and another shard is not.
+ * Whether to dim a node. While the user draws a partition line, the nodes that it would cut off are
+ * dimmed. Otherwise a node is dimmed if its shard is healthy and another shard is not.
  */
 function isDimmed({ lost, standing, crowd, seenBy }: CrowdScene, node: number): boolean {
   if (lost.size > 0 || seenBy >= 0) return lost.has(node);
@@ -135,7 +138,8 @@ function stylesOf(scene: CrowdScene, node: number): readonly LookName[] {
     return [BY_BELIEF[beliefOf(scene, node)] ?? (hasSlots ? 'serves' : 'copy')];
   }
   const mark = scene.standing.marks[node] ?? NodeMark.copy;
-  // In one node's view, replaced masters and partitions are not marked.
+  // When the cluster is shown from one node's point of view, replaced masters and partitions get no
+  // special style.
   if (scene.seenBy >= 0) return [field(scene, node, NodeField.slots) > 0 ? 'serves' : 'copy'];
   const isGone = mark === NodeMark.waits && field(scene, node, NodeField.state) !== ProcessState.up;
   return isGone ? ['pale', 'down'] : [BY_MARK[mark] ?? 'copy'];
@@ -145,8 +149,8 @@ function drawBatch(scene: CrowdScene, { look, hue, isFaint, places }: Batch): vo
   const { context: c, palette } = scene;
   const { shape, isLoud: isLarge = false } = look;
   const radius = dotRadius(scene);
-  // All replicas in a site may start elections at once, so their rings get thicker instead of
-  // larger, which would make them overlap.
+  // Only crosses are enlarged for emphasis. Candidates get thicker rings instead, because all
+  // replicas in a site may start elections at once and larger rings would overlap.
   const isOutsized = isLarge && shape === 'cross';
   const width = Math.max(isOutsized ? 2 : 1, radius * (isLarge ? 0.45 : 0.22));
   const r = shape === 'disc' ? radius : isOutsized ? Math.max(3, radius) : radius - width / 2;

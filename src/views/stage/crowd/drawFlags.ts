@@ -83,7 +83,7 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
       const text = words.say('crowd.asks', { name: nameAt(summary.nodes, node) });
       return { node, tone: 'vote', text };
     });
-  // No callouts are needed if the discs are large enough to contain their names.
+  // No callouts are needed if the node circles are large enough to contain their names.
   if (layout.isNear && layout.detail !== 'marks') return [];
   const flags = [
     ...named(few(marked(NodeMark.stuck), STUCK_MAX), 'failed'),
@@ -95,7 +95,9 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
   return flags.filter(({ node }, at) => flags.findIndex((one) => one.node === node) === at);
 }
 
-/** Finds a free position above the node, or else beside or below it. */
+/**
+ * Finds a free position for a callout: above the node if possible, otherwise beside or below it.
+ */
 function freeBox(
   { layout }: CrowdScene,
   { x, y }: NodePosition,
@@ -105,7 +107,7 @@ function freeBox(
   if (x < 0 || y < 0 || x > layout.width || y > layout.height) return undefined;
   const away = layout.pitch / 2 + 2;
   const middle = Math.max(halfX, Math.min(layout.width - halfX, x));
-  // A shard's replicas are below its master, so that position is tried last.
+  // Try the position below the node last, because a master's replicas are drawn there.
   return [
     { x: middle, y: y - away - halfY },
     { x: x + away + halfX, y },

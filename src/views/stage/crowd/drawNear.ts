@@ -1,4 +1,7 @@
-/** Draws nodes of a large cluster with full symbols, when zoomed in and in the shard detail row. */
+/**
+ * Draws nodes of a large cluster with full symbols instead of dots, when zoomed in and in the shard
+ * detail view.
+ */
 import { ringWidth, type StageLayout } from '../../../charts/stage/stageLayout.ts';
 import {
   CLIENT_END,
@@ -29,7 +32,7 @@ export function withoutRed(scene: Scene): Scene {
   return { ...scene, palette: { ...palette, colour } };
 }
 
-/** Draws shortened labels below the discs, because nodes are closer together in a large cluster. */
+/** Draws shortened labels below the nodes, because nodes are closer together in a large cluster. */
 export function drawShortLabels(scene: Scene): void {
   const { words } = scene;
   const short = { noLink: words.say('shards.noLink'), clusterDown: words.say('stage.rejects') };
@@ -119,7 +122,8 @@ export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): F
 
 /**
  * Returns the frame without its messages. When the actual state is shown, the failure detection
- * data is dropped too, because labels that name suspected nodes would cover only the nodes in view.
+ * data is dropped too, because labels that list suspected nodes would include only the visible
+ * nodes and so be incomplete.
  */
 export function withoutMessages({ frame, seenBy }: Scene): FrameView {
   const beliefs = seenBy < 0 ? NO_BELIEFS : frame.beliefs;

@@ -16,7 +16,8 @@ export function lensPainter(
     wallsOf: () => [],
     draw: (whole) => {
       const summary = tinted(crowd, whole.summary, false);
-      // Individual packets such as votes are not shown here.
+      // The shard detail view does not show individual packets such as votes, so remove them from
+      // the scene.
       const scene = {
         ...(isRed ? whole : withoutRed(whole)),
         summary,

@@ -1,4 +1,7 @@
-/** The text of the shard detail row: a headline, followed by the reason or the fix. */
+/**
+ * The text of the shard detail view: a headline about the shard's status, followed by the reason or
+ * the fix.
+ */
 import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { shardOfNode } from '../../../charts/crowd/lensLayout.ts';
 import type { ClusterStatus } from '../../../charts/crowd/ClusterStatus.ts';

@@ -7,8 +7,8 @@ import type { LinkEnd } from '../StageMenu.tsx';
 const MATES_MAX = 12;
 
 /**
- * Returns the link endpoints that the menu offers for nodes in a large cluster: the rest of their
- * shard, and each site.
+ * Returns the targets that the context menu offers for a link fault in a large cluster: the rest of
+ * the selected nodes' shard, and each site.
  */
 export function linkEnds(t: T, crowd: LargeCluster, group: readonly number[]): readonly LinkEnd[] {
   const own = new Set(group);

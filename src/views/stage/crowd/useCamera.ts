@@ -15,7 +15,7 @@ export type MoveCamera = (move: (camera: Camera) => Camera) => void;
 /** The wheel distance in px that doubles the zoom, and the px equivalent of one wheel line. */
 const DOUBLE_PX = 240;
 const LINE_PX = 40;
-/** A touchpad pinch arrives as Ctrl+wheel events with small steps. */
+/** Zoom multiplier for a touchpad pinch, which arrives as Ctrl+wheel events with small steps. */
 const PINCH_GAIN = 3;
 
 /** Manages a large cluster's camera. The wheel zooms, and the selection is always kept in view. */
@@ -31,7 +31,8 @@ export function useCamera(
   useEffect(() => {
     const element = field.current;
     const onWheel = (event: WheelEvent): void => {
-      // When embedded, the wheel scrolls the surrounding page.
+      // When the page is embedded in another page, let the wheel scroll that page, and zoom only
+      // with Ctrl.
       if (element === null || (EMBEDDING !== null && !event.ctrlKey)) return;
       event.preventDefault();
       const { left, top } = element.getBoundingClientRect();
