@@ -102,7 +102,8 @@ async function build(input, outDir, output) {
         ...CONSTANTS,
         input,
         output: { ...CONSTANTS.output, entryFileNames: '[name].mjs', ...output },
-        // On a busy machine, plugin timing warnings would be mixed into the program's own output.
+        // Disable plugin timing warnings, which on a busy machine would be mixed into the program's
+        // own output.
         checks: { pluginTimings: false },
       },
     },

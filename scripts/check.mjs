@@ -16,7 +16,7 @@ const PROJECTS = [
 /** @type {readonly (readonly [tool: string, args: readonly string[]])[]} */
 const STEPS = [
   ...PROJECTS.map((project) => /** @type {const} */ (['typescript/bin/tsc', ['-p', project]])),
-  // Without explicit folders, oxlint would lint node_modules.
+  // Pass the folders explicitly, because oxlint would otherwise lint node_modules too.
   ['oxlint/bin/oxlint', ['--deny-warnings', ...FILES]],
   ['oxfmt/bin/oxfmt', ['--check', ...FILES, 'index.html']],
   ['knip/bin/knip.js', []],

@@ -79,7 +79,8 @@ function box(style, children) {
 }
 
 /**
- * Lists each master with its replicas, then the Sentinels.
+ * Lists the nodes to draw in a lesson's preview image: each master with its replicas, then the
+ * Sentinels.
  *
  * @param {Lesson} lesson
  * @returns {readonly Actor[]}
@@ -139,7 +140,7 @@ function drawActor({ name, shard, isMaster, fate }, scale, paper) {
       height: size,
       alignItems: 'center',
       justifyContent: 'center',
-      // A Sentinel is a rounded square.
+      // Draw a Sentinel as a rounded square, and any other node as a circle.
       borderRadius: shard < 0 ? 12 * scale : size / 2,
       border: `${7 * scale}px solid ${hue}`,
       background: isFull ? hue : paper,

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 
 /**
- * Exits when the npm process that started this one is gone, which also stops this process's
- * children. npm's shell does not forward signals, and npm cannot do so when it is killed, so the
- * program would otherwise keep running.
+ * Makes this process exit when the npm process that started it is gone, which also stops its
+ * children. npm's shell does not forward signals, and npm cannot forward them when it is killed, so
+ * this process would otherwise keep running.
  */
 export function endWithNpm() {
   if (process.env['npm_lifecycle_event'] === undefined) return;

@@ -51,7 +51,7 @@ export function foldConstants() {
 }
 
 /**
- * Finds the tables of integers that a source file declares.
+ * Finds the constant objects with only integer values (tables) that a source file declares.
  *
  * @param {string} source
  */
@@ -93,7 +93,7 @@ function readTable(entries) {
 }
 
 /**
- * Collects a module's own tables and its imported tables, by their local names.
+ * Collects the constant integer tables that a module declares or imports, by their local names.
  *
  * @param {string} code without types
  * @param {string} id

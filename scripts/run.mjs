@@ -52,7 +52,7 @@ export function run(program, args, options = {}) {
 }
 
 /**
- * Runs a tool of node_modules by its script, so that no shell and no PATH is involved.
+ * Runs a tool from node_modules by its script path, so that no shell or PATH lookup is involved.
  *
  * @param {string} script path inside node_modules
  * @param {readonly string[]} args

@@ -31,7 +31,7 @@ const SLOW_UNIT_TESTS = [
 /** The browser tests that `npm test` runs: the main features in Chromium. */
 const QUICK_BROWSER_TESTS = ['kill', 'link', 'partition'].map((name) => `test/e2e/${name}.test.ts`);
 
-/** @param {string} file from the project's root */
+/** @param {string} file the test file's path relative to the project's root */
 export function isSlow(file) {
   if (file.startsWith('test/conformance/')) return true;
   if (file.startsWith('test/e2e/')) return !QUICK_BROWSER_TESTS.includes(file);

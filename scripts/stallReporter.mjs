@@ -19,7 +19,8 @@ function failRun(paths) {
   const report = process.env['SLOTSCOPE_UNHANDLED_ERRORS'];
   if (report !== undefined) writeFileSync(report, JSON.stringify(errors));
   console.error(`\n${message}. Still running: ${paths.join(', ')}`);
-  // `process.exit` would wait for a worker thread that is blocked in native code.
+  // Use SIGKILL, because `process.exit` would wait for a worker thread that is blocked in native
+  // code.
   process.kill(process.pid, 'SIGKILL');
 }
 

@@ -28,8 +28,8 @@ import { repeatCommand } from './testPlan.mjs';
  */
 export const BROKEN = Object.freeze({ passed: 0, failed: 1, failures: [] });
 /**
- * The niceness of low-priority test stages, which gives them half a CPU share. With less, they
- * would starve on a busy machine.
+ * The `nice` value of low-priority test stages, which gives them about half the normal CPU share.
+ * With less, they would starve on a busy machine.
  */
 const STEP_BACK = 3;
 const STACK_LINES = 4;

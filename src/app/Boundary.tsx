@@ -47,7 +47,8 @@ function OverlayFailure({ message, retry, dialog }: OverlayFailureProps) {
   const t = useT();
   const [isDismissed, setDismissed] = useState(false);
   useEffect(() => {
-    // Mark the dialog as closed, because keyboard shortcuts are disabled while a dialog is open.
+    // Mark the failed dialog as closed, because keyboard shortcuts stay disabled while a dialog
+    // counts as open.
     if (layoutStore.getState().dialog === dialog) openDialog(null);
     return layoutStore.subscribe((layout) => {
       if (layout.dialog === dialog) retry();

@@ -25,7 +25,7 @@ export function Centre() {
   const around = (pane: ReactNode): ReactNode => (
     <Columns>
       {pane}
-      {/* The Overview shows the fault toolbar below its own topology. */}
+      {/* Omit the fault toolbar on the Overview, which has its own below the topology. */}
       {tab !== 'overview' && (
         <div className={styles.faults}>
           <Boundary>

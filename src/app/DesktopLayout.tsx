@@ -14,7 +14,10 @@ import styles from './DesktopLayout.module.css';
 import { Dock } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
 
-/** The selected view above the failover timeline. Double-clicking a separator resets its size. */
+/**
+ * The desktop layout, with the selected view above the failover timeline. Double-clicking a
+ * separator resets its size.
+ */
 export function DesktopLayout() {
   const t = useT();
   const rows = useDefaultLayout({

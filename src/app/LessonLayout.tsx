@@ -16,7 +16,10 @@ import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
 import { useNodeFacts } from '../store/nodeFacts.ts';
 
-/** The lesson bar above the topology, with the Overview's charts or the step's panel beside it. */
+/**
+ * The page layout during a lesson: the lesson bar above the topology, with the Overview's charts or
+ * the step's panel beside it.
+ */
 export function LessonLayout() {
   const isRoom = useLayout((layout) => layout.isPresenting);
   const isDark = useLesson((lesson) => lesson.isDark);

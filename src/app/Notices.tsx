@@ -6,7 +6,8 @@ import { useSettings } from '../store/settings.ts';
 import styles from './Notices.module.css';
 
 /**
- * On a narrow page the top bar has two 44 px rows, and toasts must not cover its menus or clock.
+ * Distance of toasts from the top of the page, so that they do not cover the top bar. On a narrow
+ * page, the top bar has two 44 px rows.
  */
 const UNDER_TWO_LINES_PX = 92;
 const UNDER_BAR_PX = 50;

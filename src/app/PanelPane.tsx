@@ -4,7 +4,10 @@ import { subscribeToSections } from '../store/link/subscriptions.ts';
 import type { Panel } from '../views/Panel.ts';
 import { Boundary } from './Boundary.tsx';
 
-/** Renders a panel and, while it is visible, subscribes to the frame sections that it reads. */
+/**
+ * Renders a panel and, while it is visible, subscribes to the optional frame data that the panel
+ * needs.
+ */
 export function PanelPane({ panel }: { readonly panel: Panel }) {
   const { wants } = panel;
   useEffect(() => (wants ? subscribeToSections(wants) : undefined), [wants]);
@@ -20,7 +23,7 @@ function PanelContent({ panel }: { readonly panel: Panel }) {
   return panel.render();
 }
 
-/** Describes a panel as a tab. */
+/** Converts a panel's description to a tab for `TabPanes`. */
 export function asTab(panel: Panel, t: T) {
   return {
     name: panel.name,

@@ -19,8 +19,8 @@ import styles from './PhoneLayout.module.css';
 import { useIsShown } from './shownPanels.ts';
 
 /**
- * A single column: the headline, then the Overview's four charts or another view. All actions are
- * at the bottom.
+ * The phone layout. It is a single column with the headline, then the Overview's four charts or
+ * another view. All action buttons are at the bottom.
  */
 export function PhoneLayout() {
   const wanted = useLayout((layout) => layout.sheetTab);

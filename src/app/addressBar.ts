@@ -80,7 +80,7 @@ function actionFingerprint(): string {
 }
 
 /**
- * Opens the content of the current history entry.
+ * Opens the run, lesson or experiment that the current browser history entry refers to.
  *
  * @returns false if the entry is empty or was rejected
  */
@@ -100,27 +100,30 @@ function broughtLesson(): string | null {
   return typeof lesson === 'string' ? lesson : null;
 }
 
-/** Handles Back, Forward and a pasted link. */
+/** Handles the browser's Back and Forward buttons, and a link pasted into the address bar. */
 async function follow(): Promise<void> {
   const entry = entryNow();
   if (entry === written) return;
   written = entry;
   const isOpen = await (entry === '' ? openLast(() => openRun(DEFAULT_SETUP)) : openEntry());
-  // The user navigated again in the meantime.
+  // Stop if the user navigated to another history entry in the meantime.
   if (entry !== entryNow()) return;
   refusedAfter = isOpen ? null : actionFingerprint();
   if (isOpen && !isLessonOpen(lessonStore.getState())) await keepOpened();
   later();
 }
 
-/** Returns the current history entry's content as a string, which is empty on a first visit. */
+/**
+ * Returns the link or the user-supplied lesson in the current browser history entry, or an empty
+ * string on a first visit.
+ */
 function entryNow(): string {
   return linkInAddressBar() || (broughtLesson() ?? '');
 }
 
 /**
- * The address bar already has a link to this run, possibly in an older format. Keep that link until
- * the run changes.
+ * Treats the link in the address bar as the link to the open run, even if it uses an older format,
+ * so that it is not rewritten until the run changes.
  */
 async function keepOpened(): Promise<void> {
   writtenGeneration = runStore.getState().generation;
@@ -138,7 +141,7 @@ async function write(): Promise<void> {
   const answer = await askHost('run.link', null);
   const isTooLong = !answer.ok && answer.error.code === 'linkTooLong';
   if (!answer.ok && !isTooLong) return;
-  // The user navigated away in the meantime.
+  // Stop if the user navigated to another history entry in the meantime.
   if (isOpeningAddress() || entryNow() !== before) return;
   const link = answer.ok ? answer.value : '';
   if (isTooLong && longGeneration !== generation) notify('linkTooLong');

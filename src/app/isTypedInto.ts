@@ -1,4 +1,7 @@
-/** Selects text input fields, which excludes checkboxes and sliders. */
+/**
+ * A CSS selector for fields that the user types into. It excludes checkboxes, radio buttons and
+ * sliders.
+ */
 const FIELDS =
   'input:not([type="checkbox"], [type="radio"], [type="range"], [type="button"]), textarea, select, [contenteditable]';
 

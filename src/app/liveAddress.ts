@@ -5,7 +5,7 @@
 export function liveAddress(): string | null {
   const meta = document.querySelector<HTMLMetaElement>('meta[name="slotscope-live"]');
   if (meta === null) return null;
-  // Any access token is in the page's own query string.
+  // Pass on the page's query string, which contains the access token if there is one.
   const address = new URL(meta.content + location.search, location.href);
   address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
   address.hash = '';

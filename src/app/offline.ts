@@ -14,8 +14,8 @@ export function keepForOffline(): void {
 }
 
 /**
- * Unregisters the service worker, so that a cached page cannot replace the page that a bridge
- * serves.
+ * Unregisters the service worker, so that a cached page cannot replace the page that the bridge
+ * server serves for a live simulation.
  */
 export async function forgetOffline(): Promise<void> {
   if (!('serviceWorker' in navigator)) return;

@@ -9,11 +9,14 @@ import { settingsStore } from '../store/settings.ts';
 import { openLink } from '../files/sharedRuns.ts';
 
 const inTurn = oneAtATime();
-/** The total number of open requests, and the number still pending. */
+/**
+ * The total number of requests to open a lesson, experiment or run, and the number that are still
+ * pending.
+ */
 let requestCount = 0;
 let waiting = 0;
 
-/** Whether a request to open something else is pending. */
+/** Whether a request to open a lesson, experiment or run is still pending. */
 export function isOpeningAddress(): boolean {
   return waiting > 0;
 }

@@ -6,7 +6,7 @@ export interface OwnRun extends Pick<BuiltInRun, 'name' | 'title' | 'picture' | 
 }
 
 /**
- * Saved runs for a custom build of the page. `scripts/ownCourse.mjs` regenerates this module from
- * their folder.
+ * Additional saved runs for a custom build of the page. `scripts/ownCourse.mjs` regenerates this
+ * module from a folder of run files.
  */
 export const OWN_RUNS: readonly OwnRun[] = [];

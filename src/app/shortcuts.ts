@@ -90,7 +90,10 @@ function escape(): void {
   else selectNode(null);
 }
 
-/** Converts the fault table's `Shift R` to `Shift+r`. */
+/**
+ * Maps each fault's keyboard shortcut to its handler, converting the fault table's notation (`Shift
+ * R`) to the notation used here (`Shift+r`).
+ */
 const FAULT_LETTERS = Object.fromEntries(
   FAULT_KEYS.map((keys) => [
     keys.replace(/(\w)$/, (letter) => letter.toLowerCase()).replace(' ', '+'),

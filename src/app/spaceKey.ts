@@ -29,7 +29,9 @@ function onDown(event: KeyboardEvent): void {
   if (!event.repeat) togglePlaying();
 }
 
-/** Some browsers activate a button on keyup. */
+/**
+ * Suppresses the Space keyup event too, because some browsers activate the focused button on keyup.
+ */
 function onUp(event: KeyboardEvent): void {
   if (isOurs(event)) take(event);
 }

@@ -19,8 +19,9 @@ export class TracePick<Row> {
   }
 
   /**
-   * Returns the rows. The array keeps its identity until a row is added or dropped. @param epoch
-   * increases when the list is reset
+   * Returns the list's rows. The array keeps its identity until a row is added or dropped.
+   *
+   * @param epoch increases when the trace list is reset
    */
   read(
     list: Pick<TraceList, 'events' | 'dropped' | 'droppedBefore'>,

@@ -49,7 +49,8 @@ export async function requestOrNotify<K extends RequestName>(
   if (PLAYBACK_REQUESTS.has(name)) timesSteered++;
   const answer = await askHost(name, payload);
   if (answer.ok) endNotice('deed');
-  // A crash has its own screen, which may appear shortly after this reply.
+  // Show no notice for an engine crash, because it has its own screen, which may appear shortly
+  // after this reply.
   const isTold = runStore.getState().phase === 'crashed';
   if (!answer.ok && !isTold && answer.error.code !== 'crashed') notifyRefusal(answer.error);
   return answer;
@@ -58,7 +59,8 @@ export async function requestOrNotify<K extends RequestName>(
 /** Shows a notice for a rejected request. Errors from a live simulation have their own messages. */
 function notifyRefusal({ code, params = {}, text }: RequestError): void {
   const isOfLive = code.startsWith('live');
-  // Each limit that a user can exceed has its own error message, keyed by the `bound` parameter.
+  // An error about an exceeded limit has a specific message for each limit, keyed by the error's
+  // `bound` parameter.
   notify(
     isOfLive ? code : `error.${params['bound'] ?? code}`,
     isOfLive ? 'calm' : 'bad',
@@ -74,8 +76,9 @@ export async function giveInput(input: WorldInput): Promise<boolean> {
 }
 
 /**
- * Applies several inputs as one action, at the same simulated time. @returns false if all were
- * rejected
+ * Applies several inputs as one user action, at the same simulated time.
+ *
+ * @returns false if all inputs were rejected
  */
 export async function giveTogether(inputs: readonly WorldInput[]): Promise<boolean> {
   const [first] = inputs;
@@ -198,7 +201,7 @@ export function applyOpenedRun(opened: RunOpened): void {
     summary: isolateNames(opened.summary),
     sharedNote: opened.shared ?? null,
     sharedTitle: null,
-    // An earlier failure to open a link is no longer relevant.
+    // Clear the error of any link that failed to open earlier, because it is no longer relevant.
     linkError: null,
     crash: null,
     diagnosis: null,

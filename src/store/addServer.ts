@@ -45,8 +45,8 @@ function freeAddress(cards: readonly KnownNode[]): { readonly ip: string; readon
 export function newServer(cards: readonly KnownNode[], master: KnownNode | null): ProcessAddInput {
   const names = cards.map(({ name }) => name);
   const shards = Math.max(-1, ...cards.map(({ shard }) => shard)) + 1;
-  // Use the name of the shard's first node, because after a failover the master has a replica's
-  // name.
+  // Name the new replica after the shard's first node, such as A, because after a failover the
+  // current master has a replica's name, such as A/1.
   const first = cards.find(({ shard }) => shard === master?.shard)?.name ?? '';
   const nameOf = (at: number): string => (master === null ? shardLetter(at) : `${first}/${at}`);
   const { ip, port } = freeAddress(cards);

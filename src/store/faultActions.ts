@@ -25,7 +25,7 @@ interface FaultActionSpec extends FaultActionRow {
   readonly icon: FaultIcon;
 }
 
-/** The definition of each action, in menu order. */
+/** The definition of each fault action, in menu order. */
 export const FAULT_ACTION_SPECS = Object.fromEntries(
   FAULT_TYPES.flatMap((type) =>
     Object.entries(FAULT_ROWS[type].offers).map(([action, offer]) => [action, { ...offer, type }]),
@@ -86,8 +86,8 @@ function isUndoing(action: FaultAction): boolean {
 }
 
 /**
- * Returns the action for a shortcut that several actions share. Prefers the undo action if there is
- * a fault to undo.
+ * Returns the fault action for a keyboard shortcut that several actions share. Prefers the undo
+ * action if there is a fault to undo.
  */
 export function actionOfKey(keys: string, context: FaultContext): FaultAction {
   const sharing = FAULT_ACTIONS.filter((action) => FAULT_ACTION_SPECS[action].keys === keys);

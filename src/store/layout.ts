@@ -134,8 +134,8 @@ export function openDialog(dialog: DialogName | null): void {
 }
 
 /**
- * Whether the start dialog (lessons and runs) is available. It is not on an embedded page or when
- * attached to a bridge.
+ * Whether the start dialog (lessons and runs) is available. It is unavailable on an embedded page
+ * and while the page is attached to a live simulation.
  */
 export function canOpenStart(): boolean {
   return EMBEDDING === null && !runStore.getState().isLive;

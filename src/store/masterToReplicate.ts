@@ -20,16 +20,16 @@ interface Deployed {
 }
 
 /**
- * Returns the view with the highest config epoch. A partitioned Sentinel may have missed the last
- * failover.
+ * Returns the Sentinel view with the highest config epoch, because a partitioned Sentinel may have
+ * missed the last failover.
  */
 export function latestOf(views: readonly SentinelView[]): SentinelView | undefined {
   return views.toSorted((a, b) => b.configEpoch - a.configEpoch)[0];
 }
 
 /**
- * @param chosen the selected node, whose shard is used; if null, the master with the fewest
- *   replicas is used
+ * @param chosen the selected node, whose shard the new replica joins; if null, it replicates the
+ *   master with the fewest replicas
  */
 export function masterToReplicate(now: Deployed, chosen: NodeIndex | null): NodeIndex | null {
   const servers = now.cards.filter(holdsData);

@@ -80,8 +80,8 @@ let lastSerial = -1;
 let former = new Float64Array(0);
 
 /**
- * If the host has no free frame buffer, it sends a summary first and its frame later. The frame
- * loop calls this function to read such late frames.
+ * Reads the node fields from a frame that arrived after its summary, which happens when the host
+ * had no free frame buffer. The frame loop calls this function.
  */
 export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial: number): void {
   if (serial === lastSerial) return;

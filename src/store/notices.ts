@@ -9,9 +9,9 @@ import { createStore } from 'zustand/vanilla';
 import { selectionStore } from './selection.ts';
 
 /**
- * Determines when a notice is dismissed:
+ * A notice's topic, which determines when the notice is dismissed:
  *
- * - `deed`: on the next action or selection.
+ * - `deed`: on the user's next action or selection.
  * - `branch`: on a switch to another branch.
  * - `copy`: on the next copy to the clipboard.
  * - `file`: when another file is loaded.
@@ -19,7 +19,7 @@ import { selectionStore } from './selection.ts';
  */
 export type Topic = 'deed' | 'branch' | 'copy' | 'file' | 'run';
 
-/** The topic for each message code. Other codes are about the user's latest action. */
+/** The topic of each notice code. Unlisted codes are about the user's latest action. */
 const TOPICS: Readonly<Record<string, Topic>> = {
   branched: 'branch',
   copied: 'copy',

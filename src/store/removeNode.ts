@@ -27,7 +27,8 @@ export function removalOf(
   const staying = cards.find(({ index }) => index !== node && owns(index));
   if (leaving === undefined || staying === undefined) return null;
   const own = facts[node];
-  // A node that was already removed is an empty master that knows of no slot owners.
+  // Skip a node that has already been removed. Such a node is a master without slots that sees the
+  // cluster as down, because it knows no slot owners.
   if (own?.isMaster === true && own.slots === 0 && !own.isClusterOk) return null;
   if (owns(node)) return { step: 'empty', argv: emptyLine(staying, leaving) };
   return { step: 'remove', argv: delNodeLine(staying, leaving) };

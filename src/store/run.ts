@@ -16,7 +16,10 @@ import type { ResilienceReport } from '../protocol/ResilienceReport.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
 export interface RunState {
-  /** `loading` until a run is open; `crashed` after an engine assert; `lost` when the worker itself died. */
+  /**
+   * The run's phase: `loading` until a run is open, `crashed` after an assertion failed in the
+   * engine, and `lost` if the worker itself died.
+   */
   readonly phase: 'loading' | 'running' | 'crashed' | 'lost';
   readonly engineVersion: number;
   /**
@@ -40,7 +43,10 @@ export interface RunState {
   readonly sharedTitle: string | null;
   /** The diagnosis so far, or null if no problem has been detected. */
   readonly diagnosis: Diagnosis | null;
-  /** The resilience report so far, or null if it has not been requested since the last action. */
+  /**
+   * The resilience report so far, `asked` while it is awaited, or null if it has not been requested
+   * since the user's last action.
+   */
   readonly survey: ResilienceReport | 'asked' | null;
   /** Incremented whenever a run is opened. A change invalidates everything that was drawn. */
   readonly generation: number;

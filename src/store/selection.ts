@@ -7,14 +7,14 @@ export interface SelectionState {
   /** The node that the inspector, the console and keyboard shortcuts act on. */
   readonly node: NodeIndex | null;
   /**
-   * A selection of several nodes, such as one side of a drawn partition. Contains `node` unless it
-   * is empty.
+   * All selected nodes, such as one side of a partition that the user has drawn. Unless the list is
+   * empty, it includes `node`.
    */
   readonly group: readonly NodeIndex[];
   /** The selected link between two nodes. While a link is selected, no node is selected. */
   readonly link: readonly [NodeIndex, NodeIndex] | null;
   readonly slot: number | null;
-  /** `seq` of the selected trace event. */
+  /** The sequence number (`seq`) of the selected trace event. */
   readonly event: number | null;
   /** The node under the pointer or with keyboard focus. It is only lightly highlighted. */
   readonly hoverNode: NodeIndex | null;

@@ -6,7 +6,8 @@ import { traceStore } from './trace.ts';
 export function showLoss(): void {
   selectNewestLoss();
   showCentreTab('clients');
-  // The tab may already be open and scrolled down, or may be rendered only in the next frame.
+  // Scroll to the explanation in the next animation frame. The tab may already be open and scrolled
+  // down, or may not be rendered until then.
   requestAnimationFrame(() =>
     document.getElementById('losses')?.scrollIntoView({ block: 'nearest' }),
   );

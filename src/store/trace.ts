@@ -15,12 +15,15 @@ export class TraceList {
   /** The number of events that the page has dropped since the last reset. */
   dropped = 0;
   /**
-   * Events by `seq`. Includes the events in the list and, for a large run, causal events that were
-   * merged into groups and sent separately.
+   * Trace events by sequence number. It includes the events in the list and, for a large run,
+   * events that are causes of listed events but were aggregated by the host and sent separately.
    */
   readonly #known = new Map<number, TraceEvent>();
 
-  /** Adds events; those already known (same or smaller `seq`) are ignored. */
+  /**
+   * Appends events to the trace. An event is ignored if its `seq` is not higher than that of the
+   * last known event.
+   */
   append(events: readonly TraceEvent[], causes: readonly TraceEvent[] = []): void {
     for (const cause of causes) if (!this.#known.has(cause.seq)) this.#known.set(cause.seq, cause);
     for (const event of events) {

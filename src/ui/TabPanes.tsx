@@ -17,7 +17,7 @@ interface TabPanesProps<Name extends string> {
   readonly onChange: (name: Name) => void;
   readonly panes: readonly Pane<Name>[];
   readonly size?: 'small' | 'normal';
-  /** Content at the end of the tab row. */
+  /** Extra content to show at the end of the tab row. */
   readonly extra?: ReactNode;
   /** Content above the active pane. */
   readonly top?: ReactNode;

@@ -8,7 +8,7 @@ interface WholePageProps {
   readonly onClose: () => void;
   readonly title: string;
   readonly closeLabel: string;
-  /** The rest of the dialog's top bar. */
+  /** The content of the dialog's top bar, other than the back button and the title. */
   readonly bar: ReactNode;
   readonly children: ReactNode;
 }

@@ -23,7 +23,10 @@ export function loadBeforeLazyParts(load: Fetch): void {
   common = null;
 }
 
-/** If the shared load fails, every part fails, and the next fetch retries it. */
+/**
+ * Loads the code that all lazy parts depend on. If that fails, every part fails, and the next fetch
+ * tries again.
+ */
 function fetchCommon(): Promise<void> {
   common ??= loadCommon().catch((reason: unknown) => {
     common = null;

@@ -120,8 +120,8 @@ function allLinked(world: World, nodes: number): boolean {
 }
 
 /**
- * Whether every node sees distinct config epochs for all masters. Each node's view is checked,
- * because a node learns another node's epoch only from that node directly.
+ * Whether every node sees a distinct config epoch for each node that it knows. Each node's view is
+ * checked, because a node learns another node's epoch only from that node directly.
  */
 function epochsDiffer(world: World, nodes: number): boolean {
   for (let node = 0; node < nodes; node++) if (!seesDistinctEpochs(world, node)) return false;

@@ -103,7 +103,8 @@ function drawOperation(dice: Dice, { setup }: Swarm): WorldInput[] {
 
 /**
  * Generates inputs that make a node announce a wrong address and later its correct address again.
- * The correction is sent after a random delay, or at a time when the node is certain to be running.
+ * The correction is sent after a random delay, and repeated after the faults have ended, when the
+ * node is certain to be running.
  */
 function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
   const { setup, calmAtUs, nodeTimeoutMs } = swarm;

@@ -65,7 +65,9 @@ const REFUSALS = [
 export interface Repair {
   /** Number of open slots that the repair closed. */
   readonly closed: number;
-  /** A test finding for each slot that the repair could not close. */
+  /**
+   * A test finding about the first slot that is still open. Empty if the repair closed all slots.
+   */
   readonly findings: readonly Finding[];
 }
 

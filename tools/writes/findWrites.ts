@@ -37,7 +37,7 @@ export function allDataSets(
   { servers }: Deployment,
 ): readonly (ServerState | null)[] {
   // Nodes on one machine cannot be partitioned from each other and would change each other's data,
-  // so start them in separate turns.
+  // so let only one node per machine run at a time.
   const hostOf = (node: number): number | undefined => world.processes[node]?.host;
   const turnOf = (node: number): number =>
     servers.filter((other) => other < node && hostOf(other) === hostOf(node)).length;

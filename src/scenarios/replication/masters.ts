@@ -85,7 +85,7 @@ export const WATCHDOG_WIPE = scenario(
   ],
 );
 
-/** The power fails before the kernel's own writeback, which takes half a minute. */
+/** Cuts A's power before the kernel has flushed the writes by itself, which takes half a minute. */
 const POWER_CUT = [
   ...at(12.5, { type: 'host.powerCut', node: A }),
   ...at(14, { type: 'host.powerOn', node: A }),

@@ -40,7 +40,7 @@ export function scenario(
 
 const { hosts, processes } = expandSetup(STANDALONE_SETUP);
 
-/** A node's address, as REPLICAOF and FAILOVER take it. */
+/** Returns a node's address as `host port`, the format that REPLICAOF and FAILOVER expect. */
 export function addressOf(node: number): string {
   const process = processes[node];
   return `${hosts[process?.host ?? 0]?.ip} ${process?.port}`;

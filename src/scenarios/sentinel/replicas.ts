@@ -24,7 +24,9 @@ export const CHOSEN = scenario(
   ],
 );
 
-/** The backlog is so small that every replica needs a full sync from the new master. */
+/**
+ * Five replicas, and a backlog so small that every replica needs a full sync from the new master.
+ */
 const FIVE = { replicas: 5, config: { 'repl-backlog-size': '16384' } } as const;
 
 export const PARALLEL_SYNCS = scenario(
@@ -46,7 +48,7 @@ const SPLIT = [
   ...at(20, HEAL),
 ];
 
-/** These clients never learn that A was replaced. */
+/** Clients with a fixed address, which never learn that master A has been replaced. */
 const FIXED_ADDRESS = { workload: { fixedAddress: true } } as const;
 
 export const SPLIT_WRITERS = scenario(

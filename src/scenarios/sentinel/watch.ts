@@ -19,7 +19,7 @@ export const S3 = 5;
 export interface Deployment {
   readonly replicas?: number;
   readonly sentinels?: Partial<SentinelCounts>;
-  /** Directives for all servers. */
+  /** Configuration directives that apply to all servers. */
   readonly config?: RunSetup['config'];
   /** Per-node directives, which override `config`. */
   readonly own?: Readonly<Record<number, RunSetup['config']>>;

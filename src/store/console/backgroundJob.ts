@@ -1,6 +1,7 @@
 /**
- * Operator jobs that the page starts. Like shell jobs started with `&`, they run in the background:
- * the console shows their output and remains available for commands. Only one job runs at a time.
+ * Runs the `redis-cli --cluster` jobs that the page starts. Like shell jobs started with `&`, they
+ * run in the background: the console shows their output and remains available for commands. Only
+ * one job runs at a time.
  */
 import type { OperatorView } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -24,7 +25,7 @@ export function jobOf(operators: readonly OperatorView[]): OperatorView | undefi
   return operators.find(({ console, state }) => console === JOB_CONSOLE && state !== 'ended');
 }
 
-/** Suspends the program, like Ctrl-Z. `continueProgram` resumes it, like `fg`. */
+/** Suspends a running redis-cli job, like Ctrl-Z. `continueProgram` resumes it, like `fg`. */
 export function stopProgram({ console }: OperatorView): Promise<boolean> {
   return giveInput({ type: 'console.interrupt', console, how: 'stop' });
 }
@@ -33,14 +34,14 @@ export function continueProgram({ console }: OperatorView): Promise<boolean> {
   return giveInput({ type: 'console.interrupt', console, how: 'continue' });
 }
 
-/** Kills the program immediately. A slot that it was migrating stays open. */
+/** Kills a running redis-cli job immediately. A slot that it was migrating stays open. */
 export async function killProgram({ console }: OperatorView): Promise<void> {
   if (console !== JOB_CONSOLE) return interruptConsole();
   appendEntry('note', '^C');
   await giveInput({ type: 'console.interrupt', console });
 }
 
-/** Answers the job's prompt. */
+/** Sends the user's answer to a confirmation prompt of a running redis-cli job. */
 export function answerProgram({ console }: OperatorView, line: string): Promise<boolean> {
   appendEntry('prompt', line, '> ');
   return giveInput({ type: 'console.command', console, node: 0, argv: [line], follow: false });

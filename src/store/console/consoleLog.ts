@@ -34,7 +34,10 @@ export type PendingCommand = 'nothing' | 'answer' | 'messages' | 'program';
 /** Maximum number of console entries. Older entries are dropped, and the first line says so. */
 const ENTRIES_MAX = 500;
 const HISTORY_MAX = 200;
-/** A program's output is appended to a single entry until that entry exceeds this length. */
+/**
+ * The output of a redis-cli job is appended to a single console entry until that entry exceeds this
+ * many characters.
+ */
 const OUTPUT_CHARS = 10_000;
 
 export const consoleStore = createStore<ConsoleState>()(() => ({
@@ -79,7 +82,10 @@ export function applyConsoleReply(reply: ConsoleReply): void {
     consoleStore.setState({ node: reply.node });
 }
 
-/** Appends program output to the previous chunk, which may have ended in the middle of a line. */
+/**
+ * Appends a chunk of a redis-cli job's output to the previous chunk, which may have ended in the
+ * middle of a line.
+ */
 function appendOutput(text: string): void {
   const { entries } = consoleStore.getState();
   const last = entries.at(-1);
@@ -91,8 +97,8 @@ function appendOutput(text: string): void {
 }
 
 /**
- * Whether this reply completes the pending command. A redirected command is sent again, and a
- * message stream ends only on an error or a lost connection.
+ * Whether this reply completes the console's pending command. A redirection does not, because the
+ * command is sent again. A stream of messages ends only on an error or a lost connection.
  */
 function isLast({ kind }: ConsoleReply, underWay: PendingCommand): boolean {
   if (underWay === 'program') return kind === 'ended';

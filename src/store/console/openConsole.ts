@@ -13,6 +13,7 @@ export function showConsole(): void {
   coverSide(null);
   setDockOpen('console', true);
   showSheetTab('console');
-  // The panel may not be rendered until the next frame.
+  // Focus the input in the next animation frame, because the console panel may not be rendered
+  // until then.
   requestAnimationFrame(() => document.getElementById('console-input')?.focus());
 }

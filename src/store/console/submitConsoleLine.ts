@@ -45,7 +45,8 @@ export async function typeAt(node: NodeIndex, line: string): Promise<void> {
 
 async function runArguments(argv: readonly string[]): Promise<LineRefusal | null> {
   const word = argv[0]?.toLowerCase();
-  // A response to a program's prompt must not be interpreted as a command.
+  // While a redis-cli job is running, the line is an answer to its prompt and must not be
+  // interpreted as a console command.
   if (consoleStore.getState().underWay === 'program') return send(argv);
   if (word === 'clear') clearConsole();
   else if (word === 'connect' && argv.length === 3) return connect(argv[1] ?? '', argv[2] ?? '');

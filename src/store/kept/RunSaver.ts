@@ -12,7 +12,10 @@ import type { SavedRun, RunStorage } from './SavedRun.ts';
 export const UNNAMED_MAX = 20;
 
 export interface RunSnapshot extends Omit<SavedRun, 'key' | 'name'> {
-  /** Identifies the opened run and its branch. */
+  /**
+   * Identifies the open run and its branch, so that the next save of the same branch can replace
+   * this save.
+   */
   readonly line: string;
   /** The contents of the run's file. */
   readonly text: string;
@@ -20,7 +23,7 @@ export interface RunSnapshot extends Omit<SavedRun, 'key' | 'name'> {
 
 export class RunSaver {
   private readonly storage: RunStorage;
-  /** The key that was last saved for each run and branch (`line`). */
+  /** The storage key of the last save of each run and branch, keyed by `RunSnapshot.line`. */
   private readonly keys = new Map<string, string>();
   /**
    * The runs and branches (`line` values) that the user has named since the page was loaded. Later

@@ -21,7 +21,7 @@ export interface SavedRun {
 
 export interface StorageChange {
   readonly put?: SavedRun;
-  /** The file contents for `put`. Absent if the file is already stored. */
+  /** The contents of the run file for the run in `put`. Absent if that file is already stored. */
   readonly text?: string;
   readonly remove?: readonly string[];
 }

@@ -42,7 +42,8 @@ async function transact<T>(
     stores.addEventListener('abort', () => reject(stores.error ?? new Error('aborted')));
     try {
       done = work(stores);
-      // Commit explicitly, because a closing tab never reaches the automatic commit.
+      // Commit the IndexedDB transaction explicitly, because a tab that is closing never reaches
+      // the automatic commit.
       stores.commit();
     } catch (thrown) {
       stores.abort();

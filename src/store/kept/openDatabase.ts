@@ -23,7 +23,8 @@ export function openDatabase(): Promise<IDBDatabase> {
 async function connect(): Promise<IDBDatabase> {
   let database = await request();
   if (missingStores(database).length > 0) {
-    // Object stores can only be created during an upgrade.
+    // Reopen the database with a higher version, because IndexedDB can create the missing object
+    // stores only during an upgrade.
     database.close();
     database = await request(database.version + 1);
   }
@@ -36,7 +37,10 @@ async function connect(): Promise<IDBDatabase> {
   return database;
 }
 
-/** @param version if absent, the current version, or 1 for a new database */
+/**
+ * @param version the database version to open; defaults to the current version, or to 1 for a new
+ *   database
+ */
 function request(version?: number): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
     const blocked = new Error('another tab is blocking the database upgrade');
@@ -54,7 +58,8 @@ function request(version?: number): Promise<IDBDatabase> {
       reject(opening.error ?? new Error('the database cannot be opened'));
     });
     opening.addEventListener('success', () => {
-      // The promise of a blocked request has already been rejected, so its connection is unused.
+      // If the request was blocked, its promise has already been rejected, so close the connection
+      // that nothing will use.
       if (isUpgradeBlocked) opening.result.close();
       isUpgradeBlocked = false;
       resolve(opening.result);

@@ -10,7 +10,10 @@ import { newestFirst, RunSaver } from './RunSaver.ts';
 export interface SavedRuns {
   /** The saved runs, newest first. */
   readonly runs: readonly SavedRun[];
-  /** Why the last change could not be saved. */
+  /**
+   * Why the last change could not be saved: the browser's storage is full or disabled. Null if it
+   * succeeded.
+   */
   readonly trouble: 'full' | 'forbidden' | null;
   /** The most recently deleted run. It can be restored until the page is closed. */
   readonly deleted: { readonly run: SavedRun; readonly undo: () => Promise<void> } | null;
@@ -27,10 +30,16 @@ export function useKept<T>(select: (kept: SavedRuns) => T): T {
 /** Tabs announce their changes to each other on this channel. */
 const CHANNEL = 'slotscope.savedRuns';
 
-/** Why the last change failed. Reading the list successfully does not clear it. */
+/**
+ * Why the last change to the saved runs failed. Reading the list successfully does not clear this
+ * error.
+ */
 let changeTrouble: SavedRuns['trouble'] = null;
 
-/** @param change if absent, the list is only reloaded, since another tab may have changed it */
+/**
+ * @param change the change to apply to the saved runs; if absent, the list is only reloaded, since
+ *   another tab may have changed it
+ */
 export function changeSavedRuns(change?: () => Promise<void>): Promise<void> {
   return inTurn(async () => {
     if (change !== undefined) changeTrouble = await applyChange(change);

@@ -23,7 +23,10 @@ export interface OpenLesson {
   readonly isComing: boolean;
   /** The lesson and step being opened, once known. All earlier steps are simulated first. */
   readonly coming: { readonly lesson: Lesson; readonly at: number } | null;
-  /** The user's own actions during this step, oldest first. */
+  /**
+   * The faults and commands that the user entered manually during the current lesson step, oldest
+   * first.
+   */
   readonly deeds: readonly WorldInput[];
   /**
    * How the user's actions (`deeds`) are interpreted. `try` is the user's own attempt at the step's

@@ -21,8 +21,8 @@ export interface LessonAddress {
 }
 
 /**
- * Ignores trailing characters, such as punctuation from the surrounding sentence or text added by a
- * mail client.
+ * Matches the URL fragment of a lesson. Trailing characters are ignored, such as punctuation from
+ * the surrounding sentence or text added by a mail client.
  */
 const FORM = /^([a-z][a-z-]*)(?:\/(\d{1,3})?)?(?:\?(.*)|[^\w/-].*)?$/s;
 const SEED_MAX = 2 ** 32 - 1;

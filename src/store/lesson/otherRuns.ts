@@ -35,8 +35,8 @@ export function useOtherRuns(): OtherRuns {
 export async function playOtherRuns(way: SuspendedLesson): Promise<void> {
   if (otherRunsStore.getState().runs !== null) return;
   const hostsMax = way.state.facts.setup.processes.length > SHARED_NODES_MAX ? 1 : HOSTS_MAX;
-  // Use one pool per worker. A pool that receives requests sequentially uses a single host, so all
-  // its requests go to the same run.
+  // Use a separate pool for each worker. A pool that receives requests one at a time uses a single
+  // host, so all requests for one lesson run reach the same simulation.
   const count = Math.min(hostsMax, new WorkerPool().count);
   const own = (pools = Array.from({ length: count }, () => new WorkerPool()));
   otherRunsStore.setState({ runs: [] });

@@ -39,7 +39,7 @@ import { workingStore } from './working.ts';
 /** The state of one lesson session, from opening the lesson until leaving it. */
 interface LessonSession {
   readonly player: LessonPlayer;
-  /** Steps before this index are simulated without being shown. */
+  /** Lesson steps before this index are simulated without being shown. */
   toldFrom: number;
   isOver: boolean;
   /** Number of player operations in progress. */
@@ -49,7 +49,10 @@ interface LessonSession {
 }
 
 let visit: LessonSession | null = null;
-/** Whether the run being opened belongs to the lesson. */
+/**
+ * Whether the lesson itself is currently opening a run, in which case that run must not close the
+ * lesson.
+ */
 let isOpening = false;
 
 const LEFT: RequestError = { code: 'lessonLeft', text: 'The lesson was closed.' };
@@ -148,8 +151,8 @@ function begin(
     lessonStore.setState({ isComing: true, coming: { lesson, at } });
     void busy(work).then(() => {
       if (visit !== mine || !lessonStore.getState().isComing) return;
-      // The requested step was not reached: an expected event did not occur, or the run could not
-      // be opened.
+      // The requested lesson step was not reached, because an expected event did not occur or the
+      // run could not be opened. Show the last step that was reached, if any.
       mine.toldFrom = 0;
       if (player.state === null) close();
       else show(mine, player.state);
@@ -311,13 +314,14 @@ async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void
 
 function show(mine: LessonSession, state: LessonState): void {
   if (state.at < mine.toldFrom) return;
-  // The step's side panel needs a selected node.
+  // If the lesson step shows a side panel, make sure that a node is selected, because the panel
+  // describes the selected node.
   const { look } = state.lesson.steps[state.at] ?? {};
   const hasPanel = look !== undefined && look !== 'timeout';
   if (hasPanel && selectionStore.getState().node === null) selectNode(0);
   const isSameStep = lessonStore.getState().state?.at === state.at;
-  // After a replay at real speed, keep the phases on screen so that the user can compare their
-  // durations.
+  // After a replay at real speed, keep the failover's phases on screen so that the user can compare
+  // their durations.
   const isMeasured = isSameStep && isReplaying(slowMotionStore.getState());
   const isBrought = !LESSONS.includes(state.lesson);
   lessonStore.setState({ state, isBrought, deeds: [], own: null, isComing: false });
@@ -328,7 +332,10 @@ function show(mine: LessonSession, state: LessonState): void {
   else if (!isBrought) markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
 }
 
-/** A placeholder segment that highlights nothing in the topology while the user reads. */
+/**
+ * A placeholder slow-motion segment that highlights nothing in the topology while the user reads a
+ * lesson step.
+ */
 const IDLE_SEGMENT: SlowSegment = { name: 'pass', untilUs: 0, seconds: 0 };
 
 lessonStore.subscribe(({ deeds, state, own }, former) => {

@@ -1,6 +1,6 @@
 /**
- * Adapts a WebSocket connection to a bridge to the Worker interface. Messages are sent as JSON and
- * frames as binary.
+ * Wraps a WebSocket connection to the bridge server in the Worker interface. Messages are sent as
+ * JSON and frames as binary.
  *
  * Buffers cannot be transferred back over a socket, so returned frames are discarded.
  */

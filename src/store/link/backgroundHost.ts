@@ -24,7 +24,7 @@ export function askInBackground<K extends RequestName>(
   try {
     link ??= makePort && new WorkerLink(makePort(), SINK, () => (link = null));
   } catch {
-    // The site's security policy does not allow a second worker.
+    // The hosting site's security policy does not allow a second worker, so do not try again.
     makePort = null;
   }
   if (link !== null) return link.ask(name, payload);

@@ -15,7 +15,10 @@ export interface Draw {
 }
 
 const draws = new Set<Draw>();
-/** Callbacks that have thrown. Each is reported once, not on every frame. */
+/**
+ * Draw callbacks that have thrown an error. Each callback's error is reported once, not on every
+ * frame.
+ */
 const reported = new WeakSet<Draw>();
 let handle = 0;
 
@@ -32,8 +35,8 @@ function turn(timeMs: number): void {
     try {
       draw(frames.latest, timeMs, frames.serial);
     } catch (thrown) {
-      // React error boundaries do not catch errors in animation frame callbacks, and the remaining
-      // panels must still be drawn.
+      // Catch the error here, because React error boundaries do not cover animation frame callbacks
+      // and the remaining panels must still be drawn.
       report(draw, thrown);
     }
   }
@@ -48,7 +51,9 @@ function report(draw: Draw, thrown: unknown): void {
 }
 
 /**
- * Registers a callback that needs only the animation clock. @returns a function that unregisters it
+ * Registers a per-frame callback that needs only the animation clock.
+ *
+ * @returns a function that unregisters the callback
  */
 export function onTick(draw: (timeMs: number) => void): () => void {
   return onFrame((_frame, timeMs) => draw(timeMs));

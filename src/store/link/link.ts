@@ -17,7 +17,10 @@ import { applyPassedLag } from '../passedLag.ts';
 
 let link: WorkerLink | null = null;
 
-/** Read by the frame loop only. */
+/**
+ * The latest frame from the host. Changes to it do not trigger React renders, so it is polled,
+ * mainly by the animation loop.
+ */
 export const frames = new FrameBuffer((buffer) => link?.returnFrame(buffer));
 
 /** Connects to a new host and closes any previous connection. Resolves when the host is ready. */

@@ -13,8 +13,9 @@ import { askHost } from './link.ts';
 const REQUESTS = { diagnosis: 'run.diagnose', survey: 'run.survey' } as const;
 
 /**
- * Whether the open run is small enough for what-if simulations. @param isTold whether to show a
- * notice if it is not
+ * Whether the open run is small enough for what-if simulations.
+ *
+ * @param isTold whether to show a notice if the run is too large
  */
 export function canRunWhatIfs(isTold = false): boolean {
   const refusal = tooLargeToTry(runStore.getState().setup?.processes.length ?? 0);

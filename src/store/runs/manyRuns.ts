@@ -81,8 +81,8 @@ export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
 }
 
 /**
- * Called when the form opens. If it has not been edited or submitted, it is rebuilt from the open
- * run.
+ * Prepares the experiment form when it opens. If the form has not been edited or submitted, it is
+ * rebuilt from the open run.
  */
 export function prepareQuestion(): void {
   const { question, topic, isUntouched, inquiry } = manyRunsStore.getState();

@@ -25,11 +25,14 @@ import {
 } from '../../analysis/story/sentinelOptions.ts';
 import { outageDuringUs, outcomeOf } from '../../analysis/outcome.ts';
 
-/** Settings to change; the rest stays as in the baseline. */
+/**
+ * The settings that an alternative run changes. All other settings are the same as in the baseline
+ * run.
+ */
 export interface Change {
   readonly config?: Readonly<Record<string, string>>;
   readonly workload?: Partial<WorkloadSetup>;
-  /** Settings of all Sentinels. */
+  /** Options to change on all Sentinels. */
   readonly sentinels?: SentinelOptions;
   /** Makes clients with a fixed address discover the master through Sentinel instead. */
   readonly asksSentinels?: true;
@@ -65,8 +68,8 @@ export interface Comparison {
   /** The compared runs, starting with the baseline. */
   readonly tried: readonly ComparedRun[];
   /**
-   * The generation counter and branch ID that identify the open run while it is one of the compared
-   * runs. Within a branch, inputs are only ever added.
+   * The generation counter and branch ID of the open run, while it is one of the compared runs.
+   * They are used to detect that the user has switched to another run or branch.
    */
   readonly generation: number;
   readonly branch: number;
@@ -130,8 +133,8 @@ export async function reopen(comparison: Comparison, setup: RunSetup): Promise<b
 }
 
 /**
- * Adapts the inputs to an alternative setup. Later workload changes and added Sentinels get the
- * same changes as the initial ones.
+ * Adapts the baseline's inputs to an alternative setup. Inputs that change the workload or add a
+ * Sentinel get the same setting changes as the initial setup.
  */
 function inputsFor({ inputs, tried }: Comparison, setup: RunSetup): readonly TimedInput[] {
   const { workload } = setup;

@@ -25,8 +25,8 @@ export function watchSafety(): () => void {
 }
 
 /**
- * Whether processes share a machine or a site, or the setup is an imported cluster with its real
- * node IDs.
+ * Whether the deployment may have a hidden single point of failure, because processes share a
+ * machine or a site, or because it is an imported real cluster.
  */
 function isWorthAsking({ processes, network }: RunSetup): boolean {
   const isOwn = processes.some(

@@ -9,9 +9,15 @@ import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { requestWhatIfs, canRunWhatIfs } from '../link/requestWhatIfs.ts';
 import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
 
-/** Time to wait after an action, so that its effect is visible to clients and to the user. */
+/**
+ * Time to wait after a user action before diagnosing, so that the action's effect is visible to
+ * clients and to the user.
+ */
 const SETTLED_US = 2_000_000;
-/** Minimum duration of a symptom. A shorter one may just be a gap in client traffic. */
+/**
+ * Minimum duration of a symptom before it is diagnosed. A shorter symptom may just be a gap in
+ * client traffic.
+ */
 const LASTING_US = 1_000_000;
 /**
  * The diagnosis is repeated after this time, because the state may have changed without any action.
@@ -76,7 +82,8 @@ function consider(run: RunState): void {
   if (!canRunWhatIfs()) return;
   const own = asked;
   const hear = (known: Diagnosis): void => {
-    // Partial results are shown as they arrive, unless an earlier search has already found more.
+    // Show partial diagnosis results as they arrive, unless the diagnosis on screen is already more
+    // complete.
     const former = runStore.getState().diagnosis;
     const isWorse =
       former !== null && !known.isComplete && (former.isComplete || former.toTry > known.toTry);
@@ -86,9 +93,10 @@ function consider(run: RunState): void {
 }
 
 /**
- * The cost of undoing a fault changes when a replica is promoted. For example, restarting an empty
- * master loses writes only before that. A lasting problem keeps its diagnosis, because repeated
- * failovers may be the problem.
+ * Whether the diagnosis is outdated because a replica has been promoted since, which changes the
+ * cost of undoing a fault. For example, restarting an empty master loses writes only before the
+ * promotion. A persistent problem keeps its diagnosis, because repeated failovers may be the
+ * problem.
  */
 function isOutdated({ diagnosis, summary, transport }: RunState): boolean {
   if (diagnosis?.isComplete !== true || isLasting(diagnosis)) return false;

@@ -5,7 +5,7 @@ import { createStore } from 'zustand/vanilla';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface ShownFuture {
-  /** The time at which the simulation started (`atUs`), and its duration (`forUs`). */
+  /** The time at which the what-if simulation started (`atUs`), and its duration (`forUs`). */
   readonly atUs: number;
   readonly forUs: number;
   readonly events: readonly TraceEvent[];

@@ -12,7 +12,8 @@ interface Show {
   readonly isStill: boolean;
   isOver: boolean;
   /**
-   * Resolves the current wait, either for the next still frame or for the end of the last segment.
+   * Ends the current wait, which is either for the user to advance to the next still frame or for
+   * the last slow-motion segment to finish.
    */
   wake: () => void;
 }
@@ -20,8 +21,8 @@ interface Show {
 let show: Show | null = null;
 
 /**
- * Plays the segments. Resolves when the run reaches the end of the last one, or when `endSegmentPlayback` is
- * called.
+ * Plays slow-motion segments. Resolves when the run reaches the end of the last segment, or when
+ * `endSegmentPlayback` is called.
  */
 export async function playSegments(beats: readonly SlowSegment[]): Promise<void> {
   endSegmentPlayback();

@@ -21,7 +21,10 @@ export interface SlowMotionState {
   readonly slows: (typeof SLOWING)[number];
   /** Whether a failover has been shown in slow motion since the page loaded. */
   readonly wasShown: boolean;
-  /** The segments being played or shown as still frames. Empty during normal playback. */
+  /**
+   * The slow-motion segments that are being played or shown as still frames. Empty during normal
+   * playback.
+   */
   readonly beats: readonly SlowSegment[];
   /** The times of the remaining still frames, in reduced-motion mode. */
   readonly stills: readonly number[];
@@ -64,19 +67,25 @@ const WITHIN_US = 30_000_000;
  * client write marks the recovery.
  */
 const PROPAGATION_US = 100_000;
-/** On-screen seconds for a segment that does not end at one of the predefined events. */
+/**
+ * Playback duration, in seconds, of the remaining period after the last failover event that has its
+ * own slow-motion segment.
+ */
 const REST_S = 2;
 
-/** Sequence number of the latest lookahead. A newer one supersedes earlier results. */
+/**
+ * Sequence number of the latest request to simulate ahead for a failover. The results of earlier
+ * requests are discarded.
+ */
 let lastPlan = 0;
 let plannedAt = '';
 /**
- * Whether a seek between slow-motion segments is in progress. The host plays no segment during that
- * time.
+ * Whether a seek between slow-motion segments is in progress. The host plays no segment during the
+ * seek, but slow motion has not ended.
  */
 let isPassing = false;
 
-/** Seeks to `atUs` and plays these segments from there. */
+/** Seeks to `atUs` and plays the given slow-motion segments from there. */
 export async function playFrom(atUs: number, legs: readonly SlowSegment[]): Promise<void> {
   slowMotionStore.setState({ beats: legs, stills: [] });
   const wasSteered = watchPlaybackControl();
@@ -155,7 +164,7 @@ async function showStills(fromUs: number, beats: readonly SlowSegment[]): Promis
   await nextSegment();
 }
 
-/** Skips the rest of the current segment, or advances to the next still frame. */
+/** Skips the rest of the current slow-motion segment, or advances to the next still frame. */
 export async function nextSegment(): Promise<void> {
   const { beats, stills } = slowMotionStore.getState();
   const [still, ...later] = stills;
@@ -184,7 +193,9 @@ export function isReplaying({ beats }: Pick<SlowMotionState, 'beats'>): boolean 
   return beats[0]?.name === 'real';
 }
 
-/** Returns the segment that contains the run's current time. */
+/**
+ * Returns the slow-motion segment that contains the run's current time, or null if there is none.
+ */
 export function currentSegment(
   { beats }: Pick<SlowMotionState, 'beats'>,
   { transport }: Pick<RunState, 'transport'>,

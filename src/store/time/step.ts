@@ -12,7 +12,10 @@ import { runStore } from '../run.ts';
 export const STEP_UNITS = ['message', 'tick', 'event'] as const;
 export type StepUnit = (typeof STEP_UNITS)[number];
 
-/** The keyboard shortcut for each unit, which also selects that unit. */
+/**
+ * The keyboard shortcut that steps by each unit. Using a shortcut also makes that unit the current
+ * one.
+ */
 export const STEP_KEYS = { message: 'M', tick: 'T', event: 'E' } as const;
 
 const unitStore = createStore<{ readonly unit: StepUnit; readonly isStepping: boolean }>()(() => ({
@@ -41,7 +44,10 @@ export function stepBy(unit: StepUnit): void {
   step(false);
 }
 
-/** @param isBack go to just before the previous step, so that a forward step repeats it */
+/**
+ * @param isBack whether to step backwards, to just before the previous step, so that the next
+ *   forward step repeats it
+ */
 export function step(isBack: boolean): void {
   cursorStore.setState({ atUs: null });
   unitStore.setState({ isStepping: true });

@@ -29,8 +29,8 @@ export function drawingAsSvg(painter: Painter, definitions: Definitions, paper: 
 }
 
 /**
- * Unsupported drawing methods, which the page does not use. Ignoring them would produce a wrong
- * image.
+ * Canvas methods that the SVG export does not support and that the page does not use. Ignoring a
+ * call to one of them would produce a wrong image.
  */
 const UNSUPPORTED: ReadonlySet<string | symbol> = new Set(['arcTo', 'ellipse', 'putImageData']);
 

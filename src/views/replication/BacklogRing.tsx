@@ -12,7 +12,7 @@ import styles from './BacklogRing.module.css';
 
 const RING: Ring = { centre: 130, radius: 78, outerRadius: 106 };
 const SIZE = 2 * RING.centre;
-/** The margin above and below the backlog ring. It is small because no labels are drawn there. */
+/** The margin above and below the backlog ring, where no labels are drawn. */
 const MARGIN = 8;
 
 interface BacklogRingProps {

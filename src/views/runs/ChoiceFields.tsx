@@ -5,8 +5,8 @@ import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 
 /**
- * An example of each setting that an experiment can compare in addition to the ordinary Redis
- * directives.
+ * Examples of the settings that an experiment can compare, including each setting that is specific
+ * to Slotscope.
  */
 const EXAMPLES = [
   'cluster-node-timeout 5000',

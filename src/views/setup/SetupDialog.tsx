@@ -46,8 +46,8 @@ function SetupBody() {
   const opened = useRun((run) => run.setup);
   const setup = opened && countSetup(opened);
   const [form, setForm] = useState<SetupForm | null>(setup && formToBegin(setup));
-  // Remember whether the traffic to replay failed to parse, so that the run cannot start without it
-  // unnoticed.
+  // Whether the commands to replay failed to parse. If so, the run must not start, because the
+  // commands would be dropped silently.
   const [isReplayWrong, setReplayWrong] = useState(false);
   const change = (part: Partial<SetupForm>) => setForm((now) => now && { ...now, ...part });
   const onReplay = (replay: SetupForm['replay'], isWrong: boolean): void => {

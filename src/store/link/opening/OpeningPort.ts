@@ -57,13 +57,18 @@ export class OpeningPort implements WorkerPort {
    */
   #hasArrived = false;
   /**
-   * Whether a play request is in flight. Until it is handled, the engine may still report that it
-   * is paused.
+   * Whether a `transport.play` request is in flight. Until the engine has handled it, the engine
+   * may still report that it is paused.
    */
   #isStarting = false;
-  /** Requests queued until the engine has reached the page's position. */
+  /**
+   * Requests from the page that are queued until the engine has caught up with the time on screen.
+   */
   #waiting: Request[] = [];
-  /** Events that the engine sent while catching up. */
+  /**
+   * Events that the engine sent while it was catching up with the recording. They are delivered
+   * when the engine takes over.
+   */
   #early: EventMessage[] = [];
 
   constructor(worker: WorkerPort, opening: Promise<Opening | null>) {
@@ -144,8 +149,8 @@ export class OpeningPort implements WorkerPort {
   }
 
   /**
-   * Asks the engine to advance to the time that the playback will have reached when the engine gets
-   * there.
+   * Asks the engine to advance to the time that the recording's playback will have reached once the
+   * engine is ready.
    */
   #catchUp(): void {
     const [opening, playback] = [this.#opening, this.#playback];
@@ -154,8 +159,8 @@ export class OpeningPort implements WorkerPort {
     if (this.#goalUs !== null && atUs >= this.#goalUs)
       this.#order({ id: CATCH_UP, name: 'transport.seek', payload: { atUs } });
     else {
-      // Also reopen the run if the engine has overshot, because an action in the past would create
-      // a branch.
+      // Open the run at the target time. This also applies if the engine has already passed that
+      // time, because after seeking back, the user's next action would create a branch.
       this.#early = [];
       this.#order({ id: CATCH_UP, name: 'run.open', payload: { ...opening.request, atUs } });
     }
@@ -183,7 +188,10 @@ export class OpeningPort implements WorkerPort {
     this.#end();
   }
 
-  /** Ends the playback. From now on, messages pass directly between the page and the worker. */
+  /**
+   * Stops playing the recording. From now on, messages pass directly between the page and the
+   * worker.
+   */
   #end(): void {
     this.#playback?.stop();
     [this.#opening, this.#playback] = [null, null];

@@ -46,7 +46,7 @@ export class Playback {
     return Math.max(frame?.nowUs ?? 0, this.shownUs);
   }
 
-  /** Makes the playback stop when it reaches `atUs`, which must be in the future. */
+  /** Makes the recording's playback stop when it reaches `atUs`, which must be in the future. */
   stopAt(atUs: number, onStop: () => void): void {
     this.#stop = { atUs, onStop };
   }

@@ -2,8 +2,8 @@ import type { Opening } from '../../../protocol/Opening.ts';
 import { readOpening } from './readOpening.ts';
 
 /**
- * The URL of the recording, filled in by the build (`scripts/openingFile.mjs`). Without it, nothing
- * is shown until the engine has loaded.
+ * The URL of the recording of the default run's first seconds, filled in by the build
+ * (`scripts/openingFile.mjs`). Without the recording, nothing is shown until the engine has loaded.
  */
 const ADDRESS = 'OPENING_FILE';
 
