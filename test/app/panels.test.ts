@@ -13,7 +13,8 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-// `stage` was renamed, and an unknown name opens the first view.
+// The saved view name `stage` is from an earlier version. Like any unknown name, it opens the first
+// panel.
 test('a selected view saved by an earlier version maps to a current panel', () => {
   expect(CENTRE_PANELS[0]?.panel.name).toBe('overview');
   const kept = ['slots', 'replication', 'beliefs', 'clients'];

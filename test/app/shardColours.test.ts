@@ -13,7 +13,10 @@ const THEMES = ['light', 'dark'] as const;
 const BLIND = EYES.filter((eyes) => eyes !== 'all');
 const HUES = [0, 1, 2, 3, 4, 5, 6, 7];
 
-/** These colours must be recognizable at a glance. The other states also have their own symbols. */
+/**
+ * The alarm colours, which must be recognizable at a glance. The other states also have their own
+ * symbols.
+ */
 const ALARMS = ['suspect', 'suspect-mark', 'failed', 'lost'];
 const OTHERS = ['ok', 'paused', 'vote', 'repl'];
 

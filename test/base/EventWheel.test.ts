@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { EventWheel } from '../../src/base/EventWheel.ts';
 
 /**
- * Delays that cover every level of the wheel: the same µs, the same window, later windows and
- * overflow.
+ * Delays that cover every level of the timing wheel: the same µs, the current time window, later
+ * windows and overflow.
  */
 const delay = fc.oneof(
   fc.integer({ min: 0, max: 3 }),

@@ -37,7 +37,7 @@ function endOf(socket: Socket): Promise<void> {
   return new Promise((resolve) => socket.once('close', () => resolve()));
 }
 
-/** The line of STATUS about a node. */
+/** Returns the line of the STATUS output that describes the given node. */
 async function lineOf(bench: SocketBench, node: string): Promise<string> {
   const lines = (await bench.order('STATUS')).split('\n');
   return lines.find((line) => line.startsWith(bench.named(node))) ?? '';
@@ -126,7 +126,8 @@ test('a node restarts on another port, keeps it and is addressed by it', async (
 
 test('a page that names no port gets the next free one', async () => {
   const bench = await start();
-  // The control port follows the nodes' ports.
+  // The control port comes directly after the nodes' ports, so the next unused port is the one
+  // after it.
   const next = bench.port + 3;
   const isFree = await occupy(next).catch(() => null);
   const input = { type: 'node.restart', node: 0, files: 'kept', address: 'new' } as const;

@@ -200,7 +200,10 @@ export class Draw {
     return taken.flat().map((word) => this.ended(this.cased(word)));
   }
 
-  /** Occasionally appends a zero byte, at which Redis ends an option as a C string. */
+  /**
+   * Occasionally appends a zero byte to an option. Redis compares options as C strings, so it
+   * ignores everything from that byte on.
+   */
   private ended(word: string): string {
     return this.chance(1) ? `${word}\0${this.pick(['', 'z'])}` : word;
   }

@@ -4,12 +4,12 @@ import type { Draw } from './Draw.ts';
 export type Argv = readonly string[];
 
 /**
- * How two replies may differ.
+ * How the real and the simulated reply may differ.
  *
  * `exact`: not at all. `unordered`: the elements of the outermost array may be in any order (hash
  * tables). `unorderedPairs`: its pairs may be in any order. `near`: numbers may differ by up to
  * 2000 (clocks). `moments`: only timestamps may differ by that much. `words`: the words of each
- * string may be in any order (rules listed in hash table order), and numbers and `name=value`
+ * string may be in any order (ACL rules listed in hash table order), and numbers and `name=value`
  * client fields are ignored. `shape`: only types, array lengths and nulls must match (random
  * choices). `any`: not compared; give the reason in a comment.
  */
@@ -23,7 +23,10 @@ export type Rule =
   | 'shape'
   | 'any';
 
-/** Queries on the state before the command, for use by a rule. */
+/**
+ * Queries on the keyspace as it was before the command, which a family uses to choose the
+ * comparison rule.
+ */
 export interface Looking {
   /** The key's OBJECT ENCODING, or null if it does not exist. */
   encoding(key: string): string | null;
@@ -35,7 +38,7 @@ export interface Looking {
 
 export interface Family {
   readonly name: string;
-  /** The next command, or several that belong together. */
+  /** Generates the next command, or several that belong together. */
   readonly next: (draw: Draw) => readonly Argv[];
   /** The comparison rule for a reply, or undefined for `exact`. `argv[0]` can be in any case. */
   readonly rule?: (argv: Argv, look: Looking) => Rule | undefined;

@@ -16,13 +16,16 @@ interface Pair {
   reply: Promise<string[]>;
 }
 
-/** Each client's replies so far, on both sides. An empty string means that it is blocked. */
+/**
+ * Each client's replies so far, from both servers. An empty string means that the client is
+ * blocked.
+ */
 export interface Answers {
   readonly real: readonly string[];
   readonly simulated: readonly string[];
 }
 
-/** Builds a command for one side, given the client IDs on that side. */
+/** Builds a command for the real or the simulated server, given the client IDs on that server. */
 export type Orders = (idOf: (index: number) => string, side: 'real' | 'simulated') => Argv;
 
 /** The time within which a real server replies, if it replies at all. */
@@ -54,7 +57,7 @@ export class Pairs {
     return this.#pairs.flatMap(({ isWaiting }, index) => (isWaiting ? [] : [index]));
   }
 
-  /** Sends a command as one client, on both sides. */
+  /** Sends a command as one client to both the real and the simulated server. */
   async order(index: number, orders: Orders): Promise<void> {
     const pair = this.#pairs[index] as Pair;
     const words = orders((at) => (this.#pairs[at] as Pair).realId, 'real');

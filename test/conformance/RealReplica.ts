@@ -4,7 +4,7 @@ import type { Argv } from './Family.ts';
 import { plainReply, replyEnd } from './replies.ts';
 import { encodeCommand } from './RealServer.ts';
 
-/** A command of the stream with its database. */
+/** A command in the replication stream, with the database that it applies to. */
 export interface Propagated {
   readonly db: number;
   readonly argv: Argv;

@@ -86,7 +86,7 @@ export class RealServer {
     return client;
   }
 
-  /** The bytes of a file in its folder. */
+  /** Returns the contents of a file in the server's folder. */
   file(path: string): string {
     return readFileSync(join(this.#folder, path), 'latin1');
   }

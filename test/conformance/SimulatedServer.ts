@@ -29,9 +29,12 @@ import type { Argv, Looking } from './Family.ts';
 import type { Propagated } from './RealReplica.ts';
 import { plainReply } from './replies.ts';
 
-/** A socket number that is not open, like those of the other clients here. */
+/**
+ * The socket number of the temporary client in `runAside`. Like those of the other clients here, it
+ * is not an open socket.
+ */
 const ASIDE_SOCKET = 99_998;
-/** The process has started by this time. */
+/** The virtual time by which the simulated server has finished starting. */
 const START_US = 1_000_000;
 
 /** A setup with a single isolated node and no workload. */
@@ -113,7 +116,7 @@ export class SimulatedServer implements Looking {
     const client = this.#client;
     let { resp } = client;
     this.#start(client, argv);
-    // HELLO's own answer is in the protocol that it asks for.
+    // The reply to HELLO already uses the protocol version that it requests.
     if (argv[0]?.toLowerCase() === 'hello') ({ resp } = client);
     return this.#take(client, resp);
   }
@@ -163,7 +166,7 @@ export class SimulatedServer implements Looking {
     // its event loop sleeps.
     if (server.sentinel) diskOf(this.#world, 0).addedSyncUs = 1;
     runCommand(this.#world, server, client, { argv, bytes: commandBytes(argv) });
-    // A long script continues in separate events.
+    // A long Lua script continues in separate simulation events, so run events until it finishes.
     while (client.blocked?.kind === 'script') runEvents(this.#world, Infinity, 1);
   }
 

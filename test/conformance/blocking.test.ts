@@ -35,7 +35,10 @@ function waiting(draw: Draw): Argv {
   ])();
 }
 
-/** IDs come from the stream alone, not from a clock. */
+/**
+ * Generates a stream command. Entry IDs never depend on the clock, so they are equal on both
+ * servers.
+ */
 function ofStreams(draw: Draw): Argv {
   const group = draw.pick(['g', 'g', 'h']);
   const read = (after: string): string[] => {

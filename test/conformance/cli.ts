@@ -35,7 +35,7 @@ if (options['sentinel'] === true) {
 }
 const names = typeof options['family'] === 'string' ? options['family'].split(',') : [];
 const families = names.length > 0 ? familiesNamed(names) : FAMILIES;
-/** `--config list-max-listpack-size=3,databases=1`: directives of both servers. */
+/** `--config list-max-listpack-size=3,databases=1` sets directives on both servers. */
 const directives = typeof options['config'] === 'string' ? options['config'].split(',') : [];
 const config = Object.fromEntries(directives.map((each) => each.split('=') as [string, string]));
 let commands = 0;

@@ -27,7 +27,10 @@ async function both(...argv: string[]): Promise<[real: string, simulated: string
   return [withoutHelpProse(wanted), withoutHelpProse(simulated.run(argv))];
 }
 
-/** Commands and subcommands come in the order of a hash table: they are sorted, and all else stays as it is. */
+/**
+ * Sorts commands and subcommands, which Redis lists in hash table order, and leaves the rest of the
+ * reply unchanged.
+ */
 function canonical(bytes: string, isByName: boolean): string[] {
   const top = readNode(bytes, 0)?.items ?? [];
   const text = (node: ReplyNode): string => {
@@ -77,7 +80,7 @@ describe.each(['2', '3'])('in RESP%s', (protocol) => {
   test('each HELP', async () => {
     for (const name of names.filter((one) => one.endsWith('|help'))) {
       const [wanted, found] = await both(...name.split('|'));
-      // Without cluster mode both refuse CLUSTER.
+      // Without cluster mode, both servers reject CLUSTER.
       expect(found, `${name}`).toBe(wanted);
     }
   });

@@ -40,7 +40,8 @@ export interface DifferOptions {
   readonly differencesMax?: number;
   readonly config?: Readonly<Record<string, string>>;
   /**
-   * Whether both are cluster nodes that own the lower half of the slots, with the rest unassigned.
+   * Whether both servers are cluster nodes that own the lower half of the slots, with the rest
+   * unassigned.
    */
   readonly isCluster?: boolean;
 }
@@ -130,7 +131,7 @@ class Run {
     return { commands: this.#done, differences: this.#differences, covered: this.#covered };
   }
 
-  /** Gives both the same slots and waits until both serve them. */
+  /** Assigns the same slots to both servers and waits until they serve them. */
   async formCluster(): Promise<void> {
     await this.#real.send([OWN_HALF]);
     this.#simulated.run(OWN_HALF);
@@ -144,7 +145,7 @@ class Run {
     throw new Error('the real node does not serve its slots');
   }
 
-  /** Empties both and puts both connections into the same known state. */
+  /** Flushes both servers and puts both connections into the same known state. */
   async #startAfresh(): Promise<void> {
     const orders: Argv[] = [['RESET'], this.#hello, ['FLUSHALL'], MARK];
     await this.#real.send(orders);
@@ -215,7 +216,8 @@ class Run {
     const order: Argv = ['DEBUG', 'DIGEST'];
     const [real = ''] = await this.#real.send([order]);
     const simulated = this.#attempt(order);
-    // In a transaction or a subscription, both servers give the same different reply.
+    // Inside a transaction or a subscription the command is not executed, and both servers give the
+    // same reply.
     if (real === simulated || simulated.startsWith('-ERR unknown subcommand')) return true;
     this.#life.push(order);
     const [ofReal, ofSimulated] = [
@@ -232,7 +234,7 @@ class Run {
     return false;
   }
 
-  /** Digests of every key in every database, a line each. */
+  /** Returns the digest of every key in every database, one per line. */
   async #digestsOf(side: 'real' | 'simulated'): Promise<string[]> {
     const ask = async (...argv: string[]): Promise<Plain> =>
       plainReply(

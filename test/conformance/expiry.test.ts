@@ -18,7 +18,10 @@ const STEPS = 14;
 const STEP_MS = 200;
 const COMMANDS = 30;
 const CLIENTS = 5;
-/** The number of attempts that must differ without a late step. */
+/**
+ * The test fails only after this many attempts have shown a difference although every step ran on
+ * time.
+ */
 const ATTEMPTS = 4;
 /** The maximum factor by which the test slows down on a busy machine. */
 const PACE_MAX = 16;
@@ -131,7 +134,7 @@ function command(draw: Draw): Argv {
   return draw.pick([['MULTI'], ['EXEC'], ['EXEC'], ['DISCARD'], ['UNWATCH']]);
 }
 
-/** Commands whose replies may differ in order or in time. */
+/** Commands whose replies may differ between the servers in element order or in time values. */
 const FREE: ReadonlySet<string> = new Set(['KEYS', 'SCAN', 'PTTL']);
 
 function agree(argv: Argv, real: string, simulated: string, nearMs: number): boolean {
@@ -151,7 +154,7 @@ class Run {
   readonly #last: Argv[] = Array.from({ length: CLIENTS }, () => []);
   /** Clients in a transaction. */
   readonly #queueing = new Set<number>();
-  /** Unix ms of both sides when the run began. */
+  /** The Unix time in ms on each server when the run began. */
   #startMs = { real: 0, simulated: 0 };
   #step = 0;
   /** The factor by which all times are stretched. */
@@ -166,7 +169,7 @@ class Run {
     this.#simulated = simulated;
   }
 
-  /** @returns the first difference; null = none */
+  /** @returns the first difference, or null if there is none */
   async go(isActive: boolean): Promise<string | null> {
     const [real, simulated] = await this.#pairs.control(() => ['TIME']);
     this.#startMs = { real: unixMs(real), simulated: unixMs(simulated) };

@@ -65,8 +65,8 @@ async function loadedBy(files: readonly UploadedFile[]): Promise<readonly [strin
 const filesOf = (server: SimulatedServer): UploadedFile[] =>
   server.files().map(([path, text]) => ({ name: path.slice(FOLDER.length + 1), text }));
 
-// Scores change form when they pass through commands, on a real server too, so only an RDB file
-// preserves the digest.
+// Sorted set scores can change representation when they are replayed as commands, on a real server
+// too, so only an RDB file preserves the digest.
 describe.each(SEEDS)('seed %i', (seed) => {
   test.each(['yes', 'no'])('a simulated append-only folder, preamble %s', async (preamble) => {
     const simulated = filled(seed, { ...AOF, 'aof-use-rdb-preamble': preamble });

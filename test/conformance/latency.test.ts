@@ -36,7 +36,8 @@ test.each(['HISTORY command', 'HISTORY Command', 'GRAPH Command', 'HISTOGRAM DEB
   async (words) => {
     const [wanted, found] = await both('LATENCY', ...words.split(' '));
 
-    // Three sleeps fall into two or three steps of the histogram.
+    // The three sleeps fall into two or three histogram buckets, so collapse repeated buckets
+    // before comparing.
     const folded = (text = ''): string => text.replaceAll(/(,n)+/g, ',n');
     expect(folded(found)).toBe(folded(wanted));
   },

@@ -10,7 +10,10 @@ import { SimulatedServer } from './SimulatedServer.ts';
 const texts = (count: number, bytes: number): string[] =>
   Array.from({ length: count }, (_, at) => `m${at}`.padEnd(bytes, '.'));
 
-/** A grown table is rehashed incrementally, one bucket per lookup. */
+/**
+ * Repeats a lookup until rehashing is complete. Redis rehashes a grown hash table incrementally,
+ * one bucket per lookup.
+ */
 const settled = (look: Argv): Argv[] => Array.from({ length: 3000 }, () => look);
 
 const FILLING: readonly Argv[] = [
@@ -55,7 +58,8 @@ test.each(['string', 'list', 'integers', 'set', 'hash', 'stream'])(
 test('a skiplist takes the same bytes apart from its random levels', async () => {
   const [wanted, found] = (await both('MEMORY', 'USAGE', 'zset', 'SAMPLES', '0')).map(plainReply);
 
-  // The levels of 3000 nodes take 16,000 bytes, with a standard deviation of 600.
+  // The random levels of 3000 skiplist nodes take 16,000 bytes on average, with a standard
+  // deviation of 600.
   expect(Math.abs(Number(found) - Number(wanted))).toBeLessThan(4000);
 });
 

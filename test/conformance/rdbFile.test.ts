@@ -1,4 +1,4 @@
-/** The file that a simulated node writes, read by the real programs. */
+/** Checks that the real Redis programs can read an RDB file written by a simulated node. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -51,7 +51,8 @@ describe.each(['noeviction', 'allkeys-lru', 'volatile-lfu'])('with %s', (policy)
     expect(await ask('DEBUG', 'RELOAD', 'NOSAVE')).toBe('+OK\r\n');
 
     expect(await ask('DEBUG', 'DIGEST')).toBe(simulated.run(['DEBUG', 'DIGEST']));
-    // Both servers hold the same now, in the same encodings; so their files have the same length.
+    // After the reload both servers hold the same data in the same encodings, so their RDB files
+    // have the same length.
     expect(simulated.run(['DEBUG', 'RELOAD'])).toBe('+OK\r\n');
     expect(await encodings((argv) => ask(...argv))).toEqual(
       await encodings((argv) => simulated.run(argv)),

@@ -3,16 +3,19 @@ import type { Plain, Rule } from './Family.ts';
 
 /** A reply as a tree. */
 export interface ReplyNode {
-  /** First byte: the type. */
+  /** The first byte, which gives the RESP type. */
   readonly mark: string;
-  /** Text of a scalar, without its frame. */
+  /** The text of a scalar reply, without its RESP framing. */
   readonly text: string;
-  /** Null for scalars. */
+  /** The elements of an aggregate reply, or null for a scalar. */
   readonly items: readonly ReplyNode[] | null;
   readonly end: number;
 }
 
-/** Length of the first whole reply in `bytes` at `at`; 0 = incomplete. */
+/**
+ * Returns the end offset of the reply that starts at `at` in `bytes`, or 0 if the reply is
+ * incomplete.
+ */
 export function replyEnd(bytes: string, at: number): number {
   return readNode(bytes, at)?.end ?? 0;
 }
@@ -46,7 +49,7 @@ function readItems(bytes: string, mark: string, count: number, from: number): Re
   return { mark, text: String(items.length), items, end: at };
 }
 
-/** A reply as plain values. */
+/** Parses a raw reply into plain JavaScript values. */
 export function plainReply(bytes: string): Plain {
   const node = readNode(bytes, 0);
   if (node === null) throw new Error(`not one whole reply: ${JSON.stringify(bytes.slice(0, 200))}`);
@@ -77,7 +80,7 @@ export function repliesAgree(real: string, simulated: string, rule: Rule): boole
 function sorted(node: ReplyNode, width: number): string {
   if (node.items === null) return textOf(node);
   const groups: string[] = [];
-  // For a cursor and its elements, only the order of the elements may differ.
+  // In a SCAN-style reply, the cursor must match and only the order of the elements may differ.
   const { items } = node;
   if (items.length === 2 && items[1]?.items && items[0]?.mark === '$')
     return textOf(items[0]) + sorted(items[1], width);
@@ -99,7 +102,7 @@ function textOf(node: ReplyNode): string {
     : `${node.mark}[${node.items.map(textOf).join()}]`;
 }
 
-/** How far clocks may be apart. */
+/** The maximum difference between two time values that count as equal. */
 const NEAR = 2000n;
 
 function isNear(a: ReplyNode, b: ReplyNode, isOnlyMoments: boolean): boolean {
@@ -113,7 +116,7 @@ function isNear(a: ReplyNode, b: ReplyNode, isOnlyMoments: boolean): boolean {
   }
   if (a.text === b.text) return true;
   if (isOnlyMoments && !/^\d{13}$/.test(a.text)) return false;
-  // A time to live of centuries is beyond what a double holds to the millisecond.
+  // Compare integers as BigInt, because a double cannot hold a TTL of centuries to the millisecond.
   if (/^\d+$/.test(a.text) && /^\d+$/.test(b.text)) {
     const apart = BigInt(a.text) - BigInt(b.text);
     return apart >= -NEAR && apart <= NEAR;

@@ -47,9 +47,10 @@ class Connection {
   }
 
   /**
-   * Everything that has come since the last step, up to the last reply of this one.
+   * Sends commands and returns everything received since the previous step, up to the reply to the
+   * last of them.
    *
-   * @param waiting sent in the same write, and answered later
+   * @param waiting blocking commands that are sent in the same write and answered later
    */
   async say(commands: readonly Argv[], waiting: readonly Argv[] = []): Promise<string[]> {
     this.socket.write([...commands, END, ...waiting].map(encodeCommand).join(''), 'latin1');
@@ -123,7 +124,9 @@ function script(draw: Draw): Argv {
   return [draw.pick(['EVAL', 'EVAL', 'EVAL_RO']), draw.pick(SCRIPTS), '2', ...keys, draw.anyKey()];
 }
 
-/** A command that waits for the key `list:w` or `zset:w`, and one that ends the wait. */
+/**
+ * Generates a command that blocks on the key `list:w` or `zset:w`, and a command that unblocks it.
+ */
 function waitAndFill(draw: Draw): readonly [Argv, Argv] {
   const push = ['RPUSH', 'list:w', ...draw.many(1, 2, () => 'a')];
   const add = ['ZADD', 'zset:w', '1', 'a'];
@@ -156,7 +159,8 @@ const OF_TRACKING =
 function comparable(heard: readonly string[], ids: readonly string[]): string[] {
   const named = (text: string): string =>
     text.replaceAll(/(?<=redir=|\n:)\d+/g, (id) => (id === '0' ? id : `#${ids.indexOf(id)}`));
-  // The null of a flush is in the protocol of its receiver: see trackingMessage.ts.
+  // The invalidation message for a flush has a null in the receiver's protocol version (see
+  // trackingMessage.ts), so normalize it to RESP3.
   return heard.map((one) =>
     named(
       IS_MESSAGE.test(one)

@@ -18,7 +18,10 @@ async function findingsIn(page: Page, part: string, hasOnlyColours: boolean): Pr
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' ')}`);
 }
 
-/** The whole page once, then what changes: each centre view, each dialog, the command palette. */
+/**
+ * Runs axe on the whole page once, and then only on the parts that change: each centre view, each
+ * dialog and the command palette.
+ */
 async function findingsEverywhere(page: Page, hasOnlyColours: boolean): Promise<string[]> {
   await openRunning(page);
   await kill(page, 'B');

@@ -53,7 +53,7 @@ async function expectWhyNot(page: Page, name: string | RegExp, reason: string): 
 test('a node killed in the page makes an external client fail over', async ({ page, bridge }) => {
   const cluster = new Cluster([{ host: '127.0.0.1', port: bridge.portOf(1) }]);
   cluster.on('error', () => {});
-  // Slots 3300, 866 and 12182: two of A's, one of C's.
+  // The keys hash to slots 3300, 866 and 12182. Master A owns two of them and master C owns one.
   await Promise.all(['b', 'foo', 'hello'].map((key) => cluster.set(key, 'before')));
   await kill(page, 'A');
   await expectFailover(page, 'A');

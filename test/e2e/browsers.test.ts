@@ -81,7 +81,7 @@ function expectNode(visitor: Visitor, name: string, text: RegExp): Promise<void>
 
 // The functions below run in the page, so each must be self-contained.
 
-/** @param question the worker's address and what it is to open, as JSON */
+/** @param question a JSON array with the worker's URL and the run that it should open */
 function hashOfRun(question: string): Promise<unknown> {
   const [address, payload] = JSON.parse(question) as [string, unknown];
   const worker = new Worker(address, { type: 'module' });

@@ -4,8 +4,8 @@ import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
 /**
- * Tests the charts of a failover through their text and keyboard controls, because a canvas alone
- * proves nothing.
+ * Tests the charts of a failover through their text and keyboard controls, because the contents of
+ * a canvas cannot be asserted on directly.
  */
 
 test.beforeEach(({ page }) => openRunning(page));

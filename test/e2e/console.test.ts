@@ -7,7 +7,7 @@ test('redis-cli follows MOVED with -c and shows it without', async ({ page }) =>
   await openRunning(page);
   const follow = page.getByRole('checkbox', { name: /like redis-cli -c/ });
   const endpoint = page.getByRole('combobox', { name: 'Endpoint' });
-  // user:1 lies in slot 10778, which is B's; the console begins at A.
+  // user:1 hashes to slot 10778, which B owns. The console is initially connected to A.
   await follow.uncheck();
   await type(page, 'SET user:1 hello');
   await expect(replies(page)).toContainText('(error) MOVED 10778 10.0.0.2:7001');

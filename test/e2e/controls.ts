@@ -52,7 +52,10 @@ export async function centreOf(page: Page, name: string): Promise<Point> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Clicks where a node is drawn; its button lets the pointer through to the canvas. */
+/**
+ * Clicks at a node's position. The node's accessibility button passes pointer events through to the
+ * canvas.
+ */
 export async function clickNode(
   page: Page,
   name: string,
@@ -96,9 +99,9 @@ export async function pause(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 }
 
-/** Runs on until an event of that name and stops there. */
+/** Runs the simulation until the next event with the given name, and pauses there. */
 export async function runUntil(page: Page, name: string): Promise<void> {
-  // A phone has these items in the menu of speeds.
+  // On a phone, the "run until" items are in the speed menu.
   await page
     .getByRole('button', { name: /^(Step by$|Speed:)/ })
     .first()
@@ -141,7 +144,7 @@ export async function chooseMore(page: Page, item: string): Promise<void> {
   await expect(page.getByRole('menu')).toBeHidden();
 }
 
-/** The seed of the open run, as that menu shows it. */
+/** Returns the seed of the open run, as shown in the top bar's More menu. */
 export async function seedOf(page: Page): Promise<string> {
   await page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
   const [, seed = ''] = /Seed (\d+)/.exec(await page.getByRole('menu').innerText()) ?? [];
@@ -150,7 +153,7 @@ export async function seedOf(page: Page): Promise<string> {
   return seed;
 }
 
-/** A phone has a menu in place of the tabs. */
+/** Switches views through the menu that replaces the tabs on a phone. */
 export async function showView(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: /^(Views|视图)$/ }).click();
   await page.getByRole('menuitemcheckbox', { name, exact: true }).click();
@@ -194,7 +197,7 @@ export function replies(page: Page): Locator {
   return page.getByRole('log', { name: 'Replies' });
 }
 
-/** Drops a file on the page, as the mouse would: text, or the bytes of one. */
+/** Simulates dragging and dropping a text or binary file onto the page. */
 export async function dropFile(
   page: Page,
   content: string | readonly number[],
@@ -228,12 +231,12 @@ export async function paste(page: Page, text: string): Promise<void> {
   }, text);
 }
 
-/** The page's one time cursor. */
+/** The timeline's scrubber. */
 export function cursorOf(page: Page): Locator {
   return page.getByRole('slider', { name: t('timeline.scrubber') });
 }
 
-/** Scrubs back, a tenth of the run at a time, until the page shows what it should. */
+/** Scrubs back by a tenth of the run at a time, until the assertions in `isThere` pass. */
 export async function scrubBackUntil(page: Page, isThere: () => Promise<void>): Promise<void> {
   await page.getByRole('button', { name: t('timeline.fitRun') }).click();
   await cursorOf(page).focus();

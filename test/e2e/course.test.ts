@@ -1,4 +1,4 @@
-/** A teacher's own page, built as the workflow for GitHub Pages builds it. */
+/** Tests a teacher's own course site, built in the same way as by the GitHub Pages workflow. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';

@@ -16,7 +16,7 @@ import {
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
-/** 33 shards of two. */
+/** Opens a cluster of 33 shards with two nodes each. */
 async function openCrowd(page: Page, sites = 3): Promise<void> {
   await openPage(page);
   await command(page, 'New cluster…');
@@ -30,7 +30,10 @@ async function openCrowd(page: Page, sites = 3): Promise<void> {
   ).toBeVisible();
 }
 
-/** The dialog takes sites and names in place of a box for each node. */
+/**
+ * In a large cluster the partition dialog takes sites and node names, instead of showing a checkbox
+ * for each node.
+ */
 async function cutSelectedSite(page: Page): Promise<void> {
   await chooseFault(page, 'Partition the network', 'Choose the sides…');
   const dialog = page.getByRole('dialog', { name: 'Partition the network' });
@@ -80,7 +83,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await expect(nodeOf(page, 'C')).toBeFocused();
   await expect(nodeOf(page, 'C')).toContainText('replaced master');
 
-  // The node under the pointer stays in place, and the others move away.
+  // Zooming keeps the node under the pointer in place, and moves the other nodes away from it.
   const [b, c] = [await centreOf(page, 'B'), await centreOf(page, 'C')];
   await page.mouse.move(b.x, b.y);
   await page.mouse.wheel(0, -240);

@@ -1,4 +1,7 @@
-/** The panels around the topology in a run of 66 nodes, of which three masters of one site are killed, a whole shard, and one more replica. */
+/**
+ * Tests the panels around the topology in a cluster of 66 nodes. The run kills three masters of one
+ * site, one whole shard and one more replica.
+ */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { engineApi } from '../../src/engine/engineApi.ts';

@@ -6,7 +6,10 @@ import { HostBench } from '../support/hostBench.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import '../../src/engine/lua.ts';
 
-/** A value of each type, saved by the master that dies and read again. */
+/**
+ * Commands that create a value of each type and save it, on the master that is later killed and
+ * reloads its data.
+ */
 const COMMANDS = [
   'HSET {bar}hash field value',
   'RPUSH {bar}list a b c',
@@ -15,8 +18,8 @@ const COMMANDS = [
   'BGSAVE',
 ];
 /**
- * A library with a variable, and an endless script. One of the compared times falls inside that
- * script.
+ * A function library with its own state, and a script that never ends. One of the compared state
+ * hashes is taken while that script is running.
  */
 const SCRIPTS: readonly (readonly [atUs: number, ...argv: string[]])[] = [
   [

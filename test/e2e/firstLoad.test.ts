@@ -8,9 +8,10 @@ import { clockOf, kill, nodeOf, openPage, waitForClock } from './controls.ts';
 import { t } from './strings.ts';
 
 /**
- * Limits in kB of 1000 bytes, gzipped, each about 15 % above the size. They only catch a large dependency or a panel
- * that enters the first load by mistake: never shorten a message to meet them. The budget that matters is the time to a
- * moving cluster (docs/performance.md).
+ * Size limits in kB of 1000 bytes, gzipped, each about 15 % above the actual size. They exist only
+ * to catch a large dependency or a panel that enters the first load by mistake, so never shorten a
+ * message to meet them. The budget that matters is the time until the simulation is visibly running
+ * (docs/performance.md).
  */
 const PAGE_KB_MAX = 250;
 const ENGINE_KB_MAX = 450;

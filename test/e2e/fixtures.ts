@@ -40,7 +40,8 @@ const BLOCKED = 'Service Worker registration blocked';
 export const test = base.extend<{ complaints: string[] } & Options>({
   // Slow motion is off unless a test is about it.
   slowMotion: ['never', { option: true }],
-  // Most tests use the node list, redis-cli or the lanes. A first visit has none of them open.
+  // Most tests use the node list, redis-cli or the timeline's per-node lanes, which are all closed
+  // on a first visit.
   openDocks: [['nodes', 'console', 'lanes'], { option: true }],
   complaints: [
     async ({ context, slowMotion, openDocks }, use) => {

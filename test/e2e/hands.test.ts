@@ -36,7 +36,7 @@ test('clicking a network link offers its actions', async ({ page }) => {
   const [a, b] = [await centreOf(page, 'A'), await centreOf(page, 'B')];
   await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
   const offer = page.getByRole('toolbar', { name: 'Link A – B' });
-  // It is below the topology, so it hides no label.
+  // The link's toolbar is below the topology, so it hides no node label.
   const stage = await page.locator('canvas').first().boundingBox();
   expect((await offer.boundingBox())?.y).toBeGreaterThanOrEqual(
     (stage?.y ?? 0) + (stage?.height ?? 0),

@@ -48,7 +48,7 @@ function longest(language: Language): readonly object[] {
   );
 }
 
-/** The texts in the lesson bar that are clipped or overflow it. */
+/** Returns the texts in the lesson bar that are clipped or overflow it. */
 function misfits(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const bar = document.querySelector('[aria-label="Lesson"], [aria-label="课程"]');

@@ -13,7 +13,7 @@ function changed(link: string, change: (json: string) => string): string {
   return `s2.${check}.${deflateRawSync(Buffer.from(json, 'latin1')).toString('base64url')}`;
 }
 
-/** The same link, made by an engine that does not exist yet. */
+/** Returns the same link with the version number of a future engine. */
 function asFutureVersion(link: string): string {
   return changed(link, (json) => json.replace(/"v":\d+/, '"v":999'));
 }
@@ -124,7 +124,8 @@ test("an outcome that differs from the link's is reported with the difference", 
   await openRunning(page);
   const { link } = await share(page);
   const fresh = await context.newPage();
-  // Another engine: another hash, B without its master, and a lost write.
+  // Simulate a link from a different engine, with another state hash and a recorded outcome in
+  // which B has no master and writes were lost.
   const other = changed(link, (json) =>
     json.replace(/"h":"\w+"/, '"h":"0"').replace(/"f":\[(\d+),0,0,5461,1,5462/, '"f":[$1,7,0,5461'),
   );

@@ -82,7 +82,7 @@ test('the split brain and failing client labels have space beside the topology',
     const { x = 0, width = 0 } = (await part.boundingBox()) ?? {};
     return x + width;
   };
-  // As far from the edge as every other line.
+  // The "clients fail" text must keep the same margin from the panel's edge as every other line.
   const margin = (await end(shards)) - (await end(shards.getByText('clients fail').first()));
   expect(margin).toBeGreaterThanOrEqual(12);
 });

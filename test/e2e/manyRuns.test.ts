@@ -1,4 +1,4 @@
-/** Tests Many runs from the page and from a script. */
+/** Tests the "Many runs" feature, from the page and from a script. */
 import AxeBuilder from '@axe-core/playwright';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

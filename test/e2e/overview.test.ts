@@ -1,4 +1,4 @@
-/** The first screen, as a first visit finds it: no dock is open. */
+/** Test the first screen as it appears on a first visit, with no docked panel open. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import {

@@ -1,4 +1,7 @@
-/** The package as `npm pack` makes it, installed in an empty folder: nothing is left to build or to download. */
+/**
+ * Tests the package as `npm pack` creates it, installed in an empty folder. It must work without
+ * any further build or download.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import {
   cpSync,
@@ -50,7 +53,7 @@ test.afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Runs the installed command until it prints such a line. */
+/** Runs the installed `slotscope` command until it prints a line that matches `line`. */
 function slotscope(args: readonly string[], line: RegExp): Promise<string> {
   const program =
     process.platform === 'win32'
@@ -111,7 +114,7 @@ async function passed(cwd: string, program: string, args: string[], env = {}): P
   return stdout;
 }
 
-/** Runs a module of the project. */
+/** Writes a script into the sample project and runs it. */
 function script(name: string, text: string): Promise<string> {
   writeFileSync(join(project, name), text);
   return passed(project, process.execPath, [name]);

@@ -40,7 +40,7 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
     }, storage);
     await page.goto('./');
 
-    // The inspector's first tab has been renamed since.
+    // The inspector's first tab has been renamed since the release.
     const tabs = shown.tabs.map((tab) => (tab === '概览' ? '摘要' : tab));
     await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs });
   });

@@ -5,7 +5,7 @@ import { clockOf, command, dropFile, openPage, openRunning, pause, rowOf } from 
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
-/** Traffic that no link can hold: nothing in it repeats. */
+/** Recorded traffic that is incompressible, and so too large to fit in a link. */
 const TRAFFIC = Array.from({ length: 3_000 }, (_, i) => {
   const value = createHash('sha256').update(String(i)).digest('hex');
   return `SET key:${i} ${value}`;

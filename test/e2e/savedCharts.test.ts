@@ -33,7 +33,8 @@ function shareUnlike(page: Page, saved: Buffer, shown: Buffer): Promise<number> 
       const read = (png: string): Promise<ImageBitmap> =>
         createImageBitmap(new Blob([Uint8Array.from(atob(png), (c) => c.charCodeAt(0))]));
       const [file, screen] = await Promise.all([read(savedPng), read(shownPng)]);
-      // The file has twice the pixels, a margin and a caption, and ends where nothing more is drawn.
+      // The saved image has twice the pixel density, a margin and a caption, and is cropped to the
+      // drawn content.
       const width = Math.min(screen.width, file.width / 2 - 24) >> 2;
       const height = Math.min(screen.height, file.height / 2 - 47) >> 2;
       const blocks = (image: ImageBitmap, margin: number, density: number): Uint8ClampedArray => {

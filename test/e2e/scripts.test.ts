@@ -7,7 +7,7 @@ test('Lua is fetched with the first script, whose effects the inspector shows', 
 }) => {
   const fetched: string[] = [];
   page.context().on('request', (request) => {
-    // The service worker keeps every file for later.
+    // Ignore requests from the service worker, which caches every file for offline use.
     if (request.serviceWorker() === null) fetched.push(request.url());
   });
   const luaFiles = (): number => fetched.filter((url) => /\/lua-[^/]+\.js$/.test(url)).length;

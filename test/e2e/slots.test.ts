@@ -18,7 +18,7 @@ test('slots selected by dragging move to another master after a preview of the c
   const map = page.getByRole('slider', { name: t('slots.map') });
   const box = await map.boundingBox();
   if (box === null) throw new Error('there is no map');
-  // The upper left corner, slot 0, and a bit to the right and down.
+  // Drag from slot 0, in the upper left corner of the slot map, slightly to the right and down.
   await page.mouse.move(box.x + 46, box.y + 10);
   await page.mouse.down();
   await page.mouse.move(box.x + 60, box.y + 14, { steps: 3 });

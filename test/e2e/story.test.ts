@@ -37,11 +37,13 @@ test('a scripted scenario plays by itself while the status line describes it', a
   const story = storyOf(page);
 
   await expect(story).toContainText(t('story.intro_minority'));
-  // On a busy machine the promotion would be over before its menu is open.
+  // Pause first, because on a busy machine the promotion would be over before the "run until" menu
+  // opens.
   await page.keyboard.press('Space');
   await runUntil(page, 'promotion');
   await expect(story).toContainText('A/1 replaced A as master. A does not know yet');
-  // The script heals the network itself: nothing is suggested but to let it go on.
+  // The scenario's script heals the partition itself, so the only suggested next step is to
+  // continue playing.
   await expect(story.getByRole('button')).toHaveText([
     /at risk/,
     /no replica/,

@@ -19,9 +19,9 @@ interface Box {
 
 interface Line extends Box {
   readonly text: string;
-  /** The part of the page that it belongs to. */
+  /** The index of the page part that contains this line of text. */
   readonly part: number;
-  /** The area that its ancestors let it be seen in. */
+  /** The visible area that remains after clipping by the element's ancestors. */
   readonly clip: Box;
 }
 

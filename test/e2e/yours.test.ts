@@ -71,7 +71,7 @@ test("a closed tab's run is kept, and can be named, saved, deleted, restored and
   await yours.getByRole('button', { name: /^<b>B/ }).click();
   await expect(rowOf(page, 'B')).toContainText('killed');
   await expect(rowOf(page, 'C/2')).toBeVisible();
-  // Neither opening it nor loading the page again makes a second one.
+  // Neither opening the saved run nor reloading the page creates a duplicate entry.
   await expect(page).toHaveURL((url) => url.href !== former && url.hash.startsWith('#s2.'));
   await openYours(page);
   await expect(rows).toHaveText([/<b>B<\/b> dies.*currently open/]);

@@ -1,6 +1,7 @@
 /**
- * A small share of `npm run fidelity`: a few dozen trials against the recorded runs. The bounds follow from the
- * uncertainty of both, so that they hold whatever the seeds.
+ * A small part of `npm run fidelity`, which compares a few dozen simulated runs with recordings of
+ * real servers. The bounds follow from the statistical uncertainty of both samples, so they hold
+ * for any seeds.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -28,7 +29,7 @@ function recorded(name: string): readonly Group[] {
 
 const FIRST_SEED = 9_000;
 
-/** Several tests look at the same trials. */
+/** Caches simulated runs, because several tests use the same ones. */
 const known = new Map<string, readonly { phases: Phases }[]>();
 
 function trials({ name, options }: Group): readonly { phases: Phases }[] {
@@ -75,7 +76,7 @@ function phasesApart(group: Group): string[] {
 }
 
 /**
- * One recording leaves a median uncertain by a fifth. The mean of all recordings, as a fraction of
+ * The median of one recording is uncertain by 20 %. The mean of all recordings, as a fraction of
  * the node timeout, is known to 6 %, so this test detects a phase that is consistently 10 % early
  * or late.
  */

@@ -5,7 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 
-/** Their bus ports, 10,000 above, lie below those that the system gives to clients. */
+/**
+ * The servers' port range. Their cluster bus ports, 10,000 higher, stay below the system's
+ * ephemeral ports.
+ */
 const PORTS = { first: 20_000, count: 1_900 };
 /** Client options that retry until a server is up. */
 const PATIENT = { retryStrategy: () => 50, maxRetriesPerRequest: null };
@@ -78,7 +81,7 @@ export async function cluster(client, ...words) {
   return String(await client?.call('CLUSTER', words));
 }
 
-/** @param {Redis[]} clients @param {string} type of message */
+/** @param {Redis[]} clients @param {string} type the cluster bus message type, such as `ping` */
 export async function sentBy(clients, type) {
   const infos = await Promise.all(clients.map((client) => cluster(client, 'INFO')));
   const counts = infos.map((info) => new RegExp(`messages_${type}_sent:(\\d+)`).exec(info)?.[1]);

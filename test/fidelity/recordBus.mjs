@@ -1,9 +1,11 @@
 /**
- * Records the bus of real clusters: `node test/fidelity/recordBus.mjs meet|idle [runs] > recorded/h_….json`.
+ * Records cluster bus traffic of real clusters: `node test/fidelity/recordBus.mjs meet|idle [runs]
+ * > recorded/h_….json`.
  *
- * Starts redis-servers (7.0.15, from the PATH) on loopback, several clusters side by side, and writes what
- * `npm run fidelity` compares with. `meet`: fresh masters are introduced to each other; ms since the first MEET
- * until each view is complete. `idle`: PINGs a second and node in windows of 30 s.
+ * Starts redis-servers (7.0.15, from the PATH) on loopback, several clusters at a time, and writes
+ * the reference data for `npm run fidelity`. `meet` joins new masters with CLUSTER MEET, and
+ * measures the ms from the first MEET until each node's view is complete. `idle` measures PINGs per
+ * second per node, in windows of 30 s.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cluster, sentBy, startServers } from './realServers.mjs';

@@ -1,10 +1,13 @@
 /**
- * Records real clusters of some size: `node test/fidelity/recordLarge.mjs idle|kill|mass NODES TIMEOUT RUNS [KILLED]`
- * prints a line for `test/fidelity/large.jsonl`, which `npm run fidelity -- --crowds` compares with.
+ * Records large real clusters: `node test/fidelity/recordLarge.mjs idle|kill|mass NODES TIMEOUT
+ * RUNS [KILLED]` prints a line for `test/fidelity/large.jsonl`, the reference data for `npm run
+ * fidelity -- --crowds`.
  *
- * Half of the nodes are masters. `idle`: PINGs a second of all nodes, in windows of 30 s. `kill`: ms from the SIGKILL of
- * a master until the first and the last node call it FAIL, and until its replica has won, by their logs. `mass`: so many
- * masters are killed at once; how many are replaced before a failed election can be tried again, and when the last is.
+ * Half of the nodes are masters. `idle` measures the PINGs per second of all nodes, in windows of
+ * 30 s. `kill` reads from the logs the ms from the SIGKILL of a master until the first and the last
+ * node mark it FAIL, and until its replica wins the election. `mass` kills KILLED masters at once,
+ * and measures how many are replaced before a failed election can be retried, and when the last one
+ * is replaced.
  */
 import { randomBytes } from 'node:crypto';
 import { availableParallelism, loadavg } from 'node:os';
@@ -14,7 +17,7 @@ import { sentBy, startServers } from './realServers.mjs';
 /** @typedef {Awaited<ReturnType<typeof startServers>>} Servers */
 
 const WINDOW_MS = 30_000;
-/** A replica that was not elected tries again after so many node-timeouts. */
+/** A replica that was not elected retries after this many node timeouts. */
 const RETRY_TIMEOUTS = 4;
 /**
  * The length of a `mass` run in node timeouts. By then the replicas' data is too old for another

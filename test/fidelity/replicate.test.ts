@@ -42,7 +42,8 @@ test('replicas are emptied as fast as in the recording', () => {
 test('a partition ends in a partial or full resync as in the recording, depending on the backlog', () => {
   for (const group of recorded('i_psync_reset')) {
     const outcomes = new Set(group.runs.map(({ outcome }) => outcome));
-    // At 5 s some recorded runs had a partial resync, and most did not.
+    // Skip groups with mixed outcomes. After a 5 s partition, some recorded runs had a partial
+    // resync and most did not.
     if (outcomes.size > 1 || group.options.cutMs > 6_000) continue;
     const expected = outcomes.has('CONTINUE') ? 1 : 0;
     for (const { phases } of trials(group, 1)) {

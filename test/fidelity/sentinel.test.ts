@@ -66,7 +66,7 @@ function byRole(feeds: readonly Feed[], isLeader: boolean): (readonly string[])[
   return feeds.filter((feed) => feed.isLeader === isLeader).map(({ lines }) => lines);
 }
 
-/** `a, then b` for each two lines of a feed, by where each comes first. */
+/** Returns `a, then b` for every pair of distinct lines, ordered by their first occurrence. */
 function ordersOf(lines: readonly string[]): string[] {
   const once = [...new Set(lines)];
   return once.flatMap((first, at) => once.slice(at + 1).map((then) => `${first}, then ${then}`));
@@ -80,8 +80,8 @@ describe.each([
 
   test('has the lines of the recorded ones, and no others', () => {
     const linesOf = (feeds: typeof ours): string[] => [...new Set(feeds.flat())].toSorted();
-    // A Sentinel may learn of the switch from the other follower first, although no recorded run
-    // did.
+    // A Sentinel may learn of the new master from the other non-leader Sentinel first, although
+    // this happened in no recorded run.
     const isUsual = (line: string): boolean => !/config-update-from sentinel S/.test(line);
 
     expect(linesOf(ours).filter(isUsual)).toEqual(linesOf(theirs));

@@ -17,7 +17,8 @@ export function withoutChance(reply) {
 }
 
 /**
- * `@2 SET a 1` is the third connection's; `sleep 50` waits that many ms. Words may be quoted as in redis-cli.
+ * Parses one command line of a transcript. `@2 SET a 1` is sent on the third connection, and `sleep
+ * 50` waits 50 ms. Arguments may be quoted as in redis-cli.
  *
  * @param {string} line
  * @returns {{client: number, argv: string[], sleepMs: number}}
@@ -38,7 +39,7 @@ function unquote(word) {
 }
 
 /**
- * Where the reply that begins at `at` ends; -1 while it is incomplete.
+ * Returns the end offset of the reply that begins at `at`, or -1 if it is incomplete.
  *
  * @param {string} bytes
  * @param {number} at

@@ -12,7 +12,10 @@ import { withoutHelpProse } from '../support/helpProse.ts';
 import { oneServer, type OneServer } from '../support/oneServer.ts';
 import { readTranscript, splitOrder, withoutChance } from './transcript.mjs';
 
-/** Replies of a real 7.0.15, byte for byte, with the descriptions in HELP masked. */
+/**
+ * Compares simulated replies byte for byte with transcripts of a real Redis 7.0.15. The
+ * descriptions in HELP replies are masked.
+ */
 const FOLDER = new URL('transcripts/', import.meta.url);
 
 const TYPES = [

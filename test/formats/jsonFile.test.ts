@@ -27,7 +27,7 @@ test('JSON after a comment is not read as traffic, and commands are not read as 
 });
 
 test('a lesson in a legacy code page is rejected rather than garbled', async () => {
-  // 谁会 as Notepad of a Chinese Windows saves it.
+  // The text 谁会 in GBK, as Notepad saves it on a Chinese version of Windows.
   const gbk = [0xcb, 0xad, 0xbb, 0xe1];
   const bytes = [...Buffer.from('{"says":"'), ...gbk, ...Buffer.from('"}')];
 

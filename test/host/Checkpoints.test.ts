@@ -5,7 +5,7 @@ import type { EngineWorld } from '../../src/engine/Engine.ts';
 const MB = 1024 * 1024;
 const WORLD: EngineWorld = { nowUs: 0, traceSeq: 0, replySeq: 0 };
 
-/** A copy of 1 MB that has a saved file of 20 MB. */
+/** Creates a checkpoint of 1 MB that refers to a saved file of 20 MB. */
 function checkpoint(events: number, file: object) {
   const moment = { nowUs: events, events, inputs: 0 };
   return { moment, world: WORLD, weight: { bytes: MB, files: new Map([[file, 20 * MB]]) } };

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { UpdateThrottle } from '../../src/host/UpdateThrottle.ts';
 
-/** The gap that follows each, if they cost so much. */
+/**
+ * Returns the pause that the throttle inserts after each update, given each update's cost in ms.
+ */
 function gapsAfter(costsMs: readonly number[], isBehind = false): number[] {
   const cadence = new UpdateThrottle();
   return costsMs.map((costMs) => {

@@ -88,7 +88,9 @@ describe('a server whose code throws', () => {
   });
 });
 
-/** The same inputs lead to the same state where nothing fails. */
+/**
+ * Checks that replaying the same inputs, without the injected exception, leads to the same state.
+ */
 function expectSameIn(replay: Run, run: Run): void {
   expect(go(replay, END_US).hash()).toBe(run.hash());
 }

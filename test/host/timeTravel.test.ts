@@ -21,7 +21,7 @@ const at = (atUs: number): string => {
 };
 const shownUs = (buffer: ArrayBuffer): number =>
   readFrame(buffer).header[FrameHeader.nowUs] as number;
-/** A job of a few slices. */
+/** A seek to this time takes only a few time slices. */
 const SHORT_US = 50_000;
 const transport = () => bench.host.session?.transport;
 
@@ -63,7 +63,7 @@ describe('seek', () => {
   });
 
   test('a short seek shows where it ends, never what lies on the way', () => {
-    // Returned buffers are reused, so this page keeps its frames.
+    // The host reuses frame buffers that are returned to it, so this test does not return them.
     bench.returnsFrames = false;
     bench.lookMs = 6;
     bench.get('transport.seek', { atUs: SHORT_US });

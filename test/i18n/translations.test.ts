@@ -10,7 +10,7 @@ test('both languages have the same panels', () => {
 });
 
 test.each(Object.keys(EN))('%s: every sentence exists in both languages', (panel) => {
-  // Chinese has no singular.
+  // Chinese has no plural forms, so it needs no `_one` keys.
   const wanted = Object.keys(EN[panel] ?? {}).filter((key) => !key.endsWith('_one'));
   expect(Object.keys(ZH[panel] ?? {}).toSorted()).toEqual(wanted.toSorted());
 });

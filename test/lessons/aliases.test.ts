@@ -1,4 +1,4 @@
-/** The standard and the original field names of a lesson file. */
+/** Tests that a lesson file accepts both the current and the original field names. */
 import { expect, test } from 'vitest';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { LESSONS } from '../../src/lessons/courses.ts';

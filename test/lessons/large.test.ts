@@ -13,7 +13,7 @@ import { claimsOf, contradictions } from '../support/lessonWalk/contradictions.t
 import { walkLesson } from '../support/lessonWalk/walkLesson.ts';
 import type { ClaimMetricName } from '../../src/protocol/claims/metricNames.table.ts';
 
-/** Allows for a busy machine. */
+/** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 400_000;
 
 /** Plays the lesson with the checks that apply to every lesson. Steps count from 1. */
@@ -57,7 +57,7 @@ test(
 
     expect(truths(1, 2)).toEqual(['over four times']);
     expect(figure('heartbeats', 2) / figure('heartbeats', 1)).toBeGreaterThan(4);
-    // A header, and 100 entries of gossip.
+    // A heartbeat has a header of 2256 bytes and 100 gossip entries of 104 bytes each.
     expect(figure('heartbeat', 1)).toBe(2_256 + 100 * 104);
     expect(figure('gossip', 1)).toBeCloseTo((figure('heartbeats', 1) * 12_656) / 1_000, -1);
     expect(figure('quorum', 7)).toBe(251);

@@ -57,7 +57,10 @@ const TRUE: Readonly<Record<string, string>> = {
   'myths/25': 'true',
 };
 
-/** With clients at full speed, one second of a run costs as much as a minute of another run. */
+/**
+ * Lessons whose clients run at full speed get a shorter idle time, because one simulated second
+ * costs them as much CPU as a minute costs other lessons.
+ */
 const idleUs = ({ world }: Lesson): number =>
   world.workload?.ratePerSecond === 0 ? 1_000_000 : 30_000_000;
 

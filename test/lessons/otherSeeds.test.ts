@@ -1,4 +1,7 @@
-/** Tests the twenty runs with other seeds, for a step and for each position of the slider. */
+/**
+ * Tests the twenty extra runs with other seeds that a lesson shows as dots, for one step and for
+ * each position of its slider.
+ */
 import { expect, test } from 'vitest';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import type { LessonHost } from '../../src/lessons/LessonHost.ts';

@@ -79,7 +79,8 @@ test('savedInBrowser', async ({ page }) => {
   await expect.poll(async () => Object.keys((await readDatabase(page)).runs).length).toBe(2);
   const database = await readDatabase(page);
 
-  // The last step of one lesson, then the third step of another.
+  // Visit the last step of one lesson and then the third step of another, so that both kinds of
+  // progress are stored.
   const stored = (key: string): Promise<string | null> =>
     page.evaluate((name) => localStorage.getItem(`slotscope.${name}`), key);
   await page.goto('./#takeover/99');

@@ -17,7 +17,8 @@ test('the course builds with all its lessons and its run', async () => {
 
   expect(course).toMatchObject({
     title: { en: 'Databases II', zh: '数据库（二）' },
-    // The one migration of lesson files, see `migrateLesson.ts`.
+    // Lesson files have one migration, which renames `atRisk` to `unreplicated` (see
+    // `migrateLesson.ts`).
     lessons: LESSON_FILES.map((file) =>
       JSON.parse(readKept(`${FOLDER}/${file}`).replaceAll('"atRisk"', '"unreplicated"')),
     ),

@@ -56,7 +56,10 @@ const COUNTED_SINCE: Readonly<Record<string, Readonly<Record<string, string>>>> 
   '49606f0/files/commands': { acknowledged: '739' },
 };
 
-/** The other rows of released pages showed replication progress, and have no counterpart today. */
+/**
+ * The ledger rows that are compared. The other rows of released pages showed replication progress,
+ * and have no counterpart today.
+ */
 const COMPARED_ROWS: readonly string[] = ['acknowledged', 'lost', 'stale reads'];
 
 const FOLDER = import.meta.dirname;

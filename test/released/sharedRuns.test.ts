@@ -15,7 +15,7 @@ interface Shared {
 
 const RUNS = JSON.parse(readKept('52e80f5d/runs.json')) as readonly Shared[];
 
-/** Counts that the release had wrong. */
+/** Corrected values for the write counts that the release computed incorrectly. */
 const CORRECTED: Readonly<Record<string, { acked?: number; lost?: number }>> = {
   // The release counted MIGRATE as a write.
   sourceDies: { acked: 3056 },

@@ -8,7 +8,7 @@ import { share } from '../e2e/controls.ts';
 export interface ShownFacts {
   /** The virtual clock as the paused page shows it. */
   readonly clock: string;
-  /** Empty where the page has no button for the seed. */
+  /** The run's seed, or an empty string if the page has no button that shows it. */
   readonly seed: string;
   /**
    * Each node's role by name, plus its state unless it is running normally, e.g. `was master,

@@ -9,7 +9,7 @@ export default async function setup(): Promise<() => Promise<void>> {
   return server.close;
 }
 
-/** The checkout that `RELEASE` names, as a commit below `.build`. */
+/** Returns the path of the release's checkout, which is `.build/<RELEASE>`. */
 export function checkoutOfRelease(): string {
   return join(ROOT, '.build', nameOfRelease());
 }

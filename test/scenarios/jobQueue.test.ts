@@ -15,6 +15,6 @@ test.each([
 
   expect(played.masters).toEqual(['A', 'C', 'B/1']);
   expect(mailed(played)).toEqual(handedOut);
-  // bob has finished two jobs, and the stream holds the expected number.
+  // The consumer `bob` has finished two jobs, and the stream holds the expected number of jobs.
   expect(played.replies.slice(-2)).toEqual(['(integer) 2', `(integer) ${jobs}`]);
 });

@@ -13,7 +13,7 @@ const FILES = [
   'test/analysis/preview/tryRun.test.ts',
 ];
 
-/** Files of each stage. */
+/** Returns the test files that these arguments select, by stage. */
 function chosen(...args: string[]): Record<string, readonly string[]> {
   return Object.fromEntries(planOf(args, FILES).stages);
 }

@@ -195,7 +195,7 @@ test.each([1, 2, 3, 4, 5, 6])(
     const below = (bound: number): number => nextBelow(dice, 0, bound);
     for (let round = 0; round < 3; round++) {
       const forkUs = S + below(6 * S);
-      // Seek far ahead, and also so little that no event may lie in between.
+      // Seek far ahead, and also by so little that there may be no event in between.
       for (const aheadUs of [below(3 * S), below(300), 0])
         bench.get('transport.seek', { atUs: forkUs + aheadUs });
       bench.ask('input.give', { type: below(2) === 0 ? 'node.kill' : 'node.pause', node: 0 });

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { guaranteedAgeMs, runDisks } from '../../tools/simulation/runDisks.ts';
 
-/** Allows for a busy machine. */
+/** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 16 }, (_, i) => 7_000 + i);
 

@@ -43,7 +43,7 @@ const QUESTIONS: readonly (readonly string[])[] = [
 ];
 const ASK_EVERY_US = 700_000;
 const EVENTS_MAX = 50_000_000;
-/** PING to PUBLISHSHARD. */
+/** The number of cluster bus message types, from PING to PUBLISHSHARD. */
 const MESSAGE_TYPES = 11;
 
 function historyOf(seed: number): readonly string[] {

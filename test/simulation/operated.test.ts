@@ -8,7 +8,7 @@ import { drawMoved, drawOperated } from '../../tools/simulation/drawOperated.ts'
 import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 import { OPERATED_SEEDS_THAT_FAILED } from './seeds.ts';
 
-/** Allows for a busy machine. */
+/** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 8 }, (_, i) => 9_000 + i);
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { runSwarm } from '../../tools/simulation/runSwarm.ts';
 import { SEEDS_THAT_FAILED } from './seeds.ts';
 
-/** Allows for a busy machine. */
+/** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 120_000;
 
 test.each(SEEDS_THAT_FAILED)('regression seed %i passes: %s', { timeout: TIMEOUT_MS }, (seed) => {

@@ -1,11 +1,13 @@
-/** Clusters that start settled, from one node to hundreds, under random faults. */
+/**
+ * Runs clusters that start in a converged state, from one node to hundreds, under random faults.
+ */
 import { expect, test } from 'vitest';
 import { checkInputs } from '../../src/formats/validation/checkInput.ts';
 import { checkSetup } from '../../src/formats/validation/checkSetup.ts';
 import { drawSettled } from '../../tools/simulation/drawSettled.ts';
 import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 
-/** Allows for a busy machine. */
+/** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 120_000;
 
 test.each([

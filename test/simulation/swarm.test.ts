@@ -1,11 +1,14 @@
-/** A few dozen random clusters under random faults; `repaired.test.ts` has every seed that ever failed. */
+/**
+ * Runs a few dozen random clusters under random faults. `repaired.test.ts` runs every seed that has
+ * ever failed.
+ */
 import { expect, test } from 'vitest';
 import { fnv1a } from '../../src/base/fnv.ts';
 import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
 import { drawStrain } from '../../tools/simulation/drawStrain.ts';
 import { runDrawn, runSwarm } from '../../tools/simulation/runSwarm.ts';
 
-/** Allows for a busy machine. */
+/** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 120_000;
 const FROM = 9000;
 const SEEDS = Array.from({ length: 24 }, (_, i) => FROM + i);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { drawTrees } from '../../tools/simulation/drawTrees.ts';
 import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 
-/** Allows for a busy machine. */
+/** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 4 }, (_, i) => 7000 + i);
 

@@ -10,7 +10,7 @@ import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
 import { WATCHED } from '../support/watchedSetup.ts';
 
-/** Allows for a busy machine. */
+/** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 120_000;
 
 /** Adds a Sentinel on its own host that monitors the setup's first master. */

@@ -1,4 +1,7 @@
-/** The quick version of `npm run sim -- --writes`, and proof that the check notices a ledger that is wrong. */
+/**
+ * Runs a short version of `npm run sim -- --writes`, and verifies that its check detects an
+ * incorrect write ledger.
+ */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WriteClassifier } from '../../src/engine/ledger/WriteClassifier.ts';
 import type { WriteStatus } from '../../src/protocol/Writes.ts';

@@ -17,7 +17,7 @@ export class DrawingLog {
     this.surface = { context: context as never, palette: PALETTE, width, height };
   }
 
-  /** The calls of one method. */
+  /** Returns the logged calls of one canvas method. */
   of(name: string): readonly string[] {
     return this.lines.filter((line) => line.startsWith(`${name} `));
   }

@@ -1,6 +1,6 @@
 /**
- * Plays a lesson on a host without a page. Nothing is rendered, so every segment completes
- * immediately.
+ * Plays a lesson on a host without a page. Nothing is rendered, so every slow-motion segment
+ * completes immediately.
  */
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { SlowSegment } from '../../src/lessons/slowSegments.ts';
@@ -13,7 +13,7 @@ import { HostBench } from './hostBench.ts';
 export class LessonBench {
   readonly bench = new HostBench(engineApi);
   readonly player: LessonPlayer;
-  /** The segments that were played, oldest first. */
+  /** The slow-motion segments that were played, oldest first. */
   readonly played: (readonly SlowSegment[])[] = [];
   /** Every state that the player published, in order. */
   readonly told: LessonState[] = [];

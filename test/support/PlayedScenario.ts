@@ -80,7 +80,7 @@ export class PlayedScenario {
     return cell < 0 ? 0 : (this.world.bus.numSlots[cell] as number);
   }
 
-  /** Everything that one console showed. */
+  /** Returns all the output of one console. */
   printed(console: number): string {
     const own = this.sink.replies.filter(({ reply }) => reply.console === console);
     return own.map(({ reply }) => reply.text).join('\n');

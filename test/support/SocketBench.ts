@@ -20,7 +20,10 @@ class HurriedClock extends Clock {
     this.skippedUs += us;
   }
 
-  /** Skipped time must be simulated, so the backlog is never dropped. */
+  /**
+   * The real clock drops time when the simulation falls behind. Skipped time must be simulated, so
+   * this clock never does.
+   */
   override forgive(): void {}
 
   override nowUs(): number {

@@ -48,7 +48,7 @@ export interface ClusterOptions {
   readonly settled?: true;
 }
 
-/** Seeds for outcomes that hold in every run. */
+/** Seeds for tests whose outcome must hold for any seed. */
 export const SEEDS = [1, 2, 3];
 
 /** How often `runUntil` checks its condition, in virtual µs. */
@@ -223,7 +223,7 @@ export class TestCluster {
     });
   }
 
-  /** The node ID of a column in the bus tables. */
+  /** Returns the node ID at an index of the cluster bus's node table. */
   idOf(column: number): string {
     return nodeId(this.world, column);
   }
@@ -262,7 +262,7 @@ function setupOf(options: ClusterOptions): CountedSetup {
   };
 }
 
-/** Moves everything that is scheduled, and the clock, to a later start. */
+/** Shifts the clock and all scheduled events to a later start time. */
 function startLate(world: World, startUs: number): void {
   const wheel = new EventWheel();
   wheel.rest(startUs);

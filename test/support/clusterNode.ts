@@ -26,7 +26,7 @@ export interface NodeLine {
   readonly slots: string;
 }
 
-/** Long enough for any reply that will ever arrive. */
+/** The reply timeout. A reply that has not arrived by then never will. */
 const ANSWER_MS = 5_000;
 
 export class TestNode {

@@ -151,8 +151,8 @@ test('a manual failover that times out is explained, and the remedy is the comma
     ({ remedy }) => 'line' in remedy && remedy.line.endsWith('FORCE'),
   );
   expect(forced?.helps).toBe(true);
-  // The old master cannot sync from the new master across the partition, so it still holds those
-  // writes.
+  // The old master cannot sync from the new master across the partition, so it still holds the
+  // writes that the new master lacks. They are at risk, but not yet lost.
   expect(forced).toMatchObject({ costs: 0, endangers: 105 });
 });
 

@@ -1,6 +1,6 @@
 /**
- * A live world is diagnosed in copies of its recent past, between the time slices in which it
- * serves real clients.
+ * Tests the diagnosis of a live world. It runs on copies of the world's recent past, between the
+ * time slices in which the world serves real clients.
  */
 import { expect, test } from 'vitest';
 import { LiveViewer } from '../../../src/host/live/LiveViewer.ts';

@@ -33,7 +33,7 @@ function words() {
 
 const STOPPED = { ok: false, error: { code: 'stopped', text: '' } } as const;
 
-/** A pool of workers that stops after the given number of plans. */
+/** A worker pool that stops after it has measured the given number of run plans. */
 function stoppedAfter(plans: number): Workers & { played: number } {
   const workers = {
     count: 3,
@@ -120,7 +120,8 @@ test('the worst fault sequence is found, minimized and tested with remedies', as
   const inquiry = await answered({ given, cases: [], worst: 2 });
   const { findings, cures = [], tried = 0 } = inquiry.search ?? {};
 
-  // The search covers ten single faults and sequences of two. Only faults on A lose writes.
+  // The fault search covers ten single faults and sequences of two faults. Only faults on master A
+  // lose writes.
   expect(tried).toBeGreaterThan(40);
   expect(findings?.[0]).toMatchObject({ middle: { figures: { reason: 'emptyRestart' } } });
   expect(new Set(findings?.flatMap(({ row }) => row.map(({ who }) => who)))).toEqual(

@@ -31,7 +31,8 @@ test.each([
   ['appendonly yes', '0 pause A, 6 resume A'],
   ['mode sentinel', '0 cut A from all, 9 heal'],
 ])('the opened run shows the same metrics, also 30 s later: %s, %s', (settings, faults) => {
-  // The first of two scripts runs in a copy of the world.
+  // `measureRuns` plays the first of two fault scripts in a copy of the world, so this also tests
+  // the copying.
   const { plan, whole } = planOf(settings, [faults, '0 kill A/1']);
   const [figures] = valueOf(measureRuns(engineApi, plan));
   const run = new Run(engineApi, whole.setup, whole.inputs);
@@ -41,7 +42,7 @@ test.each([
   const { lost, atRisk, outage } = outcomeOf(summary, plan.faultUs);
 
   expect(summary.failovers.filter(({ outcome }) => outcome === 'won')).toHaveLength(1);
-  // Behind Sentinels, clients reach the old master until they switch to the new one.
+  // In Sentinel mode, clients can still reach the old master until they switch to the new one.
   expect(lengthUs(outage) > 500_000).toBe(settings !== 'mode sentinel');
   expect(figures).toMatchObject({
     isBack: true,

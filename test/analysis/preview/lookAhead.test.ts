@@ -140,8 +140,8 @@ test('once a run is freed, its scripted inputs are not applied on any branch', (
       .map(({ inputs }) =>
         inputs.flatMap(({ input }) => (input.type === 'node.kill' ? [input.node] : [])),
       );
-  // The planned input has already been applied on the third branch. It stays there, and the new
-  // branch omits it.
+  // The scheduled input has already been applied on the third timeline branch. It stays on that
+  // branch, and the new branch omits it.
   expect(kills()).toEqual([[], [0], [2], []]);
   expect(transport()).toMatchObject({ nowUs: 10 * S, branch: 3 });
   expect(bench.get('run.ahead', { waits: [], withinUs: 10 * S }).inputs).toEqual([]);

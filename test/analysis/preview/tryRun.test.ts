@@ -32,7 +32,7 @@ test('a what-if run has the outcome it would have if opened, and does not affect
   const otherwise = bench.get('run.try', { setup: careful, inputs, untilUs: 30 * S });
   expect(bench.get('run.hash', null)).toBe(before);
 
-  // The setting that protects writes does so by rejecting some of them.
+  // The setting that the what-if run changes loses fewer writes, because it rejects some of them.
   expect(asItWas.ledger.lost).toBeGreaterThan(50);
   expect(otherwise.ledger.lost).toBeLessThan(asItWas.ledger.lost * 0.8);
   expect(otherwise.clients.failedWrites).toBeGreaterThan(0);

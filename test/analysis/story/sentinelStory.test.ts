@@ -6,7 +6,7 @@ import type { StoryNode } from '../../../src/analysis/story/storyNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 import { NO_SENTINEL_WAIT, recordedBySentinels } from '../../support/traceFixtures.ts';
 
-/** A, two replicas, three Sentinels. */
+/** Builds six nodes: master A, its two replicas and three Sentinels. */
 function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): readonly StoryNode[] {
   return Array.from({ length: 6 }, (_, node) => ({
     state: ProcessState.up,

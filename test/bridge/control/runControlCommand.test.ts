@@ -270,7 +270,7 @@ test('SAVE-WORKLOAD writes a file that the page can replay, and overwrites none'
     error: `ERR ${file} already exists; choose another file name`,
   });
 
-  // Words come, and answers go, as bytes.
+  // Arguments and replies are byte strings, so a non-ASCII path is passed as its UTF-8 bytes.
   const umlaut = Buffer.from(join(folder, 'für.txt')).toString('latin1');
   expect(control.order(`SAVE-WORKLOAD ${umlaut}`)).toEqual({
     simple: `2 commands saved to ${umlaut}`,

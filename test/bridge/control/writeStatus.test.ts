@@ -1,4 +1,6 @@
-/** LOST and ATRISK, which are also the library's `lost()` and `atRisk()`. */
+/**
+ * Tests the control commands LOST and ATRISK, which the library exposes as `lost()` and `atRisk()`.
+ */
 import { describe, expect, test } from 'vitest';
 import { writeData } from '../../../src/bridge/control/unsafeWrites.ts';
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';

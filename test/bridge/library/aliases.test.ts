@@ -1,4 +1,4 @@
-/** The standard and the deprecated names of the library. */
+/** Tests that the library's methods work under both their current and their deprecated names. */
 import { expect, onTestFinished, test } from 'vitest';
 import { startServer } from '../../../src/bridge/library/index.ts';
 import { diskWords } from '../../../src/bridge/library/commandArguments.ts';

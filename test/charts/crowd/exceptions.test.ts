@@ -4,7 +4,10 @@ import { exceptionsOf, nextException, tappedNode } from '../../../src/charts/cro
 import { layoutLens, membersOf } from '../../../src/charts/crowd/lensLayout.ts';
 import { MadeCrowd } from '../../support/MadeCrowd.ts';
 
-/** A is waiting for A/1, which has started an election. E has lost its replica too. */
+/**
+ * Builds a large cluster in which masters A and E are down. Replica A/1 has started an election,
+ * and E's replica is down too.
+ */
 function troubled(): MadeCrowd {
   const made = new MadeCrowd({ masters: 150, replicasPerMaster: 1 }, 3);
   return made.kill(0, 4, made.node('E/1')).set(made.node('A/1'), { election: 2 });

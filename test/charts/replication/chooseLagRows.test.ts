@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { chooseLagRows, type LagRow } from '../../../src/charts/replication/chooseLagRows.ts';
 
-/** A healthy replica in each of these shards, numbered from 0, except for the given changes. */
+/**
+ * Returns the replicas that the lag chart shows, given one replica in each listed shard. Replicas
+ * are numbered from 0, and are healthy unless `changes` overrides their fields.
+ */
 function chosen(
   shards: readonly number[],
   changes: Record<number, Partial<LagRow>>,

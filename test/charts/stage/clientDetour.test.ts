@@ -10,7 +10,7 @@ const SIZES = [
   [390, 330],
 ] as const;
 
-/** The nodes whose discs a route crosses. */
+/** Returns the nodes whose circles a client's route crosses in the topology view. */
 function crossed(places: readonly NodePosition[], route: ReturnType<typeof layoutRoute>) {
   const point = { x: 0, y: 0 };
   const touched = new Set<number>();

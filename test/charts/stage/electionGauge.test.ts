@@ -25,7 +25,8 @@ test('a dead master counts among the voters of a cluster, and does not vote', ()
 });
 
 test('the ring has enough segments for the majority that the candidate needs', () => {
-  // The candidate counted five masters, two of which have since lost their slots.
+  // When the election began the candidate counted five masters, two of which have since lost their
+  // slots.
   const { segments } = electionGauge(nodes(0, 3, ['killed', 'up', 'up']), CANDIDATE);
   expect(segments).toHaveLength(4);
   expect(electionGauge(nodes(1, 1, ['up']), CANDIDATE).segments).toEqual(['yes']);

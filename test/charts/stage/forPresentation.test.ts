@@ -16,7 +16,8 @@ test('presentation mode keeps node positions and enlarges the text', () => {
 });
 
 test('enlarged discs of adjacent nodes do not overlap', () => {
-  // With two masters on a strip, the replicas are placed directly beside them.
+  // In a small topology view with two masters, the replicas are placed directly beside their
+  // masters.
   const { places } = forPresentation(layoutStage(SHARDS, 330, 300));
   const gaps = places.flatMap((one, at) =>
     places.slice(at + 1).map((two) => {

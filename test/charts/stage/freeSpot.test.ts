@@ -13,7 +13,9 @@ const layout = layoutStage(
   900,
   600,
 );
-/** Two lines of text below the disc, as wide as the longest caption. */
+/**
+ * The caption box of each node: two lines of text below its circle, as wide as the longest caption.
+ */
 const captions: readonly Box[] = layout.places.map(({ x, y, radius }) => ({
   x,
   y: y + radius + ringWidth(radius) + 16,

@@ -31,6 +31,6 @@ test('of two labels that collide the first is kept, and a hidden label takes no 
 });
 
 test('a label that is moved in from the edge takes its whole width', () => {
-  // The second label would begin at 23 px.
+  // The second label is hidden, because it would begin at 23 px and overlap the first.
   expect(placed(0, 4)[1]).toEqual([40, null]);
 });

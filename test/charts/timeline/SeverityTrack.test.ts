@@ -41,7 +41,7 @@ test('a track built incrementally over days equals one built at the end', () => 
   const bins = track.bins(headUs, 100);
 
   for (const [bin, severity] of bins.entries()) {
-    // An event very close to the edge may be counted on either side.
+    // An event very close to the boundary between two bins may be counted in either bin.
     const within = (slack: number): number =>
       Math.max(
         0,

@@ -60,8 +60,8 @@ describe('the timeline of a recorded failover', () => {
       [2_102, 2_145, 2],
       [2_145, 2_176, 3],
       [2_176, 2_333, 4],
-      // C's FAIL message reaches every node within a millisecond. A/1 had never marked the node
-      // PFAIL.
+      // C's FAIL message reaches every node within a millisecond. A/1 had never marked the failed
+      // node PFAIL.
       [2_333, 2_334, 3],
     ]);
     expect(lane && spans(lane.fail)[0]).toEqual([2_333, 2_334, 1]);

@@ -24,7 +24,7 @@ import {
 
 const WIDTH_PX = 1_000;
 
-/** Identical, healthy lanes. */
+/** Returns `count` identical timeline lanes, all labelled and healthy. */
 function lanes(count: number): readonly LaneNeed[] {
   return Array.from({ length: count }, () => ({ isNamed: true, isWrong: false }));
 }

@@ -26,7 +26,7 @@ const FAMILIES: readonly Family[] = [strings, lists, zsets, bits];
  * order.
  */
 const LEFT_OUT = /^(?:zrandmember|zscan|b[lrz].*|.*ttl|.*expiretime|getex|multi|exec|discard)$/i;
-/** Longest piece of a pipeline. */
+/** The maximum size of the pieces into which a pipeline is split for sending. */
 const PIECE_BYTES = 40_000;
 
 interface Plan {

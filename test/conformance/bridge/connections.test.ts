@@ -63,7 +63,7 @@ test('a client that reads slowly gets every byte', async () => {
   let read = 0;
   reader.on('data', (bytes: Buffer) => {
     read += bytes.length;
-    // The reader pauses occasionally.
+    // Pause the reading client occasionally, to create backpressure.
     if (read % 7 !== 0) return;
     reader.pause();
     setImmediate(() => reader.resume());

@@ -13,7 +13,7 @@ interface Store {
   get(key: string): Promise<string | null>;
 }
 
-/** Keys of every shard. */
+/** Enough keys to cover every shard. */
 const KEYS = Array.from({ length: 60 }, (_, i) => `key:${i}`);
 
 async function writeAll(store: Store, value: string): Promise<void> {

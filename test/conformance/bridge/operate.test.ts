@@ -12,7 +12,7 @@ import { RealServer } from '../RealServer.ts';
 import { RunningBridge } from './RunningBridge.ts';
 import { runProgram } from './runProgram.ts';
 
-/** Writes keys of its own, one after the other, and remembers those that were acknowledged. */
+/** A client that writes its own keys sequentially and records which writes were acknowledged. */
 class Writer {
   readonly acked: string[] = [];
   readonly #set: (key: string) => Promise<unknown>;
@@ -112,7 +112,7 @@ test('redis-cli --cluster operates twelve nodes under load, and nothing acknowle
   await settle();
   expect(await operate('info', at(0))).toContain('in 6 masters');
 
-  // A replica takes over while both write.
+  // Fail over to a replica while both client libraries are writing.
   const replicas = (await bridge.cli(['cluster', 'replicas', first])).stdout;
   const port = /127\.0\.0\.1:(\d+)/.exec(replicas)?.[1] ?? '';
   expect((await bridge.cli(['-p', port, 'cluster', 'failover'])).stdout).toBe('OK\n');

@@ -9,7 +9,7 @@ export async function openSocket(port: number): Promise<Socket> {
   return socket;
 }
 
-/** Writes, and returns what comes next. */
+/** Writes bytes to the socket and returns the next data that it receives. */
 export async function asked(socket: Socket, bytes: string): Promise<string> {
   socket.write(bytes, 'latin1');
   const [answer] = (await once(socket, 'data')) as [Buffer];

@@ -239,7 +239,7 @@ test('a node that is killed and comes back is followed again', async () => {
   await node('SET', 'after', 'x');
 
   await expectSame(node, replica);
-  // The RDB file recorded the replication ID and offset.
+  // A partial resync is possible because the RDB file recorded the replication ID and offset.
   expect(await field(node, 'stats', 'sync_partial_ok')).toBe('1');
 });
 

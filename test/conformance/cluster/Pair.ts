@@ -15,7 +15,7 @@ import { readStep } from './Step.ts';
 import { lineText, QUESTIONS, readLines, readTable, type Table } from './Table.ts';
 
 const LOOK_MS = 50;
-/** Shorter than the node timeout. */
+/** The duration of a brief pause (a `blink` step), which is shorter than the node timeout. */
 const BLINK_MS = NODE_TIMEOUT_MS / 3;
 
 /** The state that a node must be in for each action. */
@@ -32,7 +32,7 @@ export class Pair {
   readonly #real: RealCluster;
   readonly #simulated: SimulatedCluster;
   readonly #states: State[];
-  /** Every ID that a node had, the latest last. */
+  /** For each node, every node ID that it has had, oldest first. */
   readonly #ids: string[][];
   readonly #rest = new Rest();
   #passedAtMs = performance.now();
@@ -88,7 +88,7 @@ export class Pair {
   }
 
   async #ask(node: number, argv: Argv): Promise<Difference | null> {
-    // A shortened script may address a node that is not running.
+    // A script that was shrunk to reproduce a difference may address a node that is not running.
     if (this.#states[node] !== 'up') return null;
     const [real = ''] = await this.#real.ask(node, [argv]);
     this.#catchUp();
@@ -117,7 +117,7 @@ export class Pair {
   }
 
   async #do(deed: Deed, node: number): Promise<void> {
-    // A shortened script may undo a fault that was never applied.
+    // A script that was shrunk to reproduce a difference may undo a fault that was never applied.
     if (this.#states[node] !== NEEDED[deed]) return;
     await this.#real.do(deed, node);
     this.#catchUp();

@@ -18,7 +18,7 @@ export class RealNode {
     this.#folder = folder;
   }
 
-  /** Resolves when it accepts connections. */
+  /** Starts the server and resolves when it accepts connections. */
   async start(): Promise<void> {
     mkdirSync(this.#folder, { recursive: true });
     const own = {
@@ -46,7 +46,7 @@ export class RealNode {
     return this.#client.send(commands);
   }
 
-  /** Resolves when the process is gone. */
+  /** Kills the server and resolves when its process has exited. */
   async kill(): Promise<void> {
     const process = this.#process;
     if (process === null) return;

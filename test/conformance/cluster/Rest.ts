@@ -8,15 +8,18 @@ import { tablesText } from './tablesText.ts';
 type Tables = readonly (Table | null)[];
 
 /**
- * How long both must agree and stay unchanged when no new disagreement is open: almost one
- * heartbeat interval.
+ * How long both clusters must match and stay unchanged if no new disagreement between their nodes
+ * is unresolved: almost one heartbeat interval.
  */
 const CALM_MS = 0.4 * NODE_TIMEOUT_MS;
-/** The same when a disagreement is open: long enough to detect a failure or clear a FAIL. */
+/**
+ * How long both clusters must match and stay unchanged while their nodes still disagree: long
+ * enough to detect a failure or clear a FAIL flag.
+ */
 const OPEN_MS = 2.5 * NODE_TIMEOUT_MS;
 /**
- * Longer than the retry time of a failed election. A difference that remains after this is
- * permanent.
+ * A difference between the clusters that lasts this long is considered permanent. It is longer than
+ * the retry time of a failed election.
  */
 const PATIENCE_MS = 12 * NODE_TIMEOUT_MS;
 /** A cluster that has not converged by this time never will. */

@@ -13,9 +13,11 @@ export const NODE_TIMEOUT_MS = 1_000;
 const DIRECTIVES: Readonly<Record<string, string>> = {
   'cluster-enabled': 'yes',
   'cluster-node-timeout': String(NODE_TIMEOUT_MS),
-  // The comparison leaves out replica migration. Turning it off would also keep emptied masters from becoming replicas.
+  // A high barrier prevents replica migration, which is not compared. Disabling migration outright
+  // would also keep emptied masters from becoming replicas.
   'cluster-migration-barrier': '100',
-  // A replica is listed once it has a nonzero offset, which the first ping gives it.
+  // CLUSTER SLOTS lists a replica only once its offset is nonzero, which happens with the first
+  // replication ping.
   'repl-ping-replica-period': '1',
   'repl-diskless-sync-delay': '0',
   'enable-debug-command': 'yes',
@@ -40,7 +42,7 @@ export function sceneOf(seed: number): Scene {
 
 const KEYS = 36;
 
-/** Keys whose slots are in play. */
+/** Returns keys that hash to one of the first `slots` slots. */
 function keysBelow(slots: number): string[] {
   const keys: string[] = [];
   for (let n = 0; keys.length < KEYS; n++) if (keySlot(`key:${n}`) < slots) keys.push(`key:${n}`);

@@ -1,7 +1,10 @@
 /** The common interface of the two clusters that are compared. */
 import type { Argv } from '../Family.ts';
 
-/** A fault of one node. `restart` finds the node's files, `renew` an empty folder. */
+/**
+ * A fault or recovery action on one node. `restart` starts the node with its files, and `renew`
+ * with an empty folder.
+ */
 export type Deed = 'kill' | 'restart' | 'renew' | 'pause' | 'resume';
 
 export interface Side {
@@ -9,6 +12,6 @@ export interface Side {
   ask(node: number, commands: readonly Argv[]): Promise<readonly string[]>;
   /** Resolves when the node has started or stopped. */
   do(deed: Deed, node: number): Promise<void>;
-  /** nodes.conf as it is now. */
+  /** Returns the current contents of the node's nodes.conf. */
   savedConfig(node: number): string;
 }

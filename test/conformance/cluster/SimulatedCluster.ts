@@ -24,10 +24,10 @@ import type { Deed, Side } from './Side.ts';
 const ASIDE_SOCKET = 99_998;
 /** The maximum number of 100 ms polls, which is enough for any redis-cli job. */
 const OPERATE_LOOKS_MAX = 6_000;
-/** A process has started by this time. */
+/** The time that a simulated process is given to start. */
 const START_MS = 200;
 
-/** All nodes on one machine, as the real ones. */
+/** Builds a setup with all nodes on one machine, like the real cluster. */
 function setupOf(seed: number, firstPort: number, count: number, { directives }: Scene): RunSetup {
   return {
     engineVersion: ENGINE_VERSION,

@@ -14,7 +14,7 @@ export type Step =
 
 export interface Names {
   readonly firstPort: number;
-  /** Every ID that a node had, the latest last. */
+  /** For each node, every node ID that it has had, oldest first. */
   readonly ids: readonly (readonly string[])[];
 }
 

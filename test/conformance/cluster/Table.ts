@@ -15,7 +15,7 @@ export interface Line {
 
 export interface Table {
   readonly lines: readonly Line[];
-  /** CLUSTER INFO. */
+  /** The fields of CLUSTER INFO. */
   readonly info: Readonly<Record<string, string>>;
   /**
    * The output of CLUSTER SLOTS and SHARDS, the data and the replication link, one item per line.
@@ -23,7 +23,7 @@ export interface Table {
   readonly others: readonly string[];
 }
 
-/** The commands whose replies form a table. */
+/** The commands whose replies make up a node's view of the cluster (a `Table`). */
 export const QUESTIONS: readonly Argv[] = [
   ['CLUSTER', 'NODES'],
   ['CLUSTER', 'INFO'],
@@ -50,7 +50,10 @@ export function readTable(replies: readonly string[]): Table {
   };
 }
 
-/** A loading node rejects some of the commands, and is queried again. */
+/**
+ * Returns an empty string for an error reply. A loading node rejects some of the commands, and is
+ * queried again.
+ */
 function textOf(reply: Plain | undefined): string {
   return typeof reply === 'string' ? reply : '';
 }
@@ -59,7 +62,7 @@ function itemsOf(reply: Plain | undefined): readonly Plain[] {
   return Array.isArray(reply) ? (reply as readonly Plain[]) : [];
 }
 
-/** Lines of CLUSTER NODES, or of nodes.conf. */
+/** Parses the lines of CLUSTER NODES or nodes.conf. */
 export function readLines(text: string): Line[] {
   return text
     .split('\n')
@@ -80,7 +83,10 @@ export function readLines(text: string): Line[] {
     });
 }
 
-/** The link to a PFAIL node is constantly dropped and reconnected. */
+/**
+ * Formats a CLUSTER NODES line for comparison. The link state of a PFAIL or FAIL node is omitted,
+ * because that link is constantly dropped and reconnected.
+ */
 export function lineText({ id, address, flags, master, epoch, isLinked, slots }: Line): string {
   const isSuspected = flags.some((flag) => flag.startsWith('fail'));
   const link = isSuspected ? 'suspected' : isLinked ? 'connected' : 'disconnected';
@@ -92,7 +98,10 @@ function readFacts(text: string): Record<string, string> {
   return Object.fromEntries(pairs.filter((pair) => pair.length === 2) as [string, string][]);
 }
 
-/** Replicas are listed in the order in which the node learned of them. */
+/**
+ * Formats a CLUSTER SLOTS range with its replicas sorted, because Redis lists them in the order in
+ * which the node learned of them.
+ */
 function rangeText(range: Plain): string {
   const [from, to, master, ...replicas] = range as readonly Plain[];
   const others = replicas.map((one) => JSON.stringify(one)).toSorted();
@@ -105,7 +114,10 @@ function shardText(shard: Plain): string {
   return `${JSON.stringify(slots)} ${members.join(' ')}`;
 }
 
-/** Offsets include pings, so both sides need only agree on whether the offset is zero. */
+/**
+ * Replication offsets include pings, so the two clusters need only agree on whether an offset is
+ * zero.
+ */
 function memberText(member: readonly Plain[]): string {
   const at = member.indexOf('replication-offset') + 1;
   return JSON.stringify(member.with(at, Number(member[at]) > 0));

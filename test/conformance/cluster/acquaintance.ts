@@ -1,9 +1,14 @@
-/** Determines which nodes can meet, from their views when they last converged. */
+/**
+ * Determines which nodes a script may join with CLUSTER MEET, based on their views when the cluster
+ * last converged.
+ */
 import { myself } from './openMatters.ts';
 import type { Standing } from './Standing.ts';
 import type { Table } from './Table.ts';
 
-/** Running nodes that a node does not know, and may meet. */
+/**
+ * Returns the running nodes that the given node does not know and can be sent to with CLUSTER MEET.
+ */
 export function strangersOf({ tables }: Standing, node: number): number[] {
   const table = tables[node] as Table;
   return [...tables.keys()].filter((at) => {

@@ -1,7 +1,13 @@
-/** `npm run conformance -- --steps 30 --seeds 10`: a real and a simulated cluster side by side. */
+/**
+ * Runs a real and a simulated cluster side by side, for `npm run conformance -- --steps 30 --seeds
+ * 10`.
+ */
 import { compareSeed } from './compareSeed.ts';
 
-/** Finding the shortest script takes as long as running it many times. */
+/**
+ * The time allowed for shrinking a script that shows a difference. Shrinking reruns the script many
+ * times.
+ */
 const SHORTEN_MS = 300_000;
 
 export interface SeedsAsked {

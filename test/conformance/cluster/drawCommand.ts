@@ -55,7 +55,7 @@ const SETTINGS = [
   'cluster-allow-replica-migration',
   'cluster-allow-reads-when-down',
 ];
-/** None of these is a valid port, so no node connects outside the test's ports. */
+/** Invalid arguments. None is a valid port, so no node connects outside the test's ports. */
 const WRONG_WORDS = ['x', '-1', '99999', '1.5', '0'];
 
 export function drawCommand(moment: Moment): string {

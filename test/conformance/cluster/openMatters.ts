@@ -5,7 +5,7 @@
  */
 import { lineText, type Line, type Table } from './Table.ts';
 
-/** @param tables of the nodes that run; null for the others */
+/** @param tables each node's view of the cluster, or null if the node is not running */
 export function openMatters(tables: readonly (Table | null)[]): ReadonlySet<string> {
   const running = tables.filter((table) => table !== null);
   const own = new Map(running.map((table) => [myself(table).id, table]));

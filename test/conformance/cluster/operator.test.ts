@@ -36,7 +36,8 @@ async function idOf(side: Side, node: number): Promise<string> {
 async function plain(text: string, side: Side): Promise<string> {
   let told = stripVTControlCharacters(text)
     .replaceAll(/^\.+$/gm, '')
-    // The empty line that follows an error belongs to the node that gave it.
+    // The empty line after a node's error message must stay with that message when lines are
+    // reordered.
     .replaceAll(/^(127\.0\.0\.1:\d+: .*)\n\n/gm, '$1 and an empty line\n');
   for (let node = 0; node < NODES; node++) {
     const id = await idOf(side, node);
@@ -70,7 +71,9 @@ class Comparison {
     this.#simulated = new SimulatedCluster(1, first, NODES, SCENE);
   }
 
-  /** Runs redis-cli on both sides; `@1` is the address of node 1 and `#1` its ID. */
+  /**
+   * Runs redis-cli against both clusters. In `line`, `@1` is the address of node 1 and `#1` its ID.
+   */
   async run(line: string, answers: readonly string[] = []): Promise<Printed> {
     const input = answers.map((answer) => `${answer}\n`).join('');
     const real = await runProgram('redis-cli', await this.#words(line, this.#real), { input });
@@ -81,7 +84,7 @@ class Comparison {
     };
   }
 
-  /** Asks a node on both sides. */
+  /** Sends a command to the given node in both clusters. */
   async ask(node: number, line: string): Promise<void> {
     for (const side of [this.#real, this.#simulated])
       await side.ask(node, [await this.#words(line, side)]);
@@ -113,7 +116,8 @@ test('an operator in the simulation does and prints what redis-cli --cluster doe
 
   await compare('--cluster check @0');
   await compare('--cluster create @0 @1 @2 --cluster-replicas 1');
-  // With replicas on the machine of their masters it would swap them at random.
+  // Create the cluster without replicas. redis-cli would swap them at random, because they share a
+  // machine with their masters.
   await compare('--cluster create @0 @1 @2 --cluster-yes');
   await both.rest();
   await compare('--cluster add-node @3 @0 --cluster-slave');

@@ -39,7 +39,8 @@ export type NextStep = (pair: Pair, taken: number) => string | null;
 export function drawnSteps(seed: number, count: number, given: readonly string[] = []): NextStep {
   return ({ standing }, taken) => {
     if (taken >= count) return null;
-    // Each step has its own random stream, so a step that changes does not shift the others.
+    // Each step has its own random stream, so changing one step does not change the random choices
+    // of the others.
     return given[taken] ?? drawStep(new Draw(seed * 1_000 + taken), sceneOf(seed), standing);
   };
 }

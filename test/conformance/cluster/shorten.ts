@@ -2,7 +2,8 @@
 import { runScript, type Outcome } from './runScript.ts';
 
 /**
- * Removes ever smaller parts as long as the rest still differs.
+ * Removes ever smaller groups of steps, as long as the remaining script still produces a
+ * difference.
  *
  * @param budgetMs the time after which the best script so far is returned
  */

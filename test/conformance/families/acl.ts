@@ -84,7 +84,7 @@ const CALLS: readonly ((draw: Draw) => string[])[] = [
   (draw) => ['SINTERSTORE', draw.key('set'), draw.key('set')],
   (draw) => ['SINTERCARD', draw.integer(0, 3), draw.key('set'), draw.key('set')],
   (draw) => ['ZUNIONSTORE', draw.key('zset'), draw.integer(0, 3), draw.key('zset'), 'x'],
-  // Requests no elements, because elements with equal weights come in hash table order.
+  // `LIMIT 0 0` requests no elements, because elements with equal weights come in hash table order.
   (draw) => [
     'SORT',
     draw.key('list'),
@@ -114,8 +114,8 @@ const CALLS: readonly ((draw: Draw) => string[])[] = [
   () => ['DBSIZE'],
 ];
 /**
- * Commands that are only dry-run, because they are not simulated, would block, or change the reply
- * format.
+ * Commands that are sent only through ACL DRYRUN, because they are not simulated, would block, or
+ * change the reply format.
  */
 const ONLY_TRIED: readonly ((draw: Draw) => string[])[] = [
   (draw) => ['SUBSCRIBE', draw.pick(PATTERNS), draw.pick(PATTERNS)],

@@ -62,7 +62,7 @@ function next(draw: Draw): readonly Argv[] {
   return [words];
 }
 
-/** Sets and tables as hash tables: their elements come in any order. */
+/** Commands that list the contents of a hash table, so their elements may come in any order. */
 const TABLES = /^(smembers|sinter|sunion|sdiff|hgetall|hkeys|hvals|pubsub)$/;
 
 export const anything: Family = {

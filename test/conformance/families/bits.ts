@@ -1,4 +1,7 @@
-/** SETBIT, GETBIT, BITCOUNT, BITPOS, BITOP, BITFIELD, on short bitmaps and on some of several kilobytes. */
+/**
+ * Generates SETBIT, GETBIT, BITCOUNT, BITPOS, BITOP and BITFIELD, on short bitmaps and on some of
+ * several kilobytes.
+ */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
 
@@ -12,7 +15,7 @@ function key(draw: Draw): string {
  */
 const NO_OFFSETS = ['4294967296', '-1', '', 'x', '1.5', ' 1', '01', '9223372036854775808', '#1'];
 
-/** Mostly near the start, sometimes kilobytes away. */
+/** Generates a bit offset, mostly near the start of the string and sometimes kilobytes into it. */
 function offset(draw: Draw): string {
   const kind = draw.below(100);
   if (kind < 70) return String(draw.below(120));

@@ -1,4 +1,7 @@
-/** The connection itself: AUTH, HELLO, PING, ECHO, RESET, and CLIENT as far as one connection can ask. */
+/**
+ * Generates connection commands: AUTH, HELLO, PING, ECHO, RESET, and the CLIENT subcommands that
+ * one connection can test.
+ */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Rule } from '../Family.ts';
 
@@ -39,7 +42,8 @@ const SUBCOMMANDS: Readonly<Record<string, (draw: Draw) => string[]>> = {
   KILL: (draw) =>
     draw.pick([
       ['ID', draw.pick(['999999999', '0', '-1', 'x', ''])],
-      // A replica listens to what is propagated.
+      // The `replica` type is omitted, because the test attaches a replica to the real server to
+      // record its replication stream.
       ['TYPE', draw.pick(['master', 'pubsub', 'x', 'x\0y'])],
       ['ADDR', '1.2.3.4:5', 'SKIPME', draw.pick(['yes', 'no', 'x'])],
       ['USER', draw.pick(['nobody', '', 'a\0b']), 'LADDR', 'x'],

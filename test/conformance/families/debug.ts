@@ -1,8 +1,14 @@
-/** DEBUG as clients' tests use it: reply shapes, errors, filling, refusals. */
+/**
+ * Generates the DEBUG subcommands that client libraries' tests use: reply types, errors, populating
+ * keys, and rejected calls.
+ */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
 
-/** Without `attrib` and `push`, which are more than one reply (test/engine/commands/debug). */
+/**
+ * The reply types of DEBUG PROTOCOL, except `attrib` and `push`, which produce more than one reply
+ * (see test/engine/commands/debug).
+ */
 const TYPES = 'string integer double bignum null array set map verbatim true false foo'.split(' ');
 
 /** A small number, because it is used as a count of keys or bytes. */

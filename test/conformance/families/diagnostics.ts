@@ -1,4 +1,7 @@
-/** MEMORY, LATENCY and MODULE. Large values and slow events: test/conformance/memory.test.ts, latency.test.ts. */
+/**
+ * Generates MEMORY, LATENCY and MODULE commands. test/conformance/memory.test.ts and
+ * latency.test.ts cover large values and slow events.
+ */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Looking, Rule } from '../Family.ts';
 
@@ -17,7 +20,7 @@ function ofFreshString(draw: Draw): Argv[] {
   return [['SET', key, value], usage(draw, key), ['DEL', key]];
 }
 
-/** Encodings whose size follows from what they hold. */
+/** Encodings whose memory usage depends only on their contents. */
 const PACKED = /^(listpack|intset|quicklist|stream)$/;
 
 function memoryRule([, sub = '', key = '']: Argv, look: Looking): Rule | undefined {

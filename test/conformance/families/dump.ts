@@ -120,7 +120,7 @@ function nodes(draw: Draw): string {
   return body;
 }
 
-/** A whole payload of any type that 7.0 reads. */
+/** Generates a valid RESTORE payload of any type that Redis 7.0 reads. */
 function whole(draw: Draw): string {
   const packed = (texts: string[]): string => rdbString(encodeListpack(texts), true);
   const old = (texts: string[]): string =>
@@ -225,7 +225,8 @@ export const dump: Family = {
   rule: (argv, look) => {
     const name = argv[0]?.toLowerCase();
     if (name === 'pttl') return 'near';
-    // The payload is in hash table order.
+    // The DUMP payload of a hash table lists its elements in an order that differs between the
+    // servers.
     if (name === 'dump' && look.encoding(argv[1] ?? '') === 'hashtable') return 'shape';
     return undefined;
   },

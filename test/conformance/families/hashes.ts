@@ -1,4 +1,4 @@
-/** Every command of hashes, on small ones and on some beyond the limits of a listpack. */
+/** Generates every hash command, on small hashes and on some that exceed the listpack limits. */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Looking, Rule } from '../Family.ts';
 
@@ -107,7 +107,7 @@ function rule(argv: Argv, look: Looking): Rule | undefined {
   const isTable = look.encoding(key) === 'hashtable';
   if (name === 'HRANDFIELD' && third !== '5000' && third !== '9223372036854775807') return 'shape';
   if (!isTable) return undefined;
-  // A scan in several steps returns different fields first.
+  // If HSCAN needs several calls, the two servers return different fields in the first one.
   if (name === 'HSCAN') return argv.at(-1) === '5000' ? 'unorderedPairs' : 'any';
   const isPairs = name === 'HGETALL' || (name === 'HRANDFIELD' && argv.length > 3);
   return isPairs ? 'unorderedPairs' : 'unordered';

@@ -1,4 +1,6 @@
-/** PFADD, PFCOUNT, PFMERGE, PFDEBUG, and the strings behind them: sparse, dense, corrupt. */
+/**
+ * Generates PFADD, PFCOUNT, PFMERGE and PFDEBUG, on sparse, dense and corrupt HyperLogLog strings.
+ */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
 

@@ -7,7 +7,7 @@ import type { Argv, Family } from '../Family.ts';
 
 const KINDS: readonly KeyKind[] = ['string', 'list', 'hash', 'set', 'zset'];
 
-/** Long enough for every star of a long pattern. */
+/** A key long enough to match the longest generated glob pattern. */
 const LONG = 'k'.repeat(30_000);
 
 function key(draw: Draw): string {
@@ -30,7 +30,10 @@ function fill(draw: Draw): Argv {
   ])();
 }
 
-/** A database: 0 to 15 exist; the run itself stays in 0. */
+/**
+ * Generates a database number. Databases 0 to 15 exist, and the connection normally stays in
+ * database 0.
+ */
 function db(draw: Draw): string {
   if (draw.chance(90)) return String(draw.below(3));
   return draw.pick(['15', '16', '-1', '99999999999', 'x', '']);
@@ -117,7 +120,10 @@ function looking(draw: Draw): Argv {
   ])();
 }
 
-/** Another database for a command or two, and back: a batch ends in database 0. */
+/**
+ * Switches to another database for a few commands and then back, because a batch must end in
+ * database 0.
+ */
 function elsewhere(draw: Draw): Argv[] {
   const there: Argv = ['SELECT', db(draw)];
   const commands = draw.many(1, 4, () => (draw.chance(50) ? moving(draw) : fill(draw)));
@@ -148,7 +154,8 @@ export const keys: Family = {
     if (name === 'object' && sub === 'idletime') return 'near';
     // The reply includes the string's spare capacity.
     if (name === 'debug' && sub === 'sdslen') return 'shape';
-    // The payload is in hash table order.
+    // The DUMP payload of a hash table lists its elements in an order that differs between the
+    // servers.
     if (name === 'dump' && look.encoding(argv[1] ?? '') === 'hashtable') return 'shape';
     // One call scans all of the few keys, unless COUNT or the cursor is unusual.
     if (name === 'scan') return argv[1] === '0' && argv[3] === '1000' ? 'unordered' : 'any';

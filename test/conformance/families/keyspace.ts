@@ -7,7 +7,7 @@ import type { Argv, Family, Rule } from '../Family.ts';
 
 const key = (draw: Draw): string => (draw.chance(85) ? `ks:${draw.below(6)}` : draw.anyKey());
 
-/** Makes a value, or changes one of its type. */
+/** Generates a command that creates a value, or modifies an existing value of the same type. */
 function fill(draw: Draw): Argv {
   const name = key(draw);
   const large = draw.chance(10);
@@ -101,7 +101,10 @@ const RULES: Readonly<Record<string, Rule>> = {
   object: 'near',
 };
 
-/** Hash tables dump in the order of their buckets. */
+/**
+ * The DUMP payload of a hash table lists its elements in bucket order, which differs between the
+ * servers.
+ */
 function rule(argv: Argv, looking: { encoding: (key: string) => string | null }): Rule | undefined {
   const name = argv[0]?.toLowerCase() ?? '';
   if (name !== 'dump') return RULES[name];

@@ -43,7 +43,10 @@ function command(draw: Draw): Argv {
   ])();
 }
 
-/** The real server has a replica, which listens to what it propagates; the simulated one has none. */
+/**
+ * The test attaches a replica to the real server to record its replication stream. The simulated
+ * server has none, so ROLE and WAIT differ.
+ */
 function rule([name = '']: Argv): Rule | undefined {
   const lower = name.toLowerCase();
   if (lower === 'role') return 'any';

@@ -1,6 +1,7 @@
 /**
- * Generates every list command and option, on short lists and lists of several nodes. Blocking
- * commands are used only where they reply at once: on a non-empty list or inside a transaction.
+ * Generates every list command and option, on short lists and on lists of several quicklist nodes.
+ * Blocking commands are used only where they reply at once: on a non-empty list or inside a
+ * transaction.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
@@ -9,7 +10,7 @@ type Maker = (draw: Draw) => Argv;
 
 const key = (draw: Draw): string => draw.key('list');
 
-/** Rarely generates an element large enough to fill a node. */
+/** Generates a list element, which is occasionally large enough to fill a quicklist node. */
 function element(draw: Draw): string {
   if (draw.chance(97)) return draw.member();
   return draw.pick(['x', 'ab', '0123456789']).repeat(draw.between(100, 1800));
@@ -59,7 +60,8 @@ const move: Maker = (draw) =>
 
 function timeout(draw: Draw): string {
   if (draw.chance(70)) return draw.pick(['0', '1', '0.01', '1e3', '100']);
-  // Sums with the clock that pass 2^63 are left out: they make no difference within a run.
+  // Timeouts that exceed 2^63 only when added to the current time are omitted, because they have no
+  // visible effect within a run.
   const words = [
     '-1',
     '-0.0001',

@@ -44,7 +44,7 @@ function among(draw: Draw): Argv {
   ])();
 }
 
-/** One subscription, some commands, and its end. */
+/** Generates a subscribe command, some other commands, and the matching unsubscribe. */
 function listen(draw: Draw): Argv[] {
   const kind = draw.pick(['', 'P', 'S']);
   const name = kind === 'P' ? draw.pick(['in:*', 'in:?', '[^x]n:*']) : channel(draw);

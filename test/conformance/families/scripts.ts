@@ -1,4 +1,7 @@
-/** EVAL, EVALSHA, SCRIPT, FUNCTION and FCALL: the language, its libraries, and commands sent by scripts. */
+/**
+ * Generates EVAL, EVALSHA, SCRIPT, FUNCTION and FCALL, covering the Lua language, its libraries,
+ * and commands called from scripts.
+ */
 import { createHash } from 'node:crypto';
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
@@ -8,7 +11,7 @@ import { drawValue, SHOW } from '../lua/drawValues.ts';
 
 const FLAGS = ['no-writes', 'allow-oom', 'allow-stale', 'no-cluster', 'allow-cross-slot-keys'];
 
-/** Commands whose answers depend on neither clock nor chance. */
+/** Generates a command whose reply is deterministic. */
 function command(draw: Draw): Argv {
   const [text, list, hash, zset] = [
     draw.key('string'),
@@ -38,7 +41,7 @@ function command(draw: Draw): Argv {
   ]);
 }
 
-/** A body that sends a few commands, whose words it finds in `args`. */
+/** Generates a script body that calls a few commands and reads their arguments from `args`. */
 function sending(draw: Draw): { body: string; args: string[] } {
   const args: string[] = [];
   const calls = draw.many(1, 3, () => {
@@ -169,7 +172,7 @@ function withoutCommands(draw: Draw): Argv {
 
 export const scripts: Family = {
   name: 'scripts',
-  // The real server gets a batch as one pipeline, in which it refuses SCRIPT DEBUG.
+  // The real server receives each batch as a pipeline, and it rejects SCRIPT DEBUG in a pipeline.
   rule: ([name, word]) => (name === 'SCRIPT' && word === 'DEBUG' ? 'any' : undefined),
   next: (draw) => {
     if (draw.chance(60)) return [withoutCommands(draw)];

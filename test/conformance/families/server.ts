@@ -95,7 +95,7 @@ function set(draw: Draw): Argv[] {
   ];
 }
 
-/** Names that are never set. */
+/** Generates CONFIG GET for directives that this family never sets. */
 function get(draw: Draw): Argv {
   const globs = ['*-max-*list*', '?z', 'H[a]sh-max-*', 'nosuch*', 'appendfilename', 'dbfilename'];
   return ['CONFIG', 'GET', ...draw.many(1, 3, () => draw.cased(draw.pick(globs)))];
@@ -158,7 +158,8 @@ function rule(argv: Argv): Rule | undefined {
   const [name = '', sub = ''] = argv.map((word) => word.toLowerCase());
   if (name === 'info') return 'shape';
   if (name === 'time' || name === 'lastsave') return 'shape';
-  // The real one has a replica, which listens to what is propagated.
+  // ROLE differs, because the test attaches a replica to the real server to record its replication
+  // stream.
   if (name === 'role') return 'any';
   if (name === 'config' && sub === 'get') return 'unorderedPairs';
   if (name === 'slowlog' && (sub === 'get' || sub === 'len')) return 'any';

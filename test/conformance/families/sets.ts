@@ -1,4 +1,7 @@
-/** Every command of sets: of integers, of texts, and some beyond the limit of an intset. */
+/**
+ * Generates every set command, on sets of integers, sets of strings, and some that exceed the
+ * intset limit.
+ */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Looking, Plain, Rule } from '../Family.ts';
 
@@ -40,7 +43,8 @@ function count(draw: Draw): string {
 }
 
 /**
- * Never leaves only a few members, because those form a new set whose encoding depends on chance.
+ * Generates a SPOP count that never leaves only a few members, because Redis would move them to a
+ * new set whose encoding depends on chance.
  */
 function popCount(draw: Draw): string {
   return draw.pick(['0', '1', '2', '3', '4', '5000', '-1', 'x', '9223372036854775807']);
@@ -129,7 +133,10 @@ function rule(argv: Argv, look: Looking): Rule | undefined {
   return 'unordered';
 }
 
-/** The members that the real server chose are taken out here as well. */
+/**
+ * Mirrors SPOP: the members that the real server chose at random are removed from the simulated set
+ * too.
+ */
 function mirror(argv: Argv, reply: Plain, look: Looking): readonly Argv[] | undefined {
   if (argv[0]?.toUpperCase() !== 'SPOP') return undefined;
   const key = argv[1] as string;

@@ -10,7 +10,10 @@ import type { Argv, Family, Looking, Rule } from '../Family.ts';
 
 const RESET: Argv = ['INCRBYFLOAT', '{b}sort:reset', '1'];
 
-/** Lists and sets of their own: numbers only, texts only. */
+/**
+ * Picks a key to sort, usually one of this family's own collections, which hold only numbers or
+ * only text.
+ */
 function sortable(draw: Draw): string {
   if (draw.chance(75)) return `sort:${draw.pick(['nl', 'nl', 'ns', 'nz', 'tl', 'ts', 'tz'])}`;
   return draw.chance(60) ? draw.key(draw.pick(['list', 'set', 'zset'])) : draw.anyKey();
@@ -60,7 +63,7 @@ function fill(draw: Draw): Argv {
   ])();
 }
 
-/** Weights: `w:<element>`, hashes `h:<element>` with fields. */
+/** Sets a weight for SORT BY: a string `w:<element>` or a field of the hash `h:<element>`. */
 function weight(draw: Draw): Argv {
   const element = draw.chance(60) ? number(draw) : text(draw);
   return draw.pick<() => Argv>([
@@ -105,7 +108,7 @@ function sort(draw: Draw): Argv {
     draw.chance(40) ? ['STORE', draw.chance(80) ? draw.key('list') : sortable(draw)] : [],
     draw.chance(3) ? [draw.text()] : [],
   );
-  // Texts are sorted as texts more often than not.
+  // Collections of text are usually sorted with ALPHA.
   const alpha = /:t/.test(key) && draw.chance(75) ? ['ALPHA'] : [];
   const words = [draw.cased(name), key, ...options, ...alpha];
   return isOpen(key, words) ? words.filter((word) => !/^store(\0|$)/i.test(word)) : words;
@@ -132,7 +135,7 @@ function rule(argv: Argv, look: Looking): Rule | undefined {
   if (!/^sort(_ro)?$/i.test(argv[0] ?? '')) return undefined;
   const encoding = look.encoding(argv[1] ?? '');
   if (!/^(hashtable|skiplist|listpack)$/.test(encoding ?? '')) return undefined;
-  // An option ends at a zero byte.
+  // Redis ignores the rest of an option after a zero byte.
   const words = argv.slice(2).map((word) => word.toLowerCase().split('\0', 1)[0]);
   const isTied = words.includes('by') || (words.includes('alpha') && !words.includes('store'));
   if (!isTied) return undefined;

@@ -1,5 +1,5 @@
 /**
- * Generates every stream command and option, on streams of one node and of many.
+ * Generates every stream command and option, on streams of one listpack node and of many.
  *
  * The two servers' clocks differ slightly. `*` is therefore used only when the stream's last ID is
  * far ahead of both clocks, and an entry is idle either for no time or for hours.
@@ -21,7 +21,10 @@ const ODD_IDS = [
   `${'0'.repeat(127)}5`,
   `(${MAX}-${MAX}`,
 ];
-/** Sequence numbers are used up only in milliseconds that are never asked for with `-*`. */
+/**
+ * Extreme stream IDs. The maximum sequence number appears only with timestamps that are never used
+ * in the `<ms>-*` form.
+ */
 const EDGE_IDS = [
   `77-${MAX}`,
   `${MAX}-${MAX}`,
@@ -155,7 +158,8 @@ function claim(draw: Draw): Argv {
 }
 
 function autoclaim(draw: Draw): Argv {
-  // How much memory can be reserved for a count of billions depends on the machine.
+  // Counts in the billions are omitted, because whether Redis can allocate memory for them depends
+  // on the machine.
   const counts = ['1', '1', '2', '3', '50', '0', 'x', '576460752303423487', '576460752303423488'];
   const options = draw.options(50, ['COUNT', draw.pick(counts)], ['JUSTID']);
   return [
@@ -218,7 +222,7 @@ function info(draw: Draw): Argv {
   ])();
 }
 
-/** Commands of other families that meet a stream. */
+/** Generates generic key commands, such as DUMP and MEMORY USAGE, on a stream. */
 function keyspace(draw: Draw): Argv {
   const [from, to] = [ownKey(draw), `stream:${draw.below(3)}`];
   return draw.pick<Argv>([

@@ -1,4 +1,4 @@
-/** Strings: SET with every option and its relatives, counters, ranges, LCS. */
+/** Generates string commands: SET with every option, its variants, counters, ranges and LCS. */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
 

@@ -1,4 +1,7 @@
-/** MULTI, EXEC, DISCARD and WATCH around commands of strings; errors while queueing and while running. */
+/**
+ * Generates MULTI, EXEC, DISCARD and WATCH around string commands, including errors at queueing
+ * time and at execution time.
+ */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family } from '../Family.ts';
 

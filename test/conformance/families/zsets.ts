@@ -177,7 +177,7 @@ function pop(draw: Draw): Argv {
   return [draw.pick(['ZPOPMIN', 'ZPOPMAX']), key(draw), ...counts, ...more];
 }
 
-/** Within a transaction a blocking command answers at once. */
+/** Inside a transaction, a blocking command replies immediately. */
 function blockingPop(draw: Draw): readonly Argv[] {
   const timeout = draw.chance(80) ? draw.pick(['0', '1', '0.01', '1e3']) : draw.float();
   const name = draw.pick(['BZPOPMIN', 'BZPOPMAX']);

@@ -98,7 +98,8 @@ test('faults between a client and its node: silence, lost replies, latency and r
   await world.heal();
   await world.until(held);
 
-  // The command arrives, its answer does not; ioredis sends it again on its next connection.
+  // The command reaches the server, but its reply is dropped, so ioredis sends it again on its next
+  // connection.
   await world.cut(world, 'clients', { oneWay: true });
   const twice = incr();
   expect(await world.disconnect()).toBe(1);

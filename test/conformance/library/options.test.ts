@@ -1,4 +1,4 @@
-/** Mistakes in the option objects of the library. */
+/** Tests how the library rejects invalid option objects. */
 import { expect, test } from 'vitest';
 import { startServer } from '../../../src/bridge/library/index.ts';
 import type { ServerWorld } from '../../../src/bridge/library/slotscope.d.ts';

@@ -1,4 +1,4 @@
-/** Starting and ending worlds by the library. */
+/** Tests starting and closing simulated deployments through the library. */
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';

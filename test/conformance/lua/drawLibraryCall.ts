@@ -1,4 +1,4 @@
-/** Calls of Lua's libraries, mostly with sensible arguments. */
+/** Generates calls to Lua library functions, mostly with valid arguments. */
 import type { Draw } from '../Draw.ts';
 import { drawNumber, drawTable, drawText, drawValue, literal } from './drawValues.ts';
 
@@ -58,7 +58,10 @@ const CALLS = [
   'cmsgpack.unpack_one:mi cmsgpack.unpack_limit:mii redis.sha1hex:s redis.error_reply:s redis.status_reply:v',
 ].flatMap((line) => line.split(' '));
 
-/** A script that shows the results of one call, and its first argument afterwards. */
+/**
+ * Generates a script that returns the results of one library call, and the value of the call's
+ * first argument afterwards.
+ */
 export function drawLibraryCall(draw: Draw): string {
   const [name, signature = ''] = draw.pick(CALLS).split(':');
   const args = signature.split('').map((letter) => {
@@ -66,7 +69,7 @@ export function drawLibraryCall(draw: Draw): string {
     return draw.chance(3) ? odd() : (ARGUMENTS[letter] as (draw: Draw) => string)(draw);
   });
   const rest = args.slice(1, draw.chance(3) ? -1 : undefined);
-  // glibc does not round these to the nearest.
+  // glibc does not round these functions to the nearest double, so compare only nine digits.
   if (/(sinh|cosh|tanh|log10)$/.test(name ?? ''))
     return `return string.format('%.9g', ${name}(${args[0]}))`;
   if (draw.chance(2))

@@ -98,7 +98,10 @@ const STRAY = [
   '\x01',
 ];
 
-/** A program with something cut out or put in. It is only compiled. */
+/**
+ * Generates a Lua program with text removed or inserted, to test syntax errors. It is only
+ * compiled.
+ */
 export function drawBrokenProgram(draw: Draw): string {
   const text = block(draw, 2);
   const at = draw.below(text.length);

@@ -14,7 +14,7 @@ export function drawNumber(draw: Draw): string {
 
 const TEXTS = ['hello world', 'a,b,,c', 'key=1 b=22', '(a(b)c)', ' 0x1F ', '1e2', '%d', 'THE end.'];
 
-/** Any bytes as a literal. */
+/** Formats arbitrary bytes as a Lua string literal. */
 export function literal(text: string): string {
   const escape = (byte: string): string => `\\${String(byte.charCodeAt(0)).padStart(3, '0')}`;
   return `"${text.replace(/[^ !#-[\]-~]/g, escape)}"`;
@@ -42,7 +42,10 @@ export function drawValue(draw: Draw, depth = 2): string {
   return draw.chance(50) ? drawNumber(draw) : drawText(draw);
 }
 
-/** Defines `show(...)`: any values as one text, tables in the order of `pairs` and with their `#`. */
+/**
+ * Lua source that defines `show(...)`, which formats any values as one string. Tables are shown
+ * with their length and in `pairs` order.
+ */
 export const SHOW = `local function show(...)
   local out = {}
   for i = 1, select('#', ...) do

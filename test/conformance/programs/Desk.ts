@@ -1,15 +1,15 @@
 /**
- * The script of a queue's single worker, for any library. It finishes `first`, fails `flaky` once,
- * and is processing `held` when the master is killed, with `waiting` queued behind it. Then
- * `delayed` and `last` are added.
+ * The test scenario for a job queue with one worker, shared by all queue libraries. The worker
+ * finishes the job `first`, fails `flaky` once, and is processing `held` when the master is killed,
+ * with `waiting` queued behind it. Then `delayed` and `last` are added.
  */
 import { expect, vi } from 'vitest';
 import { PATIENCE, type Site } from './Program.ts';
 
 export interface JobQueue {
-  /** @param delayMs 0 = at once */
+  /** @param delayMs the delay before the job may run, or 0 for none */
   add(job: string, delayMs: number): Promise<unknown>;
-  /** Jobs that the server has on record as done. */
+  /** Returns the number of jobs that the server has recorded as completed. */
   countDone(): Promise<number>;
 }
 

@@ -21,15 +21,15 @@ export interface Site {
 
 export interface Program {
   readonly name: string;
-  /** The library needs one master. */
+  /** Whether the library needs a single master, and so runs only in Sentinel mode. */
   readonly needsSentinels?: true;
-  /** Calls `masterDies` once, and returns its observations. */
+  /** Exercises the library, calls `masterDies` once, and returns the observed results. */
   run(site: Site): Promise<unknown>;
   /** The expected result on both real and simulated servers. */
   readonly expected: unknown;
 }
 
-/** The outcome of a promise, as a word. */
+/** Maps a promise to `granted` if it resolves and to `refused` if it rejects. */
 export function fate(promise: Promise<unknown>): Promise<'granted' | 'refused'> {
   return promise.then(
     () => 'granted',

@@ -37,7 +37,8 @@ export async function watchedServers(side: Side): Promise<Servers> {
   const { firstPort } = deployment;
   const sentinels = [3, 4, 5].map((node) => ({ host: HOST, port: firstPort + node }));
   for (const { port } of sentinels) {
-    // Should their votes be split, they try again within the test's time.
+    // Shorten the failover timeout, so that after a split vote the Sentinels retry before the test
+    // times out.
     await askAt(port, 'SENTINEL SET mymaster failover-timeout 8000');
     await vi.waitFor(
       async () => expect(await askAt(port, 'INFO sentinel')).toContain('slaves=2,sentinels=3'),
@@ -66,7 +67,8 @@ export async function clusterServers(side: Side): Promise<Servers> {
       PATIENCE,
     );
   }
-  // By default a command is given up after 16 tries, which a failover outlasts.
+  // By default ioredis gives up on a command after 16 attempts, which is less time than a failover
+  // takes.
   const connect = (protocol: 2 | 3 = 3): Client =>
     new Cluster(nodes, { maxRedirections: 1000, redisOptions: { protocol, ...WAITING } });
   return { ...processes, replicas: 1, connect };

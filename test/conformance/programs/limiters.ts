@@ -1,4 +1,7 @@
-/** Rate limiters: of three requests allowed, two come before the master dies and two after. */
+/**
+ * Tests rate limiters with a limit of three requests. Two requests are made before the master is
+ * killed and two after.
+ */
 import type { Options } from 'express-rate-limit';
 import { RedisStore, type RedisReply } from 'rate-limit-redis';
 import { RateLimiterRedis } from 'rate-limiter-flexible';

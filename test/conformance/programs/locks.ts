@@ -6,7 +6,7 @@ import { Mutex, Semaphore } from 'redis-semaphore';
 import Redlock from 'redlock';
 import { fate, TAG, type Program } from './Program.ts';
 
-/** Longer than any test. */
+/** The lock duration, which is longer than any test. */
 const HELD_MS = 600_000;
 
 export const redlock: Program = {

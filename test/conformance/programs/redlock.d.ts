@@ -1,4 +1,4 @@
-/** Redlock 4 brings no types. */
+/** Redlock 4 ships no type declarations. */
 declare module 'redlock' {
   interface Lock {
     extend(ms: number): Promise<Lock>;

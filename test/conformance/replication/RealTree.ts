@@ -52,7 +52,7 @@ export class RealTree implements Tree {
     const child = this.#processes[index];
     if (!child) return;
     this.#processes[index] = null;
-    // SHUTDOWN has ended it.
+    // The process may already have exited after a SHUTDOWN command.
     if (child.exitCode !== null) return;
     const gone = new Promise((resolve) => child.once('exit', resolve));
     child.kill('SIGKILL');

@@ -1,4 +1,4 @@
-/** A command without a reply by this time is waiting for a paused master. */
+/** A command that has no reply after this time is assumed to be waiting for a paused master. */
 export const PATIENCE_MS = 500;
 
 /** Servers that replicate each other, real or simulated. */
@@ -6,9 +6,9 @@ export interface Tree {
   readonly ports: readonly number[];
   start(index: number): Promise<void>;
   kill(index: number): Promise<void>;
-  /** The reply as bytes; empty if there is none. */
+  /** Sends a command and returns the raw reply, or an empty string if there is none. */
   ask(index: number, line: string): Promise<string>;
-  /** `host port`, as REPLICAOF takes it. */
+  /** Returns a server's address as `host port`, the form that REPLICAOF takes. */
   addressOf(index: number): string;
   rest(ms: number): Promise<void>;
 }

@@ -7,7 +7,10 @@ import type { Tree } from './Tree.ts';
 const CONFIG = { save: '', 'repl-diskless-sync-delay': '0', 'enable-debug-command': 'yes' };
 const COUNT = 3;
 
-/** `node: words`, `rest ms`, `kill node` or `start node`; `@node` stands for its address. */
+/**
+ * Each script line is `node: command`, `rest ms` (wait), `kill node` or `start node`. In a command,
+ * `@node` stands for that node's address.
+ */
 const SCRIPTS: Readonly<Record<string, string>> = {
   refusals: `1: REPLICAOF @0
     rest 1500

@@ -1,4 +1,7 @@
-/** The same random steps with real and simulated servers that replicate each other without Cluster. */
+/**
+ * Applies the same random steps to real and simulated standalone servers that replicate each other,
+ * and compares the results.
+ */
 import { expect, test } from 'vitest';
 import { Draw } from '../Draw.ts';
 import { RealTree } from './RealTree.ts';
@@ -15,7 +18,7 @@ const CONFIG = {
   save: '3600 1',
   'repl-diskless-sync-delay': '0',
   'repl-ping-replica-period': '100000',
-  // Without pings a quiet link would seem dead.
+  // Without pings, an idle replication link would time out.
   'repl-timeout': '3600',
 };
 

@@ -82,7 +82,10 @@ export async function simulatedDeployment(): Promise<Deployment> {
   };
 }
 
-/** The bridge opens a listener in its next loop iteration. */
+/**
+ * Waits until the port accepts connections. The bridge opens a node's listener only in its next
+ * event loop iteration.
+ */
 async function accepting(port: number): Promise<void> {
   for (;;) {
     const client = await RealClient.open(port).catch(() => null);

@@ -25,7 +25,7 @@ export class EventLog {
   }
 }
 
-/** Each message as `event text`. */
+/** Parses pub/sub messages and formats each as `event text`. */
 export function messagesIn(bytes: string): readonly string[] {
   const messages: string[] = [];
   for (let at = 0, end = replyEnd(bytes, 0); end > 0; at = end, end = replyEnd(bytes, at)) {

@@ -1,4 +1,7 @@
-/** A redis-server, in sentinel mode or not, that can be killed, stopped and started again with its file. */
+/**
+ * A redis-server or Sentinel process that can be killed, paused and restarted with the same config
+ * file.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,7 +38,7 @@ export class RealProcess {
     });
   }
 
-  /** Resolves when it is gone. */
+  /** Kills the process and resolves when it has exited. */
   async kill(): Promise<void> {
     const process = this.#process;
     this.#process = null;

@@ -40,7 +40,7 @@ export class RealSentinel {
     return client;
   }
 
-  /** The lines of its config file. */
+  /** Returns the lines of the Sentinel's config file. */
   directives(): string[] {
     return this.#process.directives();
   }

@@ -60,8 +60,8 @@ function sortedText(node: ReplyNode): string {
 }
 
 /**
- * Formats pairs of a name and a list. The list has the master's INFO and then its replicas', each
- * with its age.
+ * Formats the reply to SENTINEL INFO-CACHE, which has pairs of a master name and a list. The list
+ * has the master's INFO and then its replicas', each with its age.
  */
 function cacheText({ mark, text: own, items }: ReplyNode): string {
   if (items === null) return `${mark}${own}`;
@@ -81,8 +81,8 @@ function infosText(infos: ReplyNode | undefined): string {
 const OWN_SECTION = '# Sentinel';
 
 /**
- * Keeps only the field names of the other sections, because their values are specific to the
- * process.
+ * Normalizes INFO. Outside the Sentinel section only the field names are kept, because the values
+ * are specific to the process.
  */
 function infoText(info: string): string {
   const [before = '', own = ''] = info.split(OWN_SECTION);

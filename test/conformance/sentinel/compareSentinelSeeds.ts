@@ -1,4 +1,7 @@
-/** `npm run conformance -- --sentinel --seeds 10`: a real and a simulated Sentinel side by side. */
+/**
+ * Runs a real and a simulated Sentinel side by side, for `npm run conformance -- --sentinel --seeds
+ * 10`.
+ */
 import { compareSentinels } from './compareSentinels.ts';
 
 export interface SentinelSeeds {
@@ -8,7 +11,7 @@ export interface SentinelSeeds {
   readonly commands: number;
 }
 
-/** @returns seeds that differ */
+/** @returns the number of seeds that produced a difference */
 export async function compareSentinelSeeds(
   { from, seeds, commands }: SentinelSeeds,
   say: (text: string) => void,

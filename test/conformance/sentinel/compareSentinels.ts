@@ -22,10 +22,16 @@ const BATCH = 20;
 /** Timers run ten times a second, so a difference that remains after this time is permanent. */
 const PATIENCE_MS = 3_000;
 const LOOK_MS = 50;
-/** Ticks come every 100 ms at least: a failover that finds no replica has ended by then. */
+/**
+ * The Sentinel timer runs at least every 100 ms, so a failover that finds no replica has ended
+ * after this time.
+ */
 const CALM_MS = 600;
 
-/** A machine that is busy must not look like a clock that jumped, and no vote ends while we compare. */
+/**
+ * Raises two limits, so that a busy machine does not trigger TILT mode and no election times out
+ * during the comparison.
+ */
 const STEADY: Argv = [
   'SENTINEL',
   'DEBUG',
@@ -44,7 +50,10 @@ const MONITORED: readonly Argv[] = ['mymaster', 'm1'].map((name) => [
   '2',
 ]);
 
-/** A dead instance is briefly being reconnected in each second. */
+/**
+ * Removes the `disconnected` flag, which changes briefly every second while the Sentinel tries to
+ * reconnect to a dead instance.
+ */
 function passing(text: string): string {
   return text.replaceAll(',disconnected', '');
 }
@@ -143,7 +152,9 @@ class Run {
     return '';
   }
 
-  /** Polls both until they agree and have been stable for `calmMs`, or until the time is up. */
+  /**
+   * Polls both Sentinels until they agree and have been stable for `calmMs`, or until the timeout.
+   */
   async #rest(calmMs: number): Promise<string> {
     const endMs = performance.now() + PATIENCE_MS;
     let [said, sinceMs] = ['', 0];
@@ -215,7 +226,7 @@ function memoryIn(directives: readonly string[]): readonly string[] {
     .toSorted();
 }
 
-/** All that can be asked about the masters that ROLE names. */
+/** Returns every query about the masters listed in a Sentinel's ROLE reply. */
 function questions(role: string): readonly Argv[] {
   const names = role.split('\r\n').filter((_line, at) => at >= 5 && at % 2 === 1);
   return [

@@ -34,7 +34,7 @@ interface Incident {
   readonly among?: readonly number[];
 }
 
-/** Both replicas have found this master. */
+/** Whether a Sentinel's view shows both replicas connected to the given node as their master. */
 function isFollowed(belief: string, node: number): boolean {
   const link = `master-link-status $ok $master-host $127.0.0.1 $master-port $node${node}`;
   return belief.split(link).length === 3 && belief.includes(`*[$127.0.0.1 $node${node}]`);
@@ -120,11 +120,15 @@ async function beliefOf(side: Deployment, node: number): Promise<string> {
   return texts.join('\n').replaceAll(CHANCE, '$$$1 (chance)');
 }
 
-/** A port becomes the node's number and an ID a word, each of the same length. */
+/**
+ * Replaces each port with a node name and each ID with a placeholder of the same length, so that
+ * replies can be compared.
+ */
 function named({ firstPort }: Deployment, reply: string): string {
   const ports = Array.from({ length: NODES }, (_, node) => String(firstPort + node));
   const text = reply.replaceAll(/[0-9a-f]{40}/g, 'i'.repeat(40));
-  // Whole numbers only: port 18000 is also the beginning of the failover timeout 180000.
+  // Match complete numbers only, because port 18000 is also a prefix of the failover timeout
+  // 180000.
   return text.replaceAll(/\d+/g, (number) =>
     ports.includes(number) ? `node${ports.indexOf(number)}` : number,
   );

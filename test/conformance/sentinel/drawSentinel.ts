@@ -12,8 +12,9 @@ const DEAD_PORTS = ['2', '3', '4', '5'];
 const NO_IPS = ['localhost', 'nowhere', '', '127.0.0.256', '127.0.0.1 '];
 
 /**
- * Other Sentinels and their ports: two that replace each other and two that move. With more, two
- * could share an address, and Redis would then find either one.
+ * The IDs and ports of other Sentinels: two that replace each other at one port, and two that
+ * change ports. With more, two could share an address, and a lookup in Redis could then find either
+ * one.
  */
 const PEERS = [
   ['a', ['6']],
@@ -28,7 +29,10 @@ export function name(draw: Draw): string {
   return draw.chance(92) ? draw.pick(NAMES) : draw.pick(ODD_NAMES);
 }
 
-/** Each master has its own address, because Redis finds either of two masters at one address. */
+/**
+ * Each master has its own address, because if two masters share one, a lookup in Redis can find
+ * either.
+ */
 export function homeOf(master: string): string {
   return `127.0.0.${1 + [...NAMES, ...ODD_NAMES].indexOf(master)}`;
 }
@@ -108,7 +112,10 @@ function times(draw: Draw): Argv {
   return draw.chance(10) ? [draw.pick(names)] : [draw.pick(names), value];
 }
 
-/** Never an address of another machine, and no name is resolved. */
+/**
+ * Generates SENTINEL CONFIG arguments. They never contain another machine's address, and never
+ * cause a hostname lookup.
+ */
 function setting(draw: Draw): Argv {
   return draw.pick<() => Argv>([
     () => ['GET', draw.pick(['*', 'announce-*', 'SENTINEL-PASS', 'nosuch', '[ar]*', ''])],

@@ -89,7 +89,10 @@ async function realRefusal(line: string): Promise<string | null> {
   }
 }
 
-/** The engine names a directive by its whole line except the value. */
+/**
+ * Returns the simulated Sentinel's error for a config line, or null. In a setup, a directive's key
+ * is the whole line except its value.
+ */
 function simulatedRefusal(line: string): string | null {
   const words = line.split(' ');
   const nameWords = /^monitor$/i.test(words[0] ?? '') ? 2 : Math.max(1, words.length - 1);

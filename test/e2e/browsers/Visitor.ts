@@ -2,7 +2,10 @@
 export interface Visitor {
   open(url: string): Promise<void>;
   click(x: number, y: number): Promise<void>;
-  /** A letter, or a key by its name in WebDriver and Puppeteer alike: `Home`. */
+  /**
+   * Presses a letter key, or a key that has the same name in WebDriver and Puppeteer, such as
+   * `Home`.
+   */
   press(key: string): Promise<void>;
   /** Runs a function in the page and returns its serializable result. */
   ask<T>(question: (argument: string) => T, argument?: string): Promise<T>;

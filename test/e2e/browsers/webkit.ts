@@ -13,7 +13,10 @@ import type { Visitor } from './Visitor.ts';
 
 const DRIVER = '/usr/bin/WebKitWebDriver';
 const DISPLAY = '/usr/bin/xvfb-run';
-/** Debian's libwebkit2gtk-4.1-0 has it; the folder is named after the processor. */
+/**
+ * The paths of MiniBrowser in Debian's libwebkit2gtk-4.1-0. The folder name depends on the CPU
+ * architecture.
+ */
 const BROWSERS = ['x86_64', 'aarch64'].map(
   (machine) => `/usr/lib/${machine}-linux-gnu/webkit2gtk-4.1/MiniBrowser`,
 );
@@ -64,7 +67,7 @@ export async function startWebKit(binary: string): Promise<Visitor> {
   };
 }
 
-/** The driver prints nothing when it is ready. */
+/** Polls until the WebDriver server responds, because it prints nothing when it is ready. */
 async function answers(port: number): Promise<void> {
   const isReady = (): Promise<boolean> =>
     fetch(`http://127.0.0.1:${port}/status`).then(

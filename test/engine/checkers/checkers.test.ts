@@ -15,7 +15,7 @@ import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { runWorld } from '../../support/engine/runWorld.ts';
 import { countLost } from '../../../src/engine/ledger/LossCounts.ts';
 
-// Allows for a busy machine.
+// A long timeout, to allow for a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
 let settled: World | undefined;

@@ -84,7 +84,7 @@ describe('a fixed address', () => {
     const { ledger, clients } = run.to(50_000).summary;
     expect(ledger.lost).toBeGreaterThan(500);
     expect(ledger.lostByReason).toEqual({ isolatedRestart: ledger.lost });
-    // The node is a replica by now and rejects writes.
+    // The old master is a replica by now and rejects writes.
     expect(run.to(55_000).summary.clients.ok).toBe(clients.ok);
   });
 
@@ -145,7 +145,8 @@ describe('with Sentinels that monitor three masters', () => {
       const run = several({ readPercent: 0, ...(library !== undefined && { library }) }).to(8_000);
       const before = run.summary.clients.ok;
       const away = run.kill(1).to(9_500).summary.clients;
-      // Two thirds of 300 per second, plus the last replies of the killed master.
+      // The clients of the other two masters still complete two thirds of the 300 commands per
+      // second. The killed master's last replies add a few.
       expect(away.ok - before).toBeGreaterThan(295);
       expect(away.ok - before).toBeLessThan(320);
 
@@ -224,7 +225,8 @@ test('reads go to the replicas that Sentinels name, and are stale where one lags
 });
 
 describe('new clients whose first Sentinel', () => {
-  // Measured with the libraries: redis-py 8 after 4.1 s, the others at once.
+  // Measured with the real libraries when the first Sentinel is dead: redis-py 8 makes its first
+  // write after 4.1 s, and the others at once.
   test.each([
     { library: 'ioredis', firstS: 0 },
     { library: 'node-redis', firstS: 0 },
@@ -263,7 +265,7 @@ describe('all Sentinels fail while the master is healthy', () => {
     },
   );
 
-  // Measured: 17.8 s.
+  // The real node-redis stalled for 17.8 s.
   test('node-redis stalls for about 17 s, fails its queued commands and continues', () => {
     const run = watched({ library: 'node-redis' }).to(8_000);
     for (const sentinel of SENTINELS) run.kill(sentinel);

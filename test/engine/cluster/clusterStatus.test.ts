@@ -11,7 +11,10 @@ import {
 } from '../../support/cluster.ts';
 import { catchUp, cellOf } from '../../support/clusterPackets.ts';
 
-/** Sets flags in one view and evaluates the state there. */
+/**
+ * Sets flags on `subject` in the observer's view, and returns the cluster state that the observer
+ * then computes.
+ */
 function judge(c: TestCluster, observer: string, subject: string, flag: number): 'ok' | 'fail' {
   catchUp(c, observer);
   const cell = cellOf(c, observer, subject);

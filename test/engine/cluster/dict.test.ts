@@ -43,7 +43,7 @@ test.each([1, 3, 4, 5, 8, 9, 100])('[GO8] each of %i nodes is in exactly one buc
     next += chain >>> 16;
   }
   expect(next).toBe(nodes);
-  // The bucket count is the next power of two, and some buckets stay empty.
+  // The bucket count is the node count rounded up to a power of two, and some buckets stay empty.
   expect(dict.chains.length).toBeLessThanOrEqual(2 ** Math.ceil(Math.log2(Math.max(nodes, 4))));
 });
 
@@ -89,7 +89,7 @@ test('[GO9] a table holds more node IDs than processes, because a restart withou
   const { bus } = c.world;
   expect(bus.stride).toBe(2 * CHUNK);
   expect(bus.identities).toHaveLength(43);
-  // The existing nodes' views were copied into the widened rows.
+  // The existing nodes' views were preserved when the node table grew.
   expect(c.node('A').flagsOf(c.node('B'))).toBe('master');
   expect(c.node('A').ownerOf(0)).toBe(c.id('A'));
   expect(c.node('B').lineOf(c.node('A'))?.link).toBe('connected');

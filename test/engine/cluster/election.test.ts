@@ -238,7 +238,8 @@ describe('votes', () => {
     deliver(c, 'A/1', packet(c, 'B', 'fail', { subject: c.node('A').cluster.myself }));
     const won = c.runUntilTrace('failover.won', 150);
     expect(won.facts['votes']).toBe(2);
-    // The node has no new epoch, so A, which is still alive, overrides its claim.
+    // The node has no new epoch, so A, which is still alive, overrides the node's claim to the
+    // slots.
     expect(node.cluster.currentEpoch).toBe(epoch);
     c.runUntil(() => !node.isMaster, { withinMs: 6_000 });
     expect(c.node('A').isMaster).toBe(true);

@@ -53,7 +53,8 @@ describe('eligibility for election', () => {
       server.replication.downUnix = server.unixtime - seconds;
       return electionBlock(c.world, server);
     };
-    // 2 s + 10 s + 10 × 2 s.
+    // The maximum data age is 32 s: the node timeout (2 s), plus the replication ping period (10
+    // s), plus the validity factor (10) times the node timeout.
     expect(downFor(32)).toBe('none');
     expect(downFor(33)).toBe('dataTooOld');
     expect(c.node('A/1').ask('CONFIG', 'SET', 'cluster-replica-validity-factor', '0')).toBe('OK');

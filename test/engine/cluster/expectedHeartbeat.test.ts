@@ -9,7 +9,7 @@ import { kit } from '../../../src/engine/server/kit.ts';
 import { machineNumber, machineProfile } from '../../../src/engine/server/MachineProfile.ts';
 import { cluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 
-/** Disables the fast path for every arriving packet. */
+/** Disables the heartbeat fast path, so that every arriving packet is processed in full. */
 function alwaysLongWay(): void {
   handleEvents(EventKind.netArrive, onNetArrive);
   onTestFinished(() => handleEvents(EventKind.netArrive, onHeartbeatArrive));

@@ -156,7 +156,8 @@ test.each(SEEDS)(
     const left = c.nodes.slice(0, 3);
     c.runUntil(() => left.every((node) => node.flagsOf(id) === 'master,fail'), { withinMs: 5_000 });
 
-    // D's link may still be connecting. As in Redis, the message is then sent on that link too.
+    // The link to D may still be connecting. As in Redis, the FAIL message is then sent on that
+    // link too.
     const sent = left.map((node) => node.sent('fail')).filter((count) => count > 0);
     expect(sent.length).toBeGreaterThan(0);
     for (const count of sent) expect([2, 3]).toContain(count);
@@ -247,7 +248,8 @@ test.each(SEEDS)(
       },
     );
     expect(c.nowMs - failed).toBeGreaterThan(2_000);
-    // The condition is checked at every pong, which arrives at least once per half node timeout.
+    // The condition for clearing FAIL is checked at every pong, which arrives at least once per
+    // half node timeout.
     expect(cleared).toBeLessThan(800);
   },
 );

@@ -17,7 +17,10 @@ function essence(c: TestCluster): string {
   return hashState(world);
 }
 
-/** Clears the cache continually, so that every header is compared in full. */
+/**
+ * Continually clears the cache of received packet headers, so that every header is compared in
+ * full.
+ */
 function alwaysForget(): void {
   const forget = (_world: World, server: ServerState): void => {
     if (server.cluster !== null) forgetKnownHeaders(server.cluster);

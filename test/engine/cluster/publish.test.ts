@@ -73,7 +73,7 @@ describe('pub/sub across the bus', () => {
 
   test('[PB2] SPUBLISH stays in the shard; its replicas serve shard channels without READONLY', () => {
     const c = healthyCluster({ replicasPerMaster: 2 });
-    // {b} belongs to A.
+    // The shard channel `b` hashes to a slot that A owns.
     listen(c, 'A/1', 'SSUBSCRIBE', 'b');
     const from = listen(c, 'A', 'SSUBSCRIBE', 'b');
 

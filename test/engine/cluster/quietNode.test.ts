@@ -11,7 +11,10 @@ function quietNodes(c: TestCluster): string[] {
     .map((node) => node.name);
 }
 
-/** Clears the cached quiet flag, so that it is recomputed before every event. */
+/**
+ * Clears each node's cached `QUIET` flag, so that the engine recomputes before every event whether
+ * the node is idle.
+ */
 function forgetQuiet(c: TestCluster): void {
   for (const server of c.world.servers) if (server !== null) server.idle &= ~QUIET;
 }

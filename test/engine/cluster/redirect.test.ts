@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 import { columnOf } from '../../support/clusterPackets.ts';
 
-/** Slots: {a} 15495 is C's, {b} 3300 and {f} 3168 A's, {c} 7365 B's. */
+/**
+ * The hash tag {a} maps to slot 15495 on C, {b} to 3300 and {f} to 3168 on A, and {c} to 7365 on B.
+ */
 const MOVED_TO_B = /^MOVED 7365 10\.0\.0\.2:7001$/;
 
 function setState(c: TestCluster, name: string, state: 'ok' | 'fail'): void {

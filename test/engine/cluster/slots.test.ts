@@ -52,14 +52,15 @@ describe('sets of slots', () => {
 describe('claims', () => {
   test('[SL2] a slot goes to a node that claims it with a greater epoch, not an equal or lower one', () => {
     const c = healthyCluster();
-    // Epochs are 1, 2, 3: A's slots are claimed by B with 0, 1 and 2.
+    // A, B and C have config epochs 1, 2 and 3. B claims A's slots with epochs 0, 1 and 2, and only
+    // the last claim wins.
     claim(c, 0, [100, 100], [5_461, 10_922]);
     claim(c, 1, [101, 101], [5_461, 10_922]);
     expect([100, 101].map((slot) => c.node('A').ownerOf(slot))).toEqual([c.id('A'), c.id('A')]);
     claim(c, 2, [102, 102], [5_461, 10_922]);
     expect(c.node('A').ownerOf(102)).toBe(c.id('B'));
     expect(c.node('A').ownerOf(101)).toBe(c.id('A'));
-    // C has epoch 3.
+    // C also has epoch 3, so B's claim does not take C's slot.
     claim(c, 3, [16_000, 16_000], [5_461, 10_922]);
     expect(c.node('A').ownerOf(16_000)).toBe(c.id('C'));
   });
@@ -181,7 +182,7 @@ describe('claims', () => {
 
   test('[SL7] keys in lost slots are deleted locally, and the replica keeps them', () => {
     const c = healthyCluster({ replicasPerMaster: 1 });
-    // Slot of {b} is 3300, of {f} 3168: both A's.
+    // {b} hashes to slot 3300 and {f} to slot 3168. A owns both.
     for (const key of ['{b}1', '{b}2', '{f}1']) expect(c.node('A').ask('SET', key, 'x')).toBe('OK');
     c.runUntil(() => c.node('A/1').ask('DBSIZE') === '(integer) 3', { withinMs: 3_000 });
     claim(c, 9, [3_300, 3_300], [5_461, 10_922]);

@@ -21,8 +21,8 @@ function wideCluster(): TestCluster {
 }
 
 /**
- * The columns of the nodes that one heartbeat from A gossips about. By default the receiver is an
- * unknown node.
+ * Returns the node-table indexes of the nodes that one heartbeat from A gossips about. By default
+ * the receiver is an unknown node.
  */
 function toldBy(c: TestCluster, to = -1): number[] {
   const [{ entries, entriesEnd }] = buildHeartbeat(c.world, c.node('A').server, 0, to);

@@ -11,7 +11,7 @@ const start = (): OneServer => oneServer({ extensions: [evictionExtension] });
 test.each([
   ['FLUSHALL', 0],
   ['FLUSHDB', 0],
-  // Two tables of four buckets.
+  // DEL leaves the keyspace's two hash tables allocated, with four buckets each.
   ['DEL a b c', 64],
 ])('memory is accounted correctly after %s', (line, left) => {
   const server = start();

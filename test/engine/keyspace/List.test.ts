@@ -121,8 +121,8 @@ test('a copy costs next to nothing and changing it clones little', () => {
 });
 
 /**
- * Mutations of a list, with the node count, listpack bytes and RDB bytes that DEBUG OBJECT reports
- * on 7.0.15.
+ * Mutations of a list, with the quicklist node count, listpack bytes and RDB bytes that DEBUG
+ * OBJECT reports on 7.0.15.
  */
 const numbered = Array.from({ length: 500 }, (_, i) => `element:${String(i + 1).padStart(6, '0')}`);
 const LARGE = 'x'.repeat(2000);

@@ -213,7 +213,7 @@ test.each(CAPTURED)(
     const set = make();
 
     expect(set.rdbBytes).toBe(rdb);
-    // Levels of a skiplist are random.
+    // Allow 1 % of error, because skiplist levels are random.
     expect(Math.abs(set.memoryBytes - memory) / memory).toBeLessThan(0.01);
   },
 );

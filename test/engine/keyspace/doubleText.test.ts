@@ -66,7 +66,8 @@ describe('17 digits', () => {
   });
 
   test('ends in an even digit where the number is halfway between two', () => {
-    // 1 + n × 2^-17 has 18 digits, the last of them a 5, when n is odd.
+    // For odd n, 1 + n × 2^-17 has 18 digits and ends in 5, so printing 17 digits is a rounding
+    // tie.
     const printed = [1, 3, 5, 7].map((n) => printDouble(1 + n / 2 ** 17));
 
     expect(printed).toEqual([

@@ -25,7 +25,8 @@ describe('a pattern', () => {
     ['[^', 'b', true],
     ['[', 'b', false],
     ['a\\', 'a\\', true],
-    // Bytes from 0x80 up are negative, so the range passes through zero.
+    // Redis compares signed chars, so bytes from 0x80 up are negative and this range passes through
+    // zero.
     ['[\xe9-b]', 'a', true],
     ['[\xe9-b]', 'c', false],
   ])('%j and %j: %s', (pattern, text, isMatch) => {

@@ -9,7 +9,10 @@ import {
   type LongDouble,
 } from '../../../src/engine/keyspace/longDouble.ts';
 
-/** Sums as C's `strtold` and `%.17Lf` on x86-64 give them; `inf` = not finite. */
+/**
+ * Sums as computed with C's `strtold` and `%.17Lf` on x86-64. `inf` stands for any result that is
+ * not finite.
+ */
 const SUMS: readonly (readonly [a: string, b: string, sum: string])[] = [
   ['0.1', '0.2', '0.3'],
   ['3.0e3', '0', '3000'],

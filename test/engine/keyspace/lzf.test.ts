@@ -4,7 +4,7 @@ import { lzfBytes, lzfCompress, lzfDecompress } from '../../../src/engine/keyspa
 
 const hex = (text: string): string => Buffer.from(text, 'latin1').toString('hex');
 
-/** Few letters, so that there is something to compress. */
+/** Strings built from a few repeated fragments, so that they are compressible. */
 const repetitive = fc
   .array(fc.constantFrom('a', 'b', 'ab', 'abc', '\0\0\0\0', 'hello'), { maxLength: 400 })
   .map((parts) => parts.join(''));

@@ -6,7 +6,7 @@ import { LiveBench } from '../../support/liveWorld.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** Slot 1044, with {foo2}b in it. */
+/** The slot of the hash tag {foo2}. */
 const SLOT = 1_044;
 
 test('external writes stay safe when their slot migrates and an unrelated master fails', () => {

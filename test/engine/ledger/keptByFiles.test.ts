@@ -15,7 +15,7 @@ function ledgerOf(bench: LiveBench) {
   return { acked, safe, lost, atRisk };
 }
 
-/** One write each 100 ms. */
+/** Writes the keys `from` to `to` - 1, one every 100 ms. */
 function write(bench: LiveBench, program: OutsideProgram, from: number, to: number): void {
   for (let n = from; n < to; n++) {
     expect(program.ask(`SET k${n} v\r\n`)).toBe('+OK\r\n');

@@ -8,7 +8,7 @@ import { copyWorld, hashWorld, runEvents } from '../../../src/engine/index.ts';
 import { runWorld, type RunningWorld } from '../../support/engine/runWorld.ts';
 import { storedWrite } from '../../../src/engine/ledger/staleReads.ts';
 
-// Allows for a busy machine.
+// A long timeout, to allow for a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
 /** The write number and key of every acknowledgement that clients received. */

@@ -17,7 +17,7 @@ const FAILOVER_MS = 8_000;
 test('external writes are lost with their last copy, even when no slot has an owner', () => {
   const bench = new LiveBench({ mode: 'cluster', masters: 3, replicas: 1 });
   const ledger = () => summarizeLedger(bench.world.world as World);
-  // Slots 1044, 7365 and 12182: one of each master.
+  // The keys hash to slots 1044, 7365 and 12182, one on each master.
   for (const [node, key] of ['foo2', 'c', 'foo'].entries())
     expect(bench.connect(node).ask(`SET ${key} 1\r\n`)).toBe('+OK\r\n');
   bench.run(2_000);

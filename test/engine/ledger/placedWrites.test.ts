@@ -45,7 +45,7 @@ function listen(run: () => RunningWorld): number[] {
   return acked;
 }
 
-/** Whether an owner of the slot has what the command added. */
+/** Whether a node that owns the key's slot still has the element that the command added. */
 function isHeld(
   { world }: RunningWorld,
   [name = '', key = '', element = '']: readonly string[],

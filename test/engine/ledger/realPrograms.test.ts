@@ -53,7 +53,7 @@ describe('writes from an external client', () => {
   test('are at risk while their master is partitioned, and lost when it rejoins', () => {
     const bench = new LiveBench({ mode: 'cluster', masters: 3, replicas: 1 });
     const program = bench.connect();
-    // Slot 1044 is the first master's.
+    // The key hashes to slot 1044, which the first master owns.
     expect(program.ask('SET foo2 0\r\n')).toBe('+OK\r\n');
     bench.run(3_000);
     expect(ledgerOf(bench)).toMatchObject({ acked: 1, safe: 1, atRisk: 0 });

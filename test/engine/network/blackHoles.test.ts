@@ -19,7 +19,7 @@ test.each([
     w.heal();
     w.run(20_000);
     expect(w.story('b')).toEqual(['data one', 'data two']);
-    // The error depends on the timer wheel's initial position.
+    // The timing error depends on the initial position of the kernel's timer wheel.
     const lateMs = (w.momentOf('b', 'data') - start) / 1000 - atMs;
     expect(Math.abs(lateMs)).toBeLessThan(8 + atMs * 0.02);
   },

@@ -53,7 +53,7 @@ test('[NT5] into a black hole SYNs leave after 1, 2, 3, 4, 5, 7, 11, 19, 35 and 
     if (next !== waiting && next !== Infinity) sent.push(next / 1e6);
     waiting = next;
   }
-  // Timers fire late (NT20), and longer timers fire later.
+  // Kernel timers fire late, and the delay grows with the timer's length (rule NT20).
   const expected = [1, 2, 3, 4, 5, 7, 11, 19, 35, 67, 131];
   expect(sent.length).toBe(expected.length);
   sent.forEach((s, i) => expect(s / (expected[i] as number)).toBeCloseTo(1.025, 1));

@@ -172,7 +172,7 @@ describe('order and time', () => {
   });
 
   test('[NT10] a link of limited bandwidth sends one byte after the other', () => {
-    // 8 Mbit/s = 1 byte a µs.
+    // At 8 Mbit/s, one byte takes one µs.
     const w = wires({ bandwidthBps: 8_000_000 });
     const socket = w.connect();
     const start = w.world.nowUs;

@@ -7,7 +7,7 @@ import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
 const MASTER = 0;
-/** Shorter than the latency of any packet. */
+/** The sampling interval, which is shorter than the latency of any packet. */
 const LOOK_US = 150;
 const WANTS = { beliefs: false, slots: false, packets: true, seenBy: -1 };
 const CLOCK = { headUs: 0, pace: 1, behind: false, playing: false };

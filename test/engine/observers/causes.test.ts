@@ -1,4 +1,7 @@
-/** Provokes each cause in the table, and checks that the page names that cause and no other. */
+/**
+ * Provokes each failure cause in `SITUATIONS`, and checks that the page names that cause and no
+ * other.
+ */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { sha256 } from '../../../src/base/sha256.ts';
 import { CAUSE_IDS, CAUSE_ROWS, type CauseId } from '../../../src/protocol/causes/causes.table.ts';
@@ -30,7 +33,10 @@ function dropReplicas(run: WatchedRun): WatchedRun {
 }
 
 const ALL = [1, 2, 3, 4, 5];
-/** Clients cannot log in with a hash. */
+/**
+ * A default user whose password is configured only as a hash, so the simulated clients cannot log
+ * in.
+ */
 const HASHED = { 'user default': `on #${sha256('pw')} ~* &* +@all`, masterauth: 'pw' };
 const IDLE = { workload: { clients: 0 } };
 const BIG = { workload: { valueBytes: 4_096, ratePerSecond: 2_000, readPercent: 0 } };
@@ -238,7 +244,7 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
   },
   downAfterTooShort: () =>
     guarded().to(12_000).give({ type: 'network.latency', latencyUs: 600_000 }).to(20_000),
-  // Slot 5061 is A's, 7365 is B's.
+  // The key `bar` hashes to slot 5061, which A owns. B owns slot 7365.
   notFollowing: () => insist(new WatchedRun(), 1, 'SET bar 1'),
   writingReplica: () => insist(plain(), 1, 'SET bar 1'),
   notLoggedIn: () => insist(plain(HASHED, IDLE), 0, 'SET bar 1'),

@@ -12,7 +12,7 @@ function troubles(bench: LiveBench) {
   return causes.map(({ id, nodes, error }) => ({ id, nodes, error }));
 }
 
-/** Every 250 ms for 4 s. */
+/** Calls `ask` every 250 ms for 4 s. */
 function goOn(bench: LiveBench, ask: (round: number) => void): void {
   for (let round = 0; round < 16; round++) {
     ask(round);

@@ -1,4 +1,7 @@
-/** When two disks are full, the cause is the disk that the full sync uses. */
+/**
+ * When two disks are full, the reported cause of a failed full sync must be the disk that the sync
+ * uses.
+ */
 import { expect, test } from 'vitest';
 import { WatchedRun } from '../../support/watchedRun.ts';
 

@@ -19,7 +19,7 @@ beforeAll(startWords);
 /** Three masters with a replica each. A and B vote in the election of C/1. */
 const [A, B, C, A1, B1, C1] = [0, 1, 2, 3, 4, 5] as const;
 const OTHERS = [A, B, A1, B1];
-/** Joins later, without slots. */
+/** Node D joins the cluster later, without slots. */
 const D = 6;
 
 function cluster(options: WatchedOptions = {}): WatchedRun {

@@ -13,7 +13,7 @@ beforeAll(startWords);
 
 const WHOLE = { type: 'link.heal', fault: 'all' } as const;
 
-/** A with replicas 1 and 2, and Sentinels 3 to 5. */
+/** Builds a Sentinel deployment: master A (node 0), replicas 1 and 2, and Sentinels 3 to 5. */
 function guarded(sentinels = {}): WatchedRun {
   const counts = { count: 3, quorum: 2, downAfterMs: 2_000, ...sentinels };
   const topology = { ...GUARDED.topology, sentinels: counts };

@@ -1,5 +1,6 @@
 /**
- * A manual failover is reported with its phases, and the clients' lane shows how long they waited.
+ * A manual failover is reported with its phases, and the timeline shows how long the clients
+ * waited.
  */
 import { expect, test } from 'vitest';
 import { handoverPhases, waitedUs } from '../../../src/charts/anatomy/handoverPhases.ts';

@@ -1,4 +1,4 @@
-/** CLUSTER MEET with an address that belongs to another cluster, which owns every slot as well. */
+/** Tests CLUSTER MEET with a node of another cluster that also owns every slot. */
 import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
@@ -16,7 +16,7 @@ const [LOSERS, WINNERS] = [
   [3, 4, 5],
 ] as const;
 
-/** Three masters each; the second has the newer epochs. */
+/** Builds two clusters of three masters each. The second cluster has the higher config epochs. */
 function twoClusters(): LiveBench {
   const bench = new LiveBench(
     { mode: 'cluster', masters: 0, replicas: 0, empty: 6 },
@@ -29,7 +29,7 @@ function twoClusters(): LiveBench {
   }
   for (const node of [1, 2, 4, 5]) say(node, `CLUSTER MEET 127.0.0.1 ${node < 3 ? 7_000 : 7_003}`);
   bench.run(4_000);
-  // One slot of each master: 1044, 7365, 12182.
+  // The keys hash to slots 1044, 7365 and 12182, one on each master.
   for (const [at, key] of ['foo2', 'c', 'foo'].entries())
     for (const node of [at, at + 3]) expect(say(node, `SET ${key} ${node}`)).toBe('+OK\r\n');
   return bench;

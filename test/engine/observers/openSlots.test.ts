@@ -5,7 +5,7 @@ import { healthyCluster } from '../../support/cluster.ts';
 test("an open slot is reported with each side's state and keys", () => {
   const made = healthyCluster();
   const [a, b] = [made.node('A'), made.node('B')];
-  // Slot 3300 is A's.
+  // {b} hashes to slot 3300, which A owns.
   for (const key of ['{b}1', '{b}2']) a.ask('SET', key, key);
   expect(openSlots(made.world)).toEqual([]);
   b.ask('CLUSTER', 'SETSLOT', '3300', 'IMPORTING', made.id('A'));

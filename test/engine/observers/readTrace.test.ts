@@ -1,6 +1,6 @@
 /**
- * The summary's cache of past events must be invisible: each summary equals one computed from the
- * whole trace.
+ * Caching past trace events must not change any result: each run summary equals one computed from
+ * the whole trace.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 
-/** A branch that drops its oldest events as it grows. */
+/** A fake trace log that drops its oldest events as it grows. */
 class Log implements TracePast {
   readonly isLong = false;
   readonly kindOf = (seq: number) => this.bySeq(seq)?.kind;

@@ -17,7 +17,7 @@ function run(made: TestCluster, line: string): string {
 test('moves the named slots and their keys from their current owners', () => {
   const made = healthyCluster();
   const { world } = made;
-  // Slot 12182 is C's.
+  // `foo` hashes to slot 12182, which C owns.
   made.node('C').ask('SET', 'foo', 'here');
   const text = run(made, `move-slots 10.0.0.1:7000 ${made.id('B')} 5000-5009 12182 7000`);
   runEvents(world, world.nowUs + 3_000_000, Infinity);

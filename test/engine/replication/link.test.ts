@@ -13,7 +13,8 @@ describe('the link of a replica', () => {
     s.ask(1, 'REPLICAOF 10.0.0.1 22001');
     s.until(() => s.trace('repl.fullresync').length > 0);
 
-    // PING, REPLCONF listening-port, REPLCONF capa, PSYNC <own id> 1.
+    // The sizes of the handshake commands: PING, REPLCONF listening-port, REPLCONF capa and PSYNC
+    // <own id> 1.
     expect(s.server(0).stats.netInputBytes - before).toBe(14 + 50 + 59 + 69);
   });
 

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { Servers } from '../../support/replicationPair.ts';
 
-/** A master with two keys and a replica whose writes are paused between them. */
+/**
+ * Returns a master and its replica. The master gets two keys, and writes are paused on the replica
+ * before the second.
+ */
 function pausedPair(): Servers {
   const s = new Servers();
   s.follow(1, 0);

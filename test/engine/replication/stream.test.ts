@@ -131,7 +131,7 @@ describe('the stream', () => {
     s.post(writer, ...Array.from({ length: 100 }, (_, i) => `SET key:${i} v`));
     s.run(5);
 
-    // The request, the replies, one segment for each replica.
+    // Four TCP segments are sent: the request, the replies, and one for each of the two replicas.
     expect(s.world.net.segmentsSent - before).toBe(4);
     expect(s.data(2)).toEqual(s.data(0));
   });

@@ -162,7 +162,7 @@ describe('diskless full synchronisation', () => {
     }
 
     const held = delays.filter((delay) => delay > 500);
-    // Measured on real servers: 9 of 12.
+    // On real servers, the start of the replication stream was delayed like this in 9 of 12 runs.
     expect(held.length).toBeGreaterThanOrEqual(20);
     expect(held.length).toBeLessThan(40);
     for (const delay of held) expect(delay).toBeLessThan(1_100);
@@ -250,7 +250,7 @@ describe('full synchronisation by a file', () => {
 
 describe('a transfer', () => {
   const slow = { network: { bandwidthBps: 50_000_000 } };
-  /** Values of 100 KB on a link of 6 MB a second. */
+  /** Builds a master with `keys` values of 100 KB, on a link of 6 MB per second. */
   const loaded = (seed: number, mode: string, keys: number): Servers => {
     const s = new Servers({ seed, ...slow, config: { 'repl-diskless-sync': mode } });
     for (let i = 0; i < keys; i++) s.ask(0, `SET key:${i} ${bulky(i)}`);

@@ -122,7 +122,7 @@ test("[LU7] a script has its caller's permissions", () => {
 
 test('[LU8] in a cluster a script stays on its node, and with flags in its slot', () => {
   const caller = new ScriptCaller(new LiveBench({ mode: 'cluster', masters: 3 }));
-  // The slots of b and f are this node's, that of a is not.
+  // This node owns the slots of the keys `b` and `f`, but not the slot of `a`.
   const both = "redis.call('get', 'b') redis.call('get', 'f') return 1";
 
   expect(caller.ask('EVAL', 'return 1', '1', 'a')).toMatch(/^-MOVED 15495 /);

@@ -44,7 +44,7 @@ describe('hello messages', () => {
     const before = d.server(MASTER).stats.totalErrorReplies;
     d.run(1_000);
 
-    // There are 10 to 19 ticks per second.
+    // The Sentinel's timer runs 10 to 19 times per second.
     expect(d.server(MASTER).stats.totalErrorReplies - before).toBeGreaterThanOrEqual(10);
   });
 });

@@ -60,7 +60,7 @@ describe('a link', () => {
       if (second === 30) ({ lastPingMs } = link(d));
     }
 
-    // Commands sent in the same tick can exceed the limit together.
+    // Commands sent in the same tick can together exceed the limit of 100 pending commands.
     expect(most).toBeGreaterThanOrEqual(100);
     expect(most).toBeLessThanOrEqual(102);
     expect(link(d).lastPingMs).toBe(lastPingMs);

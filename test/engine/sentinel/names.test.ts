@@ -17,7 +17,7 @@ function named(
 
 const ANNOUNCE = { 'sentinel announce-hostnames': 'yes' };
 
-/** Makes the master's hostname unresolvable. Each lookup fails after `roundTripMs`. */
+/** Makes the master's hostname unresolvable. Each lookup fails after `answerMs`. */
 function loseName({ world }: Deployment, answerMs = 0): void {
   const amount = answerMs * 1_000;
   world.nodeFaults = [{ type: 'name.lose', node: MASTER, amount, sinceUs: world.nowUs }];

@@ -34,7 +34,7 @@ describe('SENTINEL RESET', () => {
 
 describe('a switch', () => {
   test("[SR2] keeps the other Sentinels' reports on the old master, and the last connection time", () => {
-    // Shorter than the one-second minimum between connection attempts.
+    // The down-after time is shorter than the one-second minimum between connection attempts.
     const d = new Deployment({ downAfterMs: 800 }).settle();
     const [other] = d.master(S1).sentinels;
     const { id } = d.state(S2);

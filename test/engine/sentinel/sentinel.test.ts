@@ -262,7 +262,8 @@ describe('commands', () => {
     pair.run(3_000);
     const known = fields(pair);
 
-    // captured from a redis-sentinel 7.0.15; times vary
+    // The field names were captured from redis-sentinel 7.0.15. Time values vary and are not
+    // compared.
     expect(Object.keys(known)).toEqual([
       'name',
       'ip',
@@ -321,7 +322,7 @@ describe('commands', () => {
     expect(resp(pair, 'SENTINEL GET-MASTER-ADDR-BY-NAME MYMASTER')).toBe('*-1\r\n');
   });
 
-  // captured from a redis-sentinel 7.0.15
+  // Replies captured from redis-sentinel 7.0.15.
   test.each([
     ['PING', '+PONG'],
     ['GET a', "-ERR unknown command 'GET', with args beginning with: 'a' "],

@@ -7,7 +7,10 @@ const PLACES = 20;
 const call = {} as Call;
 const spec = {} as CommandSpec;
 
-/** Gates that record their index when called. The gate at `stops` rejects the command. */
+/**
+ * Creates pre-command checks (gates) that record their index when called. The check at index
+ * `stops` rejects the command.
+ */
 function noting(count: number, stops = -1): { gates: Gate[]; asked: number[] } {
   const asked: number[] = [];
   const gate = (at: number): Gate => {

@@ -61,7 +61,8 @@ describe('the timer', () => {
     const c = strangers(1, { machine: 'free' });
     const { server } = c.node('A');
     c.run(50.3);
-    // Wake the event loop 700 µs off a whole number of ms before the deadline.
+    // Wake the event loop 20.3 ms before the cron deadline, so that the remaining time is not a
+    // whole number of ms.
     const deadline = server.cronAtUs;
     c.run((deadline - c.world.nowUs) / 1000 - 20.3);
     expect(c.node('A').ask('PING')).toBe('PONG');
@@ -246,7 +247,10 @@ describe('an idle server', () => {
     onTestFinished(() => void (kit.beforeSleep.idleTests = idleTests));
   }
 
-  /** A master dies and comes back, a replica is promoted, keys expire, a save is due. */
+  /**
+   * Returns the states of a run in which a master is killed and restarted, a replica is promoted,
+   * keys expire and an RDB save is due.
+   */
   function eventful(): string[] {
     const c = cluster({ seed: 5, replicasPerMaster: 1, config: { save: '3 1' } });
     const moments: string[] = [];

@@ -6,7 +6,7 @@ import { stepRow, runStepRow } from '../../../src/engine/server/stepRow.ts';
 
 const PLACES = 22;
 
-/** Steps that record their index when called. */
+/** Creates periodic server tasks (steps) that record their index when called. */
 function noting(count: number): { steps: ServerStep[]; taken: number[] } {
   const taken: number[] = [];
   const steps = Array.from({ length: count }, (_, at) => () => void taken.push(at));

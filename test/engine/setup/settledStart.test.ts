@@ -54,7 +54,7 @@ describe.each([3, 12])('%i masters with a replica each', (masters) => {
 
   test('replace a master that freezes at once without losing data, and it resumes from its offset', () => {
     const c = cluster(options);
-    // Slot 0.
+    // The key `06S` hashes to slot 0.
     expect(c.node('A').ask('SET', '06S', 'kept')).toBe('OK');
     c.run(1);
     c.node('A').pause();
@@ -79,7 +79,7 @@ test('streams go on from the offsets that were pasted', () => {
 
   expect(info(world, 3, 'replication')).toContain(`slave_repl_offset:${2 ** 40}`);
   runFor(world, 10_100);
-  // One PING of 14 bytes.
+  // The offset has advanced by one replication PING of 14 bytes.
   expect(info(world, 3, 'replication')).toContain(`slave_repl_offset:${2 ** 40 + 14}`);
   expect(info(world, 0, 'stats')).toContain('sync_partial_ok:0');
 });

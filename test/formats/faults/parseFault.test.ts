@@ -1,4 +1,6 @@
-/** Lessons, questions and the control port read the same text as the same inputs. */
+/**
+ * Lessons, question files and the control port must parse the same fault text into the same inputs.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { controlCommandData } from '../../../src/bridge/control/runControlCommand.ts';

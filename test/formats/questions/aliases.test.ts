@@ -1,4 +1,4 @@
-/** The standard and the original field names of a question file. */
+/** Tests that a question file accepts both the current and the original field names. */
 import { expect, test } from 'vitest';
 import {
   readQuestionFile,

@@ -1,4 +1,6 @@
-/** Question files as people write and save them. */
+/**
+ * Tests hand-written question files, with the comments, quotes and encodings that editors produce.
+ */
 import { expect, test } from 'vitest';
 import { isQuestionText, readJsonFile } from '../../../src/formats/jsonFile.ts';
 import { readQuestionFile } from '../../../src/formats/questions/questionFile.ts';

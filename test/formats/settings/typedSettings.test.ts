@@ -1,4 +1,6 @@
-/** Settings as people type them give the same deployment as their plain form. */
+/**
+ * Settings written in any accepted variant must give the same deployment as their canonical form.
+ */
 import { expect, test } from 'vitest';
 import { planExperiment } from '../../../src/analysis/experiments/Experiment.ts';
 import { reading } from '../../../src/formats/InputError.ts';

@@ -13,7 +13,8 @@ function namesOf({ processes }: RunSetup): string {
   return processes.map(({ name }) => name).join(' ');
 }
 
-// Links of the first format contain counts, so these expectations must never change.
+// Links in the first format store node counts rather than a list of processes, so the expansion
+// that these tests expect must never change.
 describe('a setup by counts', () => {
   test('becomes the members of a formed cluster, masters first, plus nodes outside it', () => {
     const { hosts, processes, shards } = expanded({ masters: 2, emptyNodes: 1 });

@@ -143,7 +143,7 @@ test('with resolve-hostnames names of hosts are places like any other', async ()
     ['redis-0.redis:6379', 'A'],
     ['redis-1.redis:6379', 'A/1'],
   ]);
-  // The run also uses hostnames, but its own.
+  // The simulated run also uses hostnames, but replaces those in the file with its own.
   expect(setup.processes.at(-1)?.config).toMatchObject({
     'sentinel resolve-hostnames': 'yes',
     'sentinel monitor m': 'a 7000 1',

@@ -28,7 +28,7 @@ class Page {
       nowMs: () => this.clockMs,
       post: (message: ToPage) => void this.told.push(message),
       schedule: () => {},
-      // As a bridge does: first the world catches up with the wall clock.
+      // As in a bridge, the world catches up with the wall clock before the input is applied.
       give: (input: Parameters<typeof world.give>[0]) => {
         bench.run(1);
         return world.give(input);
@@ -50,7 +50,7 @@ class Page {
     throw new Error(`${name} was not answered`);
   }
 
-  /** Lets the live world go on, keeping its history as a bridge does. */
+  /** Advances the live world, and records its history as a bridge does. */
   run(ms: number): void {
     for (let gone = 0; gone < ms; gone += 100) {
       this.bench.run(Math.min(100, ms - gone));
@@ -159,7 +159,7 @@ test('steps go through the past and end at now', () => {
   for (let i = 0; i < 100 && !page.viewer.transport.playing; i++)
     page.ask('transport.step', { by: 'tick', back: false });
   expect(page.viewer.transport.playing).toBe(true);
-  // Beyond now there is nothing to step to.
+  // Stepping forward from the present has no later event to stop at, so the viewer resumes playing.
   page.ask('transport.step', { by: 'message', back: false });
   expect(page.viewer.transport).toMatchObject({ playing: true, nowUs: page.bench.world.nowUs });
 });

@@ -6,7 +6,7 @@ import { LiveBench } from '../../support/liveWorld.ts';
 function twoServers(isWatched: boolean): LiveBench {
   const bench = new LiveBench({ masters: 2 }, { hasHistory: isWatched });
   pause(bench);
-  // As a bridge does when its nodes serve.
+  // Start recording history, as a bridge does once its nodes are serving.
   bench.world.history.remember(bench.world.world);
   return bench;
 }

@@ -5,7 +5,7 @@ import { commandTexts } from '../../../src/engine/server/table/commandTexts.tabl
 import { LiveBench } from '../../support/liveWorld.ts';
 import { onShortStack } from '../../support/onShortStack.ts';
 
-/** More nesting than fits on a short stack. */
+/** A nesting depth that would overflow a small call stack. */
 const DEPTH = 20_000;
 const NAME = 'k'.repeat(DEPTH);
 /** Fragments that cause nesting or backtracking in patterns, numbers, quotes and payloads. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { onShortStack } from '../../support/onShortStack.ts';
 
-/** More arguments than a JavaScript call can take on a short stack. */
+/** More arguments than a JavaScript function call can take when the call stack is small. */
 const WIDTH = 20_000;
 
 function command(words: readonly string[]): string {

@@ -1,4 +1,4 @@
-/** The trace of a large run, from events that are written by hand. */
+/** Tests the trace log of a large run, using hand-written events. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nodesOf } from '../../../src/base/nodesOf.ts';

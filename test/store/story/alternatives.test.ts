@@ -96,7 +96,8 @@ test('what-if results from before a new input are not reused afterwards', async 
   const outcomes = () =>
     comparisonStore.getState().comparison?.tried.map(({ outcome }) => outcome !== null);
 
-  // Use a new generation, so that the next test's run starts without a comparison.
+  // Use a new run generation number, so that the next test's run starts without a what-if
+  // comparison.
   runStore.setState({ generation: 8 });
   compareWith({ config: { hz: '20' } });
   runStore.setState({ branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }] });
@@ -138,7 +139,8 @@ test('workload options that were turned off are also removed from mid-run worklo
   await openRun({ ...DEFAULT_SETUP, workload: { ...workload, waitMs: 9, library: 'ioredis' } });
   const set = { ...workload, clients: 3, waitMs: 9, library: 'ioredis' as const };
   const inputs = [{ atUs: 5, input: { type: 'workload.set' as const, workload: set } }];
-  // Use a new generation, so that another test's comparison does not apply to this run.
+  // Use a new run generation number, so that another test's what-if comparison does not apply to
+  // this run.
   runStore.setState({
     generation: 9,
     branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }],

@@ -1,6 +1,6 @@
 /**
- * Compares links without sockets to links with sockets: every time, count, node view and trace
- * event must be equal.
+ * The engine can skip simulating the sockets of idle cluster bus links. This test checks that doing
+ * so changes no time, count, node view or trace event.
  */
 import { describe, expect, test } from 'vitest';
 import { censusOf, takeCensus } from '../../../../src/engine/cluster/census.ts';
@@ -24,8 +24,8 @@ import {
 } from '../../../support/settledWorld.ts';
 
 /**
- * An input is applied while a heartbeat is in flight to or from node 0. A number waits that many
- * ms.
+ * One step of a test script. An input is applied while a heartbeat is in flight to or from node 0.
+ * A number means waiting that many ms.
  */
 type Step = WorldInput | number | ((world: World) => WorldInput);
 
@@ -147,7 +147,8 @@ const UNEVEN = range(0, 24).map((node): WorldInput => ({
   addedUs: 37 * node + 1,
 }));
 
-// Skipped connection attempts sample no latency, so these runs disable jitter.
+// The engine skips repeated connection attempts to unreachable peers without sampling their
+// latency, so these runs disable jitter.
 describe.each(SEEDS)('with unreachable peers, seed %i', (seed) => {
   const third = range(0, 24).filter((node) => node % 3 === 0);
   const rest = range(0, 24).filter((node) => node % 3 !== 0);
@@ -181,8 +182,8 @@ describe.each(SEEDS)('with unreachable peers, seed %i', (seed) => {
     ],
   };
   test.each(Object.entries(cases))('%s', (name, steps) => {
-    // An exiting process sends its FINs in the same µs, in any order. Those of the cluster bus are
-    // interchangeable.
+    // An exiting process sends all its FINs in the same µs, in any order. The order does not matter
+    // among cluster bus links, so the restart cases have no replicas.
     const shape = name.includes('restart') ? { masters: 24, replicas: 0 } : {};
     expect(
       expectSame({ ...shape, seed, network: { jitterUs: 0 } }, [...UNEVEN, ...steps]).nowUs,

@@ -15,7 +15,7 @@ function connections({ net }: World): number {
   return states.filter((state) => state !== ConnState.free).length;
 }
 
-/** Events and CPU time of A in the next ten seconds. */
+/** Runs ten seconds, and returns the number of simulation events and the CPU time that A used. */
 function costs(c: TestCluster): { events: number; cpuUs: number } {
   const before = c.node('A').server.stats.cpuUs;
   const events = runEvents(c.world, c.world.nowUs + 10e6, Infinity);

@@ -78,7 +78,8 @@ describe('BITFIELD', () => {
     expect(server.resp('BITFIELD f OVERFLOW SAT INCRBY u8 0 300')).toBe('*1\r\n:255\r\n');
     expect(server.resp('BITFIELD f OVERFLOW FAIL INCRBY u8 0 1')).toBe('*1\r\n$-1\r\n');
     expect(server.resp('BITFIELD f OVERFLOW SAT SET u8 0 -1')).toBe('*1\r\n:255\r\n');
-    // The distance to 127 overflows 64 bits. One step further it is too small again.
+    // For the first value below, Redis's computation of the distance to 127 overflows 64 bits, so
+    // it saturates at 127. The next higher value saturates at -128 as expected.
     const stored = (number: string): string => {
       server.command('BITFIELD', 'far', 'OVERFLOW', 'SAT', 'SET', 'i8', '0', number);
       return server.resp('BITFIELD far GET i8 0');

@@ -12,7 +12,7 @@ import {
   STEP_MAX,
 } from '../../../../src/engine/commands/geo/geohash.ts';
 
-/** Captured from 7.0.15: GEOADD's score, GEOPOS and GEOHASH of it. */
+/** Captured from Redis 7.0.15: a position, the score that GEOADD stores for it, and its GEOHASH. */
 test.each([
   [13.361389, 38.115556, 3479099956230698n, 'sqc8b49rny0'],
   [15.087269, 37.502669, 3479447370796909n, 'sqdtr74hyu0'],
@@ -38,7 +38,9 @@ test.each([
   expect(point.latitude).toBeCloseTo(latitude, 8);
 });
 
-/** Avoids the grid lines, where rounding could go either way. */
+/**
+ * Coordinates that avoid the boundaries between geohash cells, where rounding could go either way.
+ */
 const LONGITUDES = integer({ min: -179_000, max: 179_000 }).map((n) => n / 1000 + 1e-7);
 const LATITUDES = integer({ min: -85_000, max: 85_000 }).map((n) => n / 1000 + 1e-7);
 

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { arcSine, cosine, sine } from '../../../../src/engine/commands/geo/trigonometry.ts';
 
-/** Computed with 200 bits and rounded once. The C library rounds some of them the other way. */
+/**
+ * Reference values computed with 200 bits of precision and rounded once. The C library rounds some
+ * of them the other way.
+ */
 const NEAREST: readonly (readonly [
   x: number,
   sin: number,

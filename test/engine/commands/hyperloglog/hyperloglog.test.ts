@@ -12,7 +12,7 @@ const elements = (from: number, count: number): string[] =>
 describe('a HyperLogLog', () => {
   test('has the bytes of a real server’s', () => {
     const server = withPf();
-    // Captured from 7.0.15: GET after each.
+    // The expected bytes are what GET returned after each command on Redis 7.0.15.
     server.command('PFADD', 'h');
     expect(hex(server.command('GET', 'h'))).toBe('48594c4c0100000000000000000000807fff');
     server.command('PFADD', 'h', 'a', 'b', 'c');

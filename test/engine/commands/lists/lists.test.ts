@@ -57,7 +57,7 @@ test.each(REPLIES)('%s', (sent, reply) => {
   server.command('SET', 's', 'x');
   server.command('RPUSH', 'l', 'a', 'b', 'c', 'a', 'b', 'c', 'a');
 
-  // The last element is popped first from the right.
+  // LMPOP RIGHT returns the last element first. An insertion near the head does not affect it.
   if (sent.startsWith('LMPOP 2 none l')) server.command('LINSERT', 'l', 'AFTER', 'b', 'd');
   expect(server.resp(sent)).toBe(reply);
 });

@@ -42,7 +42,7 @@ test('[XS3] a node is full by its entries, deleted ones too, or by its bytes', (
   send('XDEL s 1 2 3', 'XADD s 101 f v');
   expect(fact('radix-tree-keys')).toBe(2);
 
-  // The second node has 29 bytes by now.
+  // The stream's second listpack node holds 29 bytes at this point.
   send(`XADD s 102 f ${'v'.repeat(4065)}`);
   expect(fact('radix-tree-keys')).toBe(2);
   send('DEL s', 'XADD s 1 f v', `XADD s 2 f ${'v'.repeat(4066)}`);

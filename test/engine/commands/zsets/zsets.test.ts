@@ -42,7 +42,7 @@ describe('pairs of members and scores', () => {
 });
 
 describe('lexicographic ranges of a small set with differing scores scan from one end', () => {
-  // In the order of the scores: m9 m1 m5 m2 m8.
+  // Lexicographic range queries on a set whose members, in score order, are m9 m1 m5 m2 m8.
   const ASKED: readonly (readonly [line: string, reply: string])[] = [
     ['ZRANGEBYLEX z [m5 +', '*5 $2 m9 $2 m1 $2 m5 $2 m2 $2 m8'],
     ['ZRANGEBYLEX z [m3 [m9', '*5 $2 m9 $2 m1 $2 m5 $2 m2 $2 m8'],

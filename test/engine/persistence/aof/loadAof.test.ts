@@ -5,7 +5,7 @@ import { Servers } from '../../../support/replicationPair.ts';
 
 const AOF = { appendonly: 'yes' };
 
-/** Ten keys in an append-only file, and the server killed. */
+/** Returns a server that was killed after writing ten keys to its append-only file. */
 function killed(): Servers {
   const s = new Servers({ count: 1, config: AOF });
   for (let i = 0; i < 10; i++) s.ask(0, `SET k${i} ${i}`);

@@ -228,7 +228,8 @@ test('[AO11] writes that failed in the first file appear exactly once in the nex
   s.until(() => info(s, 'aof_last_bgrewrite_status') === 'err');
   setFull(s, false);
   s.until(() => info(s, 'aof_last_bgrewrite_status') === 'ok');
-  // Nothing has been written since the error, so the error persists until a new file is started.
+  // Nothing has been written since the AOF write error, so the error persists until a new file is
+  // started.
   expect(s.ask(0, 'INCR a')).toHaveProperty('error');
   s.ask(0, 'CONFIG SET appendonly no');
   s.ask(0, 'CONFIG SET appendonly yes');
