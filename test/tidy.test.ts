@@ -36,7 +36,8 @@ describe('tidy', () => {
   });
 
   test("only deployment.ts inspects a process's kind", () => {
-    // The engine's tables of process kinds have a fast path for the most common kind.
+    // These files may compare process kinds directly, because their dispatch tables have a fast
+    // path for the most common kind.
     const tables = ['src/engine/server/kit.ts', 'src/engine/kernel/Process.ts'];
     const asked = /\bkind [!=]== '(server|sentinel|outside)'/;
     const broken = product.filter(

@@ -17,8 +17,8 @@ export function withoutChance(reply) {
 }
 
 /**
- * Parses one command line of a transcript. `@2 SET a 1` is sent on the third connection, and `sleep
- * 50` waits 50 ms. Arguments may be quoted as in redis-cli.
+ * Parses one command line of a transcript. `@2 SET a 1` is sent on the third connection, and
+ * `sleep 50` waits 50 ms. Arguments may be quoted as in redis-cli.
  *
  * @param {string} line
  * @returns {{client: number, argv: string[], sleepMs: number}}

@@ -89,7 +89,7 @@ describe('a server whose code throws', () => {
 });
 
 /**
- * Checks that replaying the same inputs, without the injected exception, leads to the same state.
+ * Checks that replaying the same inputs in another run leads to the same state.
  */
 function expectSameIn(replay: Run, run: Run): void {
   expect(go(replay, END_US).hash()).toBe(run.hash());

@@ -19,12 +19,12 @@ import type { TestNode } from './clusterNode.ts';
 
 type MessageName = keyof typeof MessageType;
 
-/** The column of a node's current ID. */
+/** Returns the index of a node's current ID in the cluster bus's node table. */
 export function columnOf(node: TestNode): number {
   return node.cluster.myself;
 }
 
-/** The cell for `subject` in the row of `observer`. */
+/** Returns the index of the node-table cell that holds `observer`'s view of `subject`. */
 export function cellOf(c: TestCluster, observer: string, subject: string): number {
   const { index } = c.node(observer);
   return index * c.world.bus.stride + columnOf(c.node(subject));
@@ -69,7 +69,10 @@ export function packet(
   };
 }
 
-/** One gossip entry about `subject`, pong in seconds since the table's base. */
+/**
+ * Builds one gossip entry about `subject`. `pongSec` is its last pong time, in seconds since the
+ * node table's time base.
+ */
 export function entry(
   c: TestCluster,
   subject: string,
@@ -104,7 +107,7 @@ export function catchUp(c: TestCluster, name: string): void {
   server.cpuUs = 0;
 }
 
-/** The interned ID of a set of slots. */
+/** Returns the ID under which this set of slots is interned. */
 export function slots(c: TestCluster, ...ranges: readonly (readonly [number, number])[]): number {
   const bitmap = new Uint8Array(2_048);
   for (const [from, to] of ranges) {
@@ -115,7 +118,10 @@ export function slots(c: TestCluster, ...ranges: readonly (readonly [number, num
   return internSet(c.world.bus.sets, bitmap);
 }
 
-/** Gossip entries of one heartbeat of `sender`: names of nodes, flags and seconds, in order. */
+/**
+ * Returns the gossip entries of one heartbeat from `sender`, in order, each with the node's name,
+ * flags and pong time in seconds.
+ */
 export function gossipOf(
   c: TestCluster,
   sender: string,

@@ -4,7 +4,10 @@ type Three = readonly [number, number, number];
 export const EYES = ['all', 'protan', 'deutan', 'tritan'] as const;
 export type Eyes = (typeof EYES)[number];
 
-/** Linear RGB to linear RGB. Source: Machado, Oliveira and Fernandes 2009, severity 1. */
+/**
+ * Matrices that simulate each kind of colour vision in linear RGB. Source: Machado, Oliveira and
+ * Fernandes 2009, severity 1.
+ */
 const SEEN: Readonly<Record<Eyes, readonly [Three, Three, Three]>> = {
   all: [
     [1, 0, 0],

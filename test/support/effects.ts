@@ -49,7 +49,7 @@ export class WatchedServer {
       if (captured === '' || captured.startsWith('#')) continue;
       const order = captured.split(' | ')[0] as string;
       const ours = this.line(order);
-      // If a line ends in a bar, hits and misses are not compared.
+      // If a captured line ends in `|`, its keyspace hits and misses are not compared.
       const shown = captured.endsWith('| ') ? ours.replace(/[^|]*$/, ' ') : ours;
       if (captured !== order && shown !== captured) found.push([captured, ours]);
     }

@@ -6,7 +6,7 @@ import { ROOT } from '../../scripts/run.mjs';
 import { dropClockStep } from '../../src/store/link/applyTransport.ts';
 import { frames } from '../../src/store/link/link.ts';
 
-// The files are listed on every start. A glob would be cached with this module and keep naming
+// List the store files on every start. A Vite glob would be cached with this module and keep naming
 // files that have moved.
 const STORES = join(ROOT, 'src/store');
 const names = readdirSync(STORES, { recursive: true, encoding: 'utf8' }).filter(
@@ -19,9 +19,10 @@ const modules = await Promise.all(
 
 for (const exported of modules.flatMap((module) => Object.values(module)))
   if (isStore(exported)) exported.setState(exported.getInitialState(), true);
-// The animation clock is derived from the last frame.
+// Clear the stored frames, because the animation clock is derived from the last one.
 frames.clear();
-// A clock step that the file before left waiting would otherwise reach this file's stores.
+// Discard any clock update that the previous test file left pending, so that it does not reach this
+// file's stores.
 dropClockStep();
 
 function isStore(value: unknown): value is StoreApi<unknown> {

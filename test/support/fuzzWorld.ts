@@ -70,7 +70,7 @@ function judge(program: OutsideProgram, errors: Map<string, number>): string | n
   return null;
 }
 
-/** The world survives exceptions, so the fuzzer must look for them explicitly. */
+/** The engine catches exceptions and keeps running, so the fuzzer must look for them explicitly. */
 function crashOf({ world }: LiveBench): string | null {
   const [crash] = world.takeCrashes();
   return crash === undefined ? null : `crashed at ${crash.words.join(' ')}: ${crash.error}`;
@@ -81,7 +81,10 @@ function disturbance(witness: OutsideProgram, at: number): string | null {
   return answer === `$${String(at).length}\r\n${at}\r\n` ? null : `the witness got ${answer}`;
 }
 
-/** Checks that only the witness connection remains, with no state left from the others. */
+/**
+ * Checks that only the second, unfuzzed connection remains, and that the fuzzed connections left no
+ * state behind.
+ */
 function leftovers(bench: LiveBench): string[] {
   const world = bench.world.world as unknown as World;
   const server = world.servers[0];

@@ -11,8 +11,8 @@ import type { Reply } from '../../src/engine/server/Reply.ts';
 import type { Servers } from './replicationPair.ts';
 
 /**
- * Reuses the process kind of external clients. These worlds have none, so no other driver is
- * replaced.
+ * The fake server reuses the process kind of external clients. These test worlds have no external
+ * clients, so it replaces no driver that is in use.
  */
 const IMPOSTOR = 'outside';
 const REPLY_BYTES = 30;

@@ -46,7 +46,7 @@ export class OutsideProgram {
     return this;
   }
 
-  /** Sends and returns what came back within a virtual ms. */
+  /** Sends bytes and returns the data received within one virtual ms. */
   ask(bytes: string): string {
     this.received = '';
     this.send(bytes);

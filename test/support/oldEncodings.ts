@@ -6,7 +6,7 @@ function integer(value: number | bigint, bytes: number): string {
   return buffer.toString('latin1', 0, bytes);
 }
 
-/** Source: redis 6.2, ziplist.c, zipTryEncoding. */
+/** Encodes one ziplist entry. */
 function ziplistEntry(text: string): string {
   const value = Number(text);
   if (text !== '' && String(value) === text && Number.isInteger(value)) {
@@ -35,7 +35,10 @@ export function ziplist(texts: readonly string[]): string {
   return `${integer(end + 1, 4)}${integer(end - before, 4)}${integer(texts.length, 2)}${entries}\xff`;
 }
 
-/** Each value is followed by a free byte, as if it had been shortened. */
+/**
+ * Encodes a hash as a zipmap. Each value is followed by one unused byte, as if it had been
+ * shortened.
+ */
 export function hashZipmap(flat: readonly string[]): string {
   const words = flat.map((text, at) => {
     const spare = at % 2 === 1 ? '\x01' : '';

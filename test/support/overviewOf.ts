@@ -14,7 +14,10 @@ import { CAST } from '../../src/views/story/cast.ts';
 import { formatStory } from '../../src/views/story/storyWords.ts';
 import type { WatchedRun } from './watchedRun.ts';
 
-/** The stores are reset between files, but the views' caches are not, and they are keyed by this number. */
+/**
+ * The run generation number. The stores are reset between test files, but the views' caches are
+ * not, and they are keyed by this number.
+ */
 let generation = 1_000_000;
 
 /** @returns the arguments of the Overview's `read…` functions */

@@ -12,7 +12,7 @@ import { nodeCodec } from './hostBench.ts';
 export class QuickHost implements WorkerPort {
   onmessage: WorkerPort['onmessage'] = null;
   onerror: WorkerPort['onerror'] = null;
-  /** The names of the requests to reject. */
+  /** The names of the requests that this host rejects. */
   readonly refused = new Set<string>();
   readonly host: Host;
   private nowMs = 0;

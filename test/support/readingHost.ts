@@ -1,4 +1,7 @@
-/** A host that can only read directives and name commands, by the engine's own tables. */
+/**
+ * Connects a minimal host that can only parse directives and look up command names, using the
+ * engine's tables.
+ */
 import { ok } from '../../src/base/Result.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { readConfig } from '../../src/host/readConfig.ts';

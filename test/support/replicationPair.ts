@@ -62,7 +62,9 @@ import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import { transactionsExtension } from '../../src/engine/transactions/transactionsExtension.ts';
 
 const PORT = 22_001;
-/** A separate process kind, so that no other driver is replaced. */
+/**
+ * The test client has its own process kind, so that it does not replace the driver of another kind.
+ */
 const TESTER = 'tester' as 'clients';
 
 export interface ServersOptions {
@@ -71,9 +73,9 @@ export interface ServersOptions {
   /** The configuration of every server. It defaults to `save ""` and no diskless sync delay. */
   readonly config?: Readonly<Record<string, string>>;
   readonly network?: Partial<NetworkOptions>;
-  /** The last process is a Sentinel with these lines in its file. */
+  /** If set, the last process is a Sentinel with these lines in its config file. */
   readonly sentinel?: Readonly<Record<string, string>>;
-  /** How many of the last processes are such Sentinels, 1 by default. */
+  /** How many of the last processes are Sentinels when `sentinel` is set, 1 by default. */
   readonly sentinels?: number;
   readonly machine?: MachineName;
 }
@@ -84,7 +86,7 @@ export const SEEDS = [1, 2, 3, 4, 5];
 export interface Talker {
   readonly socket: number;
   readonly replies: Reply[];
-  /** Every payload with its bytes, newest last. */
+  /** Every received payload with its size in bytes, oldest first. */
   readonly payloads: { readonly bytes: number; readonly payload: unknown; readonly atUs: number }[];
   isClosed: boolean;
 }

@@ -33,13 +33,13 @@ export class ScriptCaller {
     return this.send(...argv).answer();
   }
 
-  /** A script without keys. */
+  /** Runs a script with EVAL, without keys. */
   run(script: string, ...args: string[]): string {
     return this.ask('EVAL', script, '0', ...args);
   }
 }
 
-/** A bulk string. */
+/** Encodes text as a RESP bulk string. */
 export function bulk(text: string): string {
   return encodeReply(text, 2);
 }
@@ -66,7 +66,7 @@ export function followWrites(bench: LiveBench): () => string[] {
   };
 }
 
-/** A library whose one function counts its calls. */
+/** Returns the source of a function library with one function, which counts its calls. */
 export function counter(name: string, functionName = name): string {
   return `#!lua name=${name}\nlocal n = 0
 redis.register_function{function_name = '${functionName}', flags = {'no-writes'}, callback = function() n = n + 1 return n end}`;

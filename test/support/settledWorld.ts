@@ -1,4 +1,7 @@
-/** Worlds that start settled, and equivalent worlds in which every link always has sockets. */
+/**
+ * Builds worlds that start in a converged state, and equivalent worlds in which the sockets of idle
+ * cluster bus links are always simulated.
+ */
 import { outSocket } from '../../src/engine/cluster/resting/createSockets.ts';
 import { NEAR, Near, NodeFlag } from '../../src/engine/cluster/BusTable.ts';
 import { failureReportsCount } from '../../src/engine/cluster/failure.ts';
@@ -51,7 +54,7 @@ export function settledWorld(options: SettledOptions = {}): World {
   return createWorld(settledSetup(options), createTraceSink(true));
 }
 
-/** Makes every link in this world keep its sockets from now on. */
+/** Makes this world simulate the sockets of every cluster bus link from now on, even idle ones. */
 export function keepSockets(world: World): World {
   world.resting.isOn = false;
   for (const server of world.servers)

@@ -36,7 +36,7 @@ export function streamServer(config: Readonly<Record<string, string>> = {}): Str
   };
 }
 
-/** Entries as `fill` makes them. */
+/** Returns the stream entries that `fill` creates for these timestamps, in reply form. */
 export function entries(...times: number[]): unknown[] {
   return times.map((ms) => [`${ms}-0`, ['f', 'v']]);
 }

@@ -29,7 +29,7 @@ interface ToyWorld {
   ticks: number[];
   lastKind: number;
   lastTicker: number;
-  /** Shared by all copies, and not part of the state. */
+  /** The trace sink, which is shared by all copies of the world and is not part of its state. */
   trace: HistorySink;
 }
 
@@ -70,7 +70,7 @@ function tick(world: ToyWorld, ticker: number): void {
   const count = (world.ticks[ticker] ?? 0) + 1;
   world.ticks[ticker] = count;
   if (count % 10 === 0) emit(world, ticker, 'node.pfail');
-  // The first two tick together, on the same microseconds.
+  // The first two tickers always fire in the same microsecond.
   const wait =
     ticker < 2 ? 100 : 20 + nextBelow(world.random, randomStream(world.random, 'toy'), 400);
   world.wheel.push(world.nowUs + wait, TICK, ticker);

@@ -49,7 +49,9 @@ export function fakeRun(masters: number, replicas: number): Pick<RunSummary, 'no
   return { nodes, shards };
 }
 
-/** The recorded failover of B by B/1, with causes. */
+/**
+ * Returns the trace of the recorded failover from B to B/1, with each event linked to its cause.
+ */
 export function recordedFailover(): TraceEvent[] {
   const { A, A1, B, B1, C, C1 } = NODES;
   const trace = new TraceWriter();

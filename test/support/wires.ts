@@ -27,7 +27,10 @@ import {
 } from '../../src/engine/network/sockets.ts';
 import { canSend, send } from '../../src/engine/network/transmit.ts';
 
-/** A separate process kind, so that no other driver is replaced. */
+/**
+ * The test processes have their own process kind, so that they do not replace the driver of another
+ * kind.
+ */
 const WIRE = 'wire' as 'clients';
 export const PORT = 22_001;
 

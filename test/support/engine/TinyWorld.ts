@@ -32,7 +32,7 @@ export interface TinyWorld {
   readonly data: Map<string, string>[];
   /** Can return an error for a command with a key, which is then not executed. */
   redirect: (node: number, key: string, call: Call) => ErrorReply | null;
-  /** Answer to CLUSTER SLOTS. */
+  /** Returns a node's reply to CLUSTER SLOTS. */
   slots: (node: number) => Reply;
   /** Every command that was executed or rejected, as [node, arguments]. */
   readonly seen: [number, string][];

@@ -1,6 +1,6 @@
 /**
- * A complete test cluster with a valid default setup. It runs in seconds and fails if an input is
- * rejected.
+ * Options for a complete test cluster with a valid default setup. Its run time is given in seconds,
+ * and a rejected input fails the test.
  */
 import {
   createTraceSink,

@@ -3,7 +3,10 @@ import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { keySlotOf } from '../../../src/engine/clients/keys.ts';
 import type { TinyWorld } from './TinyWorld.ts';
 
-/** Writes only, one at a time, on a hundred keys. */
+/**
+ * Returns a workload that by default has one client, which writes to a hundred keys without
+ * pipelining.
+ */
 export function cleanWorkload(wanted: Partial<WorkloadSetup>): WorkloadSetup {
   return {
     clients: 1,

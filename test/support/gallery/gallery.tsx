@@ -1,5 +1,5 @@
 /**
- * Start `npm run dev` and open
+ * A development page that shows one view with fixed data. Start `npm run dev` and open
  * /test/support/gallery/?view=timeline&theme=dark&lang=zh-CN&masters=3&replicas=1.
  */
 import { Tooltip } from 'radix-ui';

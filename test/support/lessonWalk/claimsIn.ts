@@ -72,7 +72,10 @@ const FORMS: readonly Form[] = [
   ),
 ];
 
-/** Words that state a node's condition. A sentence that uses one must match one of the forms. */
+/**
+ * Words that state a node's condition. A sentence that uses one must match one of the patterns in
+ * `FORMS`.
+ */
 const TELLING = {
   en: /\b(?:(?:is|are|been) down|dead|crashed|elected|partitioned|lost|rejects|is back)\b/,
   zh: /已宕机|宕机了|当选|被隔离|写入却?丢失|拒绝(?!了)|重启后/,
@@ -100,7 +103,7 @@ export function claimsIn(text: string, language: keyof LocalizedText): readonly 
   );
 }
 
-/** Whether a sentence describes a node's state in a way that none of the forms recognizes. */
+/** Whether a sentence describes a node's state in a way that no pattern in `FORMS` recognizes. */
 export function isUnread(text: string, language: keyof LocalizedText): boolean {
   const isTelling = TELLING[language].test(text) && NAMED.test(text);
   return isTelling && !ELSEWHERE[language].test(text) && claimsIn(text, language).length === 0;

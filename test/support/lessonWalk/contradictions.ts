@@ -1,4 +1,4 @@
-/** Compares a lesson's text at each stop with what is on screen. */
+/** Compares a lesson's text with what is on screen, at each point where the lesson pauses. */
 import type { LocalizedText } from '../../../src/formats/lessons/Lesson.ts';
 import { formatStep } from '../../../src/lessons/formatStep.ts';
 import { sayFigure } from '../../../src/views/useLocalized.ts';
@@ -7,7 +7,7 @@ import type { Stop } from './walkLesson.ts';
 
 const LANGUAGES = ['en', 'zh'] as const;
 
-/** Lists the differences between a stop's sentence and the screen. */
+/** Lists the differences between the sentence and the screen at one of a lesson's pauses. */
 export function contradictions({ place, said, facts, wall }: Stop): readonly string[] {
   return LANGUAGES.flatMap((language) => {
     const text = formatStep(said, language, facts, sayFigure);

@@ -1,6 +1,6 @@
 /**
- * Runs a mixed run with and without fast paths, and finds the first time at which the state, the
- * clients' replies or the trace differ.
+ * Plays a random run with and without the engine's fast paths, and finds the first time at which
+ * the state, the clients' replies or the trace differ.
  */
 import { hashState } from '../../../src/base/stateCopy.ts';
 import {

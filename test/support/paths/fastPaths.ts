@@ -25,24 +25,31 @@ import { assembleServer, kit } from '../../../src/engine/server/kit.ts';
 import { runServerLoop } from '../../../src/engine/server/loop.ts';
 
 export const FAST_PATHS = [
-  /** `cluster/expectedHeartbeat.ts` */
+  /** The fast path for predictable heartbeats, in `cluster/expectedHeartbeat.ts`. */
   'expectedHeartbeat',
-  /** `clients/expectedReply.ts` */
+  /** The fast path for predictable replies to simulated clients, in `clients/expectedReply.ts`. */
   'expectedReply',
-  /** `server/requests.ts`, and the checks that `canSkipGates` skips for simple commands. */
+  /**
+   * The fast path in `server/requests.ts`, and the pre-command checks that `canSkipGates` skips for
+   * simple commands.
+   */
   'skippedGates',
-  /** Steps that are skipped while `isIdle`, and ticks that have no other work. */
+  /**
+   * Periodic server tasks that are skipped while `isIdle`, and cron ticks that have no other work.
+   */
   'idleSteps',
-  /** `cluster/quietNode.ts` */
+  /** The fast path for cluster nodes with no pending work, in `cluster/quietNode.ts`. */
   'quietNode',
-  /** `cluster/knownHeaders.ts` */
+  /** The cache of received packet headers, in `cluster/knownHeaders.ts`. */
   'knownHeaders',
   /**
    * Processing only gossiped timestamps (`cluster/processGossipSection.ts`), and gossiping only
    * changes (`cluster/wideGossip.ts`).
    */
   'gossipOfNews',
-  /** Lower bounds of deadlines in `cluster/cron.ts`. */
+  /**
+   * The cached lower bounds of deadlines, which let `cluster/cron.ts` skip checks that are not due.
+   */
   'deadlines',
 ] as const;
 
@@ -66,7 +73,8 @@ export function switchOff(off: ReadonlySet<FastPath>, onReplies: ReplyListener):
       doubtAll(doubts, world, receiver);
       return onHeartbeat(world, from, generation, seg);
     }
-    // Otherwise the socket's row has been reused, and its new owner does not receive this segment.
+    // If the generation differs, the socket's slot has been reused by another connection, which
+    // does not receive this segment.
     if (generationOf(world.net, from) === generation) onReplies(world, world.net.segPayload[seg]);
     onReply(world, from, generation, seg);
   });
@@ -136,7 +144,8 @@ export function bareState(world: World): World {
     // Idle expiry cycles are skipped. Only the database at which the next cycle starts matters.
     const { expiry } = twin.keyspace;
     expiry.nextDatabase %= twin.keyspace.databases.length;
-    // A fraction that INFO shows as 0 is no longer updated.
+    // The engine stops updating the stale key estimate once INFO would show it as 0, so round it
+    // before comparing.
     expiry.staleShare = Number(expiry.staleShare.toFixed(4));
     if (!server.cluster || !twin.cluster) return;
     twin.cluster.failReports.delete(NO_SUBJECT);

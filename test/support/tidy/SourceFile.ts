@@ -6,11 +6,12 @@ import { parseSync } from 'vite';
 export type SyntaxNode = { type: string; start: number; end: number; [field: string]: unknown };
 
 export type ImportFact = {
-  /** As written, without a query such as `?url`. */
+  /** The import path as written, without a query such as `?url`. */
   specifier: string;
   /**
-   * Whether the import has only types and capitalized constants. Tables such as `ProcessState`
-   * replace enums in this project, so they count as vocabulary rather than behaviour.
+   * Whether the import has only types and capitalized constants, which the import rules call
+   * vocabulary. Tables such as `ProcessState` are included because they replace enums in this
+   * project.
    */
   isVocabulary: boolean;
   isNamespace: boolean;

@@ -113,8 +113,8 @@ const ENGINE_ORDER: readonly string[] = [
   'ledger',
   'checkers',
   'observers',
-  // The initial state of a world and of processes added later. It is used by the root, which
-  // assembles them, and by restarts.
+  // `setup` creates the initial state of a world and of processes added later. The engine's
+  // top-level files and the restart code use it.
   'setup',
   'faults',
 ];
@@ -124,9 +124,15 @@ const ENGINE_ORDER: readonly string[] = [
 const ENGINE_STRANGERS: Readonly<Record<string, readonly string[]>> = { cluster: ['sentinel'] };
 /** Folders of src/views that have no panel of their own, and that the Overview puts together. */
 const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'faults', 'failover']);
-/** Widely used queries on plain data. They count as vocabulary although they are functions. */
+/**
+ * A module of widely used queries on plain data. Although it exports functions, it may be imported
+ * wherever types and constants may.
+ */
 const QUESTIONS = 'src/protocol/deployment.ts';
-/** The engine's entry points. `lua.ts` exports nothing: loading it gives the engine Lua. */
+/**
+ * The engine's entry points. `lua.ts` exports nothing, because importing it adds Lua support to the
+ * engine.
+ */
 const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua)\.ts$/;
 
 /** Why this import is not allowed, or undefined. `path` is the importing file, below src. */

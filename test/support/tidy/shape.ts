@@ -2,7 +2,9 @@ import { isNode, lineOf, visit, type SourceFile, type SyntaxNode } from './Sourc
 
 const FILE_LINES_MAX = 400;
 const FUNCTION_LINES_MAX = 60;
-/** A component's lines are mostly markup. */
+/**
+ * React components get a higher line limit than other functions, because they are mostly markup.
+ */
 const COMPONENT_LINES_MAX = 80;
 
 const FUNCTIONS = new Set(['FunctionDeclaration', 'FunctionExpression', 'ArrowFunctionExpression']);

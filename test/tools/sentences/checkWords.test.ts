@@ -11,7 +11,7 @@ import { NO_STORY } from '../../../src/analysis/story/story.ts';
 import { recordedAnatomy } from '../../support/traceFixtures.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-/** Two of each kind of run. */
+/** Enough seeds for two runs of each kind. */
 const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);
 
 test.each(SEEDS)('no sentence is false, seed %i', { timeout: 60_000 }, (seed) => {

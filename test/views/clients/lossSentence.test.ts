@@ -11,7 +11,10 @@ import { startWords } from '../../support/startWords.ts';
 vi.setConfig({ testTimeout: 60_000 });
 beforeAll(startWords);
 
-/** Also checks the groups against the ledger's list of single writes. */
+/**
+ * Returns the page's sentences about lost and at-risk writes. It also checks the grouped counts
+ * against the ledger's list of individual writes.
+ */
 function sentencesOf({ world, sink }: Pick<RunningWorld, 'world' | 'sink'>): readonly string[] {
   const { unsafeGroups } = summarize(world, sink.events);
   const all = unsafeWrites(world);

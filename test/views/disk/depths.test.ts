@@ -2,7 +2,11 @@ import { expect, test } from 'vitest';
 import { bestSurvivor, axisPositionOf, readDepth, spanOf } from '../../../src/views/disk/depths.ts';
 
 const SECOND = 1_000_000;
-/** Node, append-only file, executed, written, durable, missing after stop, kill and power cut, policy, fsyncs. */
+/**
+ * The fields of a row are: node, whether it has an append-only file, the times up to which writes
+ * are executed, written and durable, the writes missing after a stop, a kill and a power failure,
+ * the fsync policy, and the fsync times.
+ */
 const master = readDepth([0, 1, 9 * SECOND, 9 * SECOND, 8 * SECOND, 0, 0, 30, 1, 7 * SECOND]);
 const replica = readDepth([1, 1, 9 * SECOND, 9 * SECOND, 8.5 * SECOND, 0, 0, 12, 2]);
 

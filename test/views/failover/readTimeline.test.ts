@@ -1,4 +1,7 @@
-/** The failover timeline of simulated runs. Its numbers must agree with the outcome module and the headline. */
+/**
+ * Tests the failover timeline with simulated runs. Its numbers must agree with the outcome module
+ * and the headline.
+ */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
 import { shownMs } from '../../../src/charts/anatomy/failoverPhases.ts';
@@ -67,7 +70,7 @@ describe('in a cluster', () => {
     expect(timeline.phases.filter(({ isLongest }) => isLongest)).toMatchObject([
       { name: 'detect' },
     ]);
-    // 500 ms fixed, up to 500 ms at random, and up to two cron ticks.
+    // The election delay is a fixed 500 ms, plus up to 500 ms at random, plus up to two cron ticks.
     expect(endUs - startUs).toBeGreaterThanOrEqual(500_000);
     expect(endUs - startUs).toBeLessThanOrEqual(1_200_000);
     expect(timeline.note).toBe('Shard A. cluster-node-timeout is 2 s (default 15 s)');

@@ -1,4 +1,4 @@
-/** The slot ownership, current master and replication lag charts of simulated runs. */
+/** Tests the slot ownership, current master and replication lag charts with simulated runs. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { nameOf } from '../../../src/store/nodeNames.ts';

@@ -3,7 +3,10 @@ import { SENTINEL_EVENTS } from '../../../src/protocol/sentinel/events.table.ts'
 import { EVENT_WORDS } from '../../../src/i18n/sentinel/eventWords.table.ts';
 import { printEvent, SUBSCRIBED } from '../../../src/views/sentinels/printed.ts';
 
-/** captured from redis-cli 7.0.15 at a Sentinel: `redis-cli --no-raw PSUBSCRIBE '*'` */
+/**
+ * Output captured from redis-cli 7.0.15 connected to a Sentinel: `redis-cli --no-raw PSUBSCRIBE
+ * '*'`.
+ */
 const CAPTURED = `Reading messages... (press Ctrl-C to quit)
 1) "psubscribe"
 2) "*"

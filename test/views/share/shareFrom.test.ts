@@ -83,7 +83,7 @@ test('a run that was playing goes on when the last dialog closes, however quickl
   await pauseForSharing();
   expect(host.asked).not.toContain('transport.play');
   resumeAfterSharing();
-  // A request that is no longer wanted only waits for its turn in the queue.
+  // A share request that was cancelled waits for its turn in the queue and then does nothing.
   await shareFrom('now', 0, () => false);
   expect(host.asked.filter((name) => name === 'transport.play')).toHaveLength(1);
 });

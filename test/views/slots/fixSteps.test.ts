@@ -1,4 +1,4 @@
-/** Compares the preview of a repair with what the repair then does. */
+/** Compares the preview of a `redis-cli --cluster fix` repair with what the repair then does. */
 import { expect, test } from 'vitest';
 import {
   copyWorld,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { PacketKind } from '../../../src/protocol/Frame.ts';
 import { isHollow, tracePacket } from '../../../src/views/stage/packetStyle.ts';
 
-/** Corners of the outline of a packet that flies to the right. */
+/** Returns the corners of the outline of a packet that moves to the right. */
 function cornersOf(kind: number): readonly (readonly [x: number, y: number])[] {
   const corners: [number, number][] = [];
   const note = (x: number, y: number): void => void corners.push([x, y]);
