@@ -4,19 +4,19 @@ import type { NodeIndex } from './WorldInput.ts';
 export type WriteStatus = 'safe' | 'atRisk' | 'lost';
 
 export const WRITE_LOSS_REASONS = [
-  'asyncReplication', // W1: the master died before the write reached the promoted replica.
-  'minorityMaster', // W2: the write was accepted on the minority side of a partition.
+  'asyncReplication', // The master died before the write reached the promoted replica.
+  'minorityMaster', // The write was accepted on the minority side of a partition.
   'promotedByHand', // The old master accepted the write after a replica ran REPLICAOF NO ONE.
   'replacedMaster', // A replaced master accepted the write before Sentinel reconfigured it.
-  'resumedMaster', // W3: a master that was replaced while paused resumed and accepted the write.
-  'isolatedRestart', // W4: a master that had been replaced restarted and accepted the write.
-  'emptyRestart', // W5: the master restarted without its data.
+  'resumedMaster', // A master that was replaced while paused resumed and accepted the write.
+  'isolatedRestart', // A master that had been replaced restarted and accepted the write.
+  'emptyRestart', // The master restarted without its data.
   'notOnDisk', // The master's append-only file lacked the newest writes.
   'notPersisted', // The write was never persisted, and the last node that had it is down.
-  'staleVote', // W8: a replica won an election with votes from an earlier election.
+  'staleVote', // A replica won an election with votes from an earlier election.
   'neverSynced', // A replica that had never synced with its master was promoted.
   'behindCopy', // A replica that had missed the write while it was down was promoted.
-  'slotSteal', // W9: another master took over the slot without its keys.
+  'slotSteal', // Another master took over the slot without its keys.
   'clustersMet', // The accepting master lost its slots when two clusters merged.
   'overwrittenByOlder', // MIGRATE overwrote the key with an older value that lacks the write.
   'replicaWrite', // A writable replica accepted the write, which is never propagated.

@@ -1,7 +1,7 @@
 /**
  * Holds the newest frame. It is mutable and outside zustand, so that 60 frames per second do not
- * trigger React renders. Only the frame loop and canvases read it. A replaced buffer is returned to
- * the host immediately.
+ * trigger React renders. Readers poll it, mainly from the animation loop. A replaced buffer is
+ * returned to the host immediately.
  */
 import { readFrame, type FrameView } from '../../protocol/Frame.ts';
 

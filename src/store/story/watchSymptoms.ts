@@ -38,7 +38,13 @@ interface Asked {
   readonly atUs: number;
 }
 
-let asked: (Asked & { readonly signs: string }) | null = null;
+interface DiagnosisRequest extends Asked {
+  readonly signs: string;
+  /** The causes that were active at this or an earlier request since the last user action. */
+  readonly causes: ReadonlySet<string>;
+}
+
+let asked: DiagnosisRequest | null = null;
 /** The start of the current uninterrupted period of symptoms, or null if there are none. */
 let suffering: Asked | null = null;
 
@@ -58,7 +64,7 @@ function consider(run: RunState): void {
     asked = null;
     if (diagnosis !== null) runStore.setState({ diagnosis: null });
   }
-  if (isOfNow && nowUs < (asked?.atUs ?? 0) + AGAIN_US) return;
+  if (isOfNow && nowUs < (asked?.atUs ?? 0) + AGAIN_US && !hasNewLiveCause(run)) return;
   if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
   // A live simulation is diagnosed in its current state, so skip the diagnosis while the page is
   // rewound.
@@ -78,7 +84,8 @@ function consider(run: RunState): void {
   // Require the symptoms to persist, because a newly opened run has not served any requests yet.
   if (suffering?.deeds !== deeds || suffering.atUs > nowUs) suffering = { deeds, atUs: nowUs };
   if (nowUs - suffering.atUs < LASTING_US) return;
-  asked = { deeds, atUs: nowUs, signs };
+  const causes = new Set([...(asked?.causes ?? []), ...summary.causes.map(({ id }) => id)]);
+  asked = { deeds, atUs: nowUs, signs, causes };
   if (!canRunWhatIfs()) return;
   const own = asked;
   const hear = (known: Diagnosis): void => {
@@ -105,6 +112,14 @@ function isOutdated({ diagnosis, summary, transport }: RunState): boolean {
       ({ wonAtUs }) => wonAtUs > diagnosis.atUs && wonAtUs <= transport.nowUs,
     ) ?? false
   );
+}
+
+/**
+ * Whether a live simulation has a problem that no diagnosis has covered yet. A real client can cause
+ * one, for example with CONFIG SET, without any user action on the page.
+ */
+function hasNewLiveCause({ isLive, summary }: RunState): boolean {
+  return isLive && (summary?.causes.some(({ id }) => asked?.causes.has(id) !== true) ?? false);
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
 import type { ToHost, ToPage } from '../../../src/protocol/messages.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
+import { connectHost } from '../../../src/store/link/link.ts';
 import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';
 import { runStore } from '../../../src/store/run.ts';
@@ -169,4 +170,30 @@ test('a promotion does not discard the diagnosis of repeated failovers', () => {
 
   expect(runStore.getState().diagnosis?.harm).toEqual(harm);
   expect(asked).toEqual([13_000_000]);
+});
+
+test('a new cause in a live simulation is diagnosed at once, and a recurring one is not', () => {
+  const passWith = (second: number, ...ids: string[]): void => {
+    const { transport } = runStore.getState();
+    runStore.setState({
+      summary: { ...emptySummary, clients: SUFFERING, causes: ids.map((id) => ({ id })) as never },
+      transport: { ...transport, playing: true, nowUs: second * 1_000_000 },
+    });
+  };
+  const requestsAt: number[] = [];
+  void connectHost({
+    onmessage: null,
+    onerror: null,
+    postMessage({ name }: ToHost) {
+      if (name === 'run.diagnose') requestsAt.push(runStore.getState().transport.nowUs / 1_000_000);
+    },
+  });
+  open([], true);
+  passWith(12, 'notFollowing');
+  passWith(13, 'notFollowing');
+  passWith(14, 'tooFewReplicas');
+  passWith(15, 'notFollowing');
+  passWith(16, 'tooFewReplicas');
+
+  expect(requestsAt).toEqual([13, 14]);
 });
