@@ -143,7 +143,7 @@ test.describe('without Cluster', () => {
     await expect(page.getByText(t('story.introLive'))).toBeVisible();
     await expect(nodeOf(page, 'A')).toHaveText('A, master, up');
     await expect(page.getByText('0 keys').first()).toBeVisible();
-    await expect(page.getByText(t('failover.note_unmonitored')).first()).toBeVisible();
+    await expect(page.getByText(t('anatomy.noCluster')).first()).toBeVisible();
     await page.getByRole('tab', { name: 'Slots' }).click();
     await expect(page.getByText(t('slots.noCluster'))).toBeVisible();
     await page.getByRole('tab', { name: 'Replication' }).first().click();

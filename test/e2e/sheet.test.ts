@@ -5,7 +5,7 @@ import { SLOTS } from '../../src/lessons/cluster/slots.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
 import { chooseMore, clockOf, openPage, openSheet, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
-import { t } from './strings.ts';
+import { like, t } from './strings.ts';
 
 function pasteInto(field: Locator, text: string): Promise<void> {
   return field.evaluate((element, given) => {

@@ -34,7 +34,7 @@ export const t = translatorFor('en');
 
 /**
  * Returns a pattern that matches an English string in any of its plural forms. A placeholder that
- * has no entry in `values` matches any text.
+ * has no entry in `values` matches up to 100 characters.
  */
 export function like(key: StringKey, values: Values = {}): RegExp {
   return patternOf(ENGLISH, key, values);
@@ -58,7 +58,8 @@ function patternOf(sections: Record<string, Strings>, key: StringKey, values: Va
 }
 
 function valueSource(value: Values[string] | undefined): string {
-  if (value === undefined) return '.*';
+  // An unbounded wildcard would backtrack for seconds on the text of a whole page.
+  if (value === undefined) return '.{0,100}';
   return value instanceof RegExp ? `(?:${value.source})` : escape(String(value));
 }
 
