@@ -28,7 +28,7 @@ const CUT_OFF = {
   seeds: 3,
   must: [{ figure: 'lost', atMost: 0 }],
 };
-const VERDICT = t('runs.holds', { count: 1, choices: 'WAIT 1 500', runs: 3 });
+const VERDICT = t('runs.holds', { count: 3, choices: 'WAIT 1 500', runs: 3 });
 const LINK = `ask.${Buffer.from(JSON.stringify(CUT_OFF)).toString('base64url')}`;
 
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: /Many runs|多次运行/ });
