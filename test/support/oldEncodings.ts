@@ -6,7 +6,7 @@ function integer(value: number | bigint, bytes: number): string {
   return buffer.toString('latin1', 0, bytes);
 }
 
-/** Encodes one ziplist entry. */
+/** Encodes one ziplist entry. Source: redis 6.2, ziplist.c, zipTryEncoding. */
 function ziplistEntry(text: string): string {
   const value = Number(text);
   if (text !== '' && String(value) === text && Number.isInteger(value)) {
