@@ -100,7 +100,7 @@ async function now(reply: Promise<string[]>): Promise<string> {
 async function soon(reply: Promise<string[]>): Promise<string> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<string[]>((resolve) => {
-    timer = setTimeout(() => resolve(['no answer']), PATIENCE_MS);
+    timer = setTimeout(() => resolve(['no reply']), PATIENCE_MS);
   });
   const found = await Promise.race([reply, late]);
   clearTimeout(timer);

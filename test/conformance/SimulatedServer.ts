@@ -74,7 +74,7 @@ export class SimulatedServer implements Looking {
     const world = createWorld(setup, createTraceSink(false));
     this.#world = world;
     const [host] = world.hosts;
-    assert(host !== undefined, 'a world has a host');
+    assert(host !== undefined, 'every world has a host');
     host.wallOffsetUs = Date.now() * 1000 - world.startWallUs;
     runEvents(world, START_US, Infinity);
     this.#server = this.#running();

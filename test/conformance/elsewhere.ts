@@ -2,12 +2,13 @@
  * Commands whose replies the differential run cannot compare, with the place where they are tested or the
  * reason.
  */
-const LINK = 'about links between servers: test/engine/replication';
+const LINK = 'affects replication links: test/engine/replication';
 const CLUSTER = 'cluster mode: test/conformance/cluster, test/engine/cluster';
-const CONNECTION = 'ends, fills or holds up its connection: test/engine/commands';
+const CONNECTION = 'closes, floods or blocks its connection: test/engine/commands';
 const MACHINE =
-  'ends, saves or describes the machine: test/engine, and redis-cli through the bridge';
-const SLOW_SCRIPT = 'an error unless a script is slow: test/engine/scripting/slow.test.ts';
+  'stops the server, writes files or depends on the machine: test/engine, and redis-cli through the bridge';
+const SLOW_SCRIPT =
+  'returns an error unless a slow script is running: test/engine/scripting/slow.test.ts';
 
 export const ELSEWHERE: Readonly<Record<string, string>> = {
   psync: LINK,
@@ -52,15 +53,15 @@ export const ELSEWHERE: Readonly<Record<string, string>> = {
       'count-failure-reports',
     ].map((name) => [`cluster|${name}`, CLUSTER]),
   ),
-  'latency|graph': 'needs events that were slow: test/conformance/latency.test.ts',
+  'latency|graph': 'needs recorded latency events: test/conformance/latency.test.ts',
   ...Object.fromEntries(
     ['load', 'loadex', 'unload'].map((name) => [
       `module|${name}`,
-      'always an error here: the family `modules`',
+      'always returns an error in the simulator: see the `modules` command family',
     ]),
   ),
   'script|kill': SLOW_SCRIPT,
   'function|kill': SLOW_SCRIPT,
-  'script|debug': 'a real server refuses it in a pipeline, and there is no debugger here',
-  pfselftest: 'takes a real server most of a second: test/engine/commands/hyperloglog',
+  'script|debug': 'a real server rejects it in a pipeline, and the simulator has no Lua debugger',
+  pfselftest: 'takes almost a second on a real server: test/engine/commands/hyperloglog',
 };

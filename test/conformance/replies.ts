@@ -52,7 +52,7 @@ function readItems(bytes: string, mark: string, count: number, from: number): Re
 /** Parses a raw reply into plain JavaScript values. */
 export function plainReply(bytes: string): Plain {
   const node = readNode(bytes, 0);
-  if (node === null) throw new Error(`not one whole reply: ${JSON.stringify(bytes.slice(0, 200))}`);
+  if (node === null) throw new Error(`incomplete reply: ${JSON.stringify(bytes.slice(0, 200))}`);
   return plainOf(node);
 }
 

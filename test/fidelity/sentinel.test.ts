@@ -125,7 +125,9 @@ test('with down-after 1000 some failovers are followed by another one, of a heal
     ]);
     return;
   }
-  throw new Error('none in a hundred: it was one recorded run in eight');
+  throw new Error(
+    'the case did not occur in a hundred runs, but it did in one of eight recorded runs',
+  );
 });
 
 test('a partitioned master keeps no write that it acknowledged meanwhile', () => {

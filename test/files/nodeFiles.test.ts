@@ -18,7 +18,7 @@ test.each([
     { code: 'givenTooLarge', params: { name: 'a.rdb, b.aof', size: 20, max: 16 } },
   ],
   [
-    'a packed one',
+    'a compressed file',
     [fileOf(gzipSync(Buffer.alloc(40 * MEGABYTE)), 'dump.rdb.gz')],
     { code: 'givenUnpacksTooLarge', params: { name: 'dump.rdb.gz', max: 16 } },
   ],

@@ -12,8 +12,8 @@ test.each([
   ['UTF-8 with a mark', new TextEncoder().encode(`\uFEFF${TEXT}`)],
   ['UTF-16', utf16(TEXT)],
   ['UTF-16 with a mark', utf16(`\uFEFF${TEXT}`)],
-  ['UTF-16, the other way round', swapped(utf16(`\uFEFF${TEXT}`))],
-  ['UTF-16, the other way round and unmarked', swapped(utf16(TEXT))],
+  ['UTF-16 with the opposite byte order', swapped(utf16(`\uFEFF${TEXT}`))],
+  ['UTF-16 with the opposite byte order and no byte order mark', swapped(utf16(TEXT))],
 ])('%s', (_name, bytes) => {
   expect(decodeText(bytes)).toBe(TEXT);
 });

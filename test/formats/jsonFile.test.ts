@@ -11,7 +11,7 @@ test.each([
   ['UTF-8 with a mark', `\uFEFF${TEXT}`],
   ['UTF-16 of Windows', utf16],
   ['below a comment', `// mine\r\n// of May\r\n${TEXT}`],
-  ['a fence of Markdown', `\`\`\`json\r\n${TEXT}\`\`\`\r\n`],
+  ['a Markdown code fence', `\`\`\`json\r\n${TEXT}\`\`\`\r\n`],
 ])('JSON is read from %s', async (_, content) => {
   const file = new File([content], 'mine.json');
 

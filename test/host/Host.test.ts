@@ -196,7 +196,7 @@ describe('a failed assertion', () => {
     expect(answer).toMatchObject({ ok: false, error: { code: 'crashed' } });
     expect(bench.events('crashed')).toMatchObject([
       {
-        claim: 'a toy has no power',
+        claim: 'the toy engine does not support power failures',
         atUs: 70_000,
         setup: { seed: 42 },
         inputs: [

@@ -107,7 +107,7 @@ test('a server that cannot even start stays down, and the others go on', () => {
   const run = go(start(), TYPED_US);
   // Rewinding replays the earlier events.
   extension.boot = (world, server) => {
-    if (world.nowUs >= TYPED_US) throw new Error('no way to begin');
+    if (world.nowUs >= TYPED_US) throw new Error('injected startup failure');
     boot?.(world, server);
   };
 

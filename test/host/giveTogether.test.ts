@@ -73,9 +73,9 @@ test('an input that an earlier one made redundant is accepted, but a group with 
 });
 
 test.each([
-  ['no list', kill(0), 'badList'],
-  ['an empty one', [], 'badList'],
-  ['a node that there is not', [kill(0), kill(6)], 'badNumber'],
+  ['a value that is not a list', kill(0), 'badList'],
+  ['an empty list', [], 'badList'],
+  ['a node that does not exist', [kill(0), kill(6)], 'badNumber'],
 ])('%s is refused before anything is done', (_what, payload, code) => {
   const bench = opened();
 

@@ -53,7 +53,7 @@ test('all attempts are listed with their outcomes', async () => {
   await player.open(PATIENCE, choice, 42);
   const [half, , two] = PATIENCE.steps[choice]?.acts ?? [];
   for (const act of [half, two]) {
-    if (act === undefined) throw new Error('there is no such wait');
+    if (act === undefined) throw new Error('the lesson has no action for this wait');
     await player.goTo(choice);
     await player.act(act);
     for (let at = choice + 1; at < PATIENCE.steps.length - 1; at++) await player.next();

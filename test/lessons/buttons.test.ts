@@ -86,7 +86,7 @@ test.each<[string, LessonAction]>([
       does: ['A> redis-cli --cluster rebalance x --cluster-use-empty-masters'],
     },
   ],
-  ['another span of time', { says: both('wait 13 s'), script: ['11 restart A'] }],
+  ['a different duration', { says: both('wait 13 s'), script: ['11 restart A'] }],
   ['another command', { says: both('WAIT 1 1000'), does: ['A> WAIT 1 500'] }],
 ])('%s is found', (_, act) => {
   expect(faults(act, LESSON)).not.toEqual([]);

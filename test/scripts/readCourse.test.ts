@@ -28,7 +28,7 @@ test('files are read as users save them, in the order of their names', async () 
   const course = await read({
     '10 last.JSON': Buffer.from(`\uFEFF${lesson('last')}`, 'utf16le'),
     '9 first.json': `\uFEFF${lesson('first')}\r\n`,
-    '._9 first.json': 'what a Mac adds',
+    '._9 first.json': 'macOS metadata',
     'README.md': '',
     'title.txt': '\uFEFFDatabases II\r\n数据库\r\n',
   });

@@ -15,10 +15,13 @@ function looks(seed: number): Look[] {
 
 /** Seeds that once failed, each with a description of the bug. */
 const REPAIRED: readonly (readonly [number, string])[] = [
-  [7, 'an idle server overlooked that it shall tick more often'],
-  [49, 'who waited for a failed node’s pong was not told that it had failed'],
-  [191, 'a heartbeat held up by a cut no longer withdrew the reports that it had overtaken'],
-  [90, 'a pong by a slower clock than hearsay’s left the next ping late'],
+  [7, 'an idle server ignored an increase of its cron frequency'],
+  [49, 'a node that was waiting for a failed node’s pong missed that the node had failed'],
+  [
+    191,
+    'a heartbeat delayed by a partition did not withdraw the failure reports that it had overtaken',
+  ],
+  [90, 'a pong timed by a slower clock than the gossiped timestamp delayed the next ping'],
 ];
 
 test.each(REPAIRED)('regression seed %i passes: %s', (seed) => {

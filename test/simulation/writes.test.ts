@@ -11,10 +11,10 @@ const SEEDS = Array.from({ length: 24 }, (_, at) => at + 1);
 
 test.each([
   [150, 'a workload write that a manual failover delayed'],
-  [167, 'a migrated key that only the base of an append-only folder still has'],
+  [167, 'a migrated key that remains only in the base file of an AOF directory'],
   [175, 'a renamed key that was migrated off a replaced master'],
-  [100_264, 'a key that only waits in the socket of a paused target of MIGRATE'],
-  [101_119, 'a key that stayed behind when its slot was taken'],
+  [100_264, 'a key that exists only in the socket buffer of a paused MIGRATE target'],
+  [101_119, 'a key that remained on the old owner when its slot was taken over'],
   [201_113, 'a reset discards the stream that a paused replica has not read'],
   [401_897, 'Sentinels that name different masters with the same epoch'],
   [500_026, 'a promotion that its Sentinel, which is in TILT, has not announced'],

@@ -40,15 +40,16 @@ export class LessonBench {
     await this.player.open(lesson, 0, seed);
     for (let turns = 0; turns < 100; turns++) {
       const { state, step } = this.player;
-      if (state === null || step === undefined) throw new Error(`${lesson.name} does not open`);
+      if (state === null || step === undefined)
+        throw new Error(`lesson ${lesson.name} failed to open`);
       if (state.phase === 'missed')
-        throw new Error(`${lesson.name}: step ${state.at + 2} never comes`);
+        throw new Error(`${lesson.name}: step ${state.at + 2} was never reached`);
       if (state.at === lesson.steps.length - 1) return state;
       if (needsPrediction(state)) await this.player.bet(0);
       else if (isAsked(state))
         await this.player.act(step.acts?.find(({ solves }) => solves) ?? (step.acts?.[0] as never));
       else await this.player.next();
     }
-    throw new Error(`${lesson.name} has no end`);
+    throw new Error(`lesson ${lesson.name} did not finish`);
   }
 }

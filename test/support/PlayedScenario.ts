@@ -36,7 +36,7 @@ export class PlayedScenario {
    */
   constructor({ name, choices }: Scenario, label: string, untilS: number) {
     const choice = choices.find((one) => one.label?.en === label);
-    if (choice === undefined) throw new Error(`${name} has no choice ${label}`);
+    if (choice === undefined) throw new Error(`scenario ${name} has no variant ${label}`);
     const { setup, inputs } = choice;
     this.world = createWorld('topology' in setup ? expandSetup(setup) : setup, this.sink);
     for (const { atUs, input } of inputs) {

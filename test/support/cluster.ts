@@ -135,7 +135,9 @@ export class TestCluster {
     const startUs = this.world.nowUs;
     while (!condition()) {
       if (this.world.nowUs - startUs >= withinMs * 1000) {
-        expect.fail(`within ${withinMs} ms this did not become true: ${String(condition)}`);
+        expect.fail(
+          `the condition did not become true within ${withinMs} ms: ${String(condition)}`,
+        );
       }
       runEvents(this.world, this.world.nowUs + LOOK_US, Infinity);
     }

@@ -4,7 +4,7 @@ import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { WorkloadRecorder } from '../../src/host/live/WorkloadRecorder.ts';
 
 function needsBridge(): never {
-  throw new Error('this word needs a whole bridge: see test/conformance/library');
+  throw new Error('this command needs a complete bridge: see test/conformance/library');
 }
 
 export function contextOf(world: LiveWorld, recorder = new WorkloadRecorder(0)): ControlContext {

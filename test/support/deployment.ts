@@ -81,7 +81,7 @@ export class Deployment extends Servers {
 
   state(sentinel: number): SentinelState {
     const { sentinel: state } = this.server(sentinel);
-    if (state === undefined) throw new Error(`${sentinel} is no Sentinel`);
+    if (state === undefined) throw new Error(`node ${sentinel} is not a Sentinel`);
     return state;
   }
 

@@ -131,7 +131,7 @@ export class FakeHost implements WorkerPort {
     this.terminate();
     const { setup, nowUs } = this.world;
     this.#event('crashed', {
-      claim: 'a claim of ours',
+      claim: 'a fake assertion failure',
       atUs: nowUs,
       setup,
       inputs: [],

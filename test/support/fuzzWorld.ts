@@ -64,8 +64,10 @@ function judge(program: OutsideProgram, errors: Map<string, number>): string | n
     const text = found[1] ?? '';
     const kind = EXPECTED.test(text) ? "expected '$'" : text;
     errors.set(kind, (errors.get(kind) ?? 0) + 1);
-    if (kind === text && !PROTOCOL_ERRORS.includes(text)) return `no error of Redis: ${text}`;
-    if (at < received.length || program.ended === null) return 'it went on after a protocol error';
+    if (kind === text && !PROTOCOL_ERRORS.includes(text))
+      return `not a Redis protocol error: ${text}`;
+    if (at < received.length || program.ended === null)
+      return 'the connection stayed open after a protocol error';
   }
   return null;
 }
@@ -78,7 +80,9 @@ function crashOf({ world }: LiveBench): string | null {
 
 function disturbance(witness: OutsideProgram, at: number): string | null {
   const answer = witness.ask(`ECHO ${at}\r\n`);
-  return answer === `$${String(at).length}\r\n${at}\r\n` ? null : `the witness got ${answer}`;
+  return answer === `$${String(at).length}\r\n${at}\r\n`
+    ? null
+    : `the unfuzzed connection received ${answer}`;
 }
 
 /**

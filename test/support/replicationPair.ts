@@ -151,7 +151,7 @@ export class Servers {
   }
 
   process(index: number): Process {
-    return must(this.world.processes[index], `there is a process ${index}`);
+    return must(this.world.processes[index], `process ${index} exists`);
   }
 
   server(index: number): ServerState {
@@ -185,7 +185,8 @@ export class Servers {
   until(condition: () => boolean, withinMs = 10_000): number {
     const start = this.world.nowUs;
     while (!condition()) {
-      if (this.world.nowUs - start > withinMs * 1000) throw new Error('it did not happen in time');
+      if (this.world.nowUs - start > withinMs * 1000)
+        throw new Error('timed out waiting for the condition');
       // Use fine steps at first, where tests measure latency, and coarse steps when waiting for a
       // cron.
       const step = this.world.nowUs - start < 20_000 ? 100 : 1_000;

@@ -160,7 +160,7 @@ const LACKS_EN = new RegExp(
 function denialsApart(en: string, zh: string): readonly string[] {
   const plain = en.replaceAll(VALUES, '');
   return [
-    ...(DENIES_EN.test(plain) && !LACKS_ZH.test(zh) ? ['only the English denies'] : []),
-    ...(DENIES_ZH.test(zh) && !LACKS_EN.test(en) ? ['only the Chinese denies'] : []),
+    ...(DENIES_EN.test(plain) && !LACKS_ZH.test(zh) ? ['only the English has a negation'] : []),
+    ...(DENIES_ZH.test(zh) && !LACKS_EN.test(en) ? ['only the Chinese has a negation'] : []),
   ];
 }

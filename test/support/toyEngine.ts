@@ -87,7 +87,7 @@ function takeInput(world: ToyWorld, input: WorldInput): void {
     world.trace.replies.push({ seq: world.replySeq++, reply });
     return;
   }
-  assert(input.type !== 'host.powerCut', 'a toy has no power');
+  assert(input.type !== 'host.powerCut', 'the toy engine does not support power failures');
   if (input.type === 'node.kill') world.ticks[input.node] = 1_000_000;
   emit(world, 0, 'fault.kill');
 }

@@ -87,7 +87,7 @@ export class WatchedRun {
   get sentinelFailover(): SentinelFailover {
     const { failovers }: RunSummary = this.summary;
     const last = failovers.at(-1);
-    if (last?.by !== 'sentinels') throw new Error('there is no failover by Sentinels');
+    if (last?.by !== 'sentinels') throw new Error('there is no Sentinel failover');
     return last;
   }
 }

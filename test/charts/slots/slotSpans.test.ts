@@ -21,7 +21,7 @@ test.each([
   ['within a row', 3, 5, 1, 3],
   ['in two rows that do not touch', 120, 130, 2, 11],
   ['over whole rows', 0, 383, 1, 384],
-  ['over rows begun and not ended', 100, 300, 1, 201],
+  ['that start and end in the middle of a row', 100, 300, 1, 201],
 ])('the outline of slots %s encloses the same number of cells', (_, from, to, lines, cells) => {
   const outline = spanOutline({ from, to });
 

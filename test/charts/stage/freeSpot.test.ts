@@ -25,7 +25,7 @@ const captions: readonly Box[] = layout.places.map(({ x, y, radius }) => ({
 
 function wordsOf(from: number, to: number, progress: number): MessageLabel {
   const route = layoutRoute(layout, from, to);
-  if (route === null) throw new Error('no way');
+  if (route === null) throw new Error('no route was found');
   const sides = [
     { x: 58, y: 0 },
     { x: -58, y: 0 },

@@ -108,6 +108,8 @@ export function lineOf(child: ChildProcess, line: RegExp): Promise<string> {
     };
     child.stdout?.on('data', look);
     child.stderr?.on('data', look);
-    child.once('exit', (code) => reject(new Error(`it ended with ${code}: ${text}`)));
+    child.once('exit', (code) =>
+      reject(new Error(`the process exited with code ${code}: ${text}`)),
+    );
   });
 }

@@ -68,7 +68,7 @@ test('redis-cli --cluster operates twelve nodes under load, and nothing acknowle
   const settle = async (): Promise<void> => {
     const check = async (): Promise<string> => {
       const known = await Promise.all([...members].map(knows));
-      if (known.includes(false)) return 'not everybody is known';
+      if (known.includes(false)) return 'some nodes do not know all members yet';
       return (await runProgram('redis-cli', ['--cluster', 'check', at(0)])).stdout;
     };
     await expect

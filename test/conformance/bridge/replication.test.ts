@@ -40,7 +40,8 @@ async function startReplica(
 
 async function until(what: () => Promise<boolean>): Promise<void> {
   const endMs = Date.now() + PATIENCE_MS;
-  while (!(await what())) if (Date.now() > endMs) throw new Error('it did not happen in time');
+  while (!(await what()))
+    if (Date.now() > endMs) throw new Error('timed out waiting for the condition');
 }
 
 async function field(of: Ask, section: string, name: string): Promise<string> {

@@ -42,7 +42,7 @@ export class RealNode {
   }
 
   ask(commands: readonly Argv[]): Promise<readonly string[]> {
-    if (this.#client === null) throw new Error(`the server at ${this.#port} does not run`);
+    if (this.#client === null) throw new Error(`the server on port ${this.#port} is not running`);
     return this.#client.send(commands);
   }
 

@@ -90,7 +90,10 @@ export class SimulatedCluster implements Side {
     for (const argv of [['redis-cli', ...words], ...answers.map((answer) => [answer])])
       this.#give({ type: 'console.command', console: 0, node: 0, argv, follow: false });
     for (let looks = 0; trace.replies.at(-1)?.reply.kind !== 'ended'; looks++) {
-      assert(looks < OPERATE_LOOKS_MAX, `it does not end: ${trace.replies.at(-1)?.reply.text}`);
+      assert(
+        looks < OPERATE_LOOKS_MAX,
+        `the redis-cli job did not finish: ${trace.replies.at(-1)?.reply.text}`,
+      );
       this.pass(100);
     }
     trace.isOn = false;
@@ -102,7 +105,7 @@ export class SimulatedCluster implements Side {
     const { bus } = this.#world;
     const column = clusterOf(this.#server(node)).myself;
     const identity = bus.identities[column];
-    assert(identity !== undefined, 'a node has an identity');
+    assert(identity !== undefined, 'every node has an identity');
     if (identity.id === id) return;
     bus.columnOfId.delete(identity.id);
     bus.columnOfId.set(id, column);
@@ -116,7 +119,7 @@ export class SimulatedCluster implements Side {
 
   #server(node: number): ServerState {
     const server = this.#world.servers[node];
-    if (!server) throw new Error(`simulated node ${node} does not run`);
+    if (!server) throw new Error(`simulated node ${node} is not running`);
     return server;
   }
 

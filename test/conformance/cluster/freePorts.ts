@@ -16,7 +16,7 @@ export async function freePorts(count: number): Promise<number> {
     const free = await Promise.all(wanted.map(isFree));
     if (free.every(Boolean)) return first;
   }
-  throw new Error(`no ${count} free ports in a row from ${FIRST} on`);
+  throw new Error(`found no ${count} consecutive free ports starting at ${FIRST}`);
 }
 
 function isFree(port: number): Promise<boolean> {

@@ -45,7 +45,7 @@ const isCalm = (belief: string): boolean =>
 
 const INCIDENTS: readonly Incident[] = [
   {
-    name: 'all find each other',
+    name: 'the Sentinels discover all instances',
     happens: () => Promise.resolve(),
     until: (belief) => isFollowed(belief, 0) && belief.includes('+OK 3 usable Sentinels'),
   },
@@ -55,7 +55,7 @@ const INCIDENTS: readonly Incident[] = [
     until: (belief) => belief.includes('s_down,slave,disconnected'),
   },
   {
-    name: 'it comes back, and is the one to promote',
+    name: 'the replica restarts and becomes the preferred candidate',
     happens: async (side) => {
       await side.start(1);
       await ask(side, 1, [['CONFIG', 'SET', 'replica-priority', '10']]);
@@ -64,7 +64,7 @@ const INCIDENTS: readonly Incident[] = [
     until: (belief) => isCalm(belief) && /priority \$10 .*priority \$20 /.test(belief),
   },
   {
-    name: 'somebody orders a failover',
+    name: 'a user requests a failover',
     happens: (side) => ask(side, 3, [['SENTINEL', 'FAILOVER', 'mymaster']]),
     until: (belief) => isFollowed(belief, 1),
   },
@@ -74,7 +74,7 @@ const INCIDENTS: readonly Incident[] = [
     until: (belief) => belief.includes('*[$127.0.0.1 $node2]') && belief.includes('s_down,slave'),
   },
   {
-    name: 'it comes back as a master, and is made a replica',
+    name: 'the killed master restarts as a master and is made a replica',
     happens: (side) => side.start(1),
     until: (belief) => isCalm(belief) && isFollowed(belief, 2),
   },
@@ -89,7 +89,7 @@ const INCIDENTS: readonly Incident[] = [
     among: [4, 5],
   },
   {
-    name: 'it is started again and remembers everybody',
+    name: 'the crashed Sentinel restarts and remembers all instances',
     happens: (side) => side.start(3),
     until: (belief) => isCalm(belief) && isFollowed(belief, 2),
   },

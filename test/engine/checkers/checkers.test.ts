@@ -44,7 +44,7 @@ test('a healthy world passes', () => {
 describe('corruption is detected', () => {
   test.each([
     ['in the middle', 7, 7],
-    ['at the start, the very first included', 0, 5460],
+    ['at the start of the range, including slot 0', 0, 5460],
   ])('two masters with one epoch claim slots %s', (_, first, last) => {
     const world = healthy();
     const [a, b] = [world.servers[0]?.cluster, world.servers[1]?.cluster];
@@ -86,7 +86,7 @@ describe('corruption is detected', () => {
     const database = world.servers.find((server) => server?.isReplica)?.keyspace.databases[0];
     const [[key, entry] = []] = database?.keys.entries() ?? [];
     if (database === undefined || key === undefined || entry === undefined)
-      throw new Error('a replica has keys');
+      throw new Error('expected the replica to have keys');
     database.put(key, entry, entry.value, 9e14, 0, false);
 
     expect(found(world)).toContain('replicas');

@@ -23,7 +23,11 @@ describe('[AC24] the credentials of the simulated clients', () => {
     ['no password', {}, null],
     ['requirepass', { requirepass: 'two words' }, 'default:two words'],
     ['a password of the default user', { 'user default': `on >pw ${ALL}` }, 'default:pw'],
-    ['a user line over requirepass', { ...PASSWORD, 'user default': `on >x ${ALL}` }, 'default:x'],
+    [
+      'a user directive that overrides requirepass',
+      { ...PASSWORD, 'user default': `on >x ${ALL}` },
+      'default:x',
+    ],
     ['a removed password', { 'user default': `on >old >new <old ${ALL}` }, 'default:new'],
     [
       'a rewritten file',
@@ -34,15 +38,23 @@ describe('[AC24] the credentials of the simulated clients', () => {
     ['a disabled default user', OWN_USER, 'app:pw'],
     ['a user without a password', { ...OWN_USER, 'user app': `on nopass ${ALL}` }, 'app:nopass'],
     ['a disabled user', { ...OWN_USER, 'user app': `off >pw ${ALL}` }, null],
-    ['a reader before a writer', { 'user r': 'on >r ~* +@read', ...OWN_USER }, 'app:pw'],
-    ['a writer of other keys', { 'user w': 'on >w ~cache:* +@all', ...OWN_USER }, 'app:pw'],
     [
-      'an open default user that reads',
+      'a read-only user listed before a user that can write',
+      { 'user r': 'on >r ~* +@read', ...OWN_USER },
+      'app:pw',
+    ],
+    [
+      'a user that can write only other keys',
+      { 'user w': 'on >w ~cache:* +@all', ...OWN_USER },
+      'app:pw',
+    ],
+    [
+      'a passwordless default user that can read',
       { ...OWN_USER, 'user default': 'on nopass ~* +get' },
       'app:pw',
     ],
     [
-      'an open default user that writes',
+      'a passwordless default user that can write',
       { ...OWN_USER, 'user default': 'on nopass ~* +set' },
       null,
     ],

@@ -45,7 +45,7 @@ function synchronise(bench: LiveBench, program: OutsideProgram, ...lines: string
     const found = takeApart(program.received);
     if (found !== null) return found;
   }
-  throw new Error(`no dataset in ${JSON.stringify(program.received.slice(0, 200))}`);
+  throw new Error(`no RDB payload in ${JSON.stringify(program.received.slice(0, 200))}`);
 }
 
 const CAPABLE = ['REPLCONF', 'listening-port', '7777', 'capa', 'eof', 'capa', 'psync2'];

@@ -12,9 +12,12 @@ function linkOf(c: TestCluster, from: string, to: string): number {
 
 /** The state that a heartbeat from A to B touches: the link, A's view of B and B's view of A. */
 const TOUCHED: Record<string, (c: TestCluster) => [NumberTable, number]> = {
-  'our end of the link': (c) => [c.world.net.words, linkOf(c, 'A', 'B') * SOCKET_FIELDS],
-  'its other end': (c) => [c.world.net.words, (linkOf(c, 'A', 'B') ^ 1) * SOCKET_FIELDS],
-  'times of the link': (c) => [c.world.net.times, linkOf(c, 'A', 'B') * SOCKET_TIMES],
+  'the sender’s end of the link': (c) => [c.world.net.words, linkOf(c, 'A', 'B') * SOCKET_FIELDS],
+  'the receiver’s end of the link': (c) => [
+    c.world.net.words,
+    (linkOf(c, 'A', 'B') ^ 1) * SOCKET_FIELDS,
+  ],
+  'timestamps of the link': (c) => [c.world.net.times, linkOf(c, 'A', 'B') * SOCKET_TIMES],
   ...Object.fromEntries(
     [
       ['A', 'B'],

@@ -60,8 +60,8 @@ const GROWN = [
 ];
 
 test.each<[string, readonly UploadedFile[], string]>([
-  ['the file of Redis 4 to 6', [{ name: 'redis6.aof', text: OLD }], '(nil)'],
-  ['the folder that 7.0 made of it', GROWN, '"3"'],
+  ['a single AOF file from Redis 4 to 6', [{ name: 'redis6.aof', text: OLD }], '(nil)'],
+  ['the AOF directory that Redis 7.0 converted it to', GROWN, '"3"'],
 ])('%s is loaded completely: the RDB preamble and the commands after it', (_what, files, third) => {
   const c = alone();
   expect(give(c, files)).toBeNull();
@@ -81,16 +81,24 @@ test('files that would not load are rejected', () => {
 
 const MANIFEST = { name: 'm.manifest', text: 'file x seq 1 type b\n' };
 test.each<[string, readonly UploadedFile[], RegExp]>([
-  ['a picture', [{ name: 'cat.png', text: '\x89PNG' }], /cat\.png is neither an RDB nor/],
+  ['an image', [{ name: 'cat.png', text: '\x89PNG' }], /cat\.png is neither an RDB nor/],
   ['two dumps', [MANIFEST, MANIFEST].map(({ text }) => ({ name: 'a', text })), /need its manifest/],
   ['a manifest alone', [MANIFEST], /Unable to obtain the AOF file x length/],
-  ['a stranger', [MANIFEST, { name: 'x', text: '*1\r\n$3\r\nWHO\r\n' }], /Unknown command 'WHO'/],
   [
-    'a value of a module',
+    'an unknown command',
+    [MANIFEST, { name: 'x', text: '*1\r\n$3\r\nWHO\r\n' }],
+    /Unknown command 'WHO'/,
+  ],
+  [
+    'a module value',
     [{ name: 'd.rdb', text: 'REDIS0010\x07' }],
     /holds a value of a module, which is not simulated/,
   ],
-  ['a later file', [{ name: 'd.rdb', text: 'REDIS0011' }], /Can't handle RDB format version 11/],
+  [
+    'a file of a later version',
+    [{ name: 'd.rdb', text: 'REDIS0011' }],
+    /Can't handle RDB format version 11/,
+  ],
 ])('%s is refused, and nothing happens', (_what, files, reason) => {
   const c = alone();
   c.node('A').ask('SET', 'a', '1');

@@ -68,7 +68,7 @@ test.each([
   ['empty', '\x02\0\0\0\0\0\0\0'],
   ['of another length', '\x02\0\0\0\x02\0\0\0\x01\0'],
   ['out of order', '\x02\0\0\0\x02\0\0\0\x02\0\x01\0'],
-  ['with an integer twice', '\x02\0\0\0\x02\0\0\0\x01\0\x01\0'],
+  ['with a duplicate integer', '\x02\0\0\0\x02\0\0\0\x01\0\x01\0'],
 ])('bytes %s are not a valid intset', (_what, bytes) => {
   expect(IntSet.decode(bytes)).toBeNull();
 });

@@ -94,7 +94,7 @@ describe('behaves as a sorted list of pairs, and copies see no later write', () 
   test.each([
     ['small, packed and unpacked', 12, { entries: 8, value: 64 }],
     ['always unpacked, in many chunks', 200, { entries: 0, value: 0 }],
-    ['packed for ever, in many chunks', 200, { entries: 1e6, value: 64 }],
+    ['always packed, in many chunks', 200, { entries: 1e6, value: 64 }],
   ])('%s', (_name, members, limits) => {
     const answers: [unknown, unknown][] = [];
     check(

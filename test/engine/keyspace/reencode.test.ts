@@ -33,14 +33,14 @@ function zset(count: number, entries: number, member = 'm'): SortedSet {
 const LONG = 'a member that is too long';
 
 const CASES: readonly (readonly [name: string, value: Collection, encoding: string])[] = [
-  ['a small table of a hash', hash(3, 0), 'listpack'],
-  ['a large table of a hash', hash(5, 0), 'hashtable'],
-  ['a small table with long fields', hash(3, 0, LONG), 'hashtable'],
+  ['a small hash in hashtable encoding', hash(3, 0), 'listpack'],
+  ['a large hash in hashtable encoding', hash(5, 0), 'hashtable'],
+  ['a small hashtable with long fields', hash(3, 0, LONG), 'hashtable'],
   ['a packed hash with too many fields', hash(5, 9), 'hashtable'],
   ['a packed hash with long fields', hash(3, 9, LONG), 'listpack'],
-  ['a table of integers', SetValue.of(names(4), 0), 'intset'],
-  ['a table of words', SetValue.of(['a', 'b'], 0), 'hashtable'],
-  ['a large table of integers', SetValue.of(names(5), 0), 'hashtable'],
+  ['a hashtable of integers', SetValue.of(names(4), 0), 'intset'],
+  ['a hashtable of strings', SetValue.of(['a', 'b'], 0), 'hashtable'],
+  ['a large hashtable of integers', SetValue.of(names(5), 0), 'hashtable'],
   ['an intset that is too large', SetValue.of(names(5), 9), 'hashtable'],
   ['a small skiplist', zset(3, 0), 'listpack'],
   ['a large skiplist', zset(5, 0), 'skiplist'],

@@ -63,7 +63,7 @@ test('a reply that repeats a vote from an earlier epoch is not a vote', () => {
     config: SENTINEL_SETUP.config,
   }).to(4_000);
   const state = world.servers[3]?.sentinel;
-  if (state === undefined) throw new Error('it is a Sentinel');
+  if (state === undefined) throw new Error('expected the node to be a Sentinel');
   state.currentEpoch = 5;
   const answer = (epoch: number) => ({ replies: [[1, state.id, epoch]] });
 

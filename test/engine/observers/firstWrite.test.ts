@@ -16,8 +16,8 @@ function replacedBehindCut(workload: Partial<WorkloadSetup>): WatchedRun {
 }
 
 test.each([
-  ['nobody writes', { clients: 0 }],
-  ['clients know the old address only', { fixedAddress: true }],
+  ['no client writes', { clients: 0 }],
+  ['clients know only the old address', { fixedAddress: true }],
 ] as const)('%s', (_name, workload) => {
   const run = replacedBehindCut(workload);
 

@@ -41,5 +41,5 @@ test('servers outside cluster mode are shown: roles, links, data, everything a p
 });
 
 function never(): never {
-  throw new Error('nobody acts here');
+  throw new Error('no action is expected in this test');
 }

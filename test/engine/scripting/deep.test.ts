@@ -18,17 +18,33 @@ const chain = (link: string): string =>
 
 test.each([
   ['MessagePack lists', unpack(String.raw`\145`, 3_999), ':1\r\n'],
-  ['too many of them', unpack(String.raw`\145`, 100_000), '(in function mp_decode_to_lua_array)'],
+  [
+    'MessagePack lists that are too deep',
+    unpack(String.raw`\145`, 100_000),
+    '(in function mp_decode_to_lua_array)',
+  ],
   ['MessagePack maps', unpack(String.raw`\129\1`, 3_999), ':1\r\n'],
-  ['too many of them', unpack(String.raw`\129\1`, 4_000), 'stack overflow (too many return values'],
+  [
+    'MessagePack maps that are too deep',
+    unpack(String.raw`\129\1`, 4_000),
+    'stack overflow (too many return values',
+  ],
   ['encoding lists', encode('{t}', 7_997), ':15995\r\n'],
-  ['too many of them', encode('{t}', 7_998), 'excessive nesting (7998)'],
+  ['encoding lists that are too deep', encode('{t}', 7_998), 'excessive nesting (7998)'],
   ['encoding objects', encode('{a = t}', 3_999), ':23995\r\n'],
-  ['too many of them', encode('{a = t}', 4_000), 'excessive nesting (4000)'],
+  ['encoding objects that are too deep', encode('{a = t}', 4_000), 'excessive nesting (4000)'],
   ['decoding lists', decode('[', ']', 7_998), ':1\r\n'],
-  ['too many of them', decode('[', ']', 7_999), 'too many nested data structures (7999)'],
+  [
+    'decoding lists that are too deep',
+    decode('[', ']', 7_999),
+    'too many nested data structures (7999)',
+  ],
   ['decoding objects', decode('{"a":', '}', 3_999), ':1\r\n'],
-  ['too many of them', decode('{"a":', '}', 4_000), 'too many nested data structures (4000)'],
+  [
+    'decoding objects that are too deep',
+    decode('{"a":', '}', 4_000),
+    'too many nested data structures (4000)',
+  ],
   ['optional items', "return #('a'):rep(2e4):match(('a?'):rep(2e4))", ':20000\r\n'],
   ['repeated items', "return #('ab'):rep(2e4):match(('a+b*'):rep(2e4))", ':40000\r\n'],
   [

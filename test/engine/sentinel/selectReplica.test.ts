@@ -7,7 +7,7 @@ const [R1, R2, S1] = [1, 2, 3];
 
 function replica(d: Deployment, node: number): Replica {
   const found = d.master(S1).replicas.find(({ port }) => port === d.process(node).port);
-  if (found === undefined) throw new Error(`${node} is no replica`);
+  if (found === undefined) throw new Error(`node ${node} is not a replica`);
   return found;
 }
 

@@ -85,8 +85,8 @@ test('streams go on from the offsets that were pasted', () => {
 });
 
 test.each([
-  ['the right password is let in without a copy', { masterauth: 'secret' }, true],
-  ['none stays out', {}, false],
+  ['the correct password is accepted without a full sync', { masterauth: 'secret' }, true],
+  ['no password is rejected', {}, false],
 ])('where masters ask for a password, a replica with %s', (_, own, isUp) => {
   const world = settledWorld({ masters: 3, config: { requirepass: 'secret', ...own } });
 

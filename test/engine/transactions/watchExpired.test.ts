@@ -33,9 +33,9 @@ test('a stale key may be flushed under a watch: nothing looks different', () => 
 });
 
 test.each([
-  ['stale here, missing there', ['0'], DONE],
-  ['missing here, stale there', ['1'], DONE],
-  ['stale on both sides', ['0', '1'], DONE],
+  ['expired in the watched database, missing in the other', ['0'], DONE],
+  ['missing in the watched database, expired in the other', ['1'], DONE],
+  ['expired in both databases', ['0', '1'], DONE],
 ])('SWAPDB under a watch, %s', (_, places, expected) => {
   const s = server();
   for (const db of places) setStale(s, db, 'x');

@@ -154,8 +154,8 @@ describe('databases', () => {
     ],
     ['a second session', ['h:1[2]> GET a', '$ redis-cli', 'h:1> GET a'], '2 0'],
     ['calls', ['redis-cli -n 2 GET a', 'redis-cli -n 2 GET b', 'redis-cli GET a'], '2 - 0'],
-    ['an address with a path', ['redis-cli -u redis://me:a/b@h:1/4 GET a'], '4'],
-    ['a call that selects', ['redis-cli SELECT 2', 'redis-cli GET a'], '- 0'],
+    ['a URL with a database number', ['redis-cli -u redis://me:a/b@h:1/4 GET a'], '4'],
+    ['a separate redis-cli call to SELECT', ['redis-cli SELECT 2', 'redis-cli GET a'], '- 0'],
     ['plain commands', ['SELECT 2', 'GET a'], '- -'],
   ])('are recorded where they change: %s', (_name, lines, expected) => {
     expect(databasesOf(lines.join('\n'))).toEqual([

@@ -8,7 +8,7 @@ test.each([
   ],
   ['of RESP3', '$ redis-cli -3\n> CONFIG GET *\n1# "hz" => "10"\n2# "save" => ""\n'],
   ['in a file', 'hz\r\n10\r\nsave\r\n\r\n'],
-  ['in a file, tidied by an editor', 'hz  \n10 \nsave'],
+  ['in a file reformatted by an editor', 'hz  \n10 \nsave'],
 ])('a CONFIG GET reply %s is read as a redis.conf, line by line', (_, text) => {
   const found = confOfAnswer(text.split(/\r?\n/))?.map((line) => line.replace('"10"', '10'));
 

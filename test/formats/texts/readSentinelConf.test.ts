@@ -171,9 +171,9 @@ test.each([
       ),
   ],
   ['a byte-order mark', (text: string) => `\uFEFF${text}`],
-  ['colours of a terminal', (text: string) => text.replace(/^sentinel/gm, '\x1b[32m$&\x1b[0m')],
+  ['terminal colour codes', (text: string) => text.replace(/^sentinel/gm, '\x1b[32m$&\x1b[0m')],
   ['quotes', (text: string) => text.replace(/(\d+)$/gm, '"$1"')],
-  ['old words', (text: string) => text.replaceAll('known-replica', 'known-slave')],
+  ['deprecated directive names', (text: string) => text.replaceAll('known-replica', 'known-slave')],
 ])('%s change nothing', async (_, change) => {
   const text = RUNNING.replace('"se cret"', 'secret');
 

@@ -105,7 +105,7 @@ commonConfiguration: |-
   });
 
   test.each([
-    ['a unit of systemd', '[Service]\nExecStart=/usr/bin/redis-server /etc/r.conf --hz 20\n'],
+    ['a systemd unit', '[Service]\nExecStart=/usr/bin/redis-server /etc/r.conf --hz 20\n'],
     ['a script', '#!/bin/sh\nexec redis-server \\\n  --hz 20 &\n'],
     ['docker run', 'docker run -d redis:7 redis-server --hz 20'],
     ['a word processor', 'redis-server \u2014hz 20'],

@@ -130,7 +130,7 @@ test('a crash is kept with its reproduction, and a new host starts fresh', async
   host.crash();
   expect(runStore.getState()).toMatchObject({
     phase: 'crashed',
-    crash: { claim: 'a claim of ours' },
+    crash: { claim: 'a fake assertion failure' },
   });
   const next = new FakeHost();
   const ready = connectHost(next);

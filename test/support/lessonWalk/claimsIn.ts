@@ -133,15 +133,15 @@ export function refute({ is, who, count }: Told, { frame, run }: Wall): string |
     case 'master':
       return all(who, isMaster, 'is no master');
     case 'cutOff':
-      return all(who, isCutOff, 'is not cut off');
+      return all(who, isCutOff, 'is not partitioned');
     case 'refuses':
-      return all(who, isRefusing, 'takes commands');
+      return all(who, isRefusing, 'accepts commands');
     case 'healed':
       return faults.some(({ kind }) => kind === 'cut') ? 'something is cut' : null;
     case 'served':
       return clients.shardOk.includes(0) ? 'some keys are not served' : null;
     case 'suspected':
-      return all(who, isHeldForFailed, 'is held for failed by nobody');
+      return all(who, isHeldForFailed, 'is not marked as failed by any node');
     case 'replicates': {
       const [replica = '', master] = who;
       const isSo = read(replica, NodeField.role) === NodeRole.replica;

@@ -12,7 +12,7 @@ export function contradictions({ place, said, facts, wall }: Stop): readonly str
   return LANGUAGES.flatMap((language) => {
     const text = formatStep(said, language, facts, sayFigure);
     const wrong = claimsIn(text, language).flatMap((claim) => refute(claim, wall) ?? []);
-    if (isUnread(text, language)) wrong.push('nobody checks what is told here');
+    if (isUnread(text, language)) wrong.push('no pattern checks the claim in this sentence');
     return wrong.map((why) => `${place} “${text}”: ${why}`);
   });
 }

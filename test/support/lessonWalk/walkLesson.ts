@@ -59,14 +59,14 @@ async function walkOn(bench: LessonBench, choice: number): Promise<Stop[]> {
   for (let turns = 0; turns < TURNS_MAX; turns++) {
     const { state } = player;
     if (state === null || state.phase === 'missed')
-      throw new Error(`what follows step ${(state?.at ?? 0) + 1} never comes`);
+      throw new Error(`the step after step ${(state?.at ?? 0) + 1} was never reached`);
     stops.push(stopAt(bench, state));
     if (isAtEnd(state) && !isAsked(state)) return stops;
     if (needsPrediction(state)) await player.bet(choice);
     else if (isAsked(state)) await player.act(chosen(state, choice));
     else await player.next();
   }
-  throw new Error('the lesson has no end');
+  throw new Error('the lesson did not finish');
 }
 
 function stopAt(bench: LessonBench, state: LessonState): Stop {
@@ -83,7 +83,7 @@ function stopAt(bench: LessonBench, state: LessonState): Stop {
 function chosen({ lesson, at }: LessonState, choice: number): LessonAction {
   const acts = lesson.steps[at]?.acts ?? [];
   const act = acts[choice % acts.length];
-  if (act === undefined) throw new Error(`${lesson.name}/${at + 1} asks for nothing`);
+  if (act === undefined) throw new Error(`${lesson.name}/${at + 1} has no action`);
   return act;
 }
 

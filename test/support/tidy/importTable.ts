@@ -143,7 +143,7 @@ export function judgeImport(path: string, fact: ImportFact): string | undefined 
   if (!fact.specifier.startsWith('.')) return judgePackage(from, rule, fact);
   if (!/\.\w+$/.test(fact.specifier)) return `'${fact.specifier}' lacks its extension`;
   const target = posix.join(posix.dirname(path), fact.specifier);
-  if (!target.startsWith('src/')) return `${target} lies outside src`;
+  if (!target.startsWith('src/')) return `${target} is outside src`;
   const to = folderOf(target);
   if (to === from) return judgeSibling(from, path, target);
   const isAllowed =
@@ -158,7 +158,8 @@ export function judgeImport(path: string, fact: ImportFact): string | undefined 
 }
 
 function judgePackage(from: string, rule: FolderRule, fact: ImportFact): string | undefined {
-  if (fact.specifier.startsWith('d3') && fact.isNamespace) return 'd3 by named imports only';
+  if (fact.specifier.startsWith('d3') && fact.isNamespace)
+    return 'd3 may be imported only with named imports';
   if (rule.packages === 'any') return undefined;
   const depth = fact.specifier.startsWith('@') ? 2 : 1;
   const name = fact.specifier.startsWith('node:')
@@ -184,17 +185,17 @@ function judgeBetweenPanels(
 ): string | undefined {
   const isOwnOrShared = target === inner || target === undefined || target === 'crowd';
   const isPart = inner === 'overview' && OVERVIEW_PARTS.has(target);
-  return isOwnOrShared || isPart ? undefined : `a panel is imported by the app alone: ${target}`;
+  return isOwnOrShared || isPart ? undefined : `only the app may import a panel: ${target}`;
 }
 
 function judgeInsideEngine(inner: string, target: string | undefined): string | undefined {
-  if (target === undefined) return `${inner} may not import what assembles it`;
+  if (target === undefined) return `${inner} may not import the engine’s top-level files`;
   const [at, targetAt] = [ENGINE_ORDER.indexOf(inner), ENGINE_ORDER.indexOf(target)];
   if (at < 0) return `engine/${inner} is not in the engine's order`;
   if (targetAt < 0) return `engine/${target} is not in the engine's order`;
-  if (targetAt > at) return `${inner} may not import ${target}, which stands above it`;
+  if (targetAt > at) return `${inner} may not import ${target}, which is in a higher layer`;
   return ENGINE_STRANGERS[inner]?.includes(target)
-    ? `${inner} and ${target} never import each other`
+    ? `${inner} and ${target} may not import each other`
     : undefined;
 }
 

@@ -66,5 +66,5 @@ function nameOf(node: SyntaxNode, parent: SyntaxNode | undefined): string {
   for (const owner of [node['id'], parent?.['id'], parent?.['key']]) {
     if (isNode(owner) && typeof owner['name'] === 'string') return owner['name'];
   }
-  return 'a function without a name';
+  return 'an anonymous function';
 }

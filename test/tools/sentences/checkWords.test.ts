@@ -25,27 +25,54 @@ test.each(SEEDS)('no sentence is false, seed %i', { timeout: 60_000 }, (seed) =>
 
 /** Seeds whose runs were once described incorrectly, each with a description of the bug. */
 const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
-  [31, 'a master that was cut off had died since, and was said to take writes'],
-  [105, 'a master that had just come back refused writes, and all was said to be well'],
-  [127, 'the cut parted a master from its clients, too, who were said to write to it'],
-  [194, 'a master was back, and the doubt of a Sentinel that had died stayed'],
-  [203, 'a replica died whose master follows another one, and was said to serve on'],
+  [31, 'a partitioned master had since died, but was reported as accepting writes'],
+  [
+    105,
+    'a master that had just restarted rejected writes, but the deployment was reported as healthy',
+  ],
+  [
+    127,
+    'the partition also separated a master from its clients, but they were reported as writing to it',
+  ],
+  [194, 'a master had recovered, but the SDOWN flag of a dead Sentinel was still reported'],
+  [
+    203,
+    'a replica died whose master is itself a replica, and that master was reported as still serving',
+  ],
   [
     1035,
-    'a node that came back without its files no longer suspected a master, which was said to be suspected',
+    'a node that restarted without its files no longer suspected a master, but the master was reported as suspected',
   ],
-  [1140, 'a successor had handed back what it took, and was said to be followed still'],
-  [1081, 'only a frozen node still doubted a master, which was said to be suspected'],
-  [1452, 'a node doubted a master before it died, and none was said to know'],
-  [1176, 'a successor had handed back by CLUSTER FAILOVER, and was said to be a second master'],
-  [1370, 'a Sentinel died while the master refused writes, and the servers were said to go on'],
-  [1583, 'clients wrote to a replica, whose reads succeeded, and all was said to be well'],
-  [2210, 'one replica had a password, and its dead master was said to run'],
-  [2252, 'one Sentinel found the master down, and none was said to'],
-  [294, 'another failover was about to bring the majority back, and there was said to be none'],
-  [235, 'a replica had all that its silent master had, and was said to be out of sync'],
-  [434, 'a Sentinel in TILT judges nobody, and was said to take a slow master for failed'],
-  [374, 'no replica was said to be good, as the Sentinel that was asked knew none'],
+  [
+    1140,
+    'a promoted replica had handed the master role back, but was reported as still having replicas',
+  ],
+  [1081, 'only a frozen node still suspected a master, but the master was reported as suspected'],
+  [1452, 'a node suspected a master before it died, but the failure was reported as undetected'],
+  [
+    1176,
+    'a promoted replica had handed the master role back with CLUSTER FAILOVER, but was reported as a second master',
+  ],
+  [
+    1370,
+    'a Sentinel died while the master rejected writes, but the servers were reported as unaffected',
+  ],
+  [
+    1583,
+    'clients wrote to a replica, whose reads succeeded, and the deployment was reported as healthy',
+  ],
+  [2210, 'one replica had a password, and its dead master was reported as running'],
+  [2252, 'one Sentinel considered the master down, but the failure was reported as undetected'],
+  [
+    294,
+    'another failover was about to restore the majority, but the page reported that there was no majority',
+  ],
+  [235, 'a replica had all the data of its unresponsive master, but was reported as out of sync'],
+  [
+    434,
+    'a Sentinel in TILT marks no instance down, but was reported as mistaking a slow master for a failed one',
+  ],
+  [374, 'no replica was reported as eligible, because the queried Sentinel knew none'],
   [7_300_032, 'a master announced a wrong address, and all nodes were reported as up'],
 ];
 
@@ -71,22 +98,26 @@ const ofA = recordedAnatomy({ master: 0, winner: 3 });
 
 test.each<[string, Partial<Story>, string | null]>([
   ['all are up', { code: 'whole' }, 'A is not up'],
-  ['nobody can replace it', { code: 'noMajority', failover: ofA }, 'A/1 replaces it within 30 s'],
+  [
+    'no replica can replace it',
+    { code: 'noMajority', failover: ofA },
+    'A/1 replaces it within 30 s',
+  ],
   ['it was replaced', { code: 'won', failover: ofA }, 'A/1 is no master that runs'],
   ['it was suspected', { code: 'suspected', failover: ofA }, 'no node suspects it'],
   [
-    'it takes no writes',
+    'it rejects writes',
     { code: 'minority', failover: recordedAnatomy({ master: 0, winner: 1 }) },
     null,
   ],
   [
-    'it still takes writes',
+    'it still accepts writes',
     { code: 'split', failover: recordedAnatomy({ master: 0, winner: 1 }) },
     "A answers a write by 'MOVED'",
   ],
-  ['it is dead, and nobody knows', { code: 'deadUnnoticed', failover: ofA }, null],
+  ['it is dead, and no node has noticed', { code: 'deadUnnoticed', failover: ofA }, null],
   [
-    'nobody serves',
+    'no node serves clients',
     { code: 'deadUnnoticed', failover: ofA, isNobodyServing: true },
     '10923 slots are served',
   ],

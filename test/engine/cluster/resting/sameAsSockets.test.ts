@@ -84,14 +84,14 @@ const SEEDS = [1, 2];
 describe.each(SEEDS)('with latency jitter, seed %i', (seed) => {
   const cases: Record<string, readonly Step[]> = {
     idle: [8_000],
-    'a pause that ends before anybody minds': [
+    'a pause that is shorter than the node timeout': [
       on('node.pause', 0),
       700,
       on('node.resume', 0),
       3_000,
     ],
     'a pause until the failover': [on('node.pause', 0), 6_000, on('node.resume', 0), 6_000],
-    'a short cut': [cut([0, 1], range(2, 24)), 300],
+    'a short partition': [cut([0, 1], range(2, 24)), 300],
     'slow links': [
       { type: 'link.slow', from: [0], to: range(1, 24), addedUs: 300_000 },
       2_500,
@@ -104,18 +104,18 @@ describe.each(SEEDS)('with latency jitter, seed %i', (seed) => {
       HEAL,
       3_000,
     ],
-    'a clock that jumps ahead and back': [
+    'a clock that jumps forward and back': [
       on('clock.jump', 0, { byUs: 86_400e6 }),
       3_000,
       on('clock.right', 0),
       3_000,
     ],
     'a clock that jumps back a little': [on('clock.jump', 0, { byUs: -3e6 }), 5_000],
-    'messages right behind each other, which Nagle holds': [
+    'back-to-back messages that Nagle’s algorithm delays': [
       ...range(0, 30).flatMap((at) => [typed(0, 'PUBLISH', 'news', 'x'), 0.3 + (at % 6) ** 3]),
       2_000,
     ],
-    'a failover by hand': [typed(12, 'CLUSTER', 'FAILOVER'), 4_000],
+    'a manual failover': [typed(12, 'CLUSTER', 'FAILOVER'), 4_000],
     'links that are killed': [
       ...range(1, 24).map(
         (node) => (world: World) =>
@@ -153,10 +153,10 @@ describe.each(SEEDS)('with unreachable peers, seed %i', (seed) => {
   const third = range(0, 24).filter((node) => node % 3 === 0);
   const rest = range(0, 24).filter((node) => node % 3 !== 0);
   const cases: Record<string, readonly Step[]> = {
-    'a cut that heals before links are dropped': [cut(third, rest), 900, HEAL, 4_000],
-    'a cut that heals just after': [cut(third, rest), 2_300, HEAL, 6_000],
-    'a long cut': [cut(third, rest), 9_000, HEAL, 9_000],
-    'a cut that comes again': [
+    'a partition that heals before links are dropped': [cut(third, rest), 900, HEAL, 4_000],
+    'a partition that heals just after links are dropped': [cut(third, rest), 2_300, HEAL, 6_000],
+    'a long partition': [cut(third, rest), 9_000, HEAL, 9_000],
+    'a repeated partition': [
       cut(third, rest),
       3_000,
       HEAL,
@@ -166,13 +166,16 @@ describe.each(SEEDS)('with unreachable peers, seed %i', (seed) => {
       HEAL,
       8_000,
     ],
-    'a cut of one way': [cut(third, rest, 'one'), 5_000, HEAL, 6_000],
-    'a power cut': [on('host.powerCut', 0), 7_000, on('host.powerOn', 0), 6_000],
-    'a short power cut': [on('host.powerCut', 0), 300, on('host.powerOn', 0), 5_000],
+    'a one-way partition': [cut(third, rest, 'one'), 5_000, HEAL, 6_000],
+    'a power failure': [on('host.powerCut', 0), 7_000, on('host.powerOn', 0), 6_000],
+    'a short power failure': [on('host.powerCut', 0), 300, on('host.powerOn', 0), 5_000],
     'a restart': [on('node.restart', 0, { files: 'kept' }), 5_000],
     'a restart without files': [on('node.restart', 13, { files: 'lost' }), 5_000],
-    'a restart elsewhere': [on('node.restart', 0, { files: 'kept', address: 'new' }), 6_000],
-    'a restart behind a cut': [
+    'a restart at another address': [
+      on('node.restart', 0, { files: 'kept', address: 'new' }),
+      6_000,
+    ],
+    'a restart during a partition': [
       cut([0], range(1, 24)),
       1_200,
       on('node.restart', 0, { files: 'kept' }),

@@ -93,7 +93,7 @@ test('[XS11] MIGRATE moves a whole stream and unblocks its consumers', () => {
 
 test.each([
   ['a dump', { appendonly: 'no' }, 'SAVE'],
-  ['commands as they came', { appendonly: 'yes' }, 'PING'],
+  ['an AOF that was never rewritten', { appendonly: 'yes' }, 'PING'],
   ['a rewritten file', { appendonly: 'yes', 'aof-use-rdb-preamble': 'no' }, 'BGREWRITEAOF'],
 ])('[XS16] [XS17] a node that starts from %s has its jobs', (_what, config, last) => {
   const c = withJobs(healthyCluster({ replicasPerMaster: 0, config }));

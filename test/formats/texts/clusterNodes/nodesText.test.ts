@@ -56,7 +56,7 @@ describe('CLUSTER NODES output', () => {
   });
 
   test.each([
-    ['with Windows line ends', TEXT.replaceAll('\n', '\r\n')],
+    ['with Windows line endings', TEXT.replaceAll('\n', '\r\n')],
     ['below a prompt', `10.1.0.1:6379> cluster nodes\n${TEXT}10.1.0.1:6379> `],
     ['below a shell', `$ redis-cli -h 10.1.0.1 cluster nodes\n${TEXT}`],
     ['as one quoted string', `"${LINES.join('\\n')}\\n"\n`],

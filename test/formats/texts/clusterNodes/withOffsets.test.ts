@@ -39,10 +39,14 @@ test.each<[string, readonly string[], readonly (number | undefined)[]]>([
   ['CLUSTER NODES alone', [NODES], [undefined, undefined, undefined]],
   ['CLUSTER SHARDS', [SHARDS], [72_156_000_000]],
   ['CLUSTER SHARDS, then NODES', [SHARDS, NODES], [72_156_000_000, undefined, undefined]],
-  ['the INFO of who was asked', [MASTER_INFO, NODES], [111, undefined, undefined]],
-  ['that, and a replica’s', [NODES, MASTER_INFO, REPLICA_INFO], [111, 222, undefined]],
+  ['the INFO of the queried node', [MASTER_INFO, NODES], [111, undefined, undefined]],
   [
-    'the INFO of a stranger',
+    'the INFO of the queried node and of a replica',
+    [NODES, MASTER_INFO, REPLICA_INFO],
+    [111, 222, undefined],
+  ],
+  [
+    'the INFO of a node outside the cluster',
     [NODES, MASTER_INFO.replace('7001', '6379')],
     [undefined, undefined, undefined],
   ],
