@@ -50,7 +50,7 @@ test('each page names the icon, or a browser would ask for a favicon.ico that is
     expect(files.get(`l/${name}.html`)).toContain('<link rel="icon" href="../icon.svg" />');
 });
 
-test('a picture is a PNG of the size that chat programs want', async () => {
+test('a picture is a PNG of the size that chat apps expect', async () => {
   const png = await drawPreview(SOME[0] as Lesson);
 
   expect(png.subarray(1, 4).toString()).toBe('PNG');

@@ -140,7 +140,7 @@ export class Scene {
     const told: Diagnosis[] = [];
     const run = { setup: this.setup, inputs: given };
     finish(diagnose(engineApi, run, world.nowUs, (known) => told.push(known)));
-    return must(told.at(-1), 'a diagnosis tells something');
+    return must(told.at(-1), 'a diagnosis reports at least once');
   }
 
   /** Returns the node that replaces a master within 30 s if nothing else happens, or -1. */

@@ -21,7 +21,7 @@ export class WordsTally {
         `  ${(atUs / 1e6).toFixed(3)} s ${code}: "${sentence}" But ${why}.`,
     );
     return [
-      `seed ${seed} SAYS WHAT IS FALSE, repeat it with: npm run sim -- --words --seed ${seed}`,
+      `seed ${seed} HAS A FALSE STATEMENT, repeat it with: npm run sim -- --words --seed ${seed}`,
       ...told,
     ];
   }
@@ -30,7 +30,7 @@ export class WordsTally {
     const sum = [...this.checked.values()].reduce((all, one) => all + one, 0);
     return [
       `checked: ${list(this.checked)}`,
-      `without a promise: ${list(this.unchecked)}`,
+      `not checked: ${list(this.unchecked)}`,
       `false: ${list(this.wrong)}`,
       `${sum} sentences of ${this.seeds} runs checked, ${this.failed} false`,
     ];

@@ -22,5 +22,5 @@ export function checkDiagnosis(scene: Scene): string | null | undefined {
 
 function leftAfter(scene: Scene, remedy: string): string | null {
   const left = scene.unserved();
-  return left === 0 ? null : `after ${remedy} ${left} slots are not served`;
+  return left === 0 ? null : `after ${remedy}, ${left} slots are still not served`;
 }

@@ -17,7 +17,9 @@ type FailoverJudge = (scene: Scene, failover: FailoverPhases) => string | null;
 const about =
   (judge: FailoverJudge): Judge =>
   (scene) =>
-    scene.story.failover === null ? 'it tells of no failover' : judge(scene, scene.story.failover);
+    scene.story.failover === null
+      ? 'the headline does not refer to a failover'
+      : judge(scene, scene.story.failover);
 
 /** A write that is delayed for longer than this counts as rejected, even if it succeeds later. */
 const SOON_US = 200_000;
@@ -41,10 +43,10 @@ const all =
     judges.reduce<string | null>((found, judge) => found ?? about(judge)(scene), null);
 
 const isDead: FailoverJudge = (scene, { master }) =>
-  isOut(scene.nodes[master]?.state ?? 0) ? null : `${scene.nameOf(master)} runs`;
+  isOut(scene.nodes[master]?.state ?? 0) ? null : `${scene.nameOf(master)} is running`;
 
 const runs: FailoverJudge = (scene, { master }) =>
-  isUp(scene.nodes[master]?.state ?? -1) ? null : `${scene.nameOf(master)} does not run`;
+  isUp(scene.nodes[master]?.state ?? -1) ? null : `${scene.nameOf(master)} is not running`;
 
 const isUnnoticed: FailoverJudge = (scene, { master }) => {
   const watchers = scene.summary.sentinels.filter((view) => view.master === master && view.isSdown);
@@ -56,10 +58,10 @@ const isUnnoticed: FailoverJudge = (scene, { master }) => {
 };
 
 const isSuspected: FailoverJudge = (scene, { master }) =>
-  scene.doubters(master, 'pfail', 'fail').length > 0 ? null : 'no node suspects it';
+  scene.doubters(master, 'pfail', 'fail').length > 0 ? null : 'no node suspects the master';
 
 const hasFailed: FailoverJudge = (scene, { master }) =>
-  scene.doubters(master, 'fail').length > 0 ? null : 'no node has marked it FAIL';
+  scene.doubters(master, 'fail').length > 0 ? null : 'no node has marked the master FAIL';
 
 /**
  * Checks that the promoted replica serves clients. It uses that node's own view, which is what
@@ -67,7 +69,7 @@ const hasFailed: FailoverJudge = (scene, { master }) =>
  */
 const winnerServes: FailoverJudge = (scene, { winner, by }) => {
   const node = scene.nodes[winner];
-  if (!isMasterUp(node)) return `${scene.nameOf(winner)} is no master that runs`;
+  if (!isMasterUp(node)) return `${scene.nameOf(winner)} is not a running master`;
   return by === 'sentinels' || scene.slotsOf(winner) > 0
     ? null
     : `${scene.nameOf(winner)} has no slots`;
@@ -81,7 +83,7 @@ const hasLostItsSlots: FailoverJudge = (scene, { master, by }) =>
 const takesWrites: FailoverJudge = (scene, { master }) => takes(scene, master);
 
 const refusesWrites: FailoverJudge = (scene, { master }) =>
-  scene.answerOf(master, SOON_US) === 'OK' ? `${scene.nameOf(master)} takes a write` : null;
+  scene.answerOf(master, SOON_US) === 'OK' ? `${scene.nameOf(master)} accepts a write` : null;
 
 /**
  * Checks that the master is never replaced. The check is skipped if the headline describes a wait
@@ -92,7 +94,7 @@ const isNeverReplaced: FailoverJudge = (scene, { master, waitingFor }) =>
 
 function takes(scene: Scene, node: NodeIndex): string | null {
   const answer = scene.answerOf(node);
-  return answer === 'OK' ? null : `${scene.nameOf(node)} answers a write by '${answer}'`;
+  return answer === 'OK' ? null : `${scene.nameOf(node)} replies to a write with '${answer}'`;
 }
 
 function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
@@ -110,7 +112,7 @@ const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
   // and unblock the replica.
   if (waitingFor?.block === 'masterNotFail')
     return scene.doubters(master, 'fail').includes(candidate)
-      ? 'it holds its master for failed'
+      ? 'the candidate has marked its master FAIL'
       : null;
   // The replica's data counts as fresh again when it closes an unresponsive master link (cluster.c,
   // clusterHandleSlaveFailover: repl_down_since).
@@ -124,13 +126,13 @@ const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
 
 const candidateFollows: FailoverJudge = (scene, { master, waitingFor }) => {
   const candidate = scene.nodes[waitingFor?.candidate ?? -1];
-  if (candidate === undefined || !isUp(candidate.state)) return 'the candidate does not run';
-  return candidate.master === master ? null : `the candidate does not follow it`;
+  if (candidate === undefined || !isUp(candidate.state)) return 'the candidate is not running';
+  return candidate.master === master ? null : 'the candidate does not replicate from that master';
 };
 
 const isOutOfService: Judge = (scene) => {
   const { node } = scene.story;
-  return isOut(scene.nodes[node]?.state ?? 0) ? null : `${scene.nameOf(node)} runs`;
+  return isOut(scene.nodes[node]?.state ?? 0) ? null : `${scene.nameOf(node)} is running`;
 };
 
 const serves: Judge = (scene) =>
@@ -168,7 +170,7 @@ const hasRejoined: FailoverJudge = (scene, { master }) => {
   const follows = scene.nodes[master]?.master ?? -1;
   return follows >= 0 && follows === scene.story.node
     ? null
-    : `it follows ${scene.nameOf(follows)}`;
+    : `it replicates from ${scene.nameOf(follows)}`;
 };
 
 const JUDGES: Readonly<Record<StoryCode, Judge>> = {
@@ -214,7 +216,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   unsettled: (scene) =>
     scene.unserved() > 0 || scene.haveClientsFailed(MOMENT_US)
       ? null
-      : 'every slot and client is served',
+      : 'every slot is served and no client has failed',
   dissolved: servesNobody,
   forgetful: missesSlots,
   unserved: missesSlots,
@@ -227,29 +229,31 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   copiedDown: standsAlone,
   emptyHeir: standsAlone,
   slotlessDown: (scene) =>
-    isOutOfService(scene) ?? (scene.slotsOf(scene.story.node) > 0 ? 'its slots are missed' : null),
+    isOutOfService(scene) ?? (scene.slotsOf(scene.story.node) > 0 ? 'it still owns slots' : null),
   sentinelDown: (scene) => isOutOfService(scene) ?? serves(scene),
   sentinelGone: isOutOfService,
   sentinelsFew: (scene) => {
     const master = scene.nodes.findIndex(isMasterUp);
     const heir = master < 0 ? -1 : scene.heirAfterDeath(master);
-    return heir < 0 ? null : `once it is dead, ${scene.nameOf(heir)} replaces it within 30 s`;
+    return heir < 0
+      ? null
+      : `if the master is killed, ${scene.nameOf(heir)} replaces it within 30 s`;
   },
   // Headlines for persistent problems.
   notServed: (scene) => {
     const { nodes = [] } = scene.story.cause ?? {};
     return nodes.some((node) => scene.answerOf(node, SOON_US) !== 'OK')
       ? null
-      : 'each of its nodes takes a write';
+      : 'each of the named nodes accepts a write';
   },
   leftOpen: (scene) => {
     const slot = scene.story.move?.slot;
     const isOpen = scene.later(AGE_US).summary.openSlots.some((open) => open.slot === slot);
-    return isOpen ? null : `slot ${slot} is closed some seconds later`;
+    return isOpen ? null : `slot ${slot} is closed a few seconds later`;
   },
   refusesWrites: (scene) => {
     const taker = scene.story.cause?.nodes.find((node) => scene.answerOf(node, SOON_US) === 'OK');
-    return taker === undefined ? null : `${scene.nameOf(taker)} takes a write`;
+    return taker === undefined ? null : `${scene.nameOf(taker)} accepts a write`;
   },
 };
 

@@ -12,7 +12,7 @@ const isInForce =
   ({ story, summary }: Scene): string | null =>
     summary.faults.some(({ id }) => id === story.fault?.id) && story.fault?.kind === kind
       ? null
-      : 'no such fault is in force';
+      : 'no such fault is active';
 
 /** Returns the running Sentinels' views of the failover's master. */
 function viewsOf({ story, summary, nodes }: Scene): readonly SentinelView[] {
@@ -39,7 +39,7 @@ function isOutOfSync(scene: Scene): string | null {
   if (!scene.isLinked(node)) return null;
   // Check the replication lag too, because a replication link can be up while no data passes
   // through it.
-  return scene.lagOf(node) > 0 ? null : `${scene.nameOf(node)} has all that its master has`;
+  return scene.lagOf(node) > 0 ? null : `${scene.nameOf(node)} has no replication lag`;
 }
 
 /**
@@ -68,16 +68,19 @@ export const STATE_JUDGES = {
   impatient: (scene: Scene) =>
     scene.summary.sentinels.some(({ downAfterMs }) => scene.longestAnswerMs() * 2 > downAfterMs)
       ? null
-      : 'every answer comes in half the time-out',
+      : 'every reply arrives within half the timeout',
   moving: ({ summary }: Scene) =>
-    summary.operators.some(({ state }) => state !== 'ended') ? null : 'no program is at work',
-  sdown: named(({ isSdown }) => isSdown, 'does not find it down'),
-  electing: named(({ step }) => step === 'wait_start', 'asks for no votes'),
-  promoting: named(({ step }) => step !== 'none' && step !== 'wait_start', 'leads no failover'),
+    summary.operators.some(({ state }) => state !== 'ended') ? null : 'no redis-cli job is running',
+  sdown: named(({ isSdown }) => isSdown, 'does not consider the master down'),
+  electing: named(({ step }) => step === 'wait_start', 'is not requesting votes'),
+  promoting: named(
+    ({ step }) => step !== 'none' && step !== 'wait_start',
+    'is not leading a failover',
+  ),
   retrying: (scene: Scene) =>
     viewsOf(scene).some(({ nextTryUs }) => nextTryUs >= 0)
       ? null
-      : 'no Sentinel waits to try again',
+      : 'no Sentinel is waiting to retry',
   merged: (scene: Scene) => {
     const keeper = scene.story.merger?.losers.find((node) => scene.slotsOf(node) > 0);
     return keeper === undefined ? null : `${scene.nameOf(keeper)} has slots`;

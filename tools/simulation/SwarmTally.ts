@@ -57,9 +57,9 @@ export class SwarmTally {
     return [
       `${Math.round(this.virtualSeconds)} virtual seconds`,
       `writes: ${acked} acknowledged, ${safe} safe, ${lost} lost, ${atRisk} at risk; ${staleReads} stale reads`,
-      `slots: ${this.movedSlots} have changed shards, ${this.closedSlots} were left open and closed by fix`,
-      `lost because of: ${list(this.reasons)}`,
-      `states that Redis cannot leave either: ${list(this.exceptions)}`,
+      `slots: ${this.movedSlots} moved to another shard, ${this.closedSlots} were left open and closed by fix`,
+      `loss reasons: ${list(this.reasons)}`,
+      `stuck states that real Redis also has: ${list(this.exceptions)}`,
       `${this.passed} passed, ${this.failed} failed`,
     ];
   }

@@ -89,14 +89,14 @@ export function repairSlots(
       limitUs: LIMIT_US,
       advance: () => advance(world, world.nowUs + POLL_US),
     });
-    text = printed ?? 'nothing, for minutes';
+    text = printed ?? 'nothing for several minutes';
     advance(world, world.nowUs + PROPAGATION_US);
   }
   const left = openSlots(world);
   const closed = open - left.length;
   if (left.length === 0) return { closed, findings: [] };
   const [{ slot, sides }] = left as [(typeof left)[number]];
-  const detail = `slot ${slot} stays open: ${JSON.stringify(sides)}; fix said: ${text}`;
+  const detail = `slot ${slot} stays open: ${JSON.stringify(sides)}; fix printed: ${text}`;
   const refusal = REFUSALS.find(([words]) => text.includes(words));
   const finding =
     refusal === undefined ? broken('openSlots', detail) : excepted('openSlots', refusal[1], detail);

@@ -150,7 +150,7 @@ function losesFiles({ inputs }: Swarm): boolean {
 
 function advance(world: World, untilUs: number): void {
   if (runEvents(world, untilUs, EVENTS_MAX) === EVENTS_MAX)
-    throw new Error(`${EVENTS_MAX} events and the clock stands at ${world.nowUs}`);
+    throw new Error(`the simulation is stuck at ${world.nowUs} µs after ${EVENTS_MAX} events`);
 }
 
 /**

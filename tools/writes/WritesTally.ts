@@ -33,7 +33,7 @@ export class WritesTally {
     const lost = reasons.reduce((sum, [, writes]) => sum + writes, 0);
     return [
       `writes: ${this.acked} acknowledged, ${this.atRisk} at risk before the repair, ${lost} lost after it`,
-      `lost because of: ${reasons.map((pair) => pair.join(' ')).join(', ') || 'none'}`,
+      `loss reasons: ${reasons.map((pair) => pair.join(' ')).join(', ') || 'none'}`,
       `${this.passed} passed, ${this.failed} failed`,
     ];
   }

@@ -85,7 +85,7 @@ function play(dice: Dice, scene: Scene, application: Application): Omit<WritesRe
 }
 
 function inputsOf({ tape }: LiveWorld): readonly TimedInput[] {
-  return [...must(tape.inputs, 'the run is short enough for its tape')];
+  return [...must(tape.inputs, 'the run is short enough for all its inputs to be recorded')];
 }
 
 /**

@@ -46,7 +46,9 @@ export function compareWithData(scene: Scene, depth: 'held' | 'readable'): reado
     const { status = 'safe', reason = '' } = listed.get(line) ?? {};
     const allowed = allowedFor(write, reason === 'slotSteal');
     if (!allowed.includes(status) || reason === 'unexplained')
-      problems.push(`${at}: ${line} is ${status} ${reason}, the data says ${allowed.join(' or ')}`);
+      problems.push(
+        `${at}: ${line} is ${status} ${reason}, but the stored data implies ${allowed.join(' or ')}`,
+      );
   }
   // The workload's writes cannot be identified individually, so only their counts are compared.
   const hasSteal = (counts.lostByReason['slotSteal'] ?? 0) > 0;
@@ -55,7 +57,9 @@ export function compareWithData(scene: Scene, depth: 'held' | 'readable'): reado
     const possible = allowed.filter((one) => one.includes(status));
     const [least, most] = [possible.filter(({ length }) => length === 1).length, possible.length];
     if (counts[status] < least || counts[status] > most)
-      problems.push(`${at}: ${counts[status]} are ${status}, the data says ${least} to ${most}`);
+      problems.push(
+        `${at}: ${counts[status]} are ${status}, but the stored data implies ${least} to ${most}`,
+      );
   }
   return problems;
 }

@@ -25,7 +25,7 @@ function waits(run: WatchedRun): readonly (readonly [from: number, to: number])[
 test('the phases of a manual failover are consecutive and brief', () => {
   const run = ordered().to(10_000);
   const [handover] = run.summary.handovers;
-  if (handover === undefined) throw new Error('there is none');
+  if (handover === undefined) throw new Error('expected a manual failover');
   const phases = handoverPhases(handover);
 
   expect(handover).toMatchObject({ master: A, replica: A1 });
@@ -66,7 +66,7 @@ test('without Cluster, FAILOVER switches masters without a vote', () => {
   const config = { 'cluster-enabled': 'no' };
   const run = new WatchedRun({ topology, config }).to(8_000).type(A, 'FAILOVER').to(10_000);
   const [handover] = run.summary.handovers;
-  if (handover === undefined) throw new Error('there is none');
+  if (handover === undefined) throw new Error('expected a manual failover');
   const phases = handoverPhases(handover);
 
   expect(handover).toMatchObject({ how: 'plain', master: A, replica: 1 });

@@ -43,7 +43,7 @@ describe('refusals', () => {
     });
   });
 
-  test('[FV1] a replica that still gets its data is no target', () => {
+  test('[FV1] a replica that is still syncing is not a valid target', () => {
     const s = new Servers({ count: 3, config: { 'repl-diskless-sync-delay': '5' } });
     s.ask(1, 'REPLICAOF 10.0.0.1 22001');
     s.until(() => s.server(0).replication.replicas.length === 1);

@@ -306,7 +306,7 @@ describe('a transfer', () => {
     );
   });
 
-  test('[RP46] a receiver that stands still stalls a diskless child until repl-timeout', () => {
+  test('[RP46] a replica that stops reading stalls a diskless child until repl-timeout', () => {
     const s = new Servers({ config: { 'repl-timeout': '3' } });
     for (let i = 0; i < 90; i++) s.ask(0, `SET key:${i} ${bulky(i)}`);
     s.ask(1, 'REPLICAOF 10.0.0.1 22001');

@@ -189,7 +189,7 @@ describe('directives', () => {
     );
   });
 
-  test('[DI6] an old name stands for the new one', () => {
+  test('[DI6] an old name is an alias of the new one', () => {
     const c = strangers(1);
     expect(findConfig(kit.configs, 'cluster-slave-no-failover')?.name).toBe(
       'cluster-replica-no-failover',

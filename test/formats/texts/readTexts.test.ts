@@ -221,7 +221,7 @@ describe("a Sentinel's masters are read", () => {
     expect(facts[2]?.params).toEqual({ replicas: '10.2.0.2:6379' });
   });
 
-  test('the last outcome counts, whatever stands before the lines', async () => {
+  test('the last outcome counts, whatever prefix the lines have', async () => {
     const text = [
       LOG(`-failover-abort-not-elected master ${OF}`),
       LOG('+switch-master orders 10.2.0.1 6379 10.2.0.2 6380'),

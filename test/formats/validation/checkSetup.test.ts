@@ -102,7 +102,7 @@ describe('inputs', () => {
     expect(checkInput(input, 6)).toMatchObject({ ok: false, error: { code } });
   });
 
-  test('a cut from the clients alone needs no other side', () => {
+  test('a partition from only the clients needs no second group of nodes', () => {
     expect(checkInput({ ...cut, to: [], clients: true }, 6)).toMatchObject({ ok: true });
   });
 

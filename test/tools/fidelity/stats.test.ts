@@ -30,7 +30,7 @@ test('two samples of one distribution do not differ significantly, but a shifted
   expect(ksTest(uniform(0, 100), uniform(0.4, 300)).p).toBeLessThan(0.001);
 });
 
-test('Holm rejects the smallest first and stops at the first that stands', () => {
+test('Holm rejects the smallest first and stops at the first that is not rejected', () => {
   expect(holmRejects([0.001, 0.5, 0.004, 0.02], 0.01)).toEqual([true, false, false, false]);
   expect(holmRejects([0.001, 0.003, 0.004, 0.9], 0.01)).toEqual([true, true, true, false]);
 });

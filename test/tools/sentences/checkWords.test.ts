@@ -103,8 +103,8 @@ test.each<[string, Partial<Story>, string | null]>([
     { code: 'noMajority', failover: ofA },
     'A/1 replaces it within 30 s',
   ],
-  ['it was replaced', { code: 'won', failover: ofA }, 'A/1 is no master that runs'],
-  ['it was suspected', { code: 'suspected', failover: ofA }, 'no node suspects it'],
+  ['it was replaced', { code: 'won', failover: ofA }, 'A/1 is not a running master'],
+  ['it was suspected', { code: 'suspected', failover: ofA }, 'no node suspects the master'],
   [
     'it rejects writes',
     { code: 'minority', failover: recordedAnatomy({ master: 0, winner: 1 }) },
@@ -113,7 +113,7 @@ test.each<[string, Partial<Story>, string | null]>([
   [
     'it still accepts writes',
     { code: 'split', failover: recordedAnatomy({ master: 0, winner: 1 }) },
-    "A answers a write by 'MOVED'",
+    "A replies to a write with 'MOVED'",
   ],
   ['it is dead, and no node has noticed', { code: 'deadUnnoticed', failover: ofA }, null],
   [

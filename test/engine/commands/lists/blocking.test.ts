@@ -110,7 +110,7 @@ describe('blocked clients are served', () => {
     expect(server.taken(1)).toEqual([['l', 'a'], { simple: 'PONG' }]);
   });
 
-  test('with an error when the target is no list; the element stays', () => {
+  test('with an error when the target is not a list; the element stays', () => {
     const server = listServer();
     send(server, 0, 'SET s x');
     send(server, 1, 'BLMOVE l s LEFT LEFT 0');
