@@ -140,7 +140,7 @@ test.each(['a_kill_3m1r_nt1000', 'a_kill_wan25ms_3m1r_nt2000'])(
 
 test('a minority master keeps no write that it acknowledged during the partition', () => {
   const [group] = recorded('d_minority_3m_nt1000');
-  if (group === undefined) throw new Error('the recording exists');
+  if (group === undefined) throw new Error('the recording is missing');
   for (let seed = 1; seed <= 4; seed++) {
     const phases = runTrial(group.options, seed);
     expect(phases['lost_acked_before_cut']).toBe(0);

@@ -14,7 +14,7 @@ export function diagnosed({ setup, inputs, atUs }: Incident): readonly Diagnosis
 
 export function last(one: Incident): Diagnosis {
   const known = diagnosed(one).at(-1);
-  if (known?.isComplete !== true) throw new Error('the diagnosis finishes');
+  if (known?.isComplete !== true) throw new Error('the diagnosis did not finish');
   return known;
 }
 
