@@ -86,14 +86,14 @@ function box(style, children) {
  * @returns {readonly Actor[]}
  */
 function castOf(lesson) {
-  const deeds = [...(lesson.script ?? []), ...(lesson.steps[0]?.acts?.[0]?.does ?? [])].join('\n');
+  const faults = [...(lesson.script ?? []), ...(lesson.steps[0]?.acts?.[0]?.does ?? [])].join('\n');
   const place = (/** @type {number} */ shard) => (shard < 0 ? Infinity : shard);
   return setupOf(lesson)
     .processes.toSorted((a, b) => (a.shard === b.shard ? 0 : place(a.shard) - place(b.shard)))
     .map(({ name, shard }) => {
-      const dies = new RegExp(`(kill|power off) (.*, )?${name}(,|$)`, 'm').test(deeds);
-      const fate = dies ? 'dies' : deeds.includes(`cut ${name} from`) ? 'cut' : 'lives';
-      return { name, shard, isMaster: shard >= 0 && !name.includes('/'), fate };
+      const dies = new RegExp(`(kill|power off) (.*, )?${name}(,|$)`, 'm').test(faults);
+      const state = dies ? 'dies' : faults.includes(`cut ${name} from`) ? 'cut' : 'lives';
+      return { name, shard, isMaster: shard >= 0 && !name.includes('/'), fate: state };
     });
 }
 

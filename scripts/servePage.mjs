@@ -61,7 +61,7 @@ export async function servePage(folder, { port: wanted, host } = {}) {
     return giveUp('--host needs a network address, and this machine has none', 1);
   const hosts = [...new Set([THIS_MACHINE, ...others])];
   const server = await serveFrom(folder, Number(first), hosts);
-  console.log(`\n${sayWhere(server.urls, others)}\n  Press Ctrl-C to stop.\n`);
+  console.log(`\n${describeAddresses(server.urls, others)}\n  Press Ctrl-C to stop.\n`);
   for (const signal of ['SIGINT', 'SIGTERM'])
     process.on(signal, () => void server.close().then(() => process.exit(0)));
 }
@@ -70,7 +70,7 @@ export async function servePage(folder, { port: wanted, host } = {}) {
  * @param {readonly string[]} urls the loopback URL comes first
  * @param {readonly string[]} others
  */
-function sayWhere(urls, others) {
+function describeAddresses(urls, others) {
   if (others.length === 0) return `  Slotscope is at ${urls[0]}`;
   const open = urls.filter((url) => others.includes(new URL(url).hostname));
   return `  Slotscope is at ${open.join('\n               or ')}\n  Use that address yourself too, so that the page's QR codes work for other devices.`;

@@ -31,7 +31,7 @@ export const BROKEN = Object.freeze({ passed: 0, failed: 1, failures: [] });
  * The `nice` value of low-priority test stages, which gives them about half the normal CPU share.
  * With less, they would starve on a busy machine.
  */
-const STEP_BACK = 3;
+const LOW_PRIORITY_NICE = 3;
 const STACK_LINES = 4;
 
 /**
@@ -114,7 +114,9 @@ export async function tallyPlaywright(chromiumPath, choice = {}) {
   if (!result) return BROKEN;
   const { expected, flaky } = result.stats;
   // The outermost suite in Playwright's report is the test file.
-  const failures = result.suites.flatMap((/** @type {Suite} */ file) => failedJourneys(file, []));
+  const failures = result.suites.flatMap((/** @type {Suite} */ file) =>
+    failedBrowserTests(file, []),
+  );
   return settle('e2e', code, expected + flaky, failures);
 }
 
@@ -128,14 +130,14 @@ export async function tallyPlaywright(chromiumPath, choice = {}) {
  * @param {readonly string[]} groups the titles of the enclosing groups
  * @returns {Failure[]}
  */
-export function failedJourneys({ specs, suites = [] }, groups) {
+export function failedBrowserTests({ specs, suites = [] }, groups) {
   const own = specs.filter(({ ok }) => !ok);
   return [
     ...own.map(({ file, title }) => ({
       file: `test/e2e/${file}`,
       name: [...groups, title].join(' '),
     })),
-    ...suites.flatMap((suite) => failedJourneys(suite, [...groups, suite.title])),
+    ...suites.flatMap((suite) => failedBrowserTests(suite, [...groups, suite.title])),
   ];
 }
 
@@ -155,7 +157,7 @@ function literally(text) {
  * @param {Record<string, string>} [env]
  */
 async function runStage(tool, args, { isAside = false, stepsBack = false }, env = {}) {
-  const nice = stepsBack ? STEP_BACK : 0;
+  const nice = stepsBack ? LOW_PRIORITY_NICE : 0;
   if (!isAside) return runTool(tool, args, { env, nice });
   const log = join(ROOT, '.build', `${basename(tool)}.log`);
   const output = openSync(log, 'w');

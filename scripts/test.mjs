@@ -43,12 +43,12 @@ async function tallySuite(suite) {
   // Conformance tests mostly wait for real servers, so the other tests run concurrently at a lower
   // priority.
   const beside = suite === 'quick' ? undefined : startConformance();
-  const stepsBack = beside !== undefined;
+  const hasLowPriority = beside !== undefined;
   const slowUnits = filesOf('unit').filter(isSlow);
   const units = { quick: { excluded: slowUnits }, slow: { files: slowUnits }, full: {} }[suite];
   const tallies = [
-    await tallyVitest('unit', { ...units, stepsBack }),
-    await tallyBrowser({ files: filesOf('e2e').filter(isChosen), stepsBack }),
+    await tallyVitest('unit', { ...units, stepsBack: hasLowPriority }),
+    await tallyBrowser({ files: filesOf('e2e').filter(isChosen), stepsBack: hasLowPriority }),
   ];
   return beside ? [...tallies, await beside] : tallies;
 }

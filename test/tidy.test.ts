@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { bannedWordsIn, DETERMINISTIC } from './support/tidy/bannedWords.ts';
 import { circlesIn } from './support/tidy/circles.ts';
-import { judgeImport } from './support/tidy/importTable.ts';
+import { checkImport } from './support/tidy/importTable.ts';
 import { tooLongFile, tooLongFunctions, unwantedConstructs } from './support/tidy/shape.ts';
 import { listFiles, readSources, readText } from './support/tidy/SourceFile.ts';
 import { ruleIdsIn, testedIdsIn } from './support/tidy/specRules.ts';
@@ -15,7 +15,7 @@ describe('tidy', () => {
   test('a folder imports only what the import table allows it', () => {
     const broken = product.flatMap((file) =>
       file.imports.flatMap((fact) => {
-        const reason = judgeImport(file.path, fact);
+        const reason = checkImport(file.path, fact);
         return reason ? [`${file.path}: ${reason}`] : [];
       }),
     );
@@ -56,17 +56,17 @@ describe('tidy', () => {
   });
 
   test('functions fit on a screen', () => {
-    const judged = sources.filter((file) => !tests.includes(file));
+    const checked = sources.filter((file) => !tests.includes(file));
 
-    expect(judged.flatMap(tooLongFunctions)).toEqual([]);
+    expect(checked.flatMap(tooLongFunctions)).toEqual([]);
   });
 
   test('no any, enum, default export or barrel file', () => {
     // Playwright's configuration and setup files, and vitest's reporters, must have a default export.
     const exempt = /^test\/(e2e|released)\/(playwright\.config|\w+Setup)\.ts$|Reporter\.mjs$/;
-    const judged = sources.filter((file) => !exempt.test(file.path));
+    const checked = sources.filter((file) => !exempt.test(file.path));
 
-    expect(judged.flatMap(unwantedConstructs)).toEqual([]);
+    expect(checked.flatMap(unwantedConstructs)).toEqual([]);
   });
 
   test('no folder has a vague name such as utils', () => {

@@ -10,7 +10,7 @@ import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
 import { deflateRawSync, gzipSync, inflateRawSync } from 'node:zlib';
 import { measureCheckpoint, measureIdle, measureLoad } from './benchmarks/engineBenchmarks.ts';
-import { measureCrowd } from './benchmarks/crowdBenchmark.ts';
+import { measureLargeCluster } from './benchmarks/crowdBenchmark.ts';
 import { measureLostShard, measureScenarios } from './benchmarks/diagnosisBenchmark.ts';
 import { measureComplexity, measureExecution } from './benchmarks/executionBenchmarks.ts';
 import { measureFrame, measureSeek } from './benchmarks/hostBenchmarks.ts';
@@ -272,7 +272,7 @@ async function main(words: readonly string[]): Promise<number> {
       measureFrame(50, 3, now),
       ...(quick ? [] : [measureFrame(500, 1, now)]),
     ],
-    crowd: () => measureCrowd(quick ? 100 : 500, cpuNow, codec),
+    crowd: () => measureLargeCluster(quick ? 100 : 500, cpuNow, codec),
     wall: workerBoundary,
     draw: drawing,
     size,

@@ -10,8 +10,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { comparedFile } from './fidelity/comparedFile.ts';
-import { crowdLines, simulateCrowd } from './fidelity/crowds/compareCrowd.ts';
-import type { CrowdRecord } from './fidelity/crowds/CrowdRecord.ts';
+import { largeClusterLines, simulateLargeCluster } from './fidelity/crowds/compareCrowd.ts';
+import type { LargeRecord } from './fidelity/crowds/CrowdRecord.ts';
 import {
   CRASHES,
   CUTS,
@@ -51,7 +51,7 @@ import { readOptions, type Options, type OptionSpec } from '../src/cli/arguments
 import '../src/engine/lua.ts';
 
 const RECORDED = 'test/fidelity/recorded';
-const CROWDS = 'test/fidelity/large.jsonl';
+const LARGE_CLUSTERS = 'test/fidelity/large.jsonl';
 const RUNS = 200;
 const COMPARISON = 'src/views/truth/comparison.json';
 /** Number of simulated runs shown on the page, each as a dot. */
@@ -114,21 +114,21 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
 function main(words: readonly string[]): number {
   const options = readOptions(words, SPECS);
   if (options['write'] === true) return writeComparison(options);
-  if (options['crowds'] === true) return compareCrowds(options);
+  if (options['crowds'] === true) return compareLargeClusters(options);
   return options['scenario'] === undefined ? compareAll(options) : runScenario(options);
 }
 
-function compareCrowds(options: Options): number {
+function compareLargeClusters(options: Options): number {
   const only = (options['only'] as string | undefined) ?? '';
-  const records = readFileSync(CROWDS, 'utf8')
+  const records = readFileSync(LARGE_CLUSTERS, 'utf8')
     .trim()
     .split('\n')
-    .map((text) => JSON.parse(text) as CrowdRecord);
-  const chosen = records.filter((record) => crowdLines(record, []).join().includes(only));
-  if (chosen.length === 0) console.error(`no line of ${CROWDS} is about "${only}"`);
+    .map((text) => JSON.parse(text) as LargeRecord);
+  const chosen = records.filter((record) => largeClusterLines(record, []).join().includes(only));
+  if (chosen.length === 0) console.error(`no line of ${LARGE_CLUSTERS} is about "${only}"`);
   for (const record of chosen) {
-    const simulated = simulateCrowd(record, options['runs'] as number | undefined);
-    console.log(crowdLines(record, simulated).join('\n'));
+    const simulated = simulateLargeCluster(record, options['runs'] as number | undefined);
+    console.log(largeClusterLines(record, simulated).join('\n'));
   }
   return chosen.length === 0 ? 2 : 0;
 }
@@ -140,11 +140,11 @@ function runScenario(options: Options): number {
   if (isSentinelScenario(name)) {
     const runs = seeds.map((seed) => runSentinelTrial(scenario, name, seed));
     const stats = statsOf(runs);
-    return tell(options, stats, inRecordedShape(name, scenario, stats, runs));
+    return report(options, stats, inRecordedShape(name, scenario, stats, runs));
   }
   if (isOperateScenario(name)) return runOperated(options, scenario, name, seeds);
   const stats = statsOf(seeds.map((seed) => ({ phases: runTrial(scenario, seed) })));
-  return tell(options, stats, { ...scenario, stats });
+  return report(options, stats, { ...scenario, stats });
 }
 
 /** Runs a cluster operation experiment, which may have several variants. */
@@ -163,10 +163,10 @@ function runOperated(
     const runs = seeds.map((seed) => runOperateTrial(sort, name, seed));
     return { options: sort, stats: statsOf(runs), runs };
   });
-  if (options['json'] === true) return tell(options, {}, operateFile(name, sorts));
+  if (options['json'] === true) return report(options, {}, operateFile(name, sorts));
   for (const { options: sort, stats } of sorts) {
     console.log(nameOfVariant(sort, name) ?? name);
-    tell(options, stats, {});
+    report(options, stats, {});
   }
   return 0;
 }
@@ -178,7 +178,7 @@ function statsOf(runs: readonly { phases: Phases }[]): Parameters<typeof inRecor
   );
 }
 
-function tell(options: Options, stats: object, file: object): number {
+function report(options: Options, stats: object, file: object): number {
   if (options['json'] === true) console.log(JSON.stringify(file));
   else console.table(stats);
   return 0;

@@ -30,7 +30,7 @@ import { runDisks } from './simulation/runDisks.ts';
 import { runDrawn, type SwarmResult } from './simulation/runSwarm.ts';
 import { SwarmTally } from './simulation/SwarmTally.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.ts';
-import { checkWords, drawSpoken, type WordsResult } from './sentences/checkWords.ts';
+import { checkWords, drawHeadlineRun, type WordsResult } from './sentences/checkWords.ts';
 import { WordsTally } from './sentences/WordsTally.ts';
 import { checkWrites, type WritesResult } from './writes/checkWrites.ts';
 import { WritesTally } from './writes/WritesTally.ts';
@@ -140,7 +140,7 @@ function finish(tally: Tally): void {
 function printOneRun(seed: number, sort: Sort): void {
   const swarm =
     sort === 'words'
-      ? drawSpoken(seed)
+      ? drawHeadlineRun(seed)
       : sort === 'disks' || sort === 'writes'
         ? null
         : SORTS[sort](seed);
@@ -161,10 +161,10 @@ function runShare({ from, to, step, sort }: Share): void {
   for (let seed = from; seed < to; seed += step) parentPort?.postMessage(runOne(seed, sort));
 }
 
-function runOne(seed: number, sort: Sort, tell?: (line: string) => void): Result {
+function runOne(seed: number, sort: Sort, log?: (line: string) => void): Result {
   if (sort === 'words') return checkWords(seed);
-  if (sort === 'writes') return checkWrites(seed, tell);
-  return sort === 'disks' ? runDisks(seed, tell) : runDrawn(SORTS[sort](seed), tell);
+  if (sort === 'writes') return checkWrites(seed, log);
+  return sort === 'disks' ? runDisks(seed, log) : runDrawn(SORTS[sort](seed), log);
 }
 
 if (isMainThread) main(process.argv.slice(2));

@@ -102,7 +102,7 @@ export class Sandbox {
   apply(input: WorldInput): Result<null, RequestError> {
     const result = this.engine.giveInput(this.world, input);
     const isUp = (node: number): boolean =>
-      this.engine.look.standingOf(this.world).states[node] === 'up';
+      this.engine.look.serviceStatusOf(this.world).states[node] === 'up';
     this.refusalLog.noteInput(input, result, isUp);
     this.collect();
     return result;

@@ -21,13 +21,13 @@ import { useNodeFacts } from '../store/nodeFacts.ts';
  * the step's panel beside it.
  */
 export function LessonLayout() {
-  const isRoom = useLayout((layout) => layout.isPresenting);
+  const isPresenting = useLayout((layout) => layout.isPresenting);
   const isDark = useLesson((lesson) => lesson.isDark);
   const look = useLesson(({ state }) => state?.lesson.steps[state.at]?.look);
   const hasReplicas = useNodeFacts().some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
   const panel = PANELS.find(({ name }) => name === look);
   return (
-    <div className={styles.lesson} data-room={isRoom || undefined}>
+    <div className={styles.lesson} data-room={isPresenting || undefined}>
       <Boundary>
         <LessonBar
           story={

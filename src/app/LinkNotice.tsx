@@ -44,21 +44,25 @@ function useSharedTexts(): readonly string[] {
   const engineVersion = useRun((run) => run.engineVersion);
   const cards = useRun((run) => run.summary?.nodes);
   if (note === null) return [];
-  const news = replayDifferenceOf(note, engineVersion);
+  const difference = replayDifferenceOf(note, engineVersion);
   const nameOf = (node: number): string => nameAt(cards, node, String(node));
   return [
-    ...(note.dropped.length > 0 ? [sayDropped(note, t)] : []),
-    ...(news === 'mayDiffer' ? [t('app.sharedEarlier')] : []),
-    ...(news === 'differs' ? [sayChanges(note, nameOf, t)] : []),
+    ...(note.dropped.length > 0 ? [describeDropped(note, t)] : []),
+    ...(difference === 'mayDiffer' ? [t('app.sharedEarlier')] : []),
+    ...(difference === 'differs' ? [describeChanges(note, nameOf, t)] : []),
   ];
 }
 
-function sayDropped({ dropped }: SharedNote, t: T): string {
+function describeDropped({ dropped }: SharedNote, t: T): string {
   const names = dropped.map(({ name, reason }) => `${name} (${reason})`).join(', ');
   return t('app.sharedDropped', { names });
 }
 
-function sayChanges({ told, found }: SharedNote, nameOf: (node: number) => string, t: T): string {
+function describeChanges(
+  { told, found }: SharedNote,
+  nameOf: (node: number) => string,
+  t: T,
+): string {
   const changes = told === null ? [] : outcomeChanges(told, found, nameOf);
   const list = changes.map((change) =>
     translateCode(`app.shared_${change.what}`, { told: change.told, found: change.found }, ''),

@@ -17,9 +17,9 @@ export function Notices({ isNarrow }: { readonly isNarrow: boolean }) {
   const theme = useSettings((settings) => settings.theme);
   useEffect(() => {
     // Show the notices that were raised before this component loaded.
-    const { standing } = noticeStore.getState();
-    showChanged(standing, {});
-    return noticeStore.subscribe((next, former) => showChanged(next.standing, former.standing));
+    const { active } = noticeStore.getState();
+    showChanged(active, {});
+    return noticeStore.subscribe((next, previous) => showChanged(next.active, previous.active));
   }, []);
   return (
     <Toaster
@@ -34,10 +34,10 @@ export function Notices({ isNarrow }: { readonly isNarrow: boolean }) {
   );
 }
 
-function showChanged(standing: NoticeState['standing'], former: NoticeState['standing']): void {
-  for (const { id, topic } of Object.values(former))
-    if (standing[topic]?.id !== id) toast.dismiss(id);
-  for (const notice of Object.values(standing)) if (notice !== former[notice.topic]) show(notice);
+function showChanged(active: NoticeState['active'], previous: NoticeState['active']): void {
+  for (const { id, topic } of Object.values(previous))
+    if (active[topic]?.id !== id) toast.dismiss(id);
+  for (const notice of Object.values(active)) if (notice !== previous[notice.topic]) show(notice);
 }
 
 function show(notice: Notice): void {

@@ -10,6 +10,6 @@ export function Palette() {
 }
 
 function allCommands(t: T): readonly CommandRow[] {
-  const truth = { name: t('truth.title'), run: () => openDialog('truth') };
-  return [...commands(t), ...saveStageCommands(t), truth];
+  const accuracy = { name: t('truth.title'), run: () => openDialog('truth') };
+  return [...commands(t), ...saveStageCommands(t), accuracy];
 }

@@ -43,11 +43,11 @@ function later(): void {
 }
 
 export function keepAddressBar(): void {
-  runStore.subscribe((run, former) => {
-    if (isWorthWriting(run, former)) later();
+  runStore.subscribe((run, previous) => {
+    if (isWorthWriting(run, previous)) later();
   });
-  lessonStore.subscribe(({ state }, former) => {
-    if (state?.at !== former.state?.at || state?.lesson !== former.state?.lesson) later();
+  lessonStore.subscribe(({ state }, previous) => {
+    if (state?.at !== previous.state?.at || state?.lesson !== previous.state?.lesson) later();
   });
   // Listen for both events, because only `popstate` fires when the user moves between two history
   // entries that have no link.
@@ -60,13 +60,13 @@ export function keepAddressBar(): void {
   else later();
 }
 
-function isWorthWriting(run: RunState, former: RunState): boolean {
-  const isMoved = !run.transport.playing && run.transport.nowUs !== former.transport.nowUs;
+function isWorthWriting(run: RunState, previous: RunState): boolean {
+  const isMoved = !run.transport.playing && run.transport.nowUs !== previous.transport.nowUs;
   return (
     isMoved ||
-    run.transport.playing !== former.transport.playing ||
-    run.branches !== former.branches ||
-    run.generation !== former.generation
+    run.transport.playing !== previous.transport.playing ||
+    run.branches !== previous.branches ||
+    run.generation !== previous.generation
   );
 }
 
@@ -158,11 +158,11 @@ async function write(): Promise<void> {
  * lesson. A new step replaces the current history entry, and a new lesson adds an entry.
  */
 function writeLesson(): void {
-  const { state, isBrought } = lessonStore.getState();
+  const { state, isUserSupplied } = lessonStore.getState();
   if (state === null) return;
   const { lesson } = state;
-  const link = isBrought ? '' : writeLessonAddress(state);
-  const text = isBrought ? JSON.stringify(lesson) : null;
+  const link = isUserSupplied ? '' : writeLessonAddress(state);
+  const text = isUserSupplied ? JSON.stringify(lesson) : null;
   const entry = text ?? link;
   if (entry === written && refusedAfter === null) return;
   const isOther = text !== null || written.split(/[/?]/)[0] !== lesson.name;

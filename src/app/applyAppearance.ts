@@ -5,10 +5,10 @@ import { refreshPalette } from '../ui/palette.ts';
 
 export function applyAppearance(): void {
   write(settingsStore.getState());
-  settingsStore.subscribe((settings, former) => {
+  settingsStore.subscribe((settings, previous) => {
     write(settings);
-    if (settings.theme !== former.theme) refreshPalette();
-    if (settings.language !== former.language) void switchLanguage(settings.language);
+    if (settings.theme !== previous.theme) refreshPalette();
+    if (settings.language !== previous.language) void switchLanguage(settings.language);
   });
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', refreshPalette);
 }

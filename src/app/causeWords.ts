@@ -29,12 +29,12 @@ function wordsOf(
   const words: Record<string, string> = {};
   for (const [id, { why, advice, beforehand }] of Object.entries(causes)) {
     words[`why_${id}`] = why;
-    if (advice !== undefined) words[`advice_${id}`] = sayAdvice(advice, space);
+    if (advice !== undefined) words[`advice_${id}`] = formatAdvice(advice, space);
     if (beforehand !== undefined) words[`beforehand_${id}`] = beforehand;
   }
   return words as Record<Key, string>;
 }
 
-function sayAdvice({ do: deed, loses }: Advice, space: string): string {
-  return loses === null ? deed : `${deed}${space}${loses}`;
+function formatAdvice({ do: action, loses }: Advice, space: string): string {
+  return loses === null ? action : `${action}${space}${loses}`;
 }

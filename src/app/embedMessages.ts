@@ -30,7 +30,7 @@ export function parentOrigin(search: string, referrer: string): string | null {
  * Forwards slide navigation keys to the surrounding deck when the embedded page has no use for
  * them.
  */
-export class DeckKeys {
+export class SlideKeys {
   private touchedMs = -Infinity;
   private readonly around: Surroundings;
 
@@ -61,7 +61,7 @@ export class DeckKeys {
 export function talkToParent(origin: string | null): () => void {
   if (origin === null || globalThis.parent === globalThis.window) return () => {};
   const post = (message: object): void => globalThis.parent.postMessage(message, origin);
-  const keys = new DeckKeys({ post, nowMs: () => performance.now() });
+  const keys = new SlideKeys({ post, nowMs: () => performance.now() });
   const onKey = (event: KeyboardEvent): void => {
     if (!keys.handOver(event.key)) return keys.touch();
     event.preventDefault();
@@ -75,8 +75,11 @@ export function talkToParent(origin: string | null): () => void {
   addEventListener('keydown', onKey, true);
   addEventListener('pointerdown', onTouch, true);
   addEventListener('message', onMessage);
-  const stop = lessonStore.subscribe(({ state }, former) => {
-    if (state === null || (state.at === former.state?.at && state.lesson === former.state.lesson))
+  const stop = lessonStore.subscribe(({ state }, previous) => {
+    if (
+      state === null ||
+      (state.at === previous.state?.at && state.lesson === previous.state.lesson)
+    )
       return;
     const { lesson, at } = state;
     post({ slotscope: 'step', lesson: lesson.name, step: at + 1, of: lesson.steps.length });

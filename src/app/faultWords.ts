@@ -30,10 +30,10 @@ interface InWords extends FaultEventText {
 function wordsOf(faults: Readonly<Record<FaultType, InWords>>): Readonly<Record<Key, string>> {
   const words: Record<string, string> = {};
   for (const type of FAULT_TYPES) {
-    const deed = FAULT_ROWS[type].trace.slice('fault.'.length);
+    const faultName = FAULT_ROWS[type].trace.slice('fault.'.length);
     const { event, mark, offers } = faults[type];
-    words[`event_${deed}`] = event;
-    words[`mark_${deed}`] = mark;
+    words[`event_${faultName}`] = event;
+    words[`mark_${faultName}`] = mark;
     for (const [action, { name, signal, link }] of Object.entries(offers)) {
       words[`name_${action}`] = name;
       words[`signal_${action}`] = signal;

@@ -32,11 +32,11 @@ export function openAddress(address: string): Promise<boolean> {
 
 /** Like `openAddress`, but for any other operation that replaces the page's content. */
 export function openLast(open: () => Promise<boolean>): Promise<boolean> {
-  const wish = ++requestCount;
+  const requestId = ++requestCount;
   waiting++;
   return inTurn(async () => {
     try {
-      return wish === requestCount && (await open());
+      return requestId === requestCount && (await open());
     } finally {
       waiting--;
     }

@@ -84,7 +84,7 @@ function actionOf(event: KeyboardEvent): (() => void) | null {
 }
 
 function escape(): void {
-  if (layoutStore.getState().isDrawingWall) setDrawingPartition(false);
+  if (layoutStore.getState().isDrawingPartition) setDrawingPartition(false);
   else if (layoutStore.getState().seenBy !== ACTUAL_STATE) showViewOf(ACTUAL_STATE);
   else if (layoutStore.getState().isPresenting) setPresenting(false);
   else selectNode(null);
@@ -103,7 +103,7 @@ const FAULT_LETTERS = Object.fromEntries(
 
 const LETTERS: Readonly<Record<string, () => void>> = {
   ...FAULT_LETTERS,
-  d: () => setDrawingPartition(!layoutStore.getState().isDrawingWall),
+  d: () => setDrawingPartition(!layoutStore.getState().isDrawingPartition),
   g: () =>
     canOpenStart() && openStart(isLessonOpen(lessonStore.getState()) ? 'lessons' : 'scenarios'),
   z: () => setPresenting(!layoutStore.getState().isPresenting),

@@ -19,7 +19,7 @@ type OnTurn = () => void;
 export class BridgeServer {
   readonly loop: Loop;
   readonly starts: Starts;
-  private readonly doors: Listeners;
+  private readonly listeners: Listeners;
   private readonly connections = new Map<number, Connection>();
   /** The node that each connection belongs to. */
   private readonly nodes = new WeakMap<Connection, number>();
@@ -30,20 +30,20 @@ export class BridgeServer {
     world: LiveWorld,
     clock: Clock,
     host: string,
-    say: (text: string) => void,
+    log: (text: string) => void,
     onTurn: OnTurn,
   ) {
     this.world = world;
     this.loop = new Loop(world, clock, {
       onEvents: (events) => this.deliver(events),
       onTurn: () => {
-        this.doors.follow((node) => this.world.isAccepting(node));
+        this.listeners.follow((node) => this.world.isAccepting(node));
         onTurn();
       },
     });
     const take = (node: number, socket: Socket): void => this.accept(node, socket);
-    this.doors = new Listeners(host, world.ports(), take, say);
-    this.starts = new Starts(this.loop.act.bind(this.loop), this.doors);
+    this.listeners = new Listeners(host, world.ports(), take, log);
+    this.starts = new Starts(this.loop.act.bind(this.loop), this.listeners);
   }
 
   /**
@@ -51,7 +51,7 @@ export class BridgeServer {
    * opened.
    */
   async open(): Promise<void> {
-    await this.doors.openAll(this.world.ports());
+    await this.listeners.openAll(this.world.ports());
     this.loop.start();
   }
 
@@ -63,7 +63,7 @@ export class BridgeServer {
     for (const connection of this.connections.values()) connection.destroy();
     this.world = world;
     this.loop.replace(world, clock);
-    return this.doors.openAll(world.ports());
+    return this.listeners.openAll(world.ports());
   }
 
   /**
@@ -79,7 +79,7 @@ export class BridgeServer {
 
   close(): void {
     this.loop.stop();
-    this.doors.closeAll();
+    this.listeners.closeAll();
     for (const connection of this.connections.values()) connection.destroy();
   }
 

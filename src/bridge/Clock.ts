@@ -14,7 +14,7 @@ export class Clock {
   /**
    * Total time that was fast-forwarded. The simulation's time is ahead of real time by this amount.
    */
-  private leaptUs = 0;
+  private fastForwardedUs = 0;
 
   /**
    * @param atUs the current virtual time
@@ -30,16 +30,16 @@ export class Clock {
     return this.anchorUs + Math.floor((monotonicMs() - this.anchorMs) * 1_000);
   }
 
-  leap(us: number): void {
+  skipAhead(us: number): void {
     this.anchorUs += us;
-    this.leaptUs += us;
+    this.fastForwardedUs += us;
   }
 
   /**
    * Resets the clock to the simulation's time, `worldUs`, if the simulation lags too far behind to
    * catch up.
    */
-  forgive(worldUs: number): void {
+  dropBacklog(worldUs: number): void {
     if (this.nowUs() - worldUs <= DEBT_US_MAX) return;
     this.anchorMs = monotonicMs();
     this.anchorUs = worldUs;
@@ -50,6 +50,6 @@ export class Clock {
    * real time plus all fast-forwarded time.
    */
   wallOffsetUs(): number {
-    return wallMs() * 1_000 + this.leaptUs - (this.startWallUs + this.nowUs());
+    return wallMs() * 1_000 + this.fastForwardedUs - (this.startWallUs + this.nowUs());
   }
 }

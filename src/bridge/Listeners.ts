@@ -5,15 +5,15 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { monotonicMs } from './realTime.ts';
 
-interface Door {
+interface Listener {
   port: number;
   server: Server | null;
   /**
-   * `triedMs` is the time of the last attempt to reopen the port. `told` is the last error that was
+   * `triedMs` is the time of the last attempt to reopen the port. `lastWarning` is the last error that was
    * reported to the user for this port.
    */
   triedMs: number;
-  told: string;
+  lastWarning: string;
 }
 
 const RETRY_MS = 250;
@@ -26,9 +26,9 @@ const BACKLOG = 65_535;
 
 export class Listeners {
   private readonly host: string;
-  private readonly doors: Door[];
+  private readonly listeners: Listener[];
   private readonly onConnection: (node: number, socket: Socket) => void;
-  private readonly say: (text: string) => void;
+  private readonly log: (text: string) => void;
   private isClosed = false;
 
   /** @param ports the nodes' ports, by node index */
@@ -36,12 +36,17 @@ export class Listeners {
     host: string,
     ports: readonly number[],
     onConnection: (node: number, socket: Socket) => void,
-    say: (text: string) => void,
+    log: (text: string) => void,
   ) {
     this.host = host;
-    this.doors = ports.map((port) => ({ port, server: null, triedMs: -Infinity, told: '' }));
+    this.listeners = ports.map((port) => ({
+      port,
+      server: null,
+      triedMs: -Infinity,
+      lastWarning: '',
+    }));
     this.onConnection = onConnection;
-    this.say = say;
+    this.log = log;
   }
 
   /**
@@ -49,63 +54,63 @@ export class Listeners {
    * ports, then rejects with the first error, if any.
    */
   async openAll(ports: readonly number[]): Promise<void> {
-    for (const [node, door] of this.doors.entries())
-      if (door.port !== ports[node]) this.close(door);
-    const open = async (door: Door, node: number): Promise<void> => {
-      if (door.server !== null) return;
-      const port = ports[node] ?? door.port;
-      Object.assign(door, { port, triedMs: monotonicMs() });
+    for (const [node, listener] of this.listeners.entries())
+      if (listener.port !== ports[node]) this.close(listener);
+    const open = async (listener: Listener, node: number): Promise<void> => {
+      if (listener.server !== null) return;
+      const port = ports[node] ?? listener.port;
+      Object.assign(listener, { port, triedMs: monotonicMs() });
       this.replace(node, port, await this.listen(node, port));
-      door.triedMs = -Infinity;
+      listener.triedMs = -Infinity;
     };
-    const tried = await Promise.allSettled(this.doors.map(open));
+    const tried = await Promise.allSettled(this.listeners.map(open));
     for (const one of tried) if (one.status === 'rejected') throw one.reason;
   }
 
   /** Whether the node is already listening on this port. */
   isOpen(node: number, port: number): boolean {
-    const door = this.doors[node];
-    return door !== undefined && door.server !== null && door.port === port;
+    const listener = this.listeners[node];
+    return listener !== undefined && listener.server !== null && listener.port === port;
   }
 
   /** Replaces the node's listener with `server`, which was opened by `listen`. */
   replace(node: number, port: number, server: Server): void {
-    const door = this.doors[node];
-    if (door === undefined || this.isClosed) return void server.close();
-    this.close(door);
-    Object.assign(door, { port, server, told: '' });
+    const listener = this.listeners[node];
+    if (listener === undefined || this.isClosed) return void server.close();
+    this.close(listener);
+    Object.assign(listener, { port, server, lastWarning: '' });
   }
 
   /** Opens or closes each listener to match the state of its node. */
   follow(isAccepting: (node: number) => boolean): void {
-    for (const [node, door] of this.doors.entries()) {
+    for (const [node, listener] of this.listeners.entries()) {
       const isWanted = isAccepting(node);
-      if (isWanted === (door.server !== null)) continue;
-      if (!isWanted) this.close(door);
-      else this.reopen(node, door);
+      if (isWanted === (listener.server !== null)) continue;
+      if (!isWanted) this.close(listener);
+      else this.reopen(node, listener);
     }
   }
 
   closeAll(): void {
     this.isClosed = true;
-    for (const door of this.doors) this.close(door);
+    for (const listener of this.listeners) this.close(listener);
   }
 
-  private close(door: Door): void {
-    door.server?.close();
-    door.server = null;
+  private close(listener: Listener): void {
+    listener.server?.close();
+    listener.server = null;
   }
 
-  private reopen(node: number, door: Door): void {
+  private reopen(node: number, listener: Listener): void {
     const nowMs = monotonicMs();
-    if (nowMs - door.triedMs < RETRY_MS) return;
-    door.triedMs = nowMs;
-    const { port } = door;
+    if (nowMs - listener.triedMs < RETRY_MS) return;
+    listener.triedMs = nowMs;
+    const { port } = listener;
     this.listen(node, port).then(
       (server) => (this.isOpen(node, port) ? server.close() : this.replace(node, port, server)),
       ({ message }: Error) => {
-        if (message !== door.told) this.say(message);
-        door.told = message;
+        if (message !== listener.lastWarning) this.log(message);
+        listener.lastWarning = message;
       },
     );
   }
@@ -127,8 +132,8 @@ export class Listeners {
       );
       server.listen({ port, host: this.host, backlog: BACKLOG, exclusive: true }, () => {
         server.removeAllListeners('error');
-        server.on('error', (problem) => this.say(problem.message));
-        server.on('drop', () => this.say(`port ${port}: a connection was dropped`));
+        server.on('error', (problem) => this.log(problem.message));
+        server.on('drop', () => this.log(`port ${port}: a connection was dropped`));
         resolve(server.unref());
       });
     });

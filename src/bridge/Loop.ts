@@ -22,7 +22,7 @@ export interface LoopListener {
 }
 
 /** Maximum number of events to process between two reads of the clock. */
-const EVENTS_PER_LOOK = 512;
+const EVENTS_PER_CLOCK_CHECK = 512;
 /** Maximum real time for one loop iteration, after which the loop yields to socket I/O. */
 const SLICE_MS = 8;
 /**
@@ -70,7 +70,7 @@ export class Loop {
   private isScheduled = false;
   private isStopped = false;
   private timer: NodeJS.Timeout | null = null;
-  private heardMs = -Infinity;
+  private lastReceivedMs = -Infinity;
   private wall = new WallClock();
   /** Counts the inputs and events exchanged between the simulation and its clients. */
   private traffic = 0;
@@ -103,9 +103,9 @@ export class Loop {
    * Fast-forwards the simulation by `us`. Resolves once clients have received what the simulation
    * sent during that time.
    */
-  async leap(us: number): Promise<void> {
+  async fastForward(us: number): Promise<void> {
     const { world, clock, traffic } = this;
-    clock.leap(us);
+    clock.skipAhead(us);
     const targetUs = clock.nowUs();
     for (this.turn(); !this.isStopped && this.world === world && world.nowUs < targetUs;)
       await nextRound();
@@ -155,7 +155,7 @@ export class Loop {
     this.followWall(startMs);
     const isThere = this.catchUp();
     if (this.pending.length > 0) {
-      this.heardMs = startMs;
+      this.lastReceivedMs = startMs;
       this.giveAll();
       this.runAhead();
     }
@@ -168,10 +168,11 @@ export class Loop {
   /** @returns false if the iteration's time slice ran out before the simulation caught up */
   private catchUp(): boolean {
     const { world, clock } = this;
-    clock.forgive(world.nowUs);
+    clock.dropBacklog(world.nowUs);
     const targetUs = clock.nowUs();
     const endMs = monotonicMs() + SLICE_MS;
-    while (!world.advance(targetUs, EVENTS_PER_LOOK)) if (monotonicMs() > endMs) return false;
+    while (!world.advance(targetUs, EVENTS_PER_CLOCK_CHECK))
+      if (monotonicMs() > endMs) return false;
     return true;
   }
 
@@ -192,7 +193,7 @@ export class Loop {
     const endMs = monotonicMs() + SLICE_MS;
     let seen = 0;
     while (asked.size > 0 && world.nowUs < horizonUs && monotonicMs() < endMs) {
-      world.advance(Math.min(world.nowUs + STEP_US, horizonUs), EVENTS_PER_LOOK);
+      world.advance(Math.min(world.nowUs + STEP_US, horizonUs), EVENTS_PER_CLOCK_CHECK);
       const { outside } = world.sink;
       for (const event of outside.slice(seen)) asked.delete(event.conn);
       seen = outside.length;
@@ -208,7 +209,7 @@ export class Loop {
 
   private arm(nowMs: number): void {
     if (this.timer !== null) clearTimeout(this.timer);
-    const isBusy = nowMs - this.heardMs < BUSY_MS;
+    const isBusy = nowMs - this.lastReceivedMs < BUSY_MS;
     this.timer = setTimeout(() => this.turn(), isBusy ? BUSY_WAIT_MS : IDLE_WAIT_MS);
     if (!this.keepsProcessAlive) this.timer.unref();
   }
@@ -218,7 +219,7 @@ export class Loop {
    * adjusted.
    */
   private followWall(nowMs: number): void {
-    const offsetUs = this.wall.look(nowMs, this.clock.wallOffsetUs());
+    const offsetUs = this.wall.check(nowMs, this.clock.wallOffsetUs());
     if (offsetUs === null) return;
     this.pending.push({ type: 'clock.set', offsetUs });
   }

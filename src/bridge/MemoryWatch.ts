@@ -18,7 +18,7 @@ export interface Heap {
   readonly collect: () => void;
 }
 
-const LOOK_MS = 100;
+const CHECK_INTERVAL_MS = 100;
 /**
  * When heap usage exceeds this fraction of the limit, a full garbage collection (which takes about
  * a second) is run to measure the live data.
@@ -34,29 +34,29 @@ const GROWTH = 0.1;
 export class MemoryWatch {
   private readonly world: LiveWorld;
   private readonly heap: Heap;
-  private readonly say: (text: string) => void;
+  private readonly log: (text: string) => void;
   private readonly leavePast: () => void;
-  private lookedMs = -Infinity;
+  private lastCheckMs = -Infinity;
   /** Live bytes at the last measurement. */
   private knownBytes = 0;
 
   /** @param leavePast makes each attached web UI that has been rewound show the live state again */
   constructor(
     world: LiveWorld,
-    say: (text: string) => void,
+    log: (text: string) => void,
     leavePast: () => void,
     heap: Heap = ownHeap(),
   ) {
     this.world = world;
-    this.say = say;
+    this.log = log;
     this.leavePast = leavePast;
     this.heap = heap;
   }
 
   /** Checks memory usage. Called at the end of every event loop iteration. */
-  look(nowMs: number): void {
-    if (nowMs - this.lookedMs < LOOK_MS) return;
-    this.lookedMs = nowMs;
+  check(nowMs: number): void {
+    if (nowMs - this.lastCheckMs < CHECK_INTERVAL_MS) return;
+    this.lastCheckMs = nowMs;
     const limitBytes = this.heap.limitBytes();
     const worthBytes = Math.max(limitBytes * CLOSE, this.knownBytes + limitBytes * GROWTH);
     if (this.heap.usedBytes() < worthBytes || !this.isFull()) return;
@@ -81,7 +81,7 @@ export class MemoryWatch {
     world.history.forgetPast(world.world);
     this.knownBytes = 0;
     const megabytes = Math.round((bytes[largest] ?? 0) / 1_048_576);
-    this.say(
+    this.log(
       `node ${world.ports()[largest]} was killed with ${megabytes} MB of data: the bridge is out of memory. ` +
         'The other nodes keep running. Use --config maxmemory=... to make nodes reject writes before this happens',
     );

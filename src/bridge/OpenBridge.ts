@@ -29,12 +29,12 @@ import '../engine/lua.ts';
 const PAGE = '../../../dist';
 
 export interface BridgeHosting {
-  readonly say: (text: string) => void;
+  readonly log: (text: string) => void;
   /**
    * True if the bridge runs inside a test's process. It then does not monitor memory, and receives
    * control commands by direct call.
    */
-  readonly isGuest: boolean;
+  readonly isInTestProcess: boolean;
 }
 
 export class OpenBridge {
@@ -44,44 +44,44 @@ export class OpenBridge {
   pageUrl: string | null = null;
   private readonly options: Options;
   private readonly ip: string;
-  private readonly manner: BridgeHosting;
+  private readonly hosting: BridgeHosting;
   private readonly server: BridgeServer;
   private readonly opened: { close(): void }[] = [];
-  private life: WorldSession;
+  private session: WorldSession;
   private memory: MemoryWatch | null = null;
   private pages: PageServer | null = null;
 
   /** Opens a bridge. On failure, closes everything and rejects with a readable message. */
-  static async open(wished: Options, manner: BridgeHosting): Promise<OpenBridge> {
-    const ip = await announcedIp(wished.host);
-    for (const remark of remarksOn(wished, ip)) manner.say(remark);
+  static async open(requested: Options, hosting: BridgeHosting): Promise<OpenBridge> {
+    const ip = await announcedIp(requested.host);
+    for (const remark of remarksOn(requested, ip)) hosting.log(remark);
     const openAt = (port: number): Promise<OpenBridge> => {
-      const bridge = new OpenBridge({ ...wished, port }, ip, manner);
+      const bridge = new OpenBridge({ ...requested, port }, ip, hosting);
       return bridge.orClose(() => bridge.server.open());
     };
     const [bridge, block] =
-      wished.port === 0
-        ? await inFreeBlock(nodeCount(wished), openAt)
-        : [await openAt(wished.port)];
+      requested.port === 0
+        ? await inFreeBlock(nodeCount(requested), openAt)
+        : [await openAt(requested.port)];
     if (block !== undefined) bridge.opened.push(block);
     return bridge.orClose(() => bridge.openServices());
   }
 
-  private constructor(options: Options, ip: string, manner: BridgeHosting) {
+  private constructor(options: Options, ip: string, hosting: BridgeHosting) {
     this.options = options;
     this.ip = ip;
-    this.manner = manner;
-    this.life = this.begin();
-    const { world, clock } = this.life;
-    this.server = new BridgeServer(world, clock, options.host, manner.say, () => this.onTurn());
+    this.hosting = hosting;
+    this.session = this.begin();
+    const { world, clock } = this.session;
+    this.server = new BridgeServer(world, clock, options.host, hosting.log, () => this.onTurn());
     this.opened.push(this.server);
     const { loop, starts } = this.server;
-    loop.keepsProcessAlive = !manner.isGuest;
+    loop.keepsProcessAlive = !hosting.isInTestProcess;
     this.context = {
       act: (work) => loop.act(work),
       give: (input) => starts.give(input),
-      recorder: () => this.life.recorder,
-      leap: (us, isDone) => fastForward(loop, us, isDone),
+      recorder: () => this.session.recorder,
+      fastForward: (us, isDone) => fastForward(loop, us, isDone),
       reset: () => starts.inTurn(() => this.reset()),
       disconnect: (nodes) => this.server.disconnect(nodes),
     };
@@ -91,7 +91,7 @@ export class OpenBridge {
   get ready(): readonly string[] {
     const { controlPort, pageUrl } = this;
     return [
-      ...this.life.world.ports().map(String),
+      ...this.session.world.ports().map(String),
       ...(controlPort === null ? [] : [`control=${controlPort}`]),
       ...(pageUrl === null ? [] : [`ui=${pageUrl}`]),
     ];
@@ -120,26 +120,26 @@ export class OpenBridge {
   }
 
   private begin(): WorldSession {
-    const { options, manner } = this;
-    const life = beginWorld(options, this.ip, manner.say);
-    if (manner.isGuest || options.controlPort !== null) life.world.nameWrites();
-    if (!manner.isGuest)
-      this.memory = new MemoryWatch(life.world, manner.say, () => this.pages?.follow());
+    const { options, hosting } = this;
+    const life = beginWorld(options, this.ip, hosting.log);
+    if (hosting.isInTestProcess || options.controlPort !== null) life.world.nameWrites();
+    if (!hosting.isInTestProcess)
+      this.memory = new MemoryWatch(life.world, hosting.log, () => this.pages?.follow());
     return life;
   }
 
   private reset(): Promise<void> {
-    this.life = this.begin();
+    this.session = this.begin();
     this.pages?.detachAll();
-    return this.server.replaceWorld(this.life.world, this.life.clock);
+    return this.server.replaceWorld(this.session.world, this.session.clock);
   }
 
   private onTurn(): void {
-    const { world, recorder } = this.life;
+    const { world, recorder } = this.session;
     recorder.add(world.takeCommands(recorder.isRecording(world.nowUs)));
     world.keepHistory(monotonicMs);
-    this.memory?.look(monotonicMs());
-    for (const crash of world.takeCrashes()) this.manner.say(crashText(crash, world.ports()));
+    this.memory?.check(monotonicMs());
+    for (const crash of world.takeCrashes()) this.hosting.log(crashText(crash, world.ports()));
     this.pages?.turn();
   }
 
@@ -155,7 +155,7 @@ export class OpenBridge {
     if (uiPort === null) return;
     const access = { host: ownHost, port: uiPort, token };
     const folder = fileURLToPath(new URL(PAGE, import.meta.url));
-    this.pages = new PageServer(() => this.life, this.server.starts, folder, access);
+    this.pages = new PageServer(() => this.session, this.server.starts, folder, access);
     this.opened.push(this.pages);
     const port = await this.pages.open();
     const shown = token === null ? '' : `?token=${encodeURIComponent(token)}`;

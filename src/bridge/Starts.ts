@@ -18,16 +18,16 @@ const PORT_MAX = 65_535;
 
 export class Starts {
   private readonly act: Act;
-  private readonly doors: Listeners;
+  private readonly listeners: Listeners;
   /**
    * Promise for the most recently queued node start. Node starts run one at a time, so that two
    * starts of the same node do not compete for its port.
    */
   private last: Promise<unknown> = Promise.resolve();
 
-  constructor(act: Act, doors: Listeners) {
+  constructor(act: Act, listeners: Listeners) {
     this.act = act;
-    this.doors = doors;
+    this.listeners = listeners;
   }
 
   /** Applies a user's input to the simulation. */
@@ -50,7 +50,7 @@ export class Starts {
    */
   private giveAtOnce(world: LiveWorld, input: WorldInput): Given {
     const given = world.give(input);
-    this.doors.follow((node) => world.isAccepting(node));
+    this.listeners.follow((node) => world.isAccepting(node));
     return given;
   }
 
@@ -62,12 +62,12 @@ export class Starts {
     // No port needs to be opened if the node already listens on it. If the port belongs to another
     // node, the simulation rejects the input with an error that names that node.
     const isKnown = isMoving && wanted !== undefined && ports.includes(wanted);
-    if (isKnown || (wanted !== undefined && this.doors.isOpen(node, wanted)))
+    if (isKnown || (wanted !== undefined && this.listeners.isOpen(node, wanted)))
       return this.act((world) => world.give(input));
     try {
       const [port, server] = await this.open(node, wanted);
       const given = this.act((world) => world.give(isMoving ? { ...input, port } : input));
-      if (given.ok) this.doors.replace(node, port, server);
+      if (given.ok) this.listeners.replace(node, port, server);
       else server.close();
       return given;
     } catch (thrown) {
@@ -79,14 +79,14 @@ export class Starts {
 
   /** Opens the requested port, or the next free port if none was requested. */
   private async open(node: number, wanted: number | undefined) {
-    if (wanted !== undefined) return [wanted, await this.doors.listen(node, wanted)] as const;
+    if (wanted !== undefined) return [wanted, await this.listeners.listen(node, wanted)] as const;
     const ports = this.act((world) => world.ports());
     // The search for a free port cannot go beyond 65535. If that port is taken, the OS or the
     // simulation reports the conflict.
     const first = Math.min(Math.max(...ports) + 1, PORT_MAX);
     for (let port = first; ; port++) {
       const isLast = port === first + TRIES || port >= PORT_MAX;
-      const server = await this.doors.listen(node, port).catch((problem: unknown) => {
+      const server = await this.listeners.listen(node, port).catch((problem: unknown) => {
         if (isLast) throw problem;
       });
       if (server !== undefined) return [port, server] as const;

@@ -30,7 +30,7 @@ export class WallClock {
    *   show without an offset
    * @returns the new offset for the nodes' clocks, or null if it is unchanged
    */
-  look(nowMs: number, differenceUs: number): number | null {
+  check(nowMs: number, differenceUs: number): number | null {
     this.greatestUs = Math.max(this.greatestUs, differenceUs);
     if (differenceUs > this.offsetUs) return this.set(nowMs, differenceUs);
     if (nowMs - this.windowMs < WINDOW_MS) return null;

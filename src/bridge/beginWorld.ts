@@ -26,7 +26,7 @@ export interface WorldSession {
 export function beginWorld(
   options: Options,
   ip: string,
-  say: (text: string) => void,
+  log: (text: string) => void,
 ): WorldSession {
   const startWallUs = wallMs() * 1_000 - WARM_UP_US;
   const clock = new Clock(WARM_UP_US, startWallUs);
@@ -35,7 +35,7 @@ export function beginWorld(
     look.refuseConfig(name, value),
   );
   if (!setup.ok) throw new Error(setup.error.text);
-  const engine = { ...liveEngineApi, look: guardObservers(look, say) };
+  const engine = { ...liveEngineApi, look: guardObservers(look, log) };
   const world = new LiveWorld(engine, setup.value, options.uiPort !== null);
   while (!world.advance(WARM_UP_US, 100_000));
   world.history.remember(world.world);

@@ -13,12 +13,12 @@ import { nodeCount, parseOptions, serverCount } from './parseOptions.ts';
 /** The command to show in the help. The installed `slotscope` command sets its own name. */
 const COMMAND = process.env['SLOTSCOPE_COMMAND'] ?? 'npm run bridge --';
 
-function say(text: string): void {
+function log(text: string): void {
   console.error(`bridge: ${text}`);
 }
 
 function fail(text: string): never {
-  say(text);
+  log(text);
   process.exit(1);
 }
 
@@ -38,16 +38,16 @@ async function main(): Promise<void> {
   // signal.
   process.on('disconnect', end);
   const warning = tooFewFiles(nodeCount(options));
-  if (warning !== null) say(warning);
+  if (warning !== null) log(warning);
   const config = {
     maxclients: String(clientsMax(nodeCount(options))),
     maxmemory: `${nodeMb(serverCount(options))}mb`,
     ...options.config,
   };
-  bridge = await OpenBridge.open({ ...options, config }, { say, isGuest: false }).catch(
+  bridge = await OpenBridge.open({ ...options, config }, { log, isInTestProcess: false }).catch(
     (problem: Error) => fail(problem.message),
   );
-  say(memoryNotice(serverCount(options), options.config['maxmemory'] ?? null));
+  log(memoryNotice(serverCount(options), options.config['maxmemory'] ?? null));
   console.log(`ready ${bridge.ready.join(' ')}`);
 }
 

@@ -24,13 +24,13 @@ export async function fastForward(
   isDone: (world: LiveWorld) => boolean,
 ): Promise<number | null> {
   await loop.exchange();
-  let leaptUs = 0;
+  let skippedUs = 0;
   while (!loop.act(isDone)) {
-    if (leaptUs >= usMax) return null;
-    const stepUs = Math.min(Math.max(Math.floor(leaptUs / STEP_SHARE), STEP_US_MIN), STEP_US_MAX);
-    const nextUs = Math.min(leaptUs + stepUs, usMax);
-    await loop.leap(nextUs - leaptUs);
-    leaptUs = nextUs;
+    if (skippedUs >= usMax) return null;
+    const stepUs = Math.min(Math.max(Math.floor(skippedUs / STEP_SHARE), STEP_US_MIN), STEP_US_MAX);
+    const nextUs = Math.min(skippedUs + stepUs, usMax);
+    await loop.fastForward(nextUs - skippedUs);
+    skippedUs = nextUs;
   }
-  return leaptUs;
+  return skippedUs;
 }

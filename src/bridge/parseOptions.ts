@@ -149,23 +149,23 @@ function readOptions(values: Values): Options {
   const one = (flag: Flag): string | undefined => values.get(flag)?.[0];
   const mode = readMode(one('--mode') ?? 'cluster');
   const empty = whole('--empty', one('--empty') ?? '0', 0, 1_000);
-  const usual = usualNodes(mode, empty > 0, values.has('--replicas'));
+  const typical = usualNodes(mode, empty > 0, values.has('--replicas'));
   const masters = whole(
     '--masters',
-    one('--masters') ?? usual.masters,
+    one('--masters') ?? typical.masters,
     empty > 0 ? 0 : 1,
     MASTERS_MAX,
   );
-  const replicas = whole('--replicas', one('--replicas') ?? usual.replicas, 0, REPLICAS_MAX);
+  const replicas = whole('--replicas', one('--replicas') ?? typical.replicas, 0, REPLICAS_MAX);
   const isLarge = mode === 'cluster' && masters * (1 + replicas) > COLD_NODES_MAX;
-  const usualTimeout = masters > QUICK_MASTERS_MAX ? '15000' : '2000';
+  const defaultTimeout = masters > QUICK_MASTERS_MAX ? '15000' : '2000';
   const options: Options = {
     mode,
     masters,
     replicas,
     empty,
     sentinels: readSentinels(mode, values),
-    nodeTimeoutMs: whole('--node-timeout', one('--node-timeout') ?? usualTimeout, 1, 3_600_000),
+    nodeTimeoutMs: whole('--node-timeout', one('--node-timeout') ?? defaultTimeout, 1, 3_600_000),
     start: choice('--start', one('--start') ?? (isLarge ? 'settled' : 'cold'), STARTS),
     sites: whole('--sites', one('--sites') ?? '1', 1, SITES_MAX),
     siteLatencyMs: whole('--site-latency', one('--site-latency') ?? '10', 0, 10_000),

@@ -48,12 +48,12 @@ const SPECS = {
 
 const EXIT_CODES = { met: 0, notMet: 1, invalid: 2 } as const;
 
-function complain(text: string): void {
+function printError(text: string): void {
   console.error(`slotscope try: ${isolate(text)}`);
 }
 
 function refuse(text: string): never {
-  complain(text);
+  printError(text);
   process.exit(2);
 }
 
@@ -86,28 +86,28 @@ async function main(words: readonly string[]): Promise<void> {
   const question = await readQuestion(
     positionals[0] ?? refuse(`a question file or link is required\n\n${HELP}`),
   );
-  const inquiry = taken(
+  const experiment = taken(
     planExperiment({ ...question, seeds: Number(options['seeds'] ?? question.seeds) }),
   );
   const threads = new Threads(
     new URL(import.meta.url),
     Number(options['workers'] ?? availableParallelism()),
   );
-  const tell = (text: string): unknown =>
+  const showProgress = (text: string): unknown =>
     process.stderr.isTTY && process.stderr.write(`\r\u001B[K${text}`);
   const failure = await playExperiment(
-    inquiry,
+    experiment,
     threads,
-    () => void tell(`${runsPlayed(inquiry)} runs`),
+    () => void showProgress(`${runsPlayed(experiment)} runs`),
   );
-  tell('');
+  showProgress('');
   await threads.close();
   if (failure !== null) refuse(redact(failure.text, passwordsOf(question)));
-  const conclusion = conclusionOf(inquiry, options['each'] === true);
+  const conclusion = conclusionOf(experiment, options['each'] === true);
   const holds = conclusion === 'met';
-  if (options['csv']) process.stdout.write(csvOf(experimentRows(inquiry)));
-  else console.log(options['json'] ? answerJson(inquiry, holds) : answerText(inquiry));
-  if (conclusion === 'invalid') complain(invalidText(inquiry));
+  if (options['csv']) process.stdout.write(csvOf(experimentRows(experiment)));
+  else console.log(options['json'] ? answerJson(experiment, holds) : answerText(experiment));
+  if (conclusion === 'invalid') printError(invalidText(experiment));
   process.exitCode = EXIT_CODES[conclusion];
 }
 

@@ -5,7 +5,7 @@
  * `engineApi.ts` implements it from `engine/index.ts`; the time travel tests use a minimal stub.
  */
 import type { Result } from '../base/Result.ts';
-import type { Failure, SlotFate, Standing } from './index.ts';
+import type { Failure, SlotGroup, ServiceStatus } from './index.ts';
 import type {
   ClientSecond,
   ConsoleReply,
@@ -154,7 +154,7 @@ export interface Observers {
    * Reports the result of a dry run of an operator tool such as `redis-cli --cluster`, and the
    * current owners of the slots in `slots`.
    */
-  operatorFate(
+  dryRunOutcome(
     world: EngineWorld,
     console: number,
     slots: readonly number[],
@@ -163,9 +163,9 @@ export interface Observers {
    * Groups together the slots that have the same owners in the nodes' slot tables. For each group,
    * returns a sample key and a node, so that the caller can test whether a write succeeds.
    */
-  slotFates(world: EngineWorld): readonly SlotFate[];
+  slotGroups(world: EngineWorld): readonly SlotGroup[];
   countWrites(world: EngineWorld): LedgerSummary;
-  standingOf(world: EngineWorld): Standing;
+  serviceStatusOf(world: EngineWorld): ServiceStatus;
   /** The longest round-trip time between two nodes, in ms. */
   longestAnswerMs(world: EngineWorld): number;
   /** The default value of a directive, or null if there is no such directive. */

@@ -66,10 +66,15 @@ export { linkFaults } from './network/faults.ts';
 export { nodeCountOf as nodeCount } from './topology/identity.ts';
 export { inspectNode } from './observers/inspectNode.ts';
 export { inspectSlot } from './observers/inspectSlot.ts';
-export { operatorFate } from './observers/operatorFate.ts';
+export { dryRunOutcome } from './observers/operatorFate.ts';
 export { openSlots } from './observers/openSlots.ts';
 export { outcomeOf } from './observers/outcome.ts';
-export { slotFates, standingOf, type SlotFate, type Standing } from './observers/service.ts';
+export {
+  slotGroups,
+  serviceStatusOf,
+  type SlotGroup,
+  type ServiceStatus,
+} from './observers/service.ts';
 export { sentinelViews } from './observers/sentinelViews.ts';
 export { clientSecond, summarize } from './observers/summarize.ts';
 export { wasStep } from './observers/lastStep.ts';

@@ -65,8 +65,8 @@ export async function readImportedText(
   source: string,
   text: string,
 ): Promise<readonly ImportedText[]> {
-  const told = await readTexts(text, engineChecks);
-  const all = told.length > 0 ? told : [await readUnmarked(text, engineChecks)];
+  const readings = await readTexts(text, engineChecks);
+  const all = readings.length > 0 ? readings : [await readUnmarked(text, engineChecks)];
   return all.map((one) => ({ ...one, source }));
 }
 
@@ -137,9 +137,11 @@ let lastTyped = 0;
 export async function importFieldText(field: TextField, text: string): Promise<void> {
   lastTyped += 1;
   const serial = lastTyped;
-  const told = text.trim() === '' ? [] : await readTexts(text, engineChecks);
+  const readings = text.trim() === '' ? [] : await readTexts(text, engineChecks);
   const all =
-    told.length > 0 || text.trim() === '' ? told : [await FIELDS[field](text, engineChecks)];
+    readings.length > 0 || text.trim() === ''
+      ? readings
+      : [await FIELDS[field](text, engineChecks)];
   // Discard this result if the user typed more while the text was being parsed.
   if (serial !== lastTyped) return;
   importedTextsStore.setState((now) => ({ gathered: withoutSource(now.gathered, field) }));

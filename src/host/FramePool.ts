@@ -5,11 +5,11 @@
 const BUFFERS = 3;
 
 export class FramePool {
-  private home: ArrayBuffer[] = [];
-  private away = 0;
+  private freeBuffers: ArrayBuffer[] = [];
+  private buffersInUse = 0;
 
   get hasRoom(): boolean {
-    return this.away < BUFFERS;
+    return this.buffersInUse < BUFFERS;
   }
 
   /**
@@ -17,16 +17,16 @@ export class FramePool {
    * frequent reallocation.
    */
   take(byteLength: number): ArrayBuffer {
-    this.away++;
-    const known = this.home.pop();
+    this.buffersInUse++;
+    const known = this.freeBuffers.pop();
     if (known !== undefined && known.byteLength >= byteLength) return known;
     return new ArrayBuffer(2 ** Math.ceil(Math.log2(byteLength + 4_096)));
   }
 
   /** Accepts a buffer returned by the page. An invalid buffer is ignored. */
   giveBack(buffer: unknown): void {
-    this.away = Math.max(0, this.away - 1);
-    if (buffer instanceof ArrayBuffer && buffer.byteLength > 0 && this.home.length < BUFFERS)
-      this.home.push(buffer);
+    this.buffersInUse = Math.max(0, this.buffersInUse - 1);
+    if (buffer instanceof ArrayBuffer && buffer.byteLength > 0 && this.freeBuffers.length < BUFFERS)
+      this.freeBuffers.push(buffer);
   }
 }

@@ -66,9 +66,9 @@ export class Host implements HostContext {
   constructor(port: HostPort, engine: Engine) {
     this.port = port;
     this.lua = new LuaGate(port);
-    const tell = (text: string): void =>
+    const report = (text: string): void =>
       port.post({ kind: 'event', name: 'problem', payload: { text } }, []);
-    this.engine = { ...engine, look: guardObservers(engine.look, tell) };
+    this.engine = { ...engine, look: guardObservers(engine.look, report) };
   }
 
   start(): void {
@@ -158,11 +158,11 @@ export class Host implements HostContext {
    * Runs `work` and catches internal errors. An error while reading the state for display
    * (`ObserverError`) leaves the run intact; any other error crashes the run.
    */
-  private guard(work: () => void, onLookFailure: (failure: ObserverError) => void): void {
+  private guard(work: () => void, onObserverFailure: (failure: ObserverError) => void): void {
     try {
       work();
     } catch (thrown) {
-      if (thrown instanceof ObserverError) onLookFailure(thrown);
+      if (thrown instanceof ObserverError) onObserverFailure(thrown);
       else this.crash(thrown instanceof Error ? thrown : new Error(String(thrown)));
     }
   }

@@ -89,10 +89,10 @@ export class Pace {
     this.hurried.waitFor(nowMs, nowUs);
     this.samples.push({ ms: nowMs, us: nowUs });
     while ((this.samples[1]?.ms ?? Infinity) < nowMs - WINDOW_MS) this.samples.shift();
-    this.judge(nowMs, nowUs);
+    this.evaluate(nowMs, nowUs);
   }
 
-  private judge(nowMs: number, nowUs: number): void {
+  private evaluate(nowMs: number, nowUs: number): void {
     const first = this.samples[0] ?? { ms: nowMs, us: nowUs };
     const ms = nowMs - first.ms;
     if (ms <= 0) return;

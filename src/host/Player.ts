@@ -18,7 +18,7 @@ const TURN_MS = 8;
  * Maximum simulated time between two reads of the wall clock. It matters for runs with very few
  * events.
  */
-const LEAP_US = 1_000_000;
+const SKIP_US = 1_000_000;
 
 export class Player {
   isPlaying = false;
@@ -27,7 +27,7 @@ export class Player {
    * The playback segments that remain to be played, starting with the current one. Each is a period
    * of simulated time with its own playback speed.
    */
-  private legs: readonly PlaybackSegment[] = [];
+  private segments: readonly PlaybackSegment[] = [];
   private legSpeed = 1;
   private stopsAfterLegs = false;
   private ownSpeed = 1;
@@ -41,17 +41,17 @@ export class Player {
 
   /** Target speed in simulated seconds per wall-clock second, or 0 for maximum speed. */
   get speed(): number {
-    return this.legs.length > 0 ? this.legSpeed : this.ownSpeed;
+    return this.segments.length > 0 ? this.legSpeed : this.ownSpeed;
   }
 
   get legsLeft(): number {
-    return this.legs.length;
+    return this.segments.length;
   }
 
   play(nowMs: number, until: RunUntil | null = null): void {
     this.isPlaying = true;
     this.until = until;
-    if (until !== null) this.legs = [];
+    if (until !== null) this.segments = [];
     this.restart(nowMs);
   }
 
@@ -63,11 +63,11 @@ export class Player {
   }
 
   /** @param stops whether to pause after the last segment */
-  glide(legs: readonly PlaybackSegment[], stops: boolean, nowMs: number): void {
-    this.legs = legs.filter(({ untilUs }) => untilUs > this.run.nowUs);
+  glide(segments: readonly PlaybackSegment[], stops: boolean, nowMs: number): void {
+    this.segments = segments.filter(({ untilUs }) => untilUs > this.run.nowUs);
     this.stopsAfterLegs = stops;
     this.until = null;
-    this.isPlaying = this.legs.length > 0 || !stops;
+    this.isPlaying = this.segments.length > 0 || !stops;
     this.beginLeg(nowMs);
   }
 
@@ -76,7 +76,7 @@ export class Player {
    * changes what happens next.
    */
   endLegs(): void {
-    this.legs = [];
+    this.segments = [];
   }
 
   setSpeed(speed: number, nowMs: number): void {
@@ -86,7 +86,7 @@ export class Player {
   }
 
   private beginLeg(nowMs: number): void {
-    const [leg] = this.legs;
+    const [leg] = this.segments;
     if (leg !== undefined) {
       const virtualS = (leg.untilUs - this.run.nowUs) / 1_000_000;
       this.legSpeed = leg.seconds > 0 ? virtualS / leg.seconds : 0;
@@ -104,10 +104,10 @@ export class Player {
 
   /** Plays until the target time is reached, the time slice ends, or the stop condition is met. */
   turn(nowMs: () => number, sliceEndMs: number): void {
-    const legEndUs = this.legs[0]?.untilUs ?? Infinity;
+    const legEndUs = this.segments[0]?.untilUs ?? Infinity;
     const targetUs = Math.min(this.pace.targetUs(nowMs()), legEndUs, RUN_US_MAX);
     for (;;) {
-      const untilUs = Math.min(targetUs, this.run.nowUs + LEAP_US);
+      const untilUs = Math.min(targetUs, this.run.nowUs + SKIP_US);
       if (this.until !== null) this.watch(this.until, untilUs);
       else this.run.advance(untilUs, EVENTS_PER_CLOCK_CHECK);
       const isThere = this.run.nowUs >= targetUs;
@@ -119,8 +119,8 @@ export class Player {
   }
 
   private endLeg(nowMs: number): void {
-    this.legs = this.legs.slice(1);
-    if (this.legs.length === 0 && this.stopsAfterLegs) this.isPlaying = false;
+    this.segments = this.segments.slice(1);
+    if (this.segments.length === 0 && this.stopsAfterLegs) this.isPlaying = false;
     this.beginLeg(nowMs);
   }
 

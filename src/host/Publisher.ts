@@ -220,7 +220,7 @@ export class Publisher {
     this.publishLag(reset ? this.sharedUntilUs : null);
     if (reset) [this.sentBranch, this.sentSecond] = [branch.id, 0];
     if (reset || this.feed === null) this.feed = new TraceFeed();
-    for (const told of this.feed.take(branch.trace, nowMs, isMoving)) this.post('trace', told);
+    for (const batch of this.feed.take(branch.trace, nowMs, isMoving)) this.post('trace', batch);
     if (branch.clients !== undefined) this.publishClients(branch.clients, reset);
   }
 
@@ -257,11 +257,11 @@ export class Publisher {
  * Whether two lists of node summaries are equal. The shard summaries are derived from the node
  * summaries, so they need no separate comparison.
  */
-function areSame(cards: readonly NodeSummary[], former: readonly NodeSummary[]): boolean {
+function areSame(cards: readonly NodeSummary[], previous: readonly NodeSummary[]): boolean {
   const fields = Object.keys(cards[0] ?? {}) as (keyof NodeSummary)[];
   const isSame = (card: NodeSummary, at: number): boolean =>
-    fields.every((field) => card[field] === former[at]?.[field]);
-  return cards.length === former.length && cards.every(isSame);
+    fields.every((field) => card[field] === previous[at]?.[field]);
+  return cards.length === previous.length && cards.every(isSame);
 }
 
 /**

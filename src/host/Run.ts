@@ -47,7 +47,7 @@ export class Run {
    * The input currently being applied. A crash report needs it, and it is not yet part of the
    * history.
    */
-  inHand: TimedInput | null = null;
+  currentInput: TimedInput | null = null;
   private readonly engine: Engine;
   /** Number of process crashes so far. */
   private crashes = 0;
@@ -121,7 +121,7 @@ export class Run {
   /** Returns the inputs applied so far, including the one currently being applied. */
   inputsSoFar(): readonly TimedInput[] {
     const given = this.branch.inputs.slice(0, this.cursor.moment.inputs);
-    return this.inHand === null ? given : [...given, this.inHand];
+    return this.currentInput === null ? given : [...given, this.currentInput];
   }
 
   /** Advances the cursor. An exception in a simulated process crashes only that process. */
@@ -186,14 +186,14 @@ export class Run {
     const branch = cursor.isLookingBack ? this.fork() : cursor.branch;
     const timed = { atUs: this.nowUs, input };
     this.sink.isOn = true;
-    this.inHand = timed;
+    this.currentInput = timed;
     let given: Result<null, RequestError>;
     try {
       given = engine.giveInput(cursor.world, input);
     } catch (thrown) {
       return ok(this.crashInstead(thrown));
     }
-    this.inHand = null;
+    this.currentInput = null;
     if (!given.ok) return given;
     const branched = branch !== cursor.branch;
     if (branched) this.enter(branch, cursor.moment);
@@ -271,7 +271,7 @@ export class Run {
   private crashInstead(thrown: unknown): boolean {
     const { branch, nowUs } = this;
     this.crash(thrown, 0);
-    this.inHand = null;
+    this.currentInput = null;
     this.advance(nowUs, EVENTS_PER_US_MAX);
     return branch !== this.branch;
   }

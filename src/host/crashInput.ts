@@ -19,14 +19,14 @@ export function crashInput(failure: Failure, thrown: unknown, events: number): T
  * such an input is removed after it first fails.
  */
 export function isCrashedAgain(
-  former: TimedInput | undefined,
+  previous: TimedInput | undefined,
   failure: Failure,
   events: number,
 ): boolean {
   return (
     failure.handled !== null &&
-    former?.input.type === 'process.crash' &&
-    former.input.process === failure.process &&
-    former.input.events === events
+    previous?.input.type === 'process.crash' &&
+    previous.input.process === failure.process &&
+    previous.input.events === events
   );
 }

@@ -16,9 +16,9 @@ export function diagnosisHandler(name: DiagnosisRequest) {
     const checked = checkHistory(context.engine, payload, 'atUs');
     if (!checked.ok) return reply(checked);
     const { momentUs, ...run } = checked.value;
-    const desk =
+    const runner =
       runners.get(context) ?? new DiagnosisRunner(context.engine, context.port, SLICE_MS);
-    runners.set(context, desk);
-    desk.begin(name, run, momentUs, reply);
+    runners.set(context, runner);
+    runner.begin(name, run, momentUs, reply);
   };
 }

@@ -11,11 +11,11 @@ export class ObserverError extends Error {
 }
 
 /**
- * Wraps the observers so that they throw `ObserverError`. Each distinct error is reported to `tell`
+ * Wraps the observers so that they throw `ObserverError`. Each distinct error is reported to `report`
  * once.
  */
-export function guardObservers(look: Observers, tell: (text: string) => void): Observers {
-  const told = new Set<string>();
+export function guardObservers(look: Observers, report: (text: string) => void): Observers {
+  const reported = new Set<string>();
   const guarded = Object.entries(look).map(([name, see]) => [
     name,
     (...args: unknown[]): unknown => {
@@ -24,8 +24,8 @@ export function guardObservers(look: Observers, tell: (text: string) => void): O
       } catch (thrown) {
         const reason = thrown instanceof Error ? thrown.message : String(thrown);
         const text = `${name}: ${reason}`;
-        if (!told.has(text)) tell(text);
-        told.add(text);
+        if (!reported.has(text)) report(text);
+        reported.add(text);
         throw new ObserverError(text, { cause: thrown });
       }
     },

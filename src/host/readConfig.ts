@@ -20,9 +20,9 @@ export function readConfig(look: Observers, payload: unknown): Answer<readonly D
   );
   return ok(
     lines.map(([name, value]) => {
-      if (name.length + value.length > COMMAND_BYTES_MAX) return judge(name, value, TOO_LONG);
+      if (name.length + value.length > COMMAND_BYTES_MAX) return verdictOf(name, value, TOO_LONG);
       return name.startsWith(SENTINEL)
-        ? judge(name, value, look.refuseConfig(name, value, monitors))
+        ? verdictOf(name, value, look.refuseConfig(name, value, monitors))
         : look.readDirective(name, value);
     }),
   );
@@ -33,6 +33,6 @@ const SENTINEL = 'sentinel ';
 const MONITOR = `${SENTINEL}monitor `;
 
 /** Builds the verdict for one directive: accepted if `reason` is null, otherwise invalid. */
-function judge(name: string, value: string, reason: string | null): DirectiveVerdict {
+function verdictOf(name: string, value: string, reason: string | null): DirectiveVerdict {
   return reason === null ? { name, kind: 'taken', value } : { name, kind: 'wrong', reason };
 }

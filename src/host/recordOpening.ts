@@ -18,7 +18,7 @@ import { Host } from './Host.ts';
 /** Runs a host against a fake page that returns each frame buffer immediately. */
 class Recorder {
   nowMs = 0;
-  told: { readonly atMs: number; readonly message: EventMessage }[] = [];
+  messages: { readonly atMs: number; readonly message: EventMessage }[] = [];
   private readonly host: Host;
   private readonly answers: unknown[] = [];
   private turns: { readonly dueMs: number; readonly turn: () => void }[] = [];
@@ -65,7 +65,7 @@ class Recorder {
       this.answers.push(message.answer.value);
       return;
     }
-    this.told.push({
+    this.messages.push({
       atMs: this.nowMs,
       message: message.name === 'frame' ? copyOf(message) : message,
     });
@@ -96,7 +96,7 @@ export function recordOpening(
   const fromMs = recorder.nowMs;
   recorder.ask('transport.play', null);
   recorder.wait(lastsMs);
-  const [ready, ...told] = recorder.told;
+  const [ready, ...messages] = recorder.messages;
   assert(
     ready?.message.name === 'host.ready',
     'the first message from a host announces that it is ready',
@@ -106,7 +106,7 @@ export function recordOpening(
     ready: ready.message,
     request,
     answer,
-    told: told
+    messages: messages
       .filter(({ message }) => message.name !== 'transport.state' || message.payload.playing)
       .map(({ atMs, message }) => ({ atMs: sinceMs(atMs), message })),
   };

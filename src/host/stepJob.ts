@@ -22,8 +22,8 @@ const BEFORE_ARRIVAL_US = 1;
 
 export function stepForward(run: Run, look: Observers, by: StepBy): Job {
   if (by !== 'message') return runToStep(run, look, by);
-  const isAtDoor = look.nextArrivalUs(run.cursor.world) <= run.nowUs + BEFORE_ARRIVAL_US;
-  return isAtDoor
+  const isAboutToArrive = look.nextArrivalUs(run.cursor.world) <= run.nowUs + BEFORE_ARRIVAL_US;
+  return isAboutToArrive
     ? chainJobs(runToStep(run, look, by), () => approach(run, look))
     : approach(run, look);
 }
@@ -34,8 +34,11 @@ function approach(run: Run, look: Observers): Job {
   return {
     work() {
       for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
-        const doorUs = Math.min(quietUs, look.nextArrivalUs(run.cursor.world) - BEFORE_ARRIVAL_US);
-        if (doorUs <= run.nowUs || run.advance(doorUs, 1)) return true;
+        const beforeArrivalUs = Math.min(
+          quietUs,
+          look.nextArrivalUs(run.cursor.world) - BEFORE_ARRIVAL_US,
+        );
+        if (beforeArrivalUs <= run.nowUs || run.advance(beforeArrivalUs, 1)) return true;
       }
       return false;
     },

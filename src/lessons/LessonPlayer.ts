@@ -41,9 +41,9 @@ export class LessonPlayer {
   /** The result of simulating ahead to the event that the next lesson step waits for. */
   private ahead: Lookahead | null = null;
   /** A request counter, used to discard the results of superseded requests. */
-  private wish = 0;
+  private lastRequestId = 0;
   /** A second lesson player, which runs ahead in the background with another seed. */
-  private scout: LessonPlayer | null = null;
+  private backgroundPlayer: LessonPlayer | null = null;
 
   constructor(host: LessonHost) {
     this.host = host;
@@ -52,11 +52,11 @@ export class LessonPlayer {
 
   /** @param at index of the first step to show; earlier steps are treated as solved */
   async open(lesson: Lesson, at: number, seed: number): Promise<void> {
-    this.scout?.close();
+    this.backgroundPlayer?.close();
     this.places = [];
     const facts = await this.world.open(lesson, seed, lesson.script ?? [], {});
     if (facts === null) return;
-    await this.tell({ ...UNTOUCHED, lesson, seed, facts }, at === 0);
+    await this.showStep({ ...UNTOUCHED, lesson, seed, facts }, at === 0);
     const last = Math.min(at, lesson.steps.length - 1);
     for (let step = 1; step <= last; step++) await this.pass(step === last);
   }
@@ -68,7 +68,7 @@ export class LessonPlayer {
    */
   close(): SuspendedLesson | null {
     const { state, places } = this;
-    this.stray();
+    this.cancelPendingStep();
     this.state = null;
     return state && { state, places };
   }
@@ -84,9 +84,9 @@ export class LessonPlayer {
   }
 
   /** Cancels the pending lesson step, because the run has diverged from the lesson. */
-  stray(): void {
-    this.scout?.close();
-    this.wish++;
+  cancelPendingStep(): void {
+    this.backgroundPlayer?.close();
+    this.lastRequestId++;
     this.ahead = null;
   }
 
@@ -95,7 +95,7 @@ export class LessonPlayer {
    * step.
    */
   giveUp(): void {
-    this.stray();
+    this.cancelPendingStep();
     if (this.state !== null) this.set({ ...this.state, phase: 'missed' });
   }
 
@@ -120,21 +120,24 @@ export class LessonPlayer {
 
   /** Rewinds to an earlier step. Actions taken after that step are kept as a separate branch. */
   async goTo(at: number): Promise<void> {
-    const former = this.places[at];
+    const previous = this.places[at];
     const { state } = this;
-    if (former === undefined || state === null) return;
-    this.stray();
-    const { wish } = this;
+    if (previous === undefined || state === null) return;
+    this.cancelPendingStep();
+    const { lastRequestId } = this;
     if (state.first !== null) this.world.forget();
-    const isThere = await this.world.goTo(former.place);
-    if (wish !== this.wish) return;
+    const isThere = await this.world.goTo(previous.place);
+    if (lastRequestId !== this.lastRequestId) return;
     if (!isThere) return this.giveUp();
     this.places.length = at;
-    const { bets, missed, truths, round } = state;
+    const { predictions, missed, correctOptions, round } = state;
     // Discard any attempt at the lesson's task that was interrupted before its result was known.
     const tries = state.tries.filter(({ isSolved }) => isSolved !== null);
     const others = at === state.at ? state.others : [];
-    await this.tell({ ...former.state, bets, tries, missed, truths, round, others }, true);
+    await this.showStep(
+      { ...previous.state, predictions, tries, missed, correctOptions, round, others },
+      true,
+    );
   }
 
   /** Repeats the prediction questions that the learner answered incorrectly. */
@@ -144,9 +147,9 @@ export class LessonPlayer {
     const [first] = round;
     if (state === null || first === undefined) return;
     const bets = Object.fromEntries(
-      Object.entries(state.bets).filter(([place]) => !round.includes(Number(place))),
+      Object.entries(state.predictions).filter(([place]) => !round.includes(Number(place))),
     );
-    this.state = { ...state, bets, round };
+    this.state = { ...state, predictions: bets, round };
     await this.goTo(first);
   }
 
@@ -156,13 +159,13 @@ export class LessonPlayer {
     const fromUs = state && failedOverSince(state);
     const place = this.places[state?.at ?? -1]?.place;
     if (state === null || fromUs === null || place === undefined) return;
-    const wish = ++this.wish;
+    const requestId = ++this.lastRequestId;
     await this.host.ask('transport.seek', { atUs: fromUs });
     this.world.nowUs = place.atUs;
     this.ahead = aheadOf(state.facts, place.atUs);
     this.set({ ...state, phase: 'moving' });
     await this.host.play([realTimeSegment(fromUs, place.atUs)]);
-    if (wish !== this.wish) return;
+    if (requestId !== this.lastRequestId) return;
     this.set({ ...state, phase: 'told' });
     await this.setOut(state);
   }
@@ -176,29 +179,29 @@ export class LessonPlayer {
   async repeat(seed?: number): Promise<void> {
     const { state } = this;
     if (state === null || !canRepeat(state)) return;
-    const wish = ++this.wish;
+    const requestId = ++this.lastRequestId;
     const first = state.first ?? state.facts;
     this.ahead = null;
     this.set({ ...state, first, phase: 'moving' });
-    const scout = new LessonPlayer({ ...this.host, changed: () => {} });
-    this.scout = scout;
-    const fromUs = await scout.redo(
+    const backgroundPlayer = new LessonPlayer({ ...this.host, changed: () => {} });
+    this.backgroundPlayer = backgroundPlayer;
+    const fromUs = await backgroundPlayer.redo(
       this.places,
       state,
       seed ?? state.seed + state.others.length + 1,
     );
-    const end = scout.state;
-    if (wish !== this.wish || end === null) return;
+    const end = backgroundPlayer.state;
+    if (requestId !== this.lastRequestId || end === null) return;
     if (end.at < state.at) return this.set({ ...state, first, phase: 'missed' });
     const { facts, isElse } = end;
-    const untilUs = scout.world.nowUs;
-    await scout.world.goTo({ ...scout.world.place, atUs: fromUs });
-    if (wish !== this.wish) return;
+    const untilUs = backgroundPlayer.world.nowUs;
+    await backgroundPlayer.world.goTo({ ...backgroundPlayer.world.place, atUs: fromUs });
+    if (requestId !== this.lastRequestId) return;
     this.ahead = aheadOf(facts, untilUs);
     const { latencyUs } = facts.setup.network;
     const beats = planSlowSegments({ fromUs, untilUs, events: facts.events, latencyUs }, REPEAT_S);
     await this.host.play(shortened(beats, REPEAT_S));
-    if (wish !== this.wish) return;
+    if (requestId !== this.lastRequestId) return;
     const others = [...state.others, facts];
     this.set({ ...state, first, facts, isElse, others, phase: 'told' });
   }
@@ -210,7 +213,7 @@ export class LessonPlayer {
    */
   async redo(
     places: SuspendedLesson['places'],
-    { lesson, at, deeds }: LessonState,
+    { lesson, at, actions }: LessonState,
     seed: number,
   ): Promise<number> {
     const bet = predictionBefore(lesson, at);
@@ -223,11 +226,11 @@ export class LessonPlayer {
     const facts = await this.world.open(lesson, seed, script, changes);
     if (facts === null) return 0;
     const openedUs = this.world.nowUs;
-    await this.tell({ ...UNTOUCHED, lesson, seed, facts, at: from, deeds }, false);
+    await this.showStep({ ...UNTOUCHED, lesson, seed, facts, at: from, actions }, false);
     for (let step = from; step < at; step++) await this.pass(false);
     const isReopened = lesson.steps
       .slice(bet, at)
-      .some(({ again }, place) => (place > 0 && again) || isOpening(deeds[bet + place]));
+      .some(({ again }, place) => (place > 0 && again) || isOpening(actions[bet + place]));
     return isReopened ? openedUs : (this.places[bet]?.place.atUs ?? openedUs);
   }
 
@@ -237,12 +240,12 @@ export class LessonPlayer {
    * @param option the chosen option, or -1 if a class answered by a show of hands
    * @param leaves false to stay paused for discussion
    */
-  async bet(option: number, leaves = true): Promise<void> {
+  async predict(option: number, leaves = true): Promise<void> {
     const { state } = this;
     if (state === null) return;
-    const told = { ...state, bets: { ...state.bets, [state.at]: option } };
-    this.set(told);
-    if (leaves && !isAsked(told)) await this.leave(true);
+    const answered = { ...state, predictions: { ...state.predictions, [state.at]: option } };
+    this.set(answered);
+    if (leaves && !isAsked(answered)) await this.leave(true);
   }
 
   /**
@@ -252,7 +255,7 @@ export class LessonPlayer {
   async actDone(act: LessonAction): Promise<void> {
     const { state } = this;
     if (isOpening(act) || state === null) return this.act(act);
-    this.state = { ...state, deeds: { ...state.deeds, [state.at]: act } };
+    this.state = { ...state, actions: { ...state.actions, [state.at]: act } };
     this.note(act.says);
     await this.goOn();
   }
@@ -260,8 +263,8 @@ export class LessonPlayer {
   /** Performs one of the actions that the current lesson step offers, then continues the lesson. */
   async act(act: LessonAction, travels = true, plays = true): Promise<void> {
     if (this.state === null) return;
-    const { at, deeds } = this.state;
-    const state = { ...this.state, deeds: { ...deeds, [at]: act } };
+    const { at, actions } = this.state;
+    const state = { ...this.state, actions: { ...actions, [at]: act } };
     this.state = state;
     if (isOpening(act)) {
       const script = act.script ?? this.step?.again ?? state.lesson.script ?? [];
@@ -289,11 +292,12 @@ export class LessonPlayer {
    * continues. Otherwise the run advances until the reply arrives.
    */
   async tryTyped(): Promise<void> {
-    const { state, step, wish } = this;
+    const { state, step, lastRequestId } = this;
     const goal = state?.lesson.steps[nextStepIndex(state)]?.waits;
     const isReached = await this.world.isReachedByLine(goal);
     const act = step?.acts?.[0];
-    if (isReached && wish === this.wish && act !== undefined) await this.actDone(act);
+    if (isReached && lastRequestId === this.lastRequestId && act !== undefined)
+      await this.actDone(act);
   }
 
   /** Continues the lesson after an action that the current step did not offer. */
@@ -310,9 +314,10 @@ export class LessonPlayer {
   private async pass(plays: boolean): Promise<void> {
     const { step, state } = this;
     if (step === undefined || state === null) return;
-    if (needsPrediction(state)) this.set({ ...state, bets: { ...state.bets, [state.at]: -1 } });
-    const usual = step.acts?.find(({ solves }) => solves) ?? step.acts?.[0];
-    const act = state.deeds[state.at] ?? usual;
+    if (needsPrediction(state))
+      this.set({ ...state, predictions: { ...state.predictions, [state.at]: -1 } });
+    const typical = step.acts?.find(({ solves }) => solves) ?? step.acts?.[0];
+    const act = state.actions[state.at] ?? typical;
     if (act !== undefined) await this.act(act, false, plays);
     else await this.goOn(false, plays);
   }
@@ -325,13 +330,13 @@ export class LessonPlayer {
   }
 
   /** Shows a step at the run's current position, and starts playing towards the next step. */
-  private async tell(state: LessonState, plays: boolean): Promise<void> {
+  private async showStep(state: LessonState, plays: boolean): Promise<void> {
     this.places[state.at] = { state, place: this.world.place };
     this.ahead = null;
     this.set({
       ...state,
       missed: missedAt(state),
-      truths: correctOptionsAt(state),
+      correctOptions: correctOptionsAt(state),
       tries: evaluateLastAttempt(state),
     });
     if (plays) await this.setOut(state);
@@ -351,20 +356,20 @@ export class LessonPlayer {
     const { state } = this;
     const next = state?.lesson.steps[nextStepIndex(state)];
     if (state === null || next === undefined) return;
-    const wish = ++this.wish;
+    const requestId = ++this.lastRequestId;
     if (next.again !== undefined) {
       const { lesson, seed } = state;
       const facts = await this.world.open(lesson, seed, next.again, next.world);
-      if (wish !== this.wish) return;
+      if (requestId !== this.lastRequestId) return;
       if (facts === null) return this.giveUp();
-      return this.tell(stepAfter(state, facts, false), plays);
+      return this.showStep(stepAfter(state, facts, false), plays);
     }
     await this.world.comeBack();
     this.ahead = await lookFor(this.host, next);
-    if (wish !== this.wish) return;
+    if (requestId !== this.lastRequestId) return;
     if (this.ahead === null) return this.set({ ...state, phase: 'missed' });
     await this.travel(this.ahead, plays);
-    if (wish === this.wish && this.state) this.set({ ...this.state, phase: 'there' });
+    if (requestId === this.lastRequestId && this.state) this.set({ ...this.state, phase: 'there' });
   }
 
   private async travel(ahead: Lookahead, plays: boolean): Promise<void> {
@@ -384,7 +389,7 @@ export class LessonPlayer {
     if (ahead === null || state === null || step === undefined) return;
     const facts = this.world.factsOf(ahead, state.facts);
     const isElse = step.waits !== undefined && ahead.foundUs.length === 0;
-    await this.tell(stepAfter(state, facts, isElse), plays);
+    await this.showStep(stepAfter(state, facts, isElse), plays);
   }
 
   private set(state: LessonState): void {

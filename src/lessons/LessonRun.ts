@@ -96,7 +96,7 @@ export class LessonRun {
    */
   private async isAt({ setup, inputs, opensAtUs }: LessonPosition): Promise<boolean> {
     if (JSON.stringify(setup) !== JSON.stringify(this.setup)) return false;
-    await this.look();
+    await this.refresh();
     const before = (all: readonly TimedInput[]): string =>
       JSON.stringify(all.filter(({ atUs }) => atUs < opensAtUs));
     return before(inputs) === before(this.inputs);
@@ -120,7 +120,7 @@ export class LessonRun {
    * actions must be applied at that time.
    */
   async comeBack(): Promise<void> {
-    const nowUs = await this.look();
+    const nowUs = await this.refresh();
     if (nowUs !== null && nowUs !== this.nowUs)
       await this.host.ask('transport.seek', { atUs: this.nowUs });
   }
@@ -131,7 +131,7 @@ export class LessonRun {
    *
    * @returns the run's current time
    */
-  private async look(): Promise<number | null> {
+  private async refresh(): Promise<number | null> {
     const here = await this.host.ask('run.ahead', { waits: [], withinUs: 0 });
     if (!here.ok) return null;
     this.inputs = here.value.inputs;
@@ -150,7 +150,7 @@ export class LessonRun {
     const later = steps.filter(({ atUs, input }) => atUs > 0 || input.type === 'network.latency');
     for (const step of steps)
       if (!later.includes(step)) await this.host.ask('input.give', step.input);
-    await this.look();
+    await this.refresh();
     if (later.length === 0) return;
     const schedule = [
       ...this.inputs.filter(({ atUs }) => atUs >= nowUs),
@@ -160,7 +160,7 @@ export class LessonRun {
       atUs: nowUs,
       inputs: schedule.toSorted((a, b) => a.atUs - b.atUs),
     });
-    await this.look();
+    await this.refresh();
   }
 
   /**
@@ -181,16 +181,16 @@ export class LessonRun {
    * Returns the run's state at the end of a look-ahead (a simulation that runs ahead without being
    * displayed). Events from before a restart or rewind are discarded.
    */
-  factsOf({ summary, events, replies }: Lookahead, former: RunFacts): RunFacts {
+  factsOf({ summary, events, replies }: Lookahead, previous: RunFacts): RunFacts {
     const { setup, opensAtUs } = this;
-    const isOther = setup !== former.setup || (events[0]?.atUs ?? Infinity) < lastOf(former);
-    const before = isOther ? [] : former.events;
+    const isOther = setup !== previous.setup || (events[0]?.atUs ?? Infinity) < lastOf(previous);
+    const before = isOther ? [] : previous.events;
     return {
-      setup: setup ?? former.setup,
+      setup: setup ?? previous.setup,
       summary,
       sinceUs: opensAtUs,
       events: [...before, ...events].filter(({ atUs }) => atUs >= opensAtUs),
-      replies: isOther ? replies : [...former.replies, ...replies],
+      replies: isOther ? replies : [...previous.replies, ...replies],
     };
   }
 }

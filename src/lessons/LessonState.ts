@@ -25,16 +25,16 @@ export interface LessonState {
    * The option chosen for each prediction question, by step index. -1 means that a class voted by a
    * show of hands.
    */
-  readonly bets: Readonly<Record<number, number>>;
+  readonly predictions: Readonly<Record<number, number>>;
   /**
    * The actions taken, by step index. A step has no entry if the learner did something that the
    * step did not offer.
    */
-  readonly deeds: Readonly<Record<number, LessonAction>>;
+  readonly actions: Readonly<Record<number, LessonAction>>;
   /** Step indices of the prediction questions that the learner answered incorrectly. */
   readonly missed: readonly number[];
   /** The correct option of each resolved prediction question, by step index. */
-  readonly truths: Readonly<Record<number, Option>>;
+  readonly correctOptions: Readonly<Record<number, Option>>;
   /**
    * Step indices of the prediction questions being repeated after wrong answers, or null on the
    * first pass through the lesson.
@@ -60,20 +60,20 @@ export interface Attempt {
   readonly isSolved: boolean | null;
 }
 
-type Asking = Pick<LessonState, 'lesson' | 'at' | 'bets' | 'phase' | 'first'>;
+type Asking = Pick<LessonState, 'lesson' | 'at' | 'predictions' | 'phase' | 'first'>;
 
 /** Whether the step's prediction question is still unanswered. */
-export function needsPrediction({ lesson, at, bets }: Asking): boolean {
-  return lesson.steps[at]?.bet !== undefined && bets[at] === undefined;
+export function needsPrediction({ lesson, at, predictions }: Asking): boolean {
+  return lesson.steps[at]?.bet !== undefined && predictions[at] === undefined;
 }
 
 /**
  * Whether the prediction question is on screen. It stays on screen until the run continues, so that
  * a teacher can take a show of hands and choose an answer.
  */
-export function isQuestionOpen({ lesson, at, bets, phase, first }: Asking): boolean {
+export function isQuestionOpen({ lesson, at, predictions, phase, first }: Asking): boolean {
   const { bet, acts = [] } = lesson.steps[at] ?? {};
-  const isUnsaid = bets[at] === undefined || (bets[at] === -1 && acts.length < 2);
+  const isUnsaid = predictions[at] === undefined || (predictions[at] === -1 && acts.length < 2);
   return bet !== undefined && phase === 'told' && first === null && isUnsaid;
 }
 
@@ -87,10 +87,10 @@ export function isAsked(state: Asking): boolean {
  * Whether the lesson can be rerun up to this step with another seed. This requires that all of the
  * learner's actions so far were recorded.
  */
-export function canRepeat({ lesson, at, phase, first, deeds }: LessonState): boolean {
+export function canRepeat({ lesson, at, phase, first, actions }: LessonState): boolean {
   const isKnown = lesson.steps
     .slice(0, at)
-    .every(({ acts }, place) => acts === undefined || deeds[place] !== undefined);
+    .every(({ acts }, place) => acts === undefined || actions[place] !== undefined);
   const isBusy = phase === 'missed' || (first !== null && phase === 'moving');
   return lesson.steps[at]?.reveals === true && isKnown && !isBusy;
 }
@@ -136,7 +136,7 @@ export function offersChoice(step: Step | undefined): boolean {
  * Returns the index of the last step that offers a choice of actions, which is where the learner
  * restarts for another attempt.
  */
-export function puzzleOf({ steps }: Lesson): number {
+export function retryStepOf({ steps }: Lesson): number {
   return Math.max(0, steps.findLastIndex(offersChoice));
 }
 
@@ -157,10 +157,10 @@ export function correctOptionOf(
 export function ownAnswer({
   lesson,
   at,
-  bets,
-}: Pick<LessonState, 'lesson' | 'at' | 'bets'>): Option | undefined {
+  predictions,
+}: Pick<LessonState, 'lesson' | 'at' | 'predictions'>): Option | undefined {
   const asked = predictionBefore(lesson, at);
-  return lesson.steps[asked]?.bet?.options[bets[asked] ?? -1];
+  return lesson.steps[asked]?.bet?.options[predictions[asked] ?? -1];
 }
 
 /**

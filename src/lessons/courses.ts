@@ -3,12 +3,12 @@ import { DELAY } from './cluster/delay.ts';
 import { MOVING } from './cluster/moving.ts';
 import { RANKS } from './cluster/ranks.ts';
 import { SLOTS } from './cluster/slots.ts';
-import { STRANGERS } from './cluster/strangers.ts';
-import { ANYBODY } from './failover/anybody.ts';
+import { FORMING_A_CLUSTER } from './cluster/strangers.ts';
+import { REPLICA_TAKEOVER } from './failover/anybody.ts';
 import { CUT_OFF } from './failover/cutOff.ts';
 import { HOW_MANY } from './failover/howMany.ts';
 import { ONE_SERVER } from './failover/oneServer.ts';
-import { PATIENCE } from './failover/patience.ts';
+import { NODE_TIMEOUT } from './failover/patience.ts';
 import { TAKEOVER } from './failover/takeover.ts';
 import { GOSSIP } from './large/gossip.ts';
 import { RACK } from './large/rack.ts';
@@ -25,7 +25,7 @@ import { NEWCOMER } from './replication/newcomer.ts';
 import { PLAIN } from './replication/plain.ts';
 import { RETURNER } from './replication/returner.ts';
 import { QUORUM } from './sentinel/quorum.ts';
-import { WITNESS } from './sentinel/witness.ts';
+import { WHO_DECIDES } from './sentinel/witness.ts';
 import { LIBRARY } from './stories/library.ts';
 import { ONE_KEY } from './stories/oneKey.ts';
 import { PAYMENT } from './stories/payment.ts';
@@ -36,18 +36,18 @@ export const COURSES: readonly Course[] = [
   {
     name: 'failover',
     title: { en: 'How Redis fails over', zh: 'Redis 故障转移原理' },
-    lessons: [ONE_SERVER, TAKEOVER, PATIENCE, HOW_MANY, CUT_OFF, ANYBODY],
+    lessons: [ONE_SERVER, TAKEOVER, NODE_TIMEOUT, HOW_MANY, CUT_OFF, REPLICA_TAKEOVER],
   },
   {
     name: 'replication',
     title: { en: 'Replication', zh: '主从复制' },
     lessons: [PLAIN, NEWCOMER, RETURNER, LAST_WRITES],
   },
-  { name: 'sentinel', title: { en: 'Sentinel', zh: '哨兵' }, lessons: [WITNESS, QUORUM] },
+  { name: 'sentinel', title: { en: 'Sentinel', zh: '哨兵' }, lessons: [WHO_DECIDES, QUORUM] },
   {
     name: 'cluster',
     title: { en: 'Cluster', zh: '集群' },
-    lessons: [SLOTS, STRANGERS, DELAY, RANKS, MOVING],
+    lessons: [SLOTS, FORMING_A_CLUSTER, DELAY, RANKS, MOVING],
   },
   { name: 'large', title: { en: 'Large clusters', zh: '大集群' }, lessons: [GOSSIP, RACK] },
   {

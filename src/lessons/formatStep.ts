@@ -13,16 +13,16 @@ export type FormatMetric = (value: number, unit: ClaimMetric['unit']) => string;
  * shown as a dash.
  */
 export function formatStep(
-  said: LocalizedText,
+  text: LocalizedText,
   language: keyof LocalizedText,
   facts: RunFacts,
-  say: FormatMetric,
+  format: FormatMetric,
 ): string {
-  return said[language].replaceAll(/\{(\w+)\}/g, (_, name: string) => {
+  return text[language].replaceAll(/\{(\w+)\}/g, (_, name: string) => {
     if (name === REPLY) return lastReply(facts);
     const figure = CLAIM_METRICS[name as ClaimMetricName] as ClaimMetric | undefined;
     const value = figure?.read(facts) ?? null;
-    return figure === undefined || value === null ? '–' : say(value, figure.unit);
+    return figure === undefined || value === null ? '–' : format(value, figure.unit);
   });
 }
 
@@ -35,13 +35,13 @@ function lastReply({ replies }: RunFacts): string {
  * Finds the last metric in a step's text whose value differs between runs with different seeds, and
  * returns its range. Falls back to the elapsed time, and returns null if the runs are identical.
  */
-export function spreadIn(sentence: string, runs: readonly RunFacts[], say: FormatMetric) {
+export function spreadIn(sentence: string, runs: readonly RunFacts[], format: FormatMetric) {
   for (const name of ['elapsed', ...placeholdersIn(sentence)].toReversed()) {
     if (name === REPLY) return null;
     const { read, unit }: ClaimMetric = CLAIM_METRICS[name as ClaimMetricName];
     const values = runs.flatMap((facts) => read(facts) ?? []);
     if (values.length === 0) continue;
-    const [least, most] = [say(Math.min(...values), unit), say(Math.max(...values), unit)];
+    const [least, most] = [format(Math.min(...values), unit), format(Math.max(...values), unit)];
     if (least !== most) return { least, most, isElapsed: name === 'elapsed' };
   }
   return null;

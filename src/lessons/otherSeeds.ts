@@ -36,15 +36,18 @@ export async function playOtherSeeds(
       return answer;
     };
     for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
-      const scout = new LessonPlayer({
+      const backgroundPlayer = new LessonPlayer({
         ask,
         opened: ignore,
         play: async () => {},
         changed: ignore,
       });
-      await scout.redo(places, state, seed);
+      await backgroundPlayer.redo(places, state, seed);
       if (failures.length > 0) return;
-      onPlayed({ seed, facts: scout.state?.at === state.at ? scout.state.facts : null });
+      onPlayed({
+        seed,
+        facts: backgroundPlayer.state?.at === state.at ? backgroundPlayer.state.facts : null,
+      });
     }
   };
   await Promise.all(hosts.map(workOn));

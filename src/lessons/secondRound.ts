@@ -28,10 +28,12 @@ export function missedAt(state: LessonState): readonly number[] {
  * Returns the correct option of each prediction question so far, including the question whose
  * answer this step reveals.
  */
-export function correctOptionsAt(state: LessonState): LessonState['truths'] {
-  const { lesson, at, facts, truths } = state;
-  const truth = lesson.steps[at]?.reveals === true ? correctOptionOf(state, facts) : undefined;
-  return truth === undefined ? truths : { ...truths, [predictionBefore(lesson, at)]: truth };
+export function correctOptionsAt(state: LessonState): LessonState['correctOptions'] {
+  const { lesson, at, facts, correctOptions } = state;
+  const correct = lesson.steps[at]?.reveals === true ? correctOptionOf(state, facts) : undefined;
+  return correct === undefined
+    ? correctOptions
+    : { ...correctOptions, [predictionBefore(lesson, at)]: correct };
 }
 
 export interface ResolvedPrediction {
@@ -41,8 +43,8 @@ export interface ResolvedPrediction {
    * questions are the same, the step's text.
    */
   readonly about: LocalizedText;
-  readonly said: Option;
-  readonly truth: Option;
+  readonly predicted: Option;
+  readonly correct: Option;
 }
 
 /** Maximum number of predictions in the end-of-lesson review. */
@@ -54,18 +56,18 @@ const REVIEWED_MAX = 3;
  */
 export function reviewPredictions({
   lesson,
-  bets,
-  truths,
+  predictions,
+  correctOptions,
 }: LessonState): readonly ResolvedPrediction[] {
   const questions = lesson.steps.flatMap(({ bet }) => bet?.asks.en ?? []);
   const all = lesson.steps.flatMap(({ bet, says }, place) => {
-    const [said, truth] = [bet?.options[bets[place] ?? -1], truths[place]];
-    if (bet === undefined || said === undefined || truth === undefined) return [];
+    const [predicted, correct] = [bet?.options[predictions[place] ?? -1], correctOptions[place]];
+    if (bet === undefined || predicted === undefined || correct === undefined) return [];
     const isOwn = questions.indexOf(bet.asks.en) === questions.lastIndexOf(bet.asks.en);
-    return [{ place, about: isOwn ? bet.asks : says, said, truth }];
+    return [{ place, about: isOwn ? bet.asks : says, predicted, correct }];
   });
   return all
-    .toSorted((a, b) => Number(a.said === a.truth) - Number(b.said === b.truth))
+    .toSorted((a, b) => Number(a.predicted === a.correct) - Number(b.predicted === b.correct))
     .slice(0, REVIEWED_MAX)
     .toSorted((a, b) => a.place - b.place);
 }

@@ -179,7 +179,7 @@ export interface Diagnosis {
   /** The time in the run that was diagnosed. */
   readonly atUs: number;
   /** The symptom, or null if clients are unaffected. */
-  readonly harm: Symptom | null;
+  readonly symptom: Symptom | null;
   /** Time in µs from `atUs` until the symptom ends on its own, or -1 if it persists. */
   readonly passesAfterUs: number;
   /**

@@ -18,13 +18,13 @@ export interface Opening {
    * The recorded messages in time order, with times measured from the `transport.play` request that
    * started playback.
    */
-  readonly told: readonly { readonly atMs: number; readonly message: EventMessage }[];
+  readonly messages: readonly { readonly atMs: number; readonly message: EventMessage }[];
 }
 
-export interface OpeningJson extends Omit<Opening, 'told'> {
+export interface OpeningJson extends Omit<Opening, 'messages'> {
   /**
    * The recorded messages. A frame message is replaced by a number, which is the length in bytes of
    * that frame's binary data after the JSON.
    */
-  readonly told: readonly { readonly atMs: number; readonly message: EventMessage | number }[];
+  readonly messages: readonly { readonly atMs: number; readonly message: EventMessage | number }[];
 }

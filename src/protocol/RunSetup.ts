@@ -174,7 +174,7 @@ export const NO_WORKLOAD: WorkloadSetup = {
 
 /** Returns the same workload without `fixedAddress`. */
 export function withoutFixedAddress({
-  fixedAddress: _former,
+  fixedAddress: _previous,
   ...workload
 }: WorkloadSetup): WorkloadSetup {
   return workload;

@@ -138,14 +138,14 @@ export interface SentinelFailover extends Failover {
    * The number of other replicas that were sent REPLICAOF for the new master, and how many of them
    * already replicate from it.
    */
-  readonly told: number;
+  readonly instructed: number;
   readonly following: number;
   /** The time at which the leader finished reconfiguring the other replicas. */
   readonly reconfiguredAtUs: number;
   /** The time at which the last running Sentinel began directing clients to the new master. */
   readonly switchedAtUs: number;
   /** Why the Sentinels failed over a healthy master without any fault, or null. */
-  readonly unrest: NeedlessFailoverCause | null;
+  readonly needlessCause: NeedlessFailoverCause | null;
   readonly waitingFor: SentinelWait | null;
 }
 
@@ -176,10 +176,10 @@ export interface SentinelWait {
   /** Key count of the replica selected for promotion, if it explains why the failover waits. */
   readonly keys: number;
   /** Replicas that cannot be promoted now, with the reason for each. */
-  readonly unfit: readonly UnfitReplica[];
+  readonly unfit: readonly IneligibleReplica[];
 }
 
-export interface UnfitReplica {
+export interface IneligibleReplica {
   readonly node: NodeIndex;
   readonly reason: PromotionCause;
 }
@@ -206,7 +206,7 @@ export interface FailoverWait {
   readonly keys: number;
   readonly ageUs: number;
   /** Why the candidate replica was out of sync while its master was up; null if it was not. */
-  readonly trouble: SyncCause | null;
+  readonly syncProblem: SyncCause | null;
   /** Why a master denied the candidate its vote, or null if none did. */
   readonly denial: VoteDenial | null;
   readonly denier: NodeIndex;
@@ -313,7 +313,7 @@ export interface MasterPath {
   /** The node that the clients connect to, or -1 if they have not discovered it yet. */
   readonly node: NodeIndex;
   /** The Sentinel that supplied the address, or -1 if the address is hard-coded. */
-  readonly toldBy: NodeIndex;
+  readonly reportedBy: NodeIndex;
   /** Whether the clients are currently looking up the master. */
   readonly isSearching: boolean;
 }

@@ -99,7 +99,7 @@ const RACK_LOST: Scenario = {
   ),
 };
 
-const DROWNED: Scenario = {
+const GOSSIP_OVERLOAD: Scenario = {
   name: 'drowned',
   about: {
     en: 'In a cluster of 1000 nodes, A is killed at 10 s. A short timeout speeds up the failover but adds constant heartbeat traffic: compare the messages per second. At 5000 ms, the simulation may run slower than real time.',
@@ -118,4 +118,4 @@ const DROWNED: Scenario = {
   ),
 };
 
-export const LARGE_SCENARIOS: readonly Scenario[] = [THOUSAND, RACK_LOST, DROWNED];
+export const LARGE_SCENARIOS: readonly Scenario[] = [THOUSAND, RACK_LOST, GOSSIP_OVERLOAD];

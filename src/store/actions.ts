@@ -30,15 +30,15 @@ const PLAYBACK_REQUESTS: ReadonlySet<RequestName> = new Set([
   'transport.runUntil',
   'transport.step',
 ]);
-let timesSteered = 0;
+let playbackControlCount = 0;
 
 /**
  * Returns a function that reports whether the user has played, paused or stepped since this call.
  * Used by tasks that start playback when they finish.
  */
 export function watchPlaybackControl(): () => boolean {
-  const before = timesSteered;
-  return () => timesSteered !== before;
+  const before = playbackControlCount;
+  return () => playbackControlCount !== before;
 }
 
 /** Sends a request to the host, and shows a notice if it is rejected. */
@@ -46,13 +46,13 @@ export async function requestOrNotify<K extends RequestName>(
   name: K,
   payload: Requests[K][0],
 ): Promise<Answer<Requests[K][1]>> {
-  if (PLAYBACK_REQUESTS.has(name)) timesSteered++;
+  if (PLAYBACK_REQUESTS.has(name)) playbackControlCount++;
   const answer = await askHost(name, payload);
   if (answer.ok) endNotice('deed');
   // Show no notice for an engine crash, because it has its own screen, which may appear shortly
   // after this reply.
-  const isTold = runStore.getState().phase === 'crashed';
-  if (!answer.ok && !isTold && answer.error.code !== 'crashed') notifyRefusal(answer.error);
+  const isReported = runStore.getState().phase === 'crashed';
+  if (!answer.ok && !isReported && answer.error.code !== 'crashed') notifyRefusal(answer.error);
   return answer;
 }
 
@@ -110,12 +110,12 @@ export function togglePlaying(): void {
   void requestOrNotify(playing ? 'transport.pause' : 'transport.play', null);
 }
 
-let speedOrdered: number | null = null;
+let pendingSpeed: number | null = null;
 
 export function setSpeed(speed: number): void {
-  speedOrdered = speed;
+  pendingSpeed = speed;
   void requestOrNotify('transport.speed', { speed }).then(() => {
-    if (speedOrdered === speed) speedOrdered = null;
+    if (pendingSpeed === speed) pendingSpeed = null;
   });
 }
 
@@ -124,7 +124,7 @@ export function setSpeed(speed: number): void {
  * host to confirm it.
  */
 export function requestedSpeed(): number {
-  return speedOrdered ?? runStore.getState().transport.speed;
+  return pendingSpeed ?? runStore.getState().transport.speed;
 }
 
 export function switchBranch(branch: number): void {
@@ -205,7 +205,7 @@ export function applyOpenedRun(opened: RunOpened): void {
     linkError: null,
     crash: null,
     diagnosis: null,
-    survey: null,
+    resilience: null,
     generation: state.generation + 1,
   }));
 }

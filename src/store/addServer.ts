@@ -88,21 +88,21 @@ const INSTANCE_SPECIFIC = /^sentinel (myid|known-|announce-|(current|config|lead
  * updated with the current addresses of the masters and replicas, through which it discovers the
  * other Sentinels.
  *
- * @param told the first Sentinel's configuration
+ * @param options the first Sentinel's configuration
  * @param views the running Sentinels' views of each master
  * @param masters the running masters, used as a fallback if no Sentinel has a view
  */
 export function newSentinel(
   cards: readonly KnownNode[],
-  told: Readonly<Record<string, string>>,
+  options: Readonly<Record<string, string>>,
   views: readonly SentinelView[],
   masters: readonly KnownNode[],
 ): ProcessAddInput {
   const names = cards.map(({ name }) => name);
   const config = Object.fromEntries(
-    Object.entries(told).filter(([line]) => !INSTANCE_SPECIFIC.test(line)),
+    Object.entries(options).filter(([line]) => !INSTANCE_SPECIFIC.test(line)),
   );
-  for (const { line, name, ip, port, quorum } of mastersNamed(told)) {
+  for (const { line, name, ip, port, quorum } of mastersNamed(options)) {
     const view = latestOf(views.filter((each) => each.name === name));
     const shard = cards.find((card) => card.ip === ip && card.port === port)?.shard;
     const master = cards[view?.address ?? -1] ?? masters.find((card) => card.shard === shard);

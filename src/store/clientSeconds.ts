@@ -3,7 +3,7 @@
  */
 import type { ClientSecond, HostEvents } from '../protocol/messages.ts';
 
-type Listener = (told: HostEvents['clients.seconds']) => void;
+type Listener = (update: HostEvents['clients.seconds']) => void;
 
 /**
  * Maximum number of seconds to keep, which is more than the charts show. Older seconds are dropped,
@@ -14,10 +14,10 @@ const SECONDS_MAX = 3_600;
 let seconds: readonly ClientSecond[] = [];
 const listeners = new Set<Listener>();
 
-export function applyClientSeconds(told: HostEvents['clients.seconds']): void {
-  const known = told.reset ? [] : seconds;
-  seconds = [...known, ...told.seconds].slice(-SECONDS_MAX);
-  for (const listener of listeners) listener(told);
+export function applyClientSeconds(update: HostEvents['clients.seconds']): void {
+  const known = update.reset ? [] : seconds;
+  seconds = [...known, ...update.seconds].slice(-SECONDS_MAX);
+  for (const listener of listeners) listener(update);
 }
 
 /**

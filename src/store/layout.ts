@@ -59,7 +59,7 @@ export interface LayoutState {
   /** Presentation mode: the current view fills the page, with large text. */
   readonly isPresenting: boolean;
   /** Whether dragging the mouse draws a network partition instead of selecting nodes. */
-  readonly isDrawingWall: boolean;
+  readonly isDrawingPartition: boolean;
 }
 
 export const layoutStore = createStore<LayoutState>()(() => ({
@@ -72,7 +72,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   cover: null,
   dialog: null,
   isPresenting: false,
-  isDrawingWall: false,
+  isDrawingPartition: false,
 }));
 
 export function useLayout<T>(select: (state: LayoutState) => T): T {
@@ -90,9 +90,9 @@ function recallDocks(): readonly DockName[] {
 }
 
 export function setDockOpen(dock: DockName, isOpen: boolean): void {
-  const { openDocks: former } = layoutStore.getState();
-  if (former.includes(dock) === isOpen) return;
-  const openDocks = DOCKS.filter((one) => (one === dock ? isOpen : former.includes(one)));
+  const { openDocks: previous } = layoutStore.getState();
+  if (previous.includes(dock) === isOpen) return;
+  const openDocks = DOCKS.filter((one) => (one === dock ? isOpen : previous.includes(one)));
   remember('openDocks', openDocks);
   layoutStore.setState({ openDocks });
 }
@@ -110,9 +110,9 @@ export function showSheetTab(sheetTab: string): void {
  * is shown as an ordinary tab instead.
  */
 export function coverSide(cover: string | null): void {
-  layoutStore.setState((former) => {
-    const isSheet = former.sheetTab === former.cover;
-    return { cover, sheetTab: cover ?? (isSheet ? 'overview' : former.sheetTab) };
+  layoutStore.setState((previous) => {
+    const isSheet = previous.sheetTab === previous.cover;
+    return { cover, sheetTab: cover ?? (isSheet ? 'overview' : previous.sheetTab) };
   });
 }
 
@@ -141,6 +141,6 @@ export function canOpenStart(): boolean {
   return EMBEDDING === null && !runStore.getState().isLive;
 }
 
-export function setDrawingPartition(isDrawingWall: boolean): void {
-  layoutStore.setState({ isDrawingWall });
+export function setDrawingPartition(isDrawingPartition: boolean): void {
+  layoutStore.setState({ isDrawingPartition });
 }

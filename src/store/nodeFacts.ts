@@ -77,7 +77,7 @@ export function useFactsOf(node: number | null): NodeFacts | null {
 
 let unreadSinceMs = Infinity;
 let lastSerial = -1;
-let former = new Float64Array(0);
+let previous = new Float64Array(0);
 
 /**
  * Reads the node fields from a frame that arrived after its summary, which happens when the host
@@ -99,7 +99,8 @@ export function readNodeFacts(frame: FrameView | null, serial: number): void {
   unreadSinceMs = Infinity;
   lastSerial = serial;
   const count = Math.floor(frame.nodes.length / NodeField.size);
-  if (former.length !== frame.nodes.length) former = new Float64Array(frame.nodes.length).fill(NaN);
+  if (previous.length !== frame.nodes.length)
+    previous = new Float64Array(frame.nodes.length).fill(NaN);
   const before = nodeFactsStore.getState().facts;
   let isChanged = before.length !== count;
   const facts: NodeFacts[] = [];
@@ -108,11 +109,11 @@ export function readNodeFacts(frame: FrameView | null, serial: number): void {
     facts.push(kept ?? readFacts(frame.nodes, node));
     isChanged ||= kept === undefined;
   }
-  former.set(frame.nodes);
+  previous.set(frame.nodes);
   if (isChanged) nodeFactsStore.setState({ facts });
 }
 
 function isUnchanged(nodes: Float64Array, node: number): boolean {
   const at = node * NodeField.size;
-  return FIELDS.every((field) => nodes[at + field] === former[at + field]);
+  return FIELDS.every((field) => nodes[at + field] === previous[at + field]);
 }

@@ -52,10 +52,10 @@ export interface Notice {
 export interface NoticeState {
   readonly latest: Notice | null;
   /** The notices that still apply, by topic. */
-  readonly standing: Readonly<Partial<Record<Topic, Notice>>>;
+  readonly active: Readonly<Partial<Record<Topic, Notice>>>;
 }
 
-export const noticeStore = createStore<NoticeState>()(() => ({ latest: null, standing: {} }));
+export const noticeStore = createStore<NoticeState>()(() => ({ latest: null, active: {} }));
 
 let lastId = 0;
 
@@ -66,10 +66,10 @@ export function notify(
   text = '',
 ): void {
   const topic = TOPICS[code] ?? (ABOUT_FILES.test(code) ? 'file' : 'deed');
-  const known = noticeStore.getState().standing[topic];
+  const known = noticeStore.getState().active[topic];
   const id = known?.code === code ? known.id : ++lastId;
   const latest = { id, topic, code, params, tone, text };
-  noticeStore.setState(({ standing }) => ({ latest, standing: { ...standing, [topic]: latest } }));
+  noticeStore.setState(({ active }) => ({ latest, active: { ...active, [topic]: latest } }));
 }
 
 /**
@@ -85,17 +85,17 @@ const MEGABYTE = 2 ** 20;
 
 /** Dismisses the notice for a topic. */
 export function endNotice(topic: Topic): void {
-  const { standing } = noticeStore.getState();
-  if (standing[topic] === undefined) return;
-  const { [topic]: _ended, ...others } = standing;
-  noticeStore.setState({ standing: others });
+  const { active } = noticeStore.getState();
+  if (active[topic] === undefined) return;
+  const { [topic]: _ended, ...others } = active;
+  noticeStore.setState({ active: others });
 }
 
 /** Dismisses all notices. Called when another run is opened. */
 export function endNotices(): void {
-  noticeStore.setState({ standing: {} });
+  noticeStore.setState({ active: {} });
 }
 
-selectionStore.subscribe(({ group, link }, former) => {
-  if (group !== former.group || link !== former.link) endNotice('deed');
+selectionStore.subscribe(({ group, link }, previous) => {
+  if (group !== previous.group || link !== previous.link) endNotice('deed');
 });

@@ -47,7 +47,7 @@ export interface RunState {
    * The resilience report so far, `asked` while it is awaited, or null if it has not been requested
    * since the user's last action.
    */
-  readonly survey: ResilienceReport | 'asked' | null;
+  readonly resilience: ResilienceReport | 'asked' | null;
   /** Incremented whenever a run is opened. A change invalidates everything that was drawn. */
   readonly generation: number;
 }
@@ -77,7 +77,7 @@ export const runStore = createStore<RunState>()(() => ({
   sharedNote: null,
   sharedTitle: null,
   diagnosis: null,
-  survey: null,
+  resilience: null,
   generation: 0,
 }));
 

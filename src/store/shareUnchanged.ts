@@ -6,34 +6,37 @@
  * would re-render every component, although names, shards and faults rarely change. Supports plain
  * data only.
  */
-export function shareUnchanged<T>(former: T, next: T): T {
-  return share(former, next) as T;
+export function shareUnchanged<T>(previous: T, next: T): T {
+  return share(previous, next) as T;
 }
 
-function share(former: unknown, next: unknown): unknown {
-  if (Object.is(former, next)) return former;
-  if (Array.isArray(former) && Array.isArray(next)) return shareArray(former, next);
-  if (isRecord(former) && isRecord(next)) return shareRecord(former, next);
+function share(previous: unknown, next: unknown): unknown {
+  if (Object.is(previous, next)) return previous;
+  if (Array.isArray(previous) && Array.isArray(next)) return shareArray(previous, next);
+  if (isRecord(previous) && isRecord(next)) return shareRecord(previous, next);
   return next;
 }
 
-function shareArray(former: readonly unknown[], next: readonly unknown[]): unknown {
-  const shared = next.map((item, at) => share(former[at], item));
-  const isSame = former.length === next.length && shared.every((item, at) => item === former[at]);
-  return isSame ? former : shared;
+function shareArray(previous: readonly unknown[], next: readonly unknown[]): unknown {
+  const shared = next.map((item, at) => share(previous[at], item));
+  const isSame =
+    previous.length === next.length && shared.every((item, at) => item === previous[at]);
+  return isSame ? previous : shared;
 }
 
 type PlainRecord = Readonly<Record<string, unknown>>;
 
-function shareRecord(former: PlainRecord, next: PlainRecord): unknown {
+function shareRecord(previous: PlainRecord, next: PlainRecord): unknown {
   const entries = Object.entries(next).map(
-    ([key, value]) => [key, share(ownOf(former, key), value)] as const,
+    ([key, value]) => [key, share(ownOf(previous, key), value)] as const,
   );
   const isSame =
-    entries.length === Object.keys(former).length &&
-    entries.every(([key, value]) => Object.hasOwn(former, key) && Object.is(value, former[key]));
+    entries.length === Object.keys(previous).length &&
+    entries.every(
+      ([key, value]) => Object.hasOwn(previous, key) && Object.is(value, previous[key]),
+    );
   // `fromEntries` defines own properties, so a key named __proto__ does not change the prototype.
-  return isSame ? former : Object.fromEntries(entries);
+  return isSame ? previous : Object.fromEntries(entries);
 }
 
 function ownOf(record: PlainRecord, key: string): unknown {

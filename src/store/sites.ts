@@ -29,18 +29,18 @@ export function siteCount(sites: SitesSetup | null): number {
 }
 
 /**
- * @param former the previous assignment of hosts to sites, which is kept if the numbers of hosts
+ * @param previous the previous assignment of hosts to sites, which is kept if the numbers of hosts
  *   and sites are unchanged
  */
 export function inSites(
   wanted: CountedSetup | RunSetup,
   count: number,
   latencyUs: number,
-  former: SitesSetup | null,
+  previous: SitesSetup | null,
 ): CountedSetup | RunSetup {
   if (count < 2) return wanted;
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
-  const isKept = former?.ofHost.length === setup.hosts.length && siteCount(former) === count;
-  const sites = isKept ? { ...former, latencyUs } : spreadOverSites(setup, count, latencyUs);
+  const isKept = previous?.ofHost.length === setup.hosts.length && siteCount(previous) === count;
+  const sites = isKept ? { ...previous, latencyUs } : spreadOverSites(setup, count, latencyUs);
   return { ...wanted, network: { ...wanted.network, sites } };
 }

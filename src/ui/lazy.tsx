@@ -56,12 +56,12 @@ export function lazyPart<Part>(load: () => Promise<Part>): LazyPart<Part> & {
   const onLoaded = (loaded: Part): void => {
     part = loaded;
     failed.delete(fetch);
-    tell();
+    notify();
   };
   const onFailed = (): void => {
     coming = null;
     failed.add(fetch);
-    tell();
+    notify();
   };
   fetches.push(fetch);
   return { now: () => part, listen, fetch };
@@ -94,6 +94,6 @@ function listen(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-function tell(): void {
+function notify(): void {
   for (const listener of listeners) listener();
 }

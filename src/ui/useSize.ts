@@ -17,8 +17,8 @@ export function useSize(element: RefObject<HTMLElement | null>): Size {
     const observer = new ResizeObserver(() => {
       const width = target.clientWidth;
       const height = target.clientHeight;
-      setSize((former) =>
-        former.width === width && former.height === height ? former : { width, height },
+      setSize((previous) =>
+        previous.width === width && previous.height === height ? previous : { width, height },
       );
     });
     observer.observe(target);

@@ -24,8 +24,8 @@ export function useWindowedRows(
     const read = (): void => {
       const top = Math.floor(element.scrollTop / rowPx) * rowPx;
       const height = element.clientHeight;
-      setPlace((former) =>
-        former.top === top && former.height === height ? former : { top, height },
+      setPlace((previous) =>
+        previous.top === top && previous.height === height ? previous : { top, height },
       );
     };
     read();

@@ -5,7 +5,7 @@ import { nameOf } from '../store/nodeNames.ts';
 import { applyRemedy } from '../store/story/applyRemedy.ts';
 import { Button } from '../ui/Button.tsx';
 import { Modal } from '../ui/Modal.tsx';
-import { describeOutcome, sayRemedy } from './diagnosisWords.ts';
+import { describeOutcome, describeRemedy } from './diagnosisWords.ts';
 import styles from './Tried.module.css';
 
 interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
@@ -42,7 +42,7 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
         onClose={() => setAsking(false)}
         title={t(trial.costs > 0 ? 'proof.loseTitle' : 'proof.riskTitle')}
         intro={t('proof.outcomeOf', {
-          remedy: sayRemedy(trial.remedy, nameOf, t),
+          remedy: describeRemedy(trial.remedy, nameOf, t),
           outcome: describeOutcome(trial, t),
         })}
         closeLabel={t('proof.close')}

@@ -14,15 +14,15 @@ import type { CauseFacts, TranslateCause } from './describeCause.ts';
  * Returns the fix for a cause, including any data that the fix may lose, or an empty string if the
  * only option is to wait.
  */
-export function adviceFor(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
-  return isAdvised(id) ? say(`cause.advice_${id}`, { ...facts }) : '';
+export function adviceFor(translate: TranslateCause, id: CauseId, facts: CauseFacts): string {
+  return isAdvised(id) ? translate(`cause.advice_${id}`, { ...facts }) : '';
 }
 
 /** Returns advice on how to prevent a problem before any node has failed. */
-export function preventionFor(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
+export function preventionFor(translate: TranslateCause, id: CauseId, facts: CauseFacts): string {
   return isForeseeable(id)
-    ? say(`cause.beforehand_${id}`, { ...facts })
-    : adviceFor(say, id, facts);
+    ? translate(`cause.beforehand_${id}`, { ...facts })
+    : adviceFor(translate, id, facts);
 }
 
 function isForeseeable(id: CauseId): id is ForeseeableCause {

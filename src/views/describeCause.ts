@@ -38,6 +38,6 @@ export type TranslateCause = (
 ) => string;
 
 /** Returns a cause as a clause for the end of a sentence, without a full stop. */
-export function describeCause(say: TranslateCause, id: CauseId, facts: CauseFacts): string {
-  return say(`cause.why_${id}`, { ...facts });
+export function describeCause(translate: TranslateCause, id: CauseId, facts: CauseFacts): string {
+  return translate(`cause.why_${id}`, { ...facts });
 }

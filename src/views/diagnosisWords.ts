@@ -31,21 +31,21 @@ function describeSymptom({ kind, amount, node }: Symptom, nameOf: NameOf, t: T):
 }
 
 /** Summarizes a diagnosis in one sentence. */
-export function describeDiagnosis({ harm, cause }: Diagnosis, nameOf: NameOf, t: T): string {
-  if (harm === null) return '';
-  const said = describeSymptom(harm, nameOf, t);
-  if (cause === null) return t('proof.unexplained', { harm: said });
-  const causes = cause.named.map((element) => sayElement(element, nameOf, t));
+export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf, t: T): string {
+  if (symptom === null) return '';
+  const symptomText = describeSymptom(symptom, nameOf, t);
+  if (cause === null) return t('proof.unexplained', { harm: symptomText });
+  const causes = cause.named.map((element) => describeFactor(element, nameOf, t));
   const last = causes.at(-1) ?? '';
   const others = causes.slice(0, -1).join(', ');
   const all = others === '' ? last : t('proof.and', { first: others, second: last });
-  return t('proof.because', { harm: said, cause: all });
+  return t('proof.because', { harm: symptomText, cause: all });
 }
 
-export function sayElement(element: CauseFactor, nameOf: NameOf, t: T): string {
+export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): string {
   switch (element.kind) {
     case 'deed':
-      return sayDeed(element, nameOf, t);
+      return describeAction(element, nameOf, t);
     case 'withoutFiles':
     case 'atNewAddress':
       return t(`proof.${element.kind}`, { nodes: describeNodes(element.nodes, nameOf, t) });
@@ -79,9 +79,9 @@ const LACKING = {
   sentinel: 'proof.lackingSentinel',
 } as const;
 
-type DeedElement = Extract<CauseFactor, { readonly kind: 'deed' }>;
+type ActionFactor = Extract<CauseFactor, { readonly kind: 'deed' }>;
 
-function sayDeed({ atUs, inputs }: DeedElement, nameOf: NameOf, t: T): string {
+function describeAction({ atUs, inputs }: ActionFactor, nameOf: NameOf, t: T): string {
   const [first] = inputs;
   if (first === undefined) return '';
   const nodes = inputs.flatMap((input) => ('node' in input ? [input.node] : []));
@@ -92,8 +92,8 @@ function sayDeed({ atUs, inputs }: DeedElement, nameOf: NameOf, t: T): string {
     return t('proof.latency', { amount: formatDuration(first.latencyUs) });
   const row = FAULT_ROWS[first.type as FaultType];
   if (row === undefined) return t('proof.otherDeed', { time: formatClock(atUs) });
-  const deed = row.trace.slice('fault.'.length) as 'kill';
-  return t(`fault.event_${deed}`, { ...factsOf(first, nameOf, t), node: names });
+  const faultName = row.trace.slice('fault.'.length) as 'kill';
+  return t(`fault.event_${faultName}`, { ...factsOf(first, nameOf, t), node: names });
 }
 
 /** Returns the names and numbers to interpolate into a fault's text. */
@@ -106,7 +106,7 @@ function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<strin
   return facts;
 }
 
-export function sayRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
+export function describeRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
   switch (remedy.kind) {
     case 'restart':
       return t('proof.restart', { nodes: describeNodes(remedy.nodes, nameOf, t) });
@@ -115,7 +115,7 @@ export function sayRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
     case 'promote':
       return t('proof.promote', { node: nameOf(remedy.node) });
     case 'undo':
-      return sayUndoing(remedy.input, nameOf, t);
+      return describeUndo(remedy.input, nameOf, t);
     case 'set':
       if (remedy.value === '') return t('proof.remove', { name: remedy.name });
       return t('proof.set', { name: remedy.name, value: remedy.value });
@@ -126,7 +126,7 @@ export function sayRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
   }
 }
 
-function sayUndoing(input: WorldInput, nameOf: NameOf, t: T): string {
+function describeUndo(input: WorldInput, nameOf: NameOf, t: T): string {
   const [action = 'heal'] = Object.keys(FAULT_ROWS[input.type as FaultType].offers);
   const nodes = 'node' in input ? nameOf(input.node) : '';
   return t('proof.undo', { deed: t(`fault.name_${action as 'heal'}`), nodes });

@@ -26,7 +26,7 @@ export function clusterWords(failover: ClusterFailover, nameOf: NameOf) {
   const { waitingFor, nodeTimeoutMs, master } = failover;
   return {
     candidate: nameOf(waitingFor?.candidate ?? -1),
-    timeout: sayTimeout(nodeTimeoutMs),
+    timeout: formatTimeout(nodeTimeoutMs),
     denier: nameOf(waitingFor?.denier ?? -1),
     reason: waitingFor === null ? '' : describeClusterBlock(waitingFor, nameOf(master), nameOf),
   };
@@ -37,25 +37,25 @@ export function watchWords(failover: SentinelFailover, nameOf: NameOf) {
   const { have = 0, need = quorum, candidate = -1, sentinel = leader } = waitingFor ?? {};
   return {
     candidate: nameOf(candidate),
-    timeout: sayTimeout(downAfterMs),
+    timeout: formatTimeout(downAfterMs),
     sentinel: nameOf(sentinel),
     have,
     need,
     reason:
       waitingFor === null
-        ? sayUnrest(failover, nameOf)
+        ? describeNeedlessCause(failover, nameOf)
         : describeSentinelBlock(waitingFor, failover, nameOf),
   };
 }
 
-function sayUnrest(failover: SentinelFailover, nameOf: NameOf): string {
-  const { unrest } = failover;
-  return unrest === null
+function describeNeedlessCause(failover: SentinelFailover, nameOf: NameOf): string {
+  const { needlessCause } = failover;
+  return needlessCause === null
     ? ''
-    : describeCause(say, unrest, factsOfNeedlessFailover(failover, nameOf));
+    : describeCause(translate, needlessCause, factsOfNeedlessFailover(failover, nameOf));
 }
 
-export function sayTimeout(ms: number): string {
+export function formatTimeout(ms: number): string {
   return `${Number((ms / 1_000).toPrecision(3))} s`;
 }
 
@@ -75,24 +75,24 @@ function describeSentinelBlock(
     const node = nameOf(first.node);
     return translateCode(
       'story.unfit',
-      { node, reason: describeCause(say, first.reason, { ...about, node }) },
+      { node, reason: describeCause(translate, first.reason, { ...about, node }) },
       '',
     );
   }
-  return block === 'none' ? '' : describeCause(say, block, about);
+  return block === 'none' ? '' : describeCause(translate, block, about);
 }
 
-const say: TranslateCause = (key, params) => translateCode(key, params, '');
+const translate: TranslateCause = (key, params) => translateCode(key, params, '');
 
 /**
  * Returns why the candidate replica is blocked. If it never synced, the reason for the failed sync
  * is reported instead.
  */
 function describeClusterBlock(wait: FailoverWait, master: string, nameOf: NameOf): string {
-  const { candidate, keys, ageUs, block, denial, trouble } = wait;
+  const { candidate, keys, ageUs, block, denial, syncProblem } = wait;
   const age = formatDuration(Math.max(0, ageUs));
   const about = { node: nameOf(candidate), master, keys, age };
-  if (denial !== null) return describeCause(say, denial, about);
+  if (denial !== null) return describeCause(translate, denial, about);
   if (block === 'none') return '';
-  return describeCause(say, trouble ?? block, about);
+  return describeCause(translate, syncProblem ?? block, about);
 }

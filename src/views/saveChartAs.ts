@@ -31,9 +31,10 @@ export async function saveChartAs(saved: SavedChart, form: ChartForm, t: T): Pro
     if (chart.current === null) return;
     const { setup, transport } = runStore.getState();
     const seed = setup?.seed ?? 0;
-    const told = caption ?? t('picture.ofRun', { title, seed, at: formatClock(transport.nowUs) });
+    const captionText =
+      caption ?? t('picture.ofRun', { title, seed, at: formatClock(transport.nowUs) });
     const file =
-      form === 'csv' ? csvFile(rows?.() ?? []) : await imageFile(chart.current, told, form);
+      form === 'csv' ? csvFile(rows?.() ?? []) : await imageFile(chart.current, captionText, form);
     download(file, `slotscope-${name}${caption === undefined ? `-${seed}` : ''}.${form}`);
   } catch (reason) {
     const why = reason instanceof Error ? reason.message : String(reason);

@@ -56,8 +56,8 @@ export function describeWarning(
 }
 
 /** Returns the verdict of the resilience check, based on the results so far. */
-export function describeVerdict(survey: ResilienceReport, nameOf: NameOf, t: T): string {
-  const { risks, isServed, isComplete, masters } = survey;
+export function describeVerdict(report: ResilienceReport, nameOf: NameOf, t: T): string {
+  const { risks, isServed, isComplete, masters } = report;
   const [worst] = risks;
   if (!isServed) return t('safety.failing');
   if (worst !== undefined && worst.unserved > 0) return describeWarning(worst, masters, nameOf, t);
@@ -67,16 +67,16 @@ export function describeVerdict(survey: ResilienceReport, nameOf: NameOf, t: T):
   return t('safety.safe', { count: risks.length, seconds });
 }
 
-export function sayRisk(risk: DomainFailureResult, t: T): string {
+export function describeRisk(risk: DomainFailureResult, t: T): string {
   const { costs, endangers } = risk;
   return [
-    sayService(risk, t),
+    describeService(risk, t),
     ...(costs > 0 ? [t('proof.costs', { count: costs })] : []),
     ...(endangers > 0 ? [t('proof.thenAtRisk', { count: endangers })] : []),
   ].join(' ');
 }
 
-function sayService({ unserved, servedAfterUs }: DomainFailureResult, t: T): string {
+function describeService({ unserved, servedAfterUs }: DomainFailureResult, t: T): string {
   if (unserved > 0)
     return t(unserved < SLOT_COUNT ? 'safety.someFail' : 'safety.allFail', { count: unserved });
   if (servedAfterUs < 0) return t('safety.stillErrors');

@@ -5,16 +5,16 @@ import type { FormatMetric } from '../lessons/formatStep.ts';
 import { useSettings } from '../store/settings.ts';
 
 /** Returns a function that picks the current language from a lesson's own bilingual text. */
-export function useLocalized(): (said: LocalizedText) => string {
+export function useLocalized(): (text: LocalizedText) => string {
   const language = useLanguage();
-  return (said) => said[language];
+  return (text) => text[language];
 }
 
 export function useLanguage(): keyof LocalizedText {
   return useSettings((settings) => (settings.language === 'en' ? 'en' : 'zh'));
 }
 
-export const sayFigure: FormatMetric = (value, unit) => {
+export const formatMetric: FormatMetric = (value, unit) => {
   if (unit === 'us') return formatDuration(value);
   return unit === 'bytes' ? formatBytes(value) : formatInteger(value);
 };

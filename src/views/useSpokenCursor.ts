@@ -5,14 +5,14 @@ import { onFrame } from '../store/link/frameLoop.ts';
 import { runClock } from '../store/time/runClock.ts';
 
 /** Reports the cursor's position to assistive technology without rendering on every frame. */
-export function useSpokenCursor(slider: RefObject<HTMLInputElement | null>): void {
+export function useAnnouncedCursor(slider: RefObject<HTMLInputElement | null>): void {
   useEffect(() => {
-    let spoken = '';
+    let announced = '';
     return onFrame(() => {
       const { cursorUs, headUs } = runClock();
       const key = `${Math.floor(cursorUs / 100_000)}/${Math.floor(headUs / 100_000)}`;
-      if (key === spoken || slider.current === null) return;
-      spoken = key;
+      if (key === announced || slider.current === null) return;
+      announced = key;
       slider.current.max = String(Math.round(headUs / 1_000));
       slider.current.value = String(Math.round(cursorUs / 1_000));
       slider.current.setAttribute('aria-valuetext', formatClock(cursorUs));

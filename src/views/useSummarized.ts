@@ -21,14 +21,14 @@ export function useSummarized<T>(derive: Derive<T>): T | null {
 
 function selectorOf<T>(derive: Derive<T>): (run: RunState) => T | null {
   const keep = memoizeLast<T | null>();
-  let former: T | null = null;
+  let previous: T | null = null;
   return ({ summary }) => {
     const nodes = factsOfNow();
     return keep([summary, nodes], () => {
       // Keep the previous result while the node states and the summary describe different sets of
       // nodes, which happens when another run is being opened or a node is being added.
-      if (summary?.nodes.length !== nodes.length) return former;
-      return (former = shareUnchanged(former, derive(summary, nodes)));
+      if (summary?.nodes.length !== nodes.length) return previous;
+      return (previous = shareUnchanged(previous, derive(summary, nodes)));
     });
   };
 }

@@ -3,23 +3,23 @@ import { finish, Sandbox } from '../../src/analysis/Sandbox.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { readFaults } from '../../src/formats/faults/readFaults.ts';
 import { Run } from '../../src/host/Run.ts';
-import { USUAL_CLUSTER } from '../support/manyRuns.ts';
+import { DEFAULT_CLUSTER } from '../support/manyRuns.ts';
 
 function script(...lines: readonly string[]) {
-  return readFaults(lines, USUAL_CLUSTER).flatMap(({ fromUs, inputs }) =>
+  return readFaults(lines, DEFAULT_CLUSTER).flatMap(({ fromUs, inputs }) =>
     inputs.map((input) => ({ atUs: fromUs, input })),
   );
 }
 
 function sandboxAt(second: number, ...lines: readonly string[]): Sandbox {
-  const sandbox = Sandbox.ofSetup(engineApi, USUAL_CLUSTER);
+  const sandbox = Sandbox.ofSetup(engineApi, DEFAULT_CLUSTER);
   sandbox.schedule(script(...lines));
   finish(sandbox.runTo(second * 1e6));
   return sandbox;
 }
 
 test('a sandbox has the same trace as the page’s run of the same inputs', () => {
-  const run = new Run(engineApi, USUAL_CLUSTER, script('4 kill A', '9 restart A'));
+  const run = new Run(engineApi, DEFAULT_CLUSTER, script('4 kill A', '9 restart A'));
   while (!run.cursor.advance(12e6, 100_000));
 
   expect(sandboxAt(12, '4 kill A', '9 restart A').eventsFrom(0)).toEqual(

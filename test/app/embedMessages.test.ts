@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { DeckKeys, parentOrigin } from '../../src/app/embedMessages.ts';
+import { SlideKeys, parentOrigin } from '../../src/app/embedMessages.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { readEmbedding } from '../../src/store/embedding.ts';
 import { lessonStore } from '../../src/store/lesson/lesson.ts';
@@ -22,26 +22,26 @@ test('messages are sent only to the embedding page', () => {
   expect(parentOrigin('?embed', '')).toBeNull();
 });
 
-function deck(at: number) {
+function slides(at: number) {
   const given: object[] = [];
   let nowMs = 0;
-  const keys = new DeckKeys({ post: (message) => given.push(message), nowMs: () => nowMs });
+  const keys = new SlideKeys({ post: (message) => given.push(message), nowMs: () => nowMs });
   lessonStore.setState({ state: { lesson: TAKEOVER, at } as never });
   return { keys, given, wait: (ms: number) => (nowMs += ms) };
 }
 
 test('keys return to the slide deck before the first step and after the last', () => {
-  const first = deck(0);
+  const first = slides(0);
   first.keys.touch();
   expect([first.keys.handOver('PageDown'), first.keys.handOver('PageUp')]).toEqual([false, true]);
-  const last = deck(TAKEOVER.steps.length - 1);
+  const last = slides(TAKEOVER.steps.length - 1);
   last.keys.touch();
   expect([last.keys.handOver('PageDown'), last.keys.handOver('PageUp')]).toEqual([true, false]);
   expect(last.given).toEqual([{ slotscope: 'key', key: 'PageDown' }]);
 });
 
 test('keys return to the slide deck after three seconds without interaction', () => {
-  const { keys, wait } = deck(3);
+  const { keys, wait } = slides(3);
   keys.touch();
   wait(2_900);
   expect(keys.handOver('ArrowRight')).toBe(false);

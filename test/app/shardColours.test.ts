@@ -71,8 +71,10 @@ test.each(THEMES)('in the %s theme shards differ by hue or by pattern', (theme) 
   const pairs = HUES.flatMap((one) => HUES.slice(one + 1).map((other) => [one, other] as const));
   const named = (some: typeof pairs) =>
     some.map(([one, other]) => [`shard-${one}`, `shard-${other}`] as const);
-  const alike = pairs.filter(([one, other]) => shardMark(one).pattern === shardMark(other).pattern);
+  const samePattern = pairs.filter(
+    ([one, other]) => shardMark(one).pattern === shardMark(other).pattern,
+  );
   expect(tooNear(named(pairs), theme, ['all'], 14)).toEqual([]);
-  expect(alike.length).toBeGreaterThan(0);
-  expect(tooNear(named(alike), theme, BLIND, 9)).toEqual([]);
+  expect(samePattern.length).toBeGreaterThan(0);
+  expect(tooNear(named(samePattern), theme, BLIND, 9)).toEqual([]);
 });

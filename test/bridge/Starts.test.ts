@@ -5,7 +5,7 @@ import { Starts } from '../../src/bridge/Starts.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 
 /** Simulates a machine on which every other port is in use. */
-class FullDoors extends Listeners {
+class BusyListeners extends Listeners {
   override listen(_node: number, port: number): Promise<never> {
     if (port > 65_535) return Promise.reject(new RangeError(`there is no port ${port}`));
     return Promise.reject(new PortRefused(`port ${port} is in use`, port));
@@ -14,14 +14,14 @@ class FullDoors extends Listeners {
 
 test('requesting a new port fails with an error when no higher port is free', async () => {
   const ports = [65_534, 65_535];
-  const doors = new FullDoors(
+  const listeners = new BusyListeners(
     '127.0.0.1',
     ports,
     () => {},
     () => {},
   );
   const world = { ports: () => ports } as unknown as LiveWorld;
-  const starts = new Starts((work) => work(world), doors);
+  const starts = new Starts((work) => work(world), listeners);
   const input = { type: 'node.restart', node: 0, files: 'kept', address: 'new' } as const;
 
   const refusal = {

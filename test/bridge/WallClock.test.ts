@@ -17,7 +17,7 @@ function watch(trueUs: (ms: number) => number, seconds: number): number[] {
   for (let ms = startMs; ms < seconds * 1_000; ms += STEP_MS) {
     const nowUs = Math.round(ms * 1_000);
     const shownUs = Math.floor((nowUs + trueUs(ms)) / 1_000) * 1_000;
-    offset = wall.look(ms, shownUs - nowUs) ?? offset;
+    offset = wall.check(ms, shownUs - nowUs) ?? offset;
     if (Math.floor((ms + STEP_MS) / 1_000) > Math.floor(ms / 1_000)) offsets.push(offset);
   }
   return offsets;

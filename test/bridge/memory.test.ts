@@ -31,23 +31,23 @@ class FakeHeap implements Heap {
 function watched(leavePast = (): void => {}) {
   const bench = new LiveBench({ masters: 2, config: { 'enable-debug-command': 'yes' } });
   const heap = new FakeHeap();
-  const said: string[] = [];
-  const watch = new MemoryWatch(bench.world, (text) => void said.push(text), leavePast, heap);
+  const logged: string[] = [];
+  const watch = new MemoryWatch(bench.world, (text) => void logged.push(text), leavePast, heap);
   bench.connect(1).ask('DEBUG POPULATE 2000 key 1000\r\n');
   bench.run(100);
   const states = (): readonly string[] => bench.world.nodes().map(({ state }) => state);
-  return { bench, heap, said, watch, states };
+  return { bench, heap, said: logged, watch, states };
 }
 
 test('garbage causes no action, and is collected only when the heap is nearly full', () => {
   const { heap, watch, said, states } = watched();
   [heap.used, heap.garbage] = [40, 30];
-  watch.look(0);
+  watch.check(0);
   expect(heap.collections).toBe(0);
   heap.garbage = 45;
-  watch.look(50);
+  watch.check(50);
   expect(heap.collections).toBe(0);
-  watch.look(100);
+  watch.check(100);
 
   expect(heap.collections).toBe(1);
   expect([...said, ...states()]).toEqual(['up', 'up']);
@@ -58,12 +58,12 @@ test('history is dropped first, and then the largest node is killed and can be r
   bench.run(5_000);
   heap.used = 90;
   heap.free.push(30);
-  watch.look(0);
+  watch.check(0);
   expect(bench.world.history.firstUs).toBe(bench.world.nowUs);
   expect(states()).toEqual(['up', 'up']);
 
   heap.used = 90;
-  watch.look(200);
+  watch.check(200);
   expect(states()).toEqual(['up', 'dead']);
   expect(said).toEqual([expect.stringMatching(/^node 7001 was killed with [23] MB of data: /)]);
   bench.give({ type: 'node.restart', node: 1, files: 'lost' });
@@ -74,9 +74,9 @@ test('live memory is measured again only after it has grown', () => {
   const { heap, watch } = watched();
   heap.used = 74;
   heap.garbage = 10;
-  watch.look(0);
+  watch.check(0);
   heap.garbage = 7;
-  watch.look(200);
+  watch.check(200);
   expect(heap.collections).toBe(1);
 });
 
@@ -84,7 +84,7 @@ test("a rewound page's memory is released before any node is killed", () => {
   const left = vi.fn<() => void>(() => void heap.free.push(30));
   const { heap, watch, said, states } = watched(left);
   heap.used = 90;
-  watch.look(0);
+  watch.check(0);
 
   expect(left).toHaveBeenCalledOnce();
   expect([...said, ...states()]).toEqual(['up', 'up']);

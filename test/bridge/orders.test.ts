@@ -152,12 +152,12 @@ test('two concurrent starts of a stopped node do not compete for its port', asyn
 test('pipelined commands are executed and answered in order', async () => {
   const bench = await start();
   const socket = await bench.connect('control');
-  let heard = '';
-  socket.on('data', (bytes: Buffer) => (heard += bytes.toString()));
+  let received = '';
+  socket.on('data', (bytes: Buffer) => (received += bytes.toString()));
   socket.write(bench.named('KILL #0\r\nRESTART #0\r\nPAUSE #0\r\nPAUSE #0\r\nQUIT\r\n'));
   await endOf(socket);
 
-  expect(heard).toBe(
+  expect(received).toBe(
     OK + OK + OK + bench.named('-ERR node #0 is paused; use RESUME to resume it\r\n') + OK,
   );
 });
@@ -177,27 +177,27 @@ test('commands sent while one is pending are answered after it', async () => {
   const port = await freePorts(1);
   await control.open('127.0.0.1', port);
   const [socket, other] = [await openSocket(port), await openSocket(port)];
-  let heard = '';
-  socket.on('data', (bytes: Buffer) => (heard += bytes.toString()));
+  let received = '';
+  socket.on('data', (bytes: Buffer) => (received += bytes.toString()));
 
   socket.write(`KILL ${world.ports()[0]}\r\n`);
   await asked(other, 'PING\r\n');
   socket.write('PING\r\nQUIT\r\n');
   await asked(other, 'PING\r\n');
-  expect(heard).toBe('');
+  expect(received).toBe('');
   carryOut();
   await endOf(socket);
-  expect(heard).toBe(`${OK}+PONG\r\n${OK}`);
+  expect(received).toBe(`${OK}+PONG\r\n${OK}`);
 });
 
 test('a client that half-closes gets its replies before the connection ends', async () => {
   const program = await (await start()).connect(0);
-  let heard = '';
-  program.on('data', (bytes: Buffer) => (heard += bytes.toString()));
+  let received = '';
+  program.on('data', (bytes: Buffer) => (received += bytes.toString()));
   program.end('SET a 1\r\nGET a\r\n');
   await endOf(program);
 
-  expect(heard).toBe(`${OK}$1\r\n1\r\n`);
+  expect(received).toBe(`${OK}$1\r\n1\r\n`);
 });
 
 test('a node that dies with unread requests resets their connection', async () => {

@@ -29,7 +29,7 @@ export interface Answers {
 export type Orders = (idOf: (index: number) => string, side: 'real' | 'simulated') => Argv;
 
 /** The time within which a real server replies, if it replies at all. */
-const PATIENCE_MS = 2_000;
+const TIMEOUT_MS = 2_000;
 
 export class Pairs {
   readonly #pairs: Pair[] = [];
@@ -100,7 +100,7 @@ async function now(reply: Promise<string[]>): Promise<string> {
 async function soon(reply: Promise<string[]>): Promise<string> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<string[]>((resolve) => {
-    timer = setTimeout(() => resolve(['no reply']), PATIENCE_MS);
+    timer = setTimeout(() => resolve(['no reply']), TIMEOUT_MS);
   });
   const found = await Promise.race([reply, late]);
   clearTimeout(timer);

@@ -10,7 +10,7 @@ import { describeDifference, differ } from './differ.ts';
 import { FAMILIES, familiesNamed } from './families.ts';
 import { compareSentinelSeeds } from './sentinel/compareSentinelSeeds.ts';
 
-const say = (text: string): boolean => process.stdout.write(`${text}\n`);
+const print = (text: string): boolean => process.stdout.write(`${text}\n`);
 
 const options = readOptions(process.argv.slice(2), {
   family: { kind: 'text' },
@@ -27,11 +27,11 @@ const from = Number(options['from'] ?? 1);
 const seeds = Number(options['seeds'] ?? 1);
 if (options['steps'] !== undefined) {
   const steps = Number(options['steps']);
-  process.exit((await compareSeeds({ from, seeds, steps }, say)) > 0 ? 1 : 0);
+  process.exit((await compareSeeds({ from, seeds, steps }, print)) > 0 ? 1 : 0);
 }
 if (options['sentinel'] === true) {
   const commands = Number(options['commands'] ?? 2_000);
-  process.exit((await compareSentinelSeeds({ from, seeds, commands }, say)) > 0 ? 1 : 0);
+  process.exit((await compareSentinelSeeds({ from, seeds, commands }, print)) > 0 ? 1 : 0);
 }
 const names = typeof options['family'] === 'string' ? options['family'].split(',') : [];
 const families = names.length > 0 ? familiesNamed(names) : FAMILIES;
@@ -52,14 +52,14 @@ for (let seed = from; seed < from + seeds; seed++) {
   });
   commands += outcome.commands;
   differences += outcome.differences.length;
-  for (const difference of outcome.differences) say(`${describeDifference(difference)}\n`);
+  for (const difference of outcome.differences) print(`${describeDifference(difference)}\n`);
   for (const [name, [run, fine]] of outcome.covered) {
     const [all, allFine] = covered.get(name) ?? [0, 0];
     covered.set(name, [all + run, allFine + fine]);
   }
 }
 const list = [...covered].toSorted(([a], [b]) => (a < b ? -1 : 1));
-say('covered (answered without an error of all):');
-say(list.map(([name, [run, fine]]) => `${name} ${fine}/${run}`).join(', '));
-say(`${commands} commands, ${differences} differences`);
+print('covered (answered without an error of all):');
+print(list.map(([name, [run, fine]]) => `${name} ${fine}/${run}`).join(', '));
+print(`${commands} commands, ${differences} differences`);
 process.exitCode = differences > 0 ? 1 : 0;

@@ -124,8 +124,8 @@ class Run {
     const { commands, differencesMax = 20 } = this.#options;
     await this.#startAfresh();
     for (let batch = 1; this.#done < commands; batch++) {
-      const isAlike = await this.#runBatch(this.#drawBatch());
-      if (!isAlike || batch % BATCHES_PER_LIFE === 0) await this.#startAfresh();
+      const isEqual = await this.#runBatch(this.#drawBatch());
+      if (!isEqual || batch % BATCHES_PER_LIFE === 0) await this.#startAfresh();
       if (this.#differences.length >= differencesMax) break;
     }
     return { commands: this.#done, differences: this.#differences, covered: this.#covered };

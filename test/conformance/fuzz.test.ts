@@ -68,15 +68,15 @@ describe('the same bytes to a bridge and to a real server', () => {
       // Send less than one read's worth. If a server closes with unread data, TCP discards its last
       // reply.
       const bytes = traffic.session(2_000);
-      const said = [await saidBy(bridge.port, bytes), await saidBy(real.port, bytes)];
+      const replies = [await repliesFrom(bridge.port, bytes), await repliesFrom(real.port, bytes)];
 
-      expect([bytes, said[0]]).toEqual([bytes, said[1]]);
+      expect([bytes, replies[0]]).toEqual([bytes, replies[1]]);
     }
   });
 });
 
 /** Everything that a server replies to these bytes before it closes the connection. */
-function saidBy(port: number, bytes: string): Promise<string> {
+function repliesFrom(port: number, bytes: string): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
     let text = '';

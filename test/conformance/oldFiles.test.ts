@@ -28,7 +28,7 @@ function rdb(version: number, body: string, sum = crc64): string {
 const BASE = rdb(9, `\0${named('a')}${named('0')}`);
 const small = ['one', '1', '-300', '70000', '5000000000', 'x'.repeat(70)];
 
-interface Told {
+interface LoadResult {
   readonly starts: boolean;
   readonly digest: string;
 }
@@ -37,7 +37,7 @@ interface Told {
 async function real(
   files: readonly UploadedFile[],
   config: Readonly<Record<string, string>>,
-): Promise<Told> {
+): Promise<LoadResult> {
   const placed = files.map(({ name, text }) => [name, text] as const);
   const server = await RealServer.start(config, placed).catch(() => null);
   if (server === null) return { starts: false, digest: '' };
@@ -47,7 +47,10 @@ async function real(
   return { starts: true, digest };
 }
 
-function simulated(files: readonly UploadedFile[], config: Readonly<Record<string, string>>): Told {
+function simulated(
+  files: readonly UploadedFile[],
+  config: Readonly<Record<string, string>>,
+): LoadResult {
   const server = new SimulatedServer(1, config);
   const given = files.map(({ name, text }) => ({ name: name.replace(/^.*\//, ''), text }));
   if (server.giveFiles(given) !== null) return { starts: false, digest: '' };

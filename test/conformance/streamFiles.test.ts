@@ -64,9 +64,9 @@ test.each([1, 2, 3])(
       [simulated.rdbFile(), questions.map((argv) => simulated.run(argv))],
     ];
 
-    for (const [file, told] of written) {
-      expect(told.join()).toContain('ann');
-      expect(await loadedByBoth({}, [['dump.rdb', file]], questions)).toEqual([told, told]);
+    for (const [file, replies] of written) {
+      expect(replies.join()).toContain('ann');
+      expect(await loadedByBoth({}, [['dump.rdb', file]], questions)).toEqual([replies, replies]);
     }
   },
 );
@@ -78,7 +78,7 @@ test.each([1, 2, 3])(
 async function expectBothLoad(files: Files): Promise<void> {
   const questions = [...FULL, ['DEBUG', 'DIGEST']];
   const [theirs, ours] = await loadedByBoth(AOF, files, questions);
-  const unseen = (told: string[]): string => told.join().replace(/seen-time\r\n:\d+/g, '');
+  const unseen = (replies: string[]): string => replies.join().replace(/seen-time\r\n:\d+/g, '');
   expect(unseen(ours)).toBe(unseen(theirs));
   expect(theirs.join()).toContain('ann');
 }
@@ -129,8 +129,8 @@ test('a stream of Redis 5 gets the same counters from both', async () => {
   ];
   const [, client] = await real({ 'sanitize-dump-payload': 'yes' });
   const simulated = new SimulatedServer(1);
-  const told = await client.send(orders);
+  const replies = await client.send(orders);
 
-  expect(told[0]).toBe('+OK\r\n');
-  expect(orders.map((argv) => simulated.run(argv))).toEqual(told);
+  expect(replies[0]).toBe('+OK\r\n');
+  expect(orders.map((argv) => simulated.run(argv))).toEqual(replies);
 });

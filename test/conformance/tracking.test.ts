@@ -42,7 +42,7 @@ class Connection {
   static async open(port: number): Promise<Connection> {
     const connection = new Connection(await openSocket(port));
     onTestFinished(() => void connection.socket.destroy());
-    connection.id = (await connection.say([['CLIENT', 'ID']])).join().slice(1, -2);
+    connection.id = (await connection.send([['CLIENT', 'ID']])).join().slice(1, -2);
     return connection;
   }
 
@@ -52,9 +52,9 @@ class Connection {
    *
    * @param waiting blocking commands that are sent in the same write and answered later
    */
-  async say(commands: readonly Argv[], waiting: readonly Argv[] = []): Promise<string[]> {
+  async send(commands: readonly Argv[], waiting: readonly Argv[] = []): Promise<string[]> {
     this.socket.write([...commands, END, ...waiting].map(encodeCommand).join(''), 'latin1');
-    const heard: string[] = [];
+    const received: string[] = [];
     for (;;) {
       const end = readNode(this.#bytes, 0)?.end;
       if (end === undefined) {
@@ -63,8 +63,8 @@ class Connection {
       }
       const one = this.#bytes.slice(0, end);
       this.#bytes = this.#bytes.slice(end);
-      if (IS_END.test(one)) return heard;
-      heard.push(one);
+      if (IS_END.test(one)) return received;
+      received.push(one);
     }
   }
 }
@@ -156,12 +156,12 @@ const OF_TRACKING =
   /tracking_\w+:\d+|flags=\w+|redir=\S+|^-ERR (Prefix|CLIENT|You).*|^..\r\n\$5\r\nflags[^]*/g;
 
 /** @param ids the client IDs so far, in connection order */
-function comparable(heard: readonly string[], ids: readonly string[]): string[] {
+function comparable(received: readonly string[], ids: readonly string[]): string[] {
   const named = (text: string): string =>
     text.replaceAll(/(?<=redir=|\n:)\d+/g, (id) => (id === '0' ? id : `#${ids.indexOf(id)}`));
   // The invalidation message for a flush has a null in the receiver's protocol version (see
   // trackingMessage.ts), so normalize it to RESP3.
-  return heard.map((one) =>
+  return received.map((one) =>
     named(
       IS_MESSAGE.test(one)
         ? one.replace(/\$-1\r\n$/, '_\r\n')
@@ -177,12 +177,12 @@ async function play(port: number, seed: number): Promise<string[][]> {
   const open = async (): Promise<Connection> => {
     const connection = await Connection.open(port);
     ids.push(connection.id);
-    await connection.say([['HELLO', ids.length % 2 === 0 && ids.length > WORKERS ? '2' : '3']]);
+    await connection.send([['HELLO', ids.length % 2 === 0 && ids.length > WORKERS ? '2' : '3']]);
     return connection;
   };
   const clients: Connection[] = [];
   while (clients.length < CLIENTS) clients.push(await open());
-  await clients[0]?.say([['FLUSHALL']]);
+  await clients[0]?.send([['FLUSHALL']]);
   const withIds = (argv: Argv): Argv =>
     argv.map((word, at) =>
       argv[at - 1] === 'REDIRECT' ? (clients[Number(word[1])]?.id ?? '') : word,
@@ -192,12 +192,12 @@ async function play(port: number, seed: number): Promise<string[][]> {
     const at = draw.below(draw.chance(50) ? WORKERS : CLIENTS);
     const client = clients[at] as Connection;
     const commands = at < WORKERS ? step(draw) : ownCommands(draw);
-    const heard = comparable(await client.say(commands.map(withIds)), ids);
-    steps.push([`step ${steps.length}, client ${at}: ${JSON.stringify(commands)}`, ...heard]);
+    const received = comparable(await client.send(commands.map(withIds)), ids);
+    steps.push([`step ${steps.length}, client ${at}: ${JSON.stringify(commands)}`, ...received]);
     if (at < WORKERS && draw.chance(5)) {
       const [wait, fill] = waitAndFill(draw);
       const other = clients[(at + 1) % WORKERS] as Connection;
-      const before = await client.say(
+      const before = await client.send(
         [
           ['DEL', ...WAITED],
           ['EXISTS', ...WAITED],
@@ -206,8 +206,8 @@ async function play(port: number, seed: number): Promise<string[][]> {
       );
       const all = [
         ...before,
-        ...(await other.say([['UNSUBSCRIBE'], ['EXISTS', ...WAITED], fill])),
-        ...(await client.say([])),
+        ...(await other.send([['UNSUBSCRIBE'], ['EXISTS', ...WAITED], fill])),
+        ...(await client.send([])),
       ];
       steps.push([`client ${at} waits: ${wait.join(' ')}`, ...comparable(all, ids)]);
     }
@@ -238,7 +238,7 @@ afterAll(async () => {
 test.each([1, 2])(`${STEPS} steps of ${CLIENTS} clients that track keys, seed %i`, async (seed) => {
   const [wanted, found] = await Promise.all([play(real.port, seed), play(bridge.port, seed)]);
 
-  for (const [at, heard] of wanted.entries()) expect(found[at]).toEqual(heard);
+  for (const [at, received] of wanted.entries()) expect(found[at]).toEqual(received);
   const all = wanted.flat();
   for (const kind of [
     '>2\r\n$10\r\ninvalidate\r\n*',

@@ -45,9 +45,9 @@ async function expectWhyNot(page: Page, name: string | RegExp, reason: string): 
   await expect(button).toHaveAttribute('aria-disabled', 'true');
   await button.focus();
   const tip = page.getByRole('tooltip').filter({ hasText: reason });
-  const isSaid = async (): Promise<boolean> =>
+  const isShown = async (): Promise<boolean> =>
     (await button.getAttribute('title'))?.includes(reason) === true || (await tip.count()) > 0;
-  await expect.poll(isSaid).toBe(true);
+  await expect.poll(isShown).toBe(true);
 }
 
 test('a node killed in the page makes an external client fail over', async ({ page, bridge }) => {

@@ -49,14 +49,14 @@ async function visit(visitor: Visitor): Promise<void> {
     await expectNode(visitor, 'B', /not started/);
     await visitor.press('End');
     await expectNode(visitor, 'B', /killed/);
-    await expectScriptsAlike(visitor);
+    await expectSameScriptState(visitor);
   } finally {
     await visitor.leave();
   }
 }
 
 /** Checks that Lua loads into the running engine and reaches the same state as in Node. */
-async function expectScriptsAlike(visitor: Visitor): Promise<void> {
+async function expectSameScriptState(visitor: Visitor): Promise<void> {
   const script = 'return redis.call("set", "b", math.sin(1) ^ math.log(3) .. cjson.encode({0.1}))';
   const input = {
     type: 'console.command',

@@ -17,7 +17,7 @@ import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
 /** Opens a cluster of 33 shards with two nodes each. */
-async function openCrowd(page: Page, sites = 3): Promise<void> {
+async function openLargeCluster(page: Page, sites = 3): Promise<void> {
   await openPage(page);
   await command(page, 'New cluster…');
   const form = page.getByRole('dialog', { name: 'New cluster' });
@@ -49,7 +49,7 @@ async function cutSelectedSite(page: Page): Promise<void> {
 test('with a site partitioned and a master killed, the page names the shard that needs manual action', async ({
   page,
 }) => {
-  await openCrowd(page);
+  await openLargeCluster(page);
   const list = page.getByRole('navigation', { name: 'Nodes' });
   const lens = page.getByRole('region', { name: 'Shard detail' });
   await expect(page.locator('[data-node]')).toHaveCount(1);
@@ -101,7 +101,7 @@ test('five sites keep their counts in a small window, and on a phone an empty le
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await openCrowd(page, 5);
+  await openLargeCluster(page, 5);
   const head = page.getByRole('main').getByRole('button', { name: 'Site 1 7 masters' });
   await expect(head.locator('span')).toHaveCSS('display', 'block');
   await expect(head.locator('span')).toBeInViewport({ ratio: 0.9 });
@@ -113,7 +113,7 @@ test('five sites keep their counts in a small window, and on a phone an empty le
 test('failure detection is shown as groups of nodes, which expand to single rows', async ({
   page,
 }) => {
-  await openCrowd(page);
+  await openLargeCluster(page);
   const list = page.getByRole('navigation', { name: 'Nodes' });
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await page.keyboard.press('x');

@@ -7,14 +7,14 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { HostBench } from '../support/hostBench.ts';
-import { MadeCrowd } from '../support/MadeCrowd.ts';
+import { FakeLargeCluster } from '../support/MadeCrowd.ts';
 import { command, listEvents } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
 /** A link to a time at which all killed nodes are marked FAIL. */
-function linkToTrouble(): string {
-  const made = new MadeCrowd({ masters: 33 }, 3);
+function linkAfterFailures(): string {
+  const made = new FakeLargeCluster({ masters: 33 }, 3);
   const config = { ...made.setup.config, ...SETTINGS };
   const inputs = ['A', 'D', 'G', 'B', 'B/1', 'C/1'].map((name): TimedInput => ({
     atUs: 100_000,
@@ -35,7 +35,7 @@ const regionOf = (page: Page, name: string): Locator =>
   page.getByRole('region', { name, exact: true });
 
 test('panels count by site, name the exceptions and zoom in on one shard', async ({ page }) => {
-  await page.goto(`./#${linkToTrouble()}`);
+  await page.goto(`./#${linkAfterFailures()}`);
   const failover = regionOf(page, 'Failover');
   await expect(failover).toContainText('4 masters');
   await expect(failover).toContainText(`B ${t('anatomy.stays_noReplica')}`);

@@ -47,7 +47,7 @@ export const test = base.extend<{ complaints: string[] } & Options>({
     async ({ context, slowMotion, openDocks }, use) => {
       const complaints: string[] = [];
       context.on('console', (message) => {
-        if (!message.text().startsWith(BLOCKED)) complaints.push(sayMessage(message));
+        if (!message.text().startsWith(BLOCKED)) complaints.push(formatMessage(message));
       });
       context.on('weberror', (event) => complaints.push(`thrown: ${event.error().message}`));
       context.on('requestfailed', (request) => {
@@ -76,6 +76,6 @@ export function commitsOf(page: Page): Promise<number> {
   return page.evaluate(() => (globalThis as unknown as { __commits: number }).__commits);
 }
 
-function sayMessage(message: ConsoleMessage): string {
+function formatMessage(message: ConsoleMessage): string {
   return `${message.type()}: ${message.text()}`;
 }

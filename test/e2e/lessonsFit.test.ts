@@ -21,7 +21,8 @@ type Language = keyof LocalizedText;
 
 /** Reduces a step to its texts in one language, without conditions or actions. */
 function bare(step: Step, language: Language): object {
-  const text = (said: LocalizedText): string => said[language].replaceAll(/\{\w+\}/g, '2.01 s');
+  const text = (sentence: LocalizedText): string =>
+    sentence[language].replaceAll(/\{\w+\}/g, '2.01 s');
   const isTrue = { figure: 'served', atLeast: 0 };
   const options = step.bet?.options.map(({ says }) => ({ says: text(says), isTrue }));
   const acts = step.acts?.map(({ says }) => ({ says: text(says) }));
@@ -34,11 +35,11 @@ function bare(step: Step, language: Language): object {
 
 function longest(language: Language): readonly object[] {
   const steps = LESSONS.flatMap((lesson) => lesson.steps);
-  const told = steps.flatMap((step) => (step.orElse ? [step, { says: step.orElse }] : [step]));
+  const variants = steps.flatMap((step) => (step.orElse ? [step, { says: step.orElse }] : [step]));
   const kinds = [
-    told.filter(({ bet, acts }) => !bet && !acts),
-    told.flatMap(({ says, bet }) => (bet ? [{ says, bet }] : [])),
-    told.flatMap(({ says, acts }) => (acts ? [{ says, acts }] : [])),
+    variants.filter(({ bet, acts }) => !bet && !acts),
+    variants.flatMap(({ says, bet }) => (bet ? [{ says, bet }] : [])),
+    variants.flatMap(({ says, acts }) => (acts ? [{ says, acts }] : [])),
   ];
   return kinds.flatMap((kind) =>
     kind

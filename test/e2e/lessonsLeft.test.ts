@@ -91,19 +91,19 @@ test("an embedded frame follows its parent's messages, whatever was opened in it
   await page.goto('./deck.html');
   const frame = page.frameLocator('iframe');
   const bar = frame.getByRole('region', { name: 'Lesson', exact: true });
-  const tell = (message: object): Promise<void> =>
-    page.evaluate((told) => frames[0]?.postMessage(told, location.origin), message);
+  const post = (message: object): Promise<void> =>
+    page.evaluate((data) => frames[0]?.postMessage(data, location.origin), message);
 
   await expect(bar).toContainText('I am not sure');
-  await tell({ slotscope: 'open', address: 'takeover/3' });
+  await post({ slotscope: 'open', address: 'takeover/3' });
   await expectStep(bar, 3);
-  await tell({ slotscope: 'open', address: link });
+  await post({ slotscope: 'open', address: link });
   await expect(frame.getByRole('region', { name: 'Current status' })).toBeVisible();
   await expect(bar).toBeHidden();
-  await tell({ slotscope: 'open', address: 'takeover/3' });
+  await post({ slotscope: 'open', address: 'takeover/3' });
   await expectStep(bar, 3);
   await expect(async () => {
-    await tell({ slotscope: 'next' });
+    await post({ slotscope: 'next' });
     await expect(bar.getByRole('button', { name: /^Step 4 of/ })).toBeEnabled({ timeout: 600 });
   }).toPass();
 });

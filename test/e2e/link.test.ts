@@ -44,7 +44,7 @@ test('choosing another start time removes the previous link at once', async ({ p
   await page.getByRole('button', { name: 'Share this run' }).click();
   const link = page.locator('#share-link');
   await expect(link).toHaveValue(/#s2\./);
-  const former = await link.inputValue();
+  const previous = await link.inputValue();
 
   const shown = await page
     .getByRole('radio', { name: 'at this moment' })
@@ -56,7 +56,7 @@ test('choosing another start time removes the previous link at once', async ({ p
 
   expect(shown).toBe('');
   await expect(link).toHaveValue(/#s2\./);
-  expect(await link.inputValue()).not.toBe(former);
+  expect(await link.inputValue()).not.toBe(previous);
 });
 
 test('a link in which a node crashes shows the cause, and that the other nodes continue', async ({

@@ -98,9 +98,9 @@ test('the worst run opens by keyboard before its fault, and loses the writes tha
     name: t('runs.runsOf', { choice: 'unchanged', title: t('runs.figure_lost') }),
   });
   await runs.press('End');
-  const said = (await runs.getAttribute('aria-valuetext')) ?? '';
+  const valueText = (await runs.getAttribute('aria-valuetext')) ?? '';
   const [, seed, lost] =
-    /^Seed (\d).*writes lost: (\d+) \(accepted on the minority side/.exec(said) ?? [];
+    /^Seed (\d).*writes lost: (\d+) \(accepted on the minority side/.exec(valueText) ?? [];
 
   await runs.press('Enter');
 

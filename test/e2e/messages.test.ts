@@ -29,9 +29,9 @@ test('while paused, messages in flight are listed with the next to arrive first'
   await expect(page.getByText(t('messages.tooFast'))).toBeVisible();
   await pause(page);
   await page.keyboard.press('m');
-  const flying = page.getByRole('list', { name: 'In flight now' });
-  await expect(flying.getByRole('button').first()).toHaveAccessibleName(/^next .* of the way/);
-  const next = flying.getByRole('button').first();
+  const inFlight = page.getByRole('list', { name: 'In flight now' });
+  await expect(inFlight.getByRole('button').first()).toHaveAccessibleName(/^next .* of the way/);
+  const next = inFlight.getByRole('button').first();
   const [, ...ends] = /(\S+) → (\S+)/.exec(await next.innerText()) ?? [];
   await next.focus();
   await page.keyboard.press('Enter');

@@ -21,7 +21,7 @@ function meanOf(points: readonly Point[]): Point {
 }
 
 /** Drags a short stroke whose extended line separates the two groups of nodes. */
-async function drawWall(page: Page, these: readonly string[], those: readonly string[]) {
+async function drawPartitionLine(page: Page, these: readonly string[], those: readonly string[]) {
   const near = await Promise.all(these.map((name) => centreOf(page, name)));
   const far = await Promise.all(those.map((name) => centreOf(page, name)));
   const from = meanOf(far);
@@ -45,7 +45,7 @@ test('a partition drawn with the mouse splits a shard, and healing it restores t
   await openRunning(page);
   await chooseFault(page, 'Partition the network', 'Draw a partition');
   await expect(page.getByText(t('stage.drawHint'))).toBeVisible();
-  await drawWall(page, ['A', 'A/1'], ['B', 'B/1', 'C', 'C/1']);
+  await drawPartitionLine(page, ['A', 'A/1'], ['B', 'B/1', 'C', 'C/1']);
   await speedUp(page);
 
   await listEvents(page);

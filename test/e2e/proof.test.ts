@@ -33,8 +33,8 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await type(page, 'CONFIG SET maxmemory 1mb');
   const story = page.getByRole('region', { name: 'Current status' });
   await expect(story).toContainText('Some writes fail: CONFIG SET maxmemory 1mb was run on A.');
-  const cure = story.getByRole('button', { name: 'Set maxmemory to 0' });
-  await expect(cure).toBeVisible();
+  const remedy = story.getByRole('button', { name: 'Set maxmemory to 0' });
+  await expect(remedy).toBeVisible();
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
 
   await story.getByRole('button', { name: 'Why?' }).click();
@@ -63,7 +63,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await page.keyboard.press('Enter');
   // The diagnosis closes, and the panels that it covered are visible again.
   await expect(proof).toBeHidden();
-  await expect(cure).toBeHidden();
+  await expect(remedy).toBeHidden();
   await expect(replies(page)).toContainText('CONFIG SET maxmemory 0');
 });
 

@@ -69,7 +69,7 @@ test('a valid form starts that cluster, and Back returns to the previous run', a
   await openRunning(page);
   await expect(page).toHaveURL(/#s\d\./);
   const entries = (): Promise<number> => page.evaluate(() => history.length);
-  const former = await entries();
+  const previous = await entries();
   const form = await openForm(page);
   await form.getByLabel('Masters', { exact: true }).fill('2');
   await form.getByLabel('Replicas per master').fill('2');
@@ -77,7 +77,7 @@ test('a valid form starts that cluster, and Back returns to the previous run', a
   await expect(form).toBeHidden();
   await expect(rowOf(page, 'B/2')).toContainText('replica');
   await expect(rowOf(page, 'C')).toHaveCount(0);
-  await expect.poll(entries).toBe(former + 1);
+  await expect.poll(entries).toBe(previous + 1);
 
   await page.goBack();
   await expect(rowOf(page, 'C')).toContainText('master');

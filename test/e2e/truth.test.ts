@@ -16,13 +16,13 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
 
   await page.getByRole('button', { name: t('truth.title') }).click();
 
-  const truth = page.getByRole('dialog', { name: t('truth.title') });
-  await expect(truth).toContainText(/real runs of \d+ experiments .* Not matching: \d+/);
-  await expect(truth.getByRole('heading', { level: 3 }).first()).toHaveText('Not matching');
-  await expect(truth.locator('[data-agreement]').first()).toContainText('does not match');
-  await expect(truth).toContainText(/Another \d+ have too few recordings/);
-  await truth.locator('summary', { hasText: 'A master is frozen' }).click();
-  const promoted = truth.locator('details[open] li', { hasText: 'replica is promoted' });
+  const report = page.getByRole('dialog', { name: t('truth.title') });
+  await expect(report).toContainText(/real runs of \d+ experiments .* Not matching: \d+/);
+  await expect(report.getByRole('heading', { level: 3 }).first()).toHaveText('Not matching');
+  await expect(report.locator('[data-agreement]').first()).toContainText('does not match');
+  await expect(report).toContainText(/Another \d+ have too few recordings/);
+  await report.locator('summary', { hasText: 'A master is frozen' }).click();
+  const promoted = report.locator('details[open] li', { hasText: 'replica is promoted' });
   await expect(promoted).toContainText(/real 4043 ms\s*simulated \d{4} ms/);
   await expect(promoted.locator('svg path[d*="a"]').first()).toBeVisible();
   expect((await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations).toEqual(
@@ -30,7 +30,7 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   );
 
   await page.keyboard.press('Escape');
-  await expect(truth).toBeHidden();
+  await expect(report).toBeHidden();
   await command(page, t('truth.title'));
-  await expect(truth).toBeVisible();
+  await expect(report).toBeVisible();
 });

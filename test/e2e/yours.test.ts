@@ -67,12 +67,12 @@ test("a closed tab's run is kept, and can be named, saved, deleted, restored and
   await expect(rows).toHaveCount(2);
 
   await page.getByRole('searchbox').fill('my run of yesterday');
-  const former = page.url();
+  const previous = page.url();
   await yours.getByRole('button', { name: /^<b>B/ }).click();
   await expect(rowOf(page, 'B')).toContainText('killed');
   await expect(rowOf(page, 'C/2')).toBeVisible();
   // Neither opening the saved run nor reloading the page creates a duplicate entry.
-  await expect(page).toHaveURL((url) => url.href !== former && url.hash.startsWith('#s2.'));
+  await expect(page).toHaveURL((url) => url.href !== previous && url.hash.startsWith('#s2.'));
   await openYours(page);
   await expect(rows).toHaveText([/<b>B<\/b> dies.*currently open/]);
   await page.reload();
@@ -80,7 +80,7 @@ test("a closed tab's run is kept, and can be named, saved, deleted, restored and
   await expect(rows).toHaveText([/<b>B<\/b> dies.*currently open/]);
 });
 
-for (const [trouble, script, said] of [
+for (const [problem, script, expected] of [
   [
     'forbidden',
     'IDBFactory.prototype.open = () => { throw new DOMException("", "SecurityError"); }',
@@ -92,12 +92,12 @@ for (const [trouble, script, said] of [
     t('start.trouble_full'),
   ],
 ] as const)
-  test(`storage that is ${trouble} is reported, and nothing else fails`, async ({ page }) => {
+  test(`storage that is ${problem} is reported, and nothing else fails`, async ({ page }) => {
     await page.addInitScript(script);
     await openPage(page);
     await kill(page, 'A');
     const yours = await openYours(page);
-    await expect(yours).toContainText(said);
+    await expect(yours).toContainText(expected);
 
     const download = page.waitForEvent('download');
     await yours.getByRole('button', { name: t('topbar.saveFile') }).click();

@@ -11,7 +11,7 @@ import { withoutHelpProse } from '../support/helpProse.ts';
 import { readReply, shown, splitOrder, withoutChance } from './transcript.mjs';
 
 /** A message that has not arrived within this time is assumed never to arrive. */
-const PATIENCE_MS = 1_000;
+const TIMEOUT_MS = 1_000;
 
 /** @param {number} port */
 function open(port) {
@@ -40,7 +40,7 @@ function open(port) {
         clearTimeout(timer);
         resolve(reply);
       };
-      const timer = setTimeout(() => done(''), PATIENCE_MS);
+      const timer = setTimeout(() => done(''), TIMEOUT_MS);
       waiting = done;
     });
   return {

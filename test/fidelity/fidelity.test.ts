@@ -67,8 +67,8 @@ function phasesApart(group: Group): string[] {
     const reading = readingOf(phase);
     if (reading === 'machine' || reading === 'count' || theirs.length === 0) continue;
     const ours = valuesOf(runs, phase);
-    const doubt = medianHalfWidth(theirs, CONFIDENCE) + medianHalfWidth(ours, CONFIDENCE);
-    const bound = Math.max(20, median(theirs) * 0.05) + doubt;
+    const uncertainty = medianHalfWidth(theirs, CONFIDENCE) + medianHalfWidth(ours, CONFIDENCE);
+    const bound = Math.max(20, median(theirs) * 0.05) + uncertainty;
     const difference = Math.abs(median(ours) - median(theirs));
     if (difference > bound) apart.push(`${phase}: ${difference} of ${bound}`);
   }

@@ -99,6 +99,6 @@ test.each([
   ['manual', { replicas: 0 }, '--scenario manual needs --replicas 1'],
   ['reshard', { slots: 5_462 }, '--slots is 5462; the first of 3 masters has 5461'],
   ['reshard', { replicas: 0, slots: 5_461 }, null],
-] as const)('%s with %o is refused where it makes no sense', (scenario, told, problem) => {
-  expect(optionsError({ ...DEFAULT_SCENARIO, ...told }, scenario)).toBe(problem);
+] as const)('%s with %o is refused where it makes no sense', (scenario, options, problem) => {
+  expect(optionsError({ ...DEFAULT_SCENARIO, ...options }, scenario)).toBe(problem);
 });

@@ -11,7 +11,7 @@ import { Redis } from 'ioredis';
  */
 const PORTS = { first: 20_000, count: 1_900 };
 /** Client options that retry until a server is up. */
-const PATIENT = { retryStrategy: () => 50, maxRetriesPerRequest: null };
+const KEEP_RETRYING = { retryStrategy: () => 50, maxRetriesPerRequest: null };
 
 /** @type {Set<import('node:child_process').ChildProcess>} */
 const running = new Set();
@@ -34,7 +34,7 @@ export async function startServers({ N, nt }, nodesConfOf) {
     for (const [node, port] of ports.entries())
       await writeFile(join(dir, `nodes-${port}.conf`), nodesConfOf(node, ports));
   const servers = ports.map((port) => startServer(dir, port, nt));
-  const clients = ports.map((port) => new Redis(port, '127.0.0.1', PATIENT));
+  const clients = ports.map((port) => new Redis(port, '127.0.0.1', KEEP_RETRYING));
   for (const client of clients) client.on('error', () => {});
   await Promise.all(clients.map((client) => client.ping()));
   return {

@@ -30,10 +30,10 @@ test('replicas are emptied as fast as in the recording', () => {
     for (const phase of Object.keys(runs[0]?.phases ?? {})) {
       const [theirs, ours] = [valuesOf(group.runs, phase), valuesOf(runs, phase)];
       if (theirs.length === 0 || readingOf(phase) === 'count') continue;
-      const doubt = medianHalfWidth(theirs, CONFIDENCE) + medianHalfWidth(ours, CONFIDENCE);
+      const uncertainty = medianHalfWidth(theirs, CONFIDENCE) + medianHalfWidth(ours, CONFIDENCE);
       const difference = Math.abs(median(ours) - median(theirs));
       expect(difference, `${group.name} ${phase}`).toBeLessThan(
-        Math.max(20, median(theirs) * 0.05) + doubt,
+        Math.max(20, median(theirs) * 0.05) + uncertainty,
       );
     }
   }
@@ -69,9 +69,9 @@ function astray(name: string, phase: string, count: number, shortMs: number): st
     const theirs = valuesOf(group.runs, phase);
     if (theirs.length === 0) return [];
     const ours = valuesOf(trials(group, count), phase);
-    const doubt = medianHalfWidth(theirs, CONFIDENCE) + medianHalfWidth(ours, CONFIDENCE);
+    const uncertainty = medianHalfWidth(theirs, CONFIDENCE) + medianHalfWidth(ours, CONFIDENCE);
     const [expected, found] = [median(theirs), median(ours)];
-    const isNear = Math.abs(found - expected) <= Math.max(shortMs, expected * 0.05) + doubt;
+    const isNear = Math.abs(found - expected) <= Math.max(shortMs, expected * 0.05) + uncertainty;
     return isNear ? [] : [`${group.name}: ${phase} ${found}, not ${expected}`];
   });
 }

@@ -36,7 +36,7 @@ function trial(scenario: 'sentinel-kill' | 'sentinel-stop', downAfterMs: number,
 function feedsOf(events: readonly RecordedEvent[]): Feed[] {
   const published = events.filter(([, , event]) => event.startsWith('s:'));
   const find = (event: string): RecordedEvent | undefined =>
-    published.find(([, , told]) => told === `s:${event}`);
+    published.find(([, , entry]) => entry === `s:${event}`);
   if (published.filter(([, , event]) => event === 's:+try-failover').length !== 1) return [];
   const leader = find('+elected-leader')?.[1] ?? '';
   const promoted = find('+promoted-slave')?.[3]?.split(' ')[1] ?? '';
@@ -82,9 +82,9 @@ describe.each([
     const linesOf = (feeds: typeof ours): string[] => [...new Set(feeds.flat())].toSorted();
     // A Sentinel may learn of the new master from the other non-leader Sentinel first, although
     // this happened in no recorded run.
-    const isUsual = (line: string): boolean => !/config-update-from sentinel S/.test(line);
+    const isDefault = (line: string): boolean => !/config-update-from sentinel S/.test(line);
 
-    expect(linesOf(ours).filter(isUsual)).toEqual(linesOf(theirs));
+    expect(linesOf(ours).filter(isDefault)).toEqual(linesOf(theirs));
   });
 
   test('keeps each order that all recorded ones share', () => {

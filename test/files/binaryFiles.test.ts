@@ -33,20 +33,20 @@ test.each([
 
 /** The notices that are shown while `act` runs. */
 async function noticesOf(act: () => Promise<void>): Promise<readonly Partial<Notice>[]> {
-  const said: Partial<Notice>[] = [];
+  const notices: Partial<Notice>[] = [];
   const end = noticeStore.subscribe(({ latest }) => {
-    if (latest) said.push({ code: latest.code, params: latest.params });
+    if (latest) notices.push({ code: latest.code, params: latest.params });
   });
   await act();
   end();
-  return said;
+  return notices;
 }
 
 test('several unsupported files of one kind get a single notice', async () => {
   const packed = ['1', '2', '3', '4'].map((name) => fileOf(gzipSync('x'), `${name}.gz`));
-  const said = await noticesOf(() => dropFiles([...packed, fileOf('%PDF-1.7', 'a.pdf')]));
+  const notices = await noticesOf(() => dropFiles([...packed, fileOf('%PDF-1.7', 'a.pdf')]));
 
-  expect(said).toEqual([
+  expect(notices).toEqual([
     { code: 'file_packed', params: { names: '1.gz, 2.gz, 3.gz, …' } },
     { code: 'file_document', params: { names: 'a.pdf' } },
   ]);

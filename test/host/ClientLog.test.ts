@@ -22,16 +22,16 @@ test('each second is noted once, and a fork knows those up to its own', () => {
 
 test('a page receives every second that a seek skipped, and a rewind resends nothing', () => {
   const bench = new HostBench(toyEngine);
-  const told = (): number[] =>
+  const publishedSeconds = (): number[] =>
     bench.events('clients.seconds').flatMap((one) => one.seconds.map((each) => each.second));
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 5 * S });
   bench.wait(50);
-  expect(told()).toEqual([1, 2, 3, 4, 5]);
+  expect(publishedSeconds()).toEqual([1, 2, 3, 4, 5]);
 
   bench.get('transport.seek', { atUs: 2 * S });
   bench.get('transport.seek', { atUs: 6 * S });
   bench.wait(50);
-  expect(told()).toEqual([1, 2, 3, 4, 5, 6]);
+  expect(publishedSeconds()).toEqual([1, 2, 3, 4, 5, 6]);
 });
 
 test('another branch is sent from its start', () => {

@@ -174,10 +174,10 @@ describe('publishing to the page', () => {
     play(333);
     bench.get('transport.pause', null);
     bench.wait(500);
-    const told = bench.told.length;
+    const count = bench.messages.length;
     bench.wait(5_000);
 
-    expect(bench.told).toHaveLength(told);
+    expect(bench.messages).toHaveLength(count);
     const frame = bench.events('frame').at(-1);
     const { header } = readFrame(frame?.buffer ?? new ArrayBuffer(256));
     expect(header[FrameHeader.nowUs]).toBe(transport()?.nowUs);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
-import { crowdSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
+import { largeSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
 import { withCards } from '../../src/store/link/withCards.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -29,7 +29,7 @@ test("a job's output within one time slice is sent in one piece, separately from
 
 test('a large run sends node summaries only when they change, and the page still has complete summaries', () => {
   const bench = new HostBench(engineApi);
-  bench.get('run.open', { setup: crowdSetup(31), inputs: [], atUs: 0 });
+  bench.get('run.open', { setup: largeSetup(31), inputs: [], atUs: 0 });
   bench.get('transport.play', null);
   bench.wait(1_000);
   bench.get('input.give', { type: 'node.kill', node: 0 });
@@ -37,11 +37,11 @@ test('a large run sends node summaries only when they change, and the page still
   bench.wait(1_000);
   bench.get('transport.pause', null);
   bench.wait(1_000);
-  const told = bench.events('summary');
+  const summaries = bench.events('summary');
 
-  expect(told.length).toBeGreaterThan(6);
-  expect(told.filter(({ nodes }) => nodes.length > 0).length).toBeLessThan(4);
-  expect(told.map(withCards).at(-1)).toEqual(bench.host.session?.publisher.summarize());
+  expect(summaries.length).toBeGreaterThan(6);
+  expect(summaries.filter(({ nodes }) => nodes.length > 0).length).toBeLessThan(4);
+  expect(summaries.map(withCards).at(-1)).toEqual(bench.host.session?.publisher.summarize());
 });
 
 test('each summary directly follows a frame', () => {
@@ -49,9 +49,9 @@ test('each summary directly follows a frame', () => {
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 0 });
   bench.get('transport.play', null);
   bench.wait(1_000);
-  const followsFrame = bench.told.flatMap((message, at) => {
+  const followsFrame = bench.messages.flatMap((message, at) => {
     if (message.kind !== 'event' || message.name !== 'summary') return [];
-    const before = bench.told[at - 1];
+    const before = bench.messages[at - 1];
     return before?.kind === 'event' && before.name === 'frame';
   });
 

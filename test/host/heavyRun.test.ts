@@ -1,11 +1,11 @@
 /** A large run with expensive checkpoints. Its toy world reports a size of 200 MB. */
 import { expect, test } from 'vitest';
 import type { Engine } from '../../src/engine/Engine.ts';
-import { crowdSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
+import { largeSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { toyEngine } from '../support/toyEngine.ts';
 
-const setup = crowdSetup(200);
+const setup = largeSetup(200);
 
 function open(bytes = 2e8) {
   const made = { worlds: 0, copies: 0, events: 0 };

@@ -12,36 +12,38 @@ addStrings('fr', {
     votes_other: '{{count}} voix',
   },
 });
-const say = (key: string, params = {}): string | null => translate('fr', `test.${key}`, params);
+const french = (key: string, params = {}): string | null => translate('fr', `test.${key}`, params);
 
 test('values are inserted literally, and unknown placeholders become empty', () => {
-  expect(say('named', { node: '$&', master: '{{node}}' })).toBe('$& suit {{node}}, et $& le sait');
-  expect(say('named', { node: 'A/1', master: null })).toBe('A/1 suit , et A/1 le sait');
+  expect(french('named', { node: '$&', master: '{{node}}' })).toBe(
+    '$& suit {{node}}, et $& le sait',
+  );
+  expect(french('named', { node: 'A/1', master: null })).toBe('A/1 suit , et A/1 le sait');
 });
 
 test("an inserted value cannot reverse the sentence's direction", () => {
-  expect(say('named', { node: 'A\u202e', master: 'שלום' })).toBe(
+  expect(french('named', { node: 'A\u202e', master: 'שלום' })).toBe(
     'A\\u202e suit \u2068שלום\u2069, et A\\u202e le sait',
   );
 });
 
 test("a count selects its language's plural form", () => {
   // In French, zero takes the singular.
-  expect([0, 1, 2].map((count) => say('nodes', { count }))).toEqual([
+  expect([0, 1, 2].map((count) => french('nodes', { count }))).toEqual([
     '0 nœud',
     '1 nœud',
     '2 nœuds',
   ]);
-  expect([0, 2].map((count) => say('votes', { count }))).toEqual(['aucun', '2 voix']);
+  expect([0, 2].map((count) => french('votes', { count }))).toEqual(['aucun', '2 voix']);
 });
 
 test('missing strings fall back to English only', () => {
-  expect(say('only', { here: 1 })).toBe('only 1');
-  expect(say('nothing')).toBeNull();
+  expect(french('only', { here: 1 })).toBe('only 1');
+  expect(french('nothing')).toBeNull();
 });
 
 test('adding strings later keeps the existing ones', () => {
   addStrings('fr', { later: { word: 'mot' } });
   expect(translate('fr', 'later.word', {})).toBe('mot');
-  expect(say('nodes', { count: 2 })).toBe('2 nœuds');
+  expect(french('nodes', { count: 2 })).toBe('2 nœuds');
 });

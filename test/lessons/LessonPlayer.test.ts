@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { MOVING } from '../../src/lessons/cluster/moving.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
-import { PATIENCE } from '../../src/lessons/failover/patience.ts';
+import { NODE_TIMEOUT } from '../../src/lessons/failover/patience.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
 const ELECTION = 4;
@@ -12,7 +12,9 @@ test('a step opened by link has the state that the earlier steps produce', async
   const [walked, opened] = [new LessonBench(), new LessonBench()];
   await walked.solve(TAKEOVER);
   await opened.player.open(TAKEOVER, ELECTION, 42);
-  const [there, here] = [walked, opened].map(({ told }) => told.find(({ at }) => at === ELECTION));
+  const [there, here] = [walked, opened].map(({ states }) =>
+    states.find(({ at }) => at === ELECTION),
+  );
 
   expect(opened.player.state?.at).toBe(ELECTION);
   expect(here?.facts.summary).toEqual(there?.facts.summary);
@@ -34,7 +36,7 @@ test('going back shows the world of that step, and keeps what came after as a br
 test('a user who deviates from the script is notified and can return to it', async () => {
   const { player, bench } = new LessonBench();
   await player.open(TAKEOVER, 0, 42);
-  await player.bet(0);
+  await player.predict(0);
   // A is killed together with its only replica, so there will be no election.
   for (const node of [0, 3]) bench.get('input.give', { type: 'node.kill', node });
   await player.goOn();
@@ -50,13 +52,13 @@ test('a user who deviates from the script is notified and can return to it', asy
 test('all attempts are listed with their outcomes', async () => {
   const { player } = new LessonBench();
   const choice = 2;
-  await player.open(PATIENCE, choice, 42);
-  const [half, , two] = PATIENCE.steps[choice]?.acts ?? [];
+  await player.open(NODE_TIMEOUT, choice, 42);
+  const [half, , two] = NODE_TIMEOUT.steps[choice]?.acts ?? [];
   for (const act of [half, two]) {
     if (act === undefined) throw new Error('the lesson has no action for this wait');
     await player.goTo(choice);
     await player.act(act);
-    for (let at = choice + 1; at < PATIENCE.steps.length - 1; at++) await player.next();
+    for (let at = choice + 1; at < NODE_TIMEOUT.steps.length - 1; at++) await player.next();
   }
 
   expect(player.state?.tries.map(({ says, isSolved }) => [says.en, isSolved])).toEqual([

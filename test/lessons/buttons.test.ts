@@ -46,8 +46,10 @@ function secondsOf({ script = [], world }: LessonAction, { opensAtS }: Lesson): 
  * action from its label.
  */
 function unsaid(label: string, { does = [] }: LessonAction): readonly string[] {
-  const settings = does.flatMap((deed) => /CONFIG SET (\S+ .+)$/.exec(deed)?.[1] ?? []);
-  const flags = does.flatMap((deed) => deed.match(/(?<=redis-cli --cluster .*)--[\w-]+/g) ?? []);
+  const settings = does.flatMap((action) => /CONFIG SET (\S+ .+)$/.exec(action)?.[1] ?? []);
+  const flags = does.flatMap(
+    (action) => action.match(/(?<=redis-cli --cluster .*)--[\w-]+/g) ?? [],
+  );
   const typed = [...settings, ...(label.includes('--') ? flags : [])];
   return typed.filter((words) => !inBytes(label).includes(words));
 }

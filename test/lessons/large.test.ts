@@ -1,6 +1,6 @@
 /** Plays each lesson with hundreds of nodes once, and checks its sentences against the run. */
 import { expect, test } from 'vitest';
-import { CrowdNodes } from '../../src/charts/crowd/CrowdNodes.ts';
+import { NodeFields } from '../../src/charts/crowd/CrowdNodes.ts';
 import { GOSSIP } from '../../src/lessons/large/gossip.ts';
 import { RACK } from '../../src/lessons/large/rack.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
@@ -27,7 +27,7 @@ async function play(lesson: Lesson) {
   expect(stops.flatMap(contradictions)).toEqual([]);
   for (const stop of stops) {
     expect(claimsOf(stop, 'zh')).toEqual(claimsOf(stop, 'en'));
-    expect(formatStep(stop.said, 'en', stop.facts, String)).not.toMatch(/–|NaN/);
+    expect(formatStep(stop.sentence, 'en', stop.facts, String)).not.toMatch(/–|NaN/);
   }
   return {
     factsAt,
@@ -36,13 +36,13 @@ async function play(lesson: Lesson) {
      * pale.
      */
     refusingAt: (step: number): number => {
-      const nodes = new CrowdNodes(stopAt(step)?.wall.frame.nodes ?? new Float64Array(), Infinity);
+      const nodes = new NodeFields(stopAt(step)?.wall.frame.nodes ?? new Float64Array(), Infinity);
       return nodes.all.filter((node) => nodes.isUp(node) && !nodes.read(node, NodeField.clusterOk))
         .length;
     },
     figure: (name: ClaimMetricName, step: number): number =>
       CLAIM_METRICS[name].read(factsAt(step)) ?? NaN,
-    truths: (bet: number, reveal: number) =>
+    correctOptions: (bet: number, reveal: number) =>
       lesson.steps[bet - 1]?.bet?.options
         .filter((one) => isTrue(one.isTrue, factsAt(reveal)))
         .map(({ says }) => says.en),
@@ -53,15 +53,15 @@ test(
   'a third of the timeout multiplies the heartbeats, and FAIL reaches all nodes at once',
   { timeout: TIMEOUT_MS },
   async () => {
-    const { figure, truths, refusingAt } = await play(GOSSIP);
+    const { figure, correctOptions, refusingAt } = await play(GOSSIP);
 
-    expect(truths(1, 2)).toEqual(['over four times']);
+    expect(correctOptions(1, 2)).toEqual(['over four times']);
     expect(figure('heartbeats', 2) / figure('heartbeats', 1)).toBeGreaterThan(4);
     // A heartbeat has a header of 2256 bytes and 100 gossip entries of 104 bytes each.
     expect(figure('heartbeat', 1)).toBe(2_256 + 100 * 104);
     expect(figure('gossip', 1)).toBeCloseTo((figure('heartbeats', 1) * 12_656) / 1_000, -1);
     expect(figure('quorum', 7)).toBe(251);
-    expect(truths(5, 8)).toEqual(['within 0.1 s']);
+    expect(correctOptions(5, 8)).toEqual(['within 0.1 s']);
     expect([refusingAt(8), refusingAt(10)]).toEqual([999, 0]);
   },
 );
@@ -70,7 +70,7 @@ test(
   'some of forty elections collide, and all clients wait for their retry',
   { timeout: TIMEOUT_MS },
   async () => {
-    const { factsAt, figure, truths, refusingAt } = await play(RACK);
+    const { factsAt, figure, correctOptions, refusingAt } = await play(RACK);
     const asked = factsAt(4).events.filter(({ kind }) => kind === 'failover.started');
 
     expect(asked).toHaveLength(40);
@@ -79,7 +79,7 @@ test(
     expect(figure('waiting', 4)).toBeGreaterThan(0);
     expect(figure('waiting', 4) + figure('replaced', 4)).toBe(40);
     expect(figure('rate', 5)).toBe(0);
-    expect(truths(1, 7)).toEqual(['in over a minute']);
+    expect(correctOptions(1, 7)).toEqual(['in over a minute']);
     expect([refusingAt(5), refusingAt(7)]).toEqual([160, 0]);
   },
 );

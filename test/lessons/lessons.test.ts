@@ -64,17 +64,17 @@ const TRUE: Readonly<Record<string, string>> = {
 const idleUs = ({ world }: Lesson): number =>
   world.workload?.ratePerSecond === 0 ? 1_000_000 : 30_000_000;
 
-const say = (value: number): string => String(Math.round(value));
+const format = (value: number): string => String(Math.round(value));
 
 function textOf(state: LessonState, language: keyof LocalizedText): string {
   const step = state.lesson.steps[state.at] as Step;
-  const said = state.isElse ? (step.orElse ?? step.says) : step.says;
-  return formatStep(said, language, state.facts, say);
+  const sentence = state.isElse ? (step.orElse ?? step.says) : step.says;
+  return formatStep(sentence, language, state.facts, format);
 }
 
 /** The state of the step that resolves a prediction. */
-function revealOf(told: readonly LessonState[], at: number): LessonState | undefined {
-  return told.find((state) => state.at > at && state.lesson.steps[state.at]?.reveals === true);
+function revealOf(states: readonly LessonState[], at: number): LessonState | undefined {
+  return states.find((state) => state.at > at && state.lesson.steps[state.at]?.reveals === true);
 }
 
 describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
@@ -83,16 +83,16 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
     test('can be solved, with every step in its turn', async () => {
       const bench = new LessonBench();
       const end = await bench.solve(lesson);
-      const { told } = bench;
+      const { states } = bench;
 
-      expect(told.map(({ at }) => at)).toEqual(lesson.steps.map((_step, at) => at));
+      expect(states.map(({ at }) => at)).toEqual(lesson.steps.map((_step, at) => at));
       expect(isTrue(lesson.goal, end.facts)).toBe(true);
-      for (const state of told)
+      for (const state of states)
         for (const language of ['en', 'zh'] as const)
           expect(textOf(state, language)).not.toMatch(/–|NaN/);
       // Exactly one option of each prediction is true.
       for (const [at, { bet }] of lesson.steps.entries()) {
-        const reveal = revealOf(told, at);
+        const reveal = revealOf(states, at);
         if (bet === undefined) continue;
         const comeTrue = bet.options.filter(
           ({ isTrue: claim }) => reveal && isTrue(claim, reveal.facts),
@@ -120,11 +120,11 @@ describe.each(LESSONS.map((lesson) => [lesson.name, lesson] as const))(
 
     test('its sentences fit into the bar, in both languages', () => {
       for (const { says, orElse } of lesson.steps)
-        for (const said of orElse === undefined ? [says] : [says, orElse])
+        for (const sentence of orElse === undefined ? [says] : [says, orElse])
           for (const language of ['en', 'zh'] as const) {
-            const text = said[language].replaceAll(/\{\w+\}/g, '2.01 s');
+            const text = sentence[language].replaceAll(/\{\w+\}/g, '2.01 s');
             expect(text.length).toBeLessThanOrEqual(LENGTH_MAX[language]);
-            expect(placeholdersIn(said.en)).toEqual(placeholdersIn(said.zh));
+            expect(placeholdersIn(sentence.en)).toEqual(placeholdersIn(sentence.zh));
           }
     });
   },

@@ -11,7 +11,7 @@ import { spreadIn } from '../../src/lessons/formatStep.ts';
 import { ManyRuns } from '../../src/analysis/experiments/ManyRuns.ts';
 import { costsOf, timeoutQuestion } from '../../src/analysis/experiments/timeoutQuestion.ts';
 import { LessonBench } from '../support/LessonBench.ts';
-import { HERE, USUAL_CLUSTER, valueOf } from '../support/manyRuns.ts';
+import { HERE, DEFAULT_CLUSTER, valueOf } from '../support/manyRuns.ts';
 
 const ELECTED = 5;
 const CLOSED = { code: 'stopped', text: '' };
@@ -40,7 +40,9 @@ test('clicking a dot opens exactly that run, and a closed host produces no more 
 
 test('a short wait ends an outage sooner, and replaces a master that only froze', async () => {
   const costsAt = async (timeoutMs: number) => {
-    const many = valueOf(ManyRuns.of({ ...timeoutQuestion(USUAL_CLUSTER, [timeoutMs]), seeds: 3 }));
+    const many = valueOf(
+      ManyRuns.of({ ...timeoutQuestion(DEFAULT_CLUSTER, [timeoutMs]), seeds: 3 }),
+    );
     await many.play(HERE, () => {});
     return costsOf(many);
   };

@@ -8,7 +8,7 @@ import { LESSONS } from '../../src/lessons/courses.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { PLAIN } from '../../src/lessons/replication/plain.ts';
 import { RETURNER } from '../../src/lessons/replication/returner.ts';
-import { WITNESS } from '../../src/lessons/sentinel/witness.ts';
+import { WHO_DECIDES } from '../../src/lessons/sentinel/witness.ts';
 import { TRACE_FACTS } from '../../src/protocol/traceFacts.table.ts';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
@@ -67,10 +67,10 @@ test('claims may name nodes of a later world of the lesson, and authors may add 
 });
 
 test('a claim can use every field that a run reports', async () => {
-  for (const lesson of [TAKEOVER, WITNESS, PLAIN, RETURNER]) {
+  for (const lesson of [TAKEOVER, WHO_DECIDES, PLAIN, RETURNER]) {
     const { bench, player } = new LessonBench();
     await player.open(lesson, lesson.steps.length - 1, 42);
-    const events = bench.events('trace').flatMap((told) => told.events);
+    const events = bench.events('trace').flatMap((batch) => batch.events);
     expect(events.length).toBeGreaterThan(20);
     for (const { kind, facts } of events)
       expect({ kind, facts: TRACE_FACTS[kind] }).toEqual({

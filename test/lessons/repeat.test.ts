@@ -1,7 +1,7 @@
 /** Tests replaying a lesson with another seed or at real speed. */
 import { expect, test } from 'vitest';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
-import { PATIENCE } from '../../src/lessons/failover/patience.ts';
+import { NODE_TIMEOUT } from '../../src/lessons/failover/patience.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { canRepeat, failedOverSince, correctOptionOf } from '../../src/lessons/LessonState.ts';
 import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
@@ -50,9 +50,9 @@ test('a prediction can be rerun with another seed, and the user can return to th
 
 test('a rerun gets the chosen actions and differs each time', async () => {
   const { player } = new LessonBench();
-  await player.open(PATIENCE, 0, 42);
-  await player.bet(0);
-  await player.act(PATIENCE.steps[0]?.acts?.[0] as never);
+  await player.open(NODE_TIMEOUT, 0, 42);
+  await player.predict(0);
+  await player.act(NODE_TIMEOUT.steps[0]?.acts?.[0] as never);
   for (const seed of [43, 44]) {
     await player.repeat();
     expect(player.state?.facts.setup).toMatchObject({
@@ -66,7 +66,7 @@ test('no rerun is reported after the user deviated from the script', async () =>
   const bench = new LessonBench();
   const { player } = bench;
   await player.open(TAKEOVER, 0, 42);
-  await player.bet(0);
+  await player.predict(0);
   bench.bench.get('input.give', { type: 'node.pause', node: 0 });
   await player.goOn();
   while (stateOf(bench).at < ELECTED) await player.next();
@@ -100,9 +100,9 @@ test('before and long after a failover there is none to see again', async () => 
 
 test('changes in one lesson do not affect the next', async () => {
   const { player } = new LessonBench();
-  await player.open(PATIENCE, 0, 42);
-  await player.bet(0);
-  await player.act(PATIENCE.steps[0]?.acts?.[0] as never);
+  await player.open(NODE_TIMEOUT, 0, 42);
+  await player.predict(0);
+  await player.act(NODE_TIMEOUT.steps[0]?.acts?.[0] as never);
   await player.open(HOW_MANY, 0, 42);
 
   expect(player.state?.facts.setup.config['cluster-node-timeout']).toBe('2000');

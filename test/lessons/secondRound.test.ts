@@ -40,7 +40,7 @@ async function answer({ player }: LessonBench, answers: readonly number[]): Prom
     const { state } = player;
     if (state === null || isAtEnd(state)) break;
     if (!needsPrediction(state)) await player.next();
-    else await player.bet(answers[asked.push(state.at) - 1] ?? RIGHT);
+    else await player.predict(answers[asked.push(state.at) - 1] ?? RIGHT);
   }
   return asked;
 }

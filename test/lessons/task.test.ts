@@ -1,7 +1,7 @@
 /** Tests the steps that ask the user to type a command, and the recap at the end of a lesson. */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import { ANYBODY } from '../../src/lessons/failover/anybody.ts';
+import { REPLICA_TAKEOVER } from '../../src/lessons/failover/anybody.ts';
 import { ONE_SERVER } from '../../src/lessons/failover/oneServer.ts';
 import { reviewPredictions } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';
@@ -24,20 +24,20 @@ test('any command that reaches the goal advances the lesson, and no other', asyn
 });
 
 test('the recap shows each answer beside the outcome of its own run', async () => {
-  const end = await new LessonBench().solve(ANYBODY);
+  const end = await new LessonBench().solve(REPLICA_TAKEOVER);
 
   expect(
-    reviewPredictions(end).map(({ about, said, truth }) => [
+    reviewPredictions(end).map(({ about, predicted, correct }) => [
       about.en.slice(0, 4),
-      said.says.en,
-      truth.says.en,
+      predicted.says.en,
+      correct.says.en,
     ]),
   ).toEqual([
     ['Two ', 'yes', 'no'],
     ['B/1 ', 'yes', 'yes'],
     ['Four', 'yes', 'no'],
   ]);
-  expect(reviewPredictions({ ...end, bets: { 0: -1 } })).toEqual([]);
+  expect(reviewPredictions({ ...end, predictions: { 0: -1 } })).toEqual([]);
 });
 
 test('every lesson has a takeaway', () => {

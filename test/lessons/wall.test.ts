@@ -18,7 +18,7 @@ test.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
       expect([stop.place, ...claimsOf(stop, 'zh')]).toEqual([stop.place, ...claimsOf(stop, 'en')]);
     // The closing text depends on whether the user solved the task.
     const endings = (isSolved: boolean): readonly string[] =>
-      stops.flatMap((stop) => (stop.isSolved === isSolved ? [stop.said.en] : []));
+      stops.flatMap((stop) => (stop.isSolved === isSolved ? [stop.sentence.en] : []));
     const solved = endings(true);
     expect(endings(false).filter((text) => solved.includes(text))).toEqual([]);
   },

@@ -20,7 +20,7 @@ describe('a deployment reports', () => {
 
     expect(kinds(holdsData)).toEqual(['server']);
     expect(kinds(isSentinel)).toEqual(['sentinel']);
-    expect([undefined, null].map((nobody) => holdsData(nobody) || isSentinel(nobody))).toEqual([
+    expect([undefined, null].map((missing) => holdsData(missing) || isSentinel(missing))).toEqual([
       false,
       false,
     ]);

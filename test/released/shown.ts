@@ -33,9 +33,9 @@ export async function shownRun(
   let facts = await page.evaluate(readPage);
   // The page updates its numbers a few times per second, so wait until two reads agree.
   await expect(async () => {
-    const former = facts;
+    const previous = facts;
     facts = await page.evaluate(readPage);
-    expect(facts).toEqual(former);
+    expect(facts).toEqual(previous);
   }).toPass({ intervals: [600] });
   return { link, hash, facts };
 }

@@ -24,22 +24,22 @@ test('the last of two Sentinels cannot promote a replica, whatever the quorum', 
 
 test('replicas of priority 0 are never promoted, and the repair takes effect with the next try', () => {
   const none = new PlayedScenario(PRIORITY_ZERO, '0', 30);
-  const usual = new PlayedScenario(PRIORITY_ZERO, '100', 30);
+  const typical = new PlayedScenario(PRIORITY_ZERO, '100', 30);
 
   expect(none.first('-failover-abort-no-good-slave')).toBeLessThan(12);
   // The second attempt comes twice the failover-timeout after the first.
   expect(none.first('+try-failover', 12) - none.first('+try-failover')).toBeGreaterThan(12);
   expect(none.masters).toEqual(['A/2']);
-  expect(usual.first('+switch-master')).toBeLessThan(13);
+  expect(typical.first('+switch-master')).toBeLessThan(13);
 });
 
 test('a master that restarts empty before it is marked down empties its replicas', () => {
   const soon = new PlayedScenario(RESTARTS_EMPTY, '0.5 s', 40);
   const late = new PlayedScenario(RESTARTS_EMPTY, '5 s', 40);
 
-  expect(soon.told('+sdown')).toEqual([]);
+  expect(soon.published('+sdown')).toEqual([]);
   expect(soon.ledger.lost).toBeGreaterThan(1_000);
-  expect(late.told('+switch-master')).not.toEqual([]);
+  expect(late.published('+switch-master')).not.toEqual([]);
   expect(late.ledger.lost).toBe(0);
 });
 
@@ -48,7 +48,7 @@ test('a busy master is replaced after 700 ms of silence, and not before 5 s', ()
   const long = new PlayedScenario(SHORT_FREEZE, '5000', 15);
 
   expect(short.masters).toEqual(['A', 'A/1']);
-  expect(long.told('+sdown')).toEqual([]);
+  expect(long.published('+sdown')).toEqual([]);
   expect(long.masters).toEqual(['A']);
 });
 
@@ -58,7 +58,7 @@ test('Sentinels that were frozen for more than 2 s stay in TILT for 30 s', () =>
 
   expect(long.first('+sdown') - long.first('+tilt')).toBeGreaterThanOrEqual(30);
   expect(long.masters).toEqual(['A/1']);
-  expect(short.told('+tilt')).toEqual([]);
+  expect(short.published('+tilt')).toEqual([]);
   expect(short.first('+switch-master')).toBeLessThan(16);
 });
 

@@ -15,10 +15,10 @@ describe('scenarios', () => {
 
   test('names are different, and said in both languages', () => {
     const names = scenarios.map(({ name }) => name);
-    const said: readonly object[] = [english, chinese];
+    const tables: readonly object[] = [english, chinese];
 
     expect(new Set(names).size).toBe(names.length);
-    for (const words of said)
+    for (const words of tables)
       expect(names.filter((name) => !(`scenario_${name}` in words))).toEqual([]);
   });
 

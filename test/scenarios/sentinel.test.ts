@@ -15,7 +15,7 @@ describe('a master that is gone', () => {
       expect(early.masters).toEqual(['A', 'A/1']);
 
       const late = new PlayedScenario(MASTER_GONE, how, 40);
-      expect(late.told('+convert-to-slave')[0]).toMatchObject({ about: 'A' });
+      expect(late.published('+convert-to-slave')[0]).toMatchObject({ about: 'A' });
       expect(late.masters).toEqual(['A/1']);
     },
   );
@@ -24,7 +24,7 @@ describe('a master that is gone', () => {
     const soon = new PlayedScenario(NEWER_DATA, '1 s', 45);
     const late = new PlayedScenario(NEWER_DATA, '10 s', 45);
 
-    expect(soon.told('+sdown')).toEqual([]);
+    expect(soon.published('+sdown')).toEqual([]);
     expect(soon.masters).toEqual(['A']);
     expect(late.masters).toEqual(['A/1']);
     // Writes accepted between the last save and the crash are lost in either case.
@@ -37,9 +37,9 @@ describe('a master that is gone', () => {
     const forbidden = new PlayedScenario(BY_HAND, 'were just made ineligible', 15);
 
     expect([ready.replies.at(-1), forbidden.replies.at(-1)]).toEqual(['OK', 'OK']);
-    expect(ready.told('+switch-master')).toHaveLength(3);
-    expect(forbidden.told('+switch-master')).toEqual([]);
-    expect(forbidden.told('-failover-abort-no-good-slave')).toHaveLength(1);
+    expect(ready.published('+switch-master')).toHaveLength(3);
+    expect(forbidden.published('+switch-master')).toEqual([]);
+    expect(forbidden.published('-failover-abort-no-good-slave')).toHaveLength(1);
   });
 });
 
@@ -80,9 +80,9 @@ describe('quorum and majority', () => {
     const one = new PlayedScenario(CLOCK_JUMP, 'one Sentinel', 45);
     const all = new PlayedScenario(CLOCK_JUMP, 'all Sentinels', 45);
 
-    expect(one.told('+tilt').map(({ by }) => by)).toEqual(['S1']);
+    expect(one.published('+tilt').map(({ by }) => by)).toEqual(['S1']);
     expect(one.first('+switch-master')).toBeLessThan(17);
-    expect(all.told('+tilt')).toHaveLength(3);
+    expect(all.published('+tilt')).toHaveLength(3);
     expect(all.first('+sdown')).toBeGreaterThan(37.9);
     expect(all.first('+switch-master')).toBeLessThan(41);
   });
@@ -96,7 +96,7 @@ describe('replicas', () => {
   ])('A/2 %s: %s is chosen, and writes are lost: %s', (how, chosen, isLossy) => {
     const played = new PlayedScenario(CHOSEN, how, 30);
 
-    expect(played.told('+selected-slave').map(({ about }) => about)).toEqual([chosen]);
+    expect(played.published('+selected-slave').map(({ about }) => about)).toEqual([chosen]);
     expect(played.ledger.lost > 100).toBe(isLossy);
   });
 
@@ -110,7 +110,7 @@ describe('replicas', () => {
   test('parallel-syncs decides how many replicas turn to the new master at once', () => {
     const [oneByOne, together] = ['1', '5'].map((syncs) => {
       const played = new PlayedScenario(PARALLEL_SYNCS, syncs, 25);
-      const sent = played.told('+slave-reconf-sent').map(({ atS }) => atS);
+      const sent = played.published('+slave-reconf-sent').map(({ atS }) => atS);
       expect(sent).toHaveLength(4);
       return (sent.at(-1) ?? 0) - (sent[0] ?? 0);
     });

@@ -56,10 +56,10 @@ test.each([
     /^a\.json: world: .*maxmemory/,
   ],
   [{ 'notes.json': '{"a":1}' }, 'notes.json: This file is not a saved Slotscope run.'],
-])('an error is reported with its file: %#', async (files, told) => {
+])('an error is reported with its file: %#', async (files, expected) => {
   const course = await read(files);
 
-  expect(typeof course === 'string' ? course : playCourse(course)).toMatch(told);
+  expect(typeof course === 'string' ? course : playCourse(course)).toMatch(expected);
 });
 
 test('a run is named after its file', () => {
@@ -73,9 +73,9 @@ const textOf = (path: string): string =>
 
 test('the workflow builds with the address that Pages gives it, and publishes what was built', () => {
   const { steps } = parse(textOf('.github/workflows/pages.yml')).jobs.publish;
-  const said = JSON.stringify(steps);
+  const json = JSON.stringify(steps);
 
-  expect(said).toMatch(
+  expect(json).toMatch(
     /"id":"pages".*npm ci.*npm run build -- --url.*steps\.pages\.outputs\.base_url.*"path":"dist".*deploy-pages/,
   );
 });

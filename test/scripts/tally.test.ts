@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { failedJourneys, failedUnits, unhandledFailures } from '../../scripts/tally.mjs';
+import { failedBrowserTests, failedUnits, unhandledFailures } from '../../scripts/tally.mjs';
 
 const file = (status: string, tests: Record<string, string>) => ({
   name: join(process.cwd(), 'test/a.test.ts'),
@@ -37,7 +37,7 @@ describe('the failures that a run reports', () => {
     const group = { title: 'on a phone', specs: [journey('bad', false)] };
     const file = { title: 'e.test.ts', specs: [journey('good', true)], suites: [group] };
 
-    expect(failedJourneys(file, [])).toEqual([
+    expect(failedBrowserTests(file, [])).toEqual([
       { file: 'test/e2e/e.test.ts', name: 'on a phone bad' },
     ]);
   });

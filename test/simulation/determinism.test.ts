@@ -72,8 +72,8 @@ describe('the state at a moment', () => {
     const bench = open();
     // A slow machine needs many time slices and therefore makes many checkpoints.
     bench.lookMs = 5;
-    const dice = createRandomStreams(7);
-    const moments = Array.from({ length: 8 }, () => nextBelow(dice, 0, END_US));
+    const random = createRandomStreams(7);
+    const moments = Array.from({ length: 8 }, () => nextBelow(random, 0, END_US));
     const hashes = moments.map((atUs) => hashAt(bench, atUs));
     expect(hashAt(bench, END_US)).toBe(straight);
     const checkpoints = bench.host.session?.run.branch.checkpoints.count ?? 0;
@@ -191,8 +191,8 @@ test.each([1, 2, 3, 4, 5, 6])(
   (seed) => {
     const { setup, inputs } = drawSwarm(seed);
     const bench = open(setup, inputs);
-    const dice = createRandomStreams(seed);
-    const below = (bound: number): number => nextBelow(dice, 0, bound);
+    const random = createRandomStreams(seed);
+    const below = (bound: number): number => nextBelow(random, 0, bound);
     for (let round = 0; round < 3; round++) {
       const forkUs = S + below(6 * S);
       // Seek far ahead, and also by so little that there may be no event in between.

@@ -22,9 +22,9 @@ test.each(OPERATED_SEEDS_THAT_FAILED)(
 
 test('a new master that comes back empty and hands its slots over has lost the keys', () => {
   const swarm = drawOperated(48);
-  const { calmAtUs, nodeTimeoutMs } = swarm;
+  const { faultsEndUs, nodeTimeoutMs } = swarm;
   const restart = { type: 'node.restart', node: 3, files: 'kept', address: 'new' } as const;
-  const inputs = [...swarm.inputs, { atUs: calmAtUs + 4_000 * nodeTimeoutMs, input: restart }];
+  const inputs = [...swarm.inputs, { atUs: faultsEndUs + 4_000 * nodeTimeoutMs, input: restart }];
   inputs.sort((a, b) => a.atUs - b.atUs);
 
   expect(runDrawn({ ...swarm, inputs }).broken).toEqual([]);

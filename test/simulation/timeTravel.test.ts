@@ -11,13 +11,13 @@ import { HostBench } from '../support/hostBench.ts';
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
 const S = 1_000_000;
-const DEEDS = 6;
+const ACTIONS = 6;
 
 function wander(seed: number): HostBench {
   const draw = new Draw(seed);
   const bench = new HostBench(engineApi);
   bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 0 });
-  for (let i = 0; i < DEEDS; i++) {
+  for (let i = 0; i < ACTIONS; i++) {
     const atUs = draw.pick([1, 3, 5, 8]) * S + draw.below(1_000);
     bench.get('transport.seek', { atUs });
     if (draw.below(2) === 0) bench.host.session?.run.checkpoint();

@@ -17,8 +17,8 @@ test.each(SEEDS)(
 
 // Seed 1245: a sub-replica had not yet learned that its master restarted from an older offset.
 test('a closed replication link is ignored by the checks, seed 1245', () => {
-  const told: string[] = [];
-  expect(runDrawn(drawTrees(1245), (line) => told.push(line)).broken).toEqual([]);
-  expect(told.some((line) => line.includes(' failover.'))).toBe(true);
-  expect(told.some((line) => line.includes(' repl.continue '))).toBe(true);
+  const lines: string[] = [];
+  expect(runDrawn(drawTrees(1245), (line) => lines.push(line)).broken).toEqual([]);
+  expect(lines.some((line) => line.includes(' failover.'))).toBe(true);
+  expect(lines.some((line) => line.includes(' repl.continue '))).toBe(true);
 });

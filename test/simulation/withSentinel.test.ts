@@ -25,8 +25,13 @@ function watched(setup: RunSetup): RunSetup {
 
 function storm(seed: number, setup: RunSetup, nodeTimeoutMs: number): Swarm {
   const streams = createRandomStreams(seed);
-  const dice = { streams, stream: randomStream(streams, 'watched') };
-  return { seed, setup, nodeTimeoutMs, ...drawStorm(dice, setup.processes.length, nodeTimeoutMs) };
+  const random = { streams, stream: randomStream(streams, 'watched') };
+  return {
+    seed,
+    setup,
+    nodeTimeoutMs,
+    ...drawStorm(random, setup.processes.length, nodeTimeoutMs),
+  };
 }
 
 test.each([1, 2, 3])(

@@ -20,17 +20,23 @@ function browser() {
     },
   };
   const tab = () => {
-    const keeper = new RunSaver(storage);
-    const keep = (line: string, deeds: string, atUs = deeds.length, name?: string) => {
-      const text = JSON.stringify({ run: { s: {}, i: deeds, t: atUs } });
-      const facts = { scenario: deeds, atUs, keptAtMs: state.clock++, miniature: {} as Miniature };
-      return keeper.keep({ ...facts, line, text }, name);
+    const saver = new RunSaver(storage);
+    const keep = (line: string, actions: string, atUs = actions.length, name?: string) => {
+      const text = JSON.stringify({ run: { s: {}, i: actions, t: atUs } });
+      const facts = {
+        scenario: actions,
+        atUs,
+        keptAtMs: state.clock++,
+        miniature: {} as Miniature,
+      };
+      return saver.keep({ ...facts, line, text }, name);
     };
-    return { keeper, keep };
+    return { keeper: saver, keep };
   };
   const runs = () => [...kept.values()].map(({ run }) => run);
-  const told = () => runs().map(({ scenario, atUs, name }) => `${scenario}@${atUs} ${name}`.trim());
-  return { state, tab, runs, told, storage };
+  const listed = () =>
+    runs().map(({ scenario, atUs, name }) => `${scenario}@${atUs} ${name}`.trim());
+  return { state, tab, runs, told: listed, storage };
 }
 
 test('a continued run replaces its saved state, and another branch is saved separately', async () => {

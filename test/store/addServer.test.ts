@@ -49,8 +49,8 @@ test('a Sentinel that joins after a failover is given the current master', () =>
   const { nodes, sentinels } = summary();
   const address = sentinels[0]?.address ?? -1;
   const { config } = setup.processes.find(({ kind }) => kind === 'sentinel') ?? {};
-  const told = { ...config, 'sentinel myid': 'a'.repeat(40), 'sentinel current-epoch': '0' };
-  const input = newSentinel(nodes, told, sentinels, []);
+  const options = { ...config, 'sentinel myid': 'a'.repeat(40), 'sentinel current-epoch': '0' };
+  const input = newSentinel(nodes, options, sentinels, []);
 
   expect(address).toBeGreaterThan(0);
   expect(input.process).toMatchObject({

@@ -5,12 +5,12 @@ import { newServer } from '../../src/store/addServer.ts';
 import { masterToReplicate } from '../../src/store/masterToReplicate.ts';
 import { readFacts } from '../../src/store/nodeFacts.ts';
 import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
-import { WatchedRun } from '../support/watchedRun.ts';
+import { ObservedRun } from '../support/watchedRun.ts';
 
 const QUICK = { 'cluster-enabled': 'no', 'repl-diskless-sync-delay': '0' };
 
 /** The master that a new server would replicate from now. */
-function sourceIn({ world, summary }: WatchedRun, chosen: number | null): number | null {
+function sourceIn({ world, summary }: ObservedRun, chosen: number | null): number | null {
   const cards = summary.nodes;
   const fields = new Float64Array(cards.length * NodeField.size);
   fillNodes(world, fields);
@@ -19,20 +19,20 @@ function sourceIn({ world, summary }: WatchedRun, chosen: number | null): number
 }
 
 /** Adds a server as the page does, and returns its index. */
-function join(run: WatchedRun, chosen: number | null): number {
+function join(run: ObservedRun, chosen: number | null): number {
   const { nodes } = run.summary;
   run.give(newServer(nodes, nodes[sourceIn(run, chosen) ?? -1] ?? null));
   return nodes.length;
 }
 
 /** A replica's link state and master address. */
-function linkOf({ world }: WatchedRun, node: number): string {
+function linkOf({ world }: ObservedRun, node: number): string {
   const { link = '', masterHost = '' } = world.servers[node]?.replication ?? {};
   return `${link} ${masterHost}`;
 }
 
 test('after a Sentinel failover a new server replicates from the current master, whichever node is selected', () => {
-  const run = new WatchedRun({ topology: SENTINEL_SETUP.topology, config: QUICK })
+  const run = new ObservedRun({ topology: SENTINEL_SETUP.topology, config: QUICK })
     .to(5_000)
     .kill(0);
   run.to(40_000);
@@ -52,7 +52,7 @@ test('after a Sentinel failover a new server replicates from the current master,
 });
 
 test('a server that joins while the master is down has the data of its successor later', () => {
-  const run = new WatchedRun({ topology: SENTINEL_SETUP.topology, config: QUICK })
+  const run = new ObservedRun({ topology: SENTINEL_SETUP.topology, config: QUICK })
     .to(5_000)
     .kill(0);
   const newcomer = join(run.to(5_500), null);
@@ -65,7 +65,7 @@ test('a server that joins while the master is down has the data of its successor
 });
 
 test('without Sentinels it is the server that was promoted, also when the former master is back', () => {
-  const run = new WatchedRun({ topology: STANDALONE_SETUP.topology, config: QUICK })
+  const run = new ObservedRun({ topology: STANDALONE_SETUP.topology, config: QUICK })
     .to(5_000)
     .kill(0);
   run.type(1, 'REPLICAOF NO ONE').to(6_000);
@@ -80,7 +80,7 @@ test('without Sentinels it is the server that was promoted, also when the former
 
 test("with several masters it replicates from the selected shard's, or else the one with the fewest replicas", () => {
   const topology = { ...STANDALONE_SETUP.topology, masters: 3, replicasPerMaster: 1 };
-  const run = new WatchedRun({ topology, config: QUICK }).to(5_000);
+  const run = new ObservedRun({ topology, config: QUICK }).to(5_000);
   expect(sourceIn(run, null)).toBe(0);
   expect([0, 1, 2, 3, 4, 5].map((node) => sourceIn(run, node))).toEqual([0, 1, 2, 0, 1, 2]);
 

@@ -15,8 +15,8 @@ beforeEach(async () => {
   await openRun(DEFAULT_SETUP);
 });
 
-function standing(): readonly string[] {
-  return Object.values(noticeStore.getState().standing).map(({ code }) => code);
+function activeCodes(): readonly string[] {
+  return Object.values(noticeStore.getState().active).map(({ code }) => code);
 }
 
 test('a notice replaces the previous one on its topic, and other topics stay', () => {
@@ -24,7 +24,7 @@ test('a notice replaces the previous one on its topic, and other topics stay', (
   notify('branched');
   notify('copied');
 
-  expect(standing().toSorted()).toEqual(['branched', 'copied']);
+  expect(activeCodes().toSorted()).toEqual(['branched', 'copied']);
 });
 
 test('a repeated message reuses its notice', () => {
@@ -41,7 +41,7 @@ test('a notice about an unavailable action clears when the selection changes', (
   notify('copied');
   selectNode(3);
 
-  expect(standing()).toEqual(['copied']);
+  expect(activeCodes()).toEqual(['copied']);
 });
 
 test('an error notice clears on the next action', async () => {
@@ -50,21 +50,21 @@ test('an error notice clears on the next action', async () => {
   await Promise.resolve();
   await Promise.resolve();
 
-  await expect.poll(standing).toEqual([]);
+  await expect.poll(activeCodes).toEqual([]);
 });
 
 test('the new-branch notice clears when another branch is chosen, not on the next action', async () => {
   notify('branched');
   selectNode(2);
-  expect(standing()).toEqual(['branched']);
+  expect(activeCodes()).toEqual(['branched']);
   switchBranch(0);
-  expect(standing()).toEqual([]);
+  expect(activeCodes()).toEqual([]);
 });
 
 test('all notices clear with their run', async () => {
   for (const code of ['branched', 'linkTooLong', 'fileOther', 'copied', 'untilNone']) notify(code);
-  expect(standing()).toHaveLength(5);
+  expect(activeCodes()).toHaveLength(5);
   await openRun(DEFAULT_SETUP);
 
-  expect(standing()).toEqual([]);
+  expect(activeCodes()).toEqual([]);
 });

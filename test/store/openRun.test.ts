@@ -6,8 +6,8 @@ import { runStore } from '../../src/store/run.ts';
 import { QuickHost } from '../support/quickHost.ts';
 
 const topology = { ...DEFAULT_SETUP.topology, masters: 31 };
-const CROWD = { ...DEFAULT_SETUP, topology, settled: true } as const;
-const notice = (): string | undefined => noticeStore.getState().standing.deed?.code;
+const LARGE_CLUSTER = { ...DEFAULT_SETUP, topology, settled: true } as const;
+const notice = (): string | undefined => noticeStore.getState().active.deed?.code;
 
 let host: QuickHost;
 afterEach(() => host.terminate());
@@ -16,11 +16,11 @@ test('a large cluster reports that it is starting, and shows its own setup while
   host = await QuickHost.connect();
   await openRun(DEFAULT_SETUP);
   let knownAtUs = NaN;
-  const stop = runStore.subscribe(({ setup, summary }, former) => {
-    if (setup !== former.setup) knownAtUs = summary?.nowUs ?? NaN;
+  const stop = runStore.subscribe(({ setup, summary }, previous) => {
+    if (setup !== previous.setup) knownAtUs = summary?.nowUs ?? NaN;
   });
 
-  const isOpen = openRun(CROWD, [], 500_000);
+  const isOpen = openRun(LARGE_CLUSTER, [], 500_000);
   expect(notice()).toBe('starting');
   expect(await isOpen).toBe(true);
   stop();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { NodeFacts } from '../../src/store/nodeFacts.ts';
 import { removalOf } from '../../src/store/removeNode.ts';
 import { ProcessState } from '../../src/protocol/Frame.ts';
-import { WatchedRun } from '../support/watchedRun.ts';
+import { ObservedRun } from '../support/watchedRun.ts';
 
 /** The state of a running node, as CLUSTER INFO and similar commands would report it. */
 function facts(change: Partial<NodeFacts>): NodeFacts {
@@ -13,7 +13,7 @@ function facts(change: Partial<NodeFacts>): NodeFacts {
 const MASTERS = [{ slots: 5_461 }, { slots: 5_462 }, { slots: 5_461 }].map(facts);
 
 test('a master is removed in two steps, after which no node knows it', () => {
-  const run = new WatchedRun({ topology: { replicasPerMaster: 0 } }).to(4_000);
+  const run = new ObservedRun({ topology: { replicasPerMaster: 0 } }).to(4_000);
   const cards = run.summary.nodes;
   const carryOut = (step: string, owned: readonly NodeFacts[]): void => {
     const removal = removalOf(1, cards, owned);
@@ -34,7 +34,7 @@ test('a master is removed in two steps, after which no node knows it', () => {
 });
 
 test('the last master that owns slots stays', () => {
-  const cards = new WatchedRun().summary.nodes;
+  const cards = new ObservedRun().summary.nodes;
   expect(removalOf(0, cards, [facts({ slots: 16_384 }), facts({}), facts({})])).toBeNull();
   expect(removalOf(1, cards, [facts({ slots: 16_384 }), facts({})])?.step).toBe('remove');
 });

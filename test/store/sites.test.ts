@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { countSetup } from '../../src/formats/setup/countSetup.ts';
 import { readSettings } from '../../src/formats/settings/readSettings.ts';
 import { formOf, isOnlyWorkloadChanged, runOf } from '../../src/views/setup/setupForm.ts';
-import { USUAL_CLUSTER } from '../support/manyRuns.ts';
+import { DEFAULT_CLUSTER } from '../support/manyRuns.ts';
 
 const PLACED = countSetup(
-  readSettings(USUAL_CLUSTER, 'sites 2; site-latency 30; A/1 in site 1').setup,
+  readSettings(DEFAULT_CLUSTER, 'sites 2; site-latency 30; A/1 in site 1').setup,
 );
 
 function formWith(numbers: object) {

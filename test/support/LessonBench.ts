@@ -16,7 +16,7 @@ export class LessonBench {
   /** The slow-motion segments that were played, oldest first. */
   readonly played: (readonly SlowSegment[])[] = [];
   /** Every state that the player published, in order. */
-  readonly told: LessonState[] = [];
+  readonly states: LessonState[] = [];
 
   constructor() {
     const host: LessonHost = {
@@ -27,9 +27,9 @@ export class LessonBench {
         this.bench.get('transport.seek', { atUs: beats.at(-1)?.untilUs ?? 0 });
       },
       changed: (state) => {
-        const last = this.told.at(-1);
+        const last = this.states.at(-1);
         if (state.phase === 'told' && (last?.at !== state.at || last.facts !== state.facts))
-          this.told.push(state);
+          this.states.push(state);
       },
     };
     this.player = new LessonPlayer(host);
@@ -45,7 +45,7 @@ export class LessonBench {
       if (state.phase === 'missed')
         throw new Error(`${lesson.name}: step ${state.at + 2} was never reached`);
       if (state.at === lesson.steps.length - 1) return state;
-      if (needsPrediction(state)) await this.player.bet(0);
+      if (needsPrediction(state)) await this.player.predict(0);
       else if (isAsked(state))
         await this.player.act(step.acts?.find(({ solves }) => solves) ?? (step.acts?.[0] as never));
       else await this.player.next();

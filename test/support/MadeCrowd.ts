@@ -2,7 +2,7 @@
  * A hand-built large cluster without an engine. A test marks nodes as killed, partitioned or
  * promoted, and checks how the views present them.
  */
-import { groupCrowd, type LargeCluster } from '../../src/charts/crowd/groupCrowd.ts';
+import { groupLargeCluster, type LargeCluster } from '../../src/charts/crowd/groupCrowd.ts';
 import type { ClusterStatus } from '../../src/charts/crowd/ClusterStatus.ts';
 import { clusterStatusOf } from '../../src/charts/crowd/clusterStatusOf.ts';
 import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';
@@ -16,7 +16,7 @@ import { emptySummary } from './emptySummary.ts';
 
 type Field = keyof typeof NodeField;
 
-export class MadeCrowd {
+export class FakeLargeCluster {
   readonly setup: RunSetup;
   readonly fields: Float64Array;
   summary: RunSummary;
@@ -52,12 +52,12 @@ export class MadeCrowd {
     else if (master !== node) this.set(node, { role: NodeRole.replica, master, hasCopy: 1 });
   }
 
-  get crowd(): LargeCluster {
-    return groupCrowd(this.setup, this.summary);
+  get cluster(): LargeCluster {
+    return groupLargeCluster(this.setup, this.summary);
   }
 
-  get standing(): ClusterStatus {
-    return clusterStatusOf(this.crowd, this.fields, this.summary);
+  get status(): ClusterStatus {
+    return clusterStatusOf(this.cluster, this.fields, this.summary);
   }
 
   node(name: string): number {
@@ -66,7 +66,7 @@ export class MadeCrowd {
 
   /** @param number the site number, starting at 1 */
   site(number: number): readonly number[] {
-    return this.crowd.sites[number - 1]?.nodes ?? [];
+    return this.cluster.sites[number - 1]?.nodes ?? [];
   }
 
   read(node: number, field: Field): number {

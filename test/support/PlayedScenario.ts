@@ -20,7 +20,7 @@ import type { Scenario } from '../../src/scenarios/Scenario.ts';
  * A Sentinel event: its time in seconds, the Sentinel that published it, and the node that it
  * concerns.
  */
-export interface Told {
+export interface PublishedEvent {
   readonly atS: number;
   readonly by: string;
   readonly about: string;
@@ -48,7 +48,7 @@ export class PlayedScenario {
     runEvents(this.world, untilS * 1_000_000, Infinity);
   }
 
-  told(event: SentinelEvent, fromS = 0): readonly Told[] {
+  published(event: SentinelEvent, fromS = 0): readonly PublishedEvent[] {
     const nameOf = (node: unknown) => this.world.processes[Number(node)]?.name ?? '';
     return this.sink.events
       .filter(({ kind, atUs, facts }) => {
@@ -63,7 +63,7 @@ export class PlayedScenario {
 
   /** The time of the first such event in seconds, or Infinity if there is none. */
   first(event: SentinelEvent, fromS = 0): number {
-    return this.told(event, fromS)[0]?.atS ?? Infinity;
+    return this.published(event, fromS)[0]?.atS ?? Infinity;
   }
 
   get summary(): RunSummary {

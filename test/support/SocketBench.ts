@@ -13,7 +13,7 @@ import { contextOf } from './controlContext.ts';
 import { LiveBench } from './liveWorld.ts';
 
 /** Follows the wall clock, but lets a test skip ahead. */
-class HurriedClock extends Clock {
+class FastClock extends Clock {
   private skippedUs = 0;
 
   skip(us: number): void {
@@ -24,7 +24,7 @@ class HurriedClock extends Clock {
    * The real clock drops time when the simulation falls behind. Skipped time must be simulated, so
    * this clock never does.
    */
-  override forgive(): void {}
+  override dropBacklog(): void {}
 
   override nowUs(): number {
     return super.nowUs() + this.skippedUs;
@@ -44,17 +44,17 @@ export class SocketBench {
   readonly world: LiveWorld;
   readonly bridge: BridgeServer;
   /** The messages that the bridge printed unprompted. */
-  readonly said: string[] = [];
-  private readonly clock: HurriedClock;
+  readonly logged: string[] = [];
+  private readonly clock: FastClock;
   private readonly control: ControlServer;
   private readonly sockets: Socket[] = [];
 
   private constructor(port: number, { token, isWatched = false, ...options }: SocketOptions) {
     this.port = port;
     this.world = new LiveBench({ ...options, port }, { hasHistory: isWatched }).world;
-    this.clock = new HurriedClock(this.world.nowUs, 1_700_000_000_000_000);
-    const say = (text: string): void => void this.said.push(text);
-    this.bridge = new BridgeServer(this.world, this.clock, '127.0.0.1', say, () => {});
+    this.clock = new FastClock(this.world.nowUs, 1_700_000_000_000_000);
+    const print = (text: string): void => void this.logged.push(text);
+    this.bridge = new BridgeServer(this.world, this.clock, '127.0.0.1', print, () => {});
     const { loop, starts } = this.bridge;
     const context = {
       ...contextOf(this.world),

@@ -2,20 +2,20 @@
  * A large cluster in three sites with a hand-written trace. Shard n has its master in site n % 3
  * and its replica in the next site.
  */
-import { CrowdHistory } from '../../src/charts/history/CrowdHistory.ts';
+import { LargeClusterHistory } from '../../src/charts/history/CrowdHistory.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
-import { MadeCrowd } from './MadeCrowd.ts';
+import { FakeLargeCluster } from './MadeCrowd.ts';
 
 export const S = 1_000_000;
 
-export class TracedCrowd {
-  readonly made: MadeCrowd;
+export class TracedLargeCluster {
+  readonly made: FakeLargeCluster;
   readonly setup: RunSetup;
   readonly events: TraceEvent[] = [];
 
   constructor(masters = 30) {
-    this.made = new MadeCrowd({ masters }, 3);
+    this.made = new FakeLargeCluster({ masters }, 3);
     this.setup = { ...this.made.setup, settled: true };
   }
 
@@ -23,8 +23,8 @@ export class TracedCrowd {
    * At 10 s site 3 is partitioned and B, whose replica is in that site, is killed. PFAIL follows at
    * 15 s (16 s for B) and FAIL at 17 s. From 18 s on, one master of site 3 fails over each second.
    */
-  static cutAndKilled(): TracedCrowd {
-    const run = new TracedCrowd();
+  static cutAndKilled(): TracedLargeCluster {
+    const run = new TracedLargeCluster();
     const { made } = run;
     const [from, to] = [made.site(3), [...made.site(1), ...made.site(2)]];
     const killed = made.node('B');
@@ -64,10 +64,10 @@ export class TracedCrowd {
     return this;
   }
 
-  get history(): CrowdHistory {
-    const history = new CrowdHistory(this.setup, this.made.crowd);
+  get history(): LargeClusterHistory {
+    const history = new LargeClusterHistory(this.setup, this.made.cluster);
     for (const event of this.events) history.take(event);
-    history.judge();
+    history.evaluate();
     return history;
   }
 }

@@ -57,8 +57,8 @@ const DEGREE = Math.PI / 180;
 
 /** CIEDE2000 between two colours in CIELAB. Source: Sharma, Wu and Dalal 2005. */
 export function colourDistance([l1, a1, b1]: Three, [l2, a2, b2]: Three): number {
-  const stretch = 1.5 - 0.5 * seventh((Math.hypot(a1, b1) + Math.hypot(a2, b2)) / 2);
-  const [x1, x2] = [a1 * stretch, a2 * stretch];
+  const scale = 1.5 - 0.5 * seventh((Math.hypot(a1, b1) + Math.hypot(a2, b2)) / 2);
+  const [x1, x2] = [a1 * scale, a2 * scale];
   const [c1, c2] = [Math.hypot(x1, b1), Math.hypot(x2, b2)];
   const [h1, h2] = [hueOf(x1, b1), hueOf(x2, b2)];
   const isGrey = c1 * c2 === 0;

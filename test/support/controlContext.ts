@@ -12,7 +12,7 @@ export function contextOf(world: LiveWorld, recorder = new WorkloadRecorder(0)):
     act: (work) => work(world),
     give: (input) => world.give(input),
     recorder: () => recorder,
-    leap: needsBridge,
+    fastForward: needsBridge,
     reset: needsBridge,
     disconnect: needsBridge,
   };

@@ -20,7 +20,7 @@ export interface DeploymentOptions extends Pick<ServersOptions, 'seed' | 'config
   readonly lines?: Readonly<Record<string, string>>;
 }
 
-export interface Told {
+export interface PublishedEvent {
   /** The time since `mark()`. */
   readonly ms: number;
   readonly by: number;
@@ -98,7 +98,7 @@ export class Deployment extends Servers {
     this.#marked = this.trace('sentinel.event').length;
   }
 
-  told(event?: SentinelEvent, by?: number): Told[] {
+  published(event?: SentinelEvent, by?: number): PublishedEvent[] {
     return this.trace('sentinel.event')
       .slice(this.#marked)
       .filter(
@@ -113,14 +113,14 @@ export class Deployment extends Servers {
   }
 
   /** Runs until an event is published. */
-  untilTold(event: SentinelEvent, withinMs = 10_000, by?: number): Told {
-    this.until(() => this.told(event, by).length > 0, withinMs);
-    return this.told(event, by)[0] as Told;
+  untilPublished(event: SentinelEvent, withinMs = 10_000, by?: number): PublishedEvent {
+    this.until(() => this.published(event, by).length > 0, withinMs);
+    return this.published(event, by)[0] as PublishedEvent;
   }
 
   /** The Sentinel that leads the failover. */
   leader(): number {
-    return this.untilTold('+elected-leader').by;
+    return this.untilPublished('+elected-leader').by;
   }
 
   /** A command's reply as bytes. */

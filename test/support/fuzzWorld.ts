@@ -6,7 +6,7 @@
 import type { World } from '../../src/engine/kernel/World.ts';
 import { replyEnd } from '../conformance/replies.ts';
 import { FuzzTraffic } from './FuzzTraffic.ts';
-import { LiveBench, type OutsideProgram } from './liveWorld.ts';
+import { LiveBench, type ExternalClient } from './liveWorld.ts';
 
 export interface FuzzReport {
   readonly bytes: number;
@@ -43,7 +43,8 @@ export function fuzzWorld(
     const program = bench.connect();
     for (const piece of traffic.cut(sent)) program.send(piece);
     bench.run(1);
-    const problem = crashOf(bench) ?? judge(program, errors) ?? disturbance(witness, connections);
+    const problem =
+      crashOf(bench) ?? checkReplies(program, errors) ?? disturbance(witness, connections);
     if (problem !== null) findings.push(`${problem}: ${JSON.stringify(sent)}`);
     program.close(traffic.below(2) === 0 ? 'end' : 'gone');
     bytes += sent.length;
@@ -53,7 +54,7 @@ export function fuzzWorld(
   return { bytes, connections, errors, findings: [...findings, ...leftovers(bench)] };
 }
 
-function judge(program: OutsideProgram, errors: Map<string, number>): string | null {
+function checkReplies(program: ExternalClient, errors: Map<string, number>): string | null {
   const { received } = program;
   for (let at = 0; at < received.length;) {
     const end = replyEnd(received, at);
@@ -78,7 +79,7 @@ function crashOf({ world }: LiveBench): string | null {
   return crash === undefined ? null : `crashed at ${crash.words.join(' ')}: ${crash.error}`;
 }
 
-function disturbance(witness: OutsideProgram, at: number): string | null {
+function disturbance(witness: ExternalClient, at: number): string | null {
   const answer = witness.ask(`ECHO ${at}\r\n`);
   return answer === `$${String(at).length}\r\n${at}\r\n`
     ? null

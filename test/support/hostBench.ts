@@ -32,7 +32,7 @@ export class HostBench {
   lookMs = 0;
   /** Whether the page returns frame buffers immediately. */
   returnsFrames = true;
-  readonly told: ToPage[] = [];
+  readonly messages: ToPage[] = [];
   readonly host: Host;
   private turns: { readonly dueMs: number; readonly turn: () => void }[] = [];
   private answers = new Map<number, Answer<unknown>>();
@@ -82,7 +82,7 @@ export class HostBench {
   }
 
   events<K extends EventName>(name: K): readonly HostEvents[K][] {
-    return this.told.flatMap((message) =>
+    return this.messages.flatMap((message) =>
       message.kind === 'event' && message.name === name ? [message.payload as HostEvents[K]] : [],
     );
   }
@@ -97,7 +97,7 @@ export class HostBench {
   }
 
   private take(message: ToPage): void {
-    this.told.push(message);
+    this.messages.push(message);
     if (message.kind === 'answer') this.answers.set(message.id, message.answer);
     else if (message.name === 'frame' && this.returnsFrames) {
       const { buffer } = message.payload;

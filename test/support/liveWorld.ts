@@ -26,7 +26,7 @@ const DEFAULTS: LiveOptions = {
 const REPORT_US = 1_000;
 
 /** One external client's connection. */
-export class OutsideProgram {
+export class ExternalClient {
   readonly conn: number;
   received = '';
   /** How the connection ended, or null while it is open. */
@@ -81,7 +81,7 @@ export class OutsideProgram {
 
 export class LiveBench {
   readonly world: LiveWorld;
-  private readonly programs = new Map<number, OutsideProgram>();
+  private readonly programs = new Map<number, ExternalClient>();
 
   constructor(options: Partial<LiveOptions> = {}, { hasHistory = false } = {}) {
     const setup = liveSetup({ ...DEFAULTS, ...options }, () => null);
@@ -91,9 +91,9 @@ export class LiveBench {
   }
 
   /** Opens a connection. The client may send immediately. */
-  connect(node = 0): OutsideProgram {
+  connect(node = 0): ExternalClient {
     const conn = this.programs.size + 1;
-    const program = new OutsideProgram(this, conn);
+    const program = new ExternalClient(this, conn);
     this.programs.set(conn, program);
     this.give({ type: 'outside.open', conn, node, caller: `127.0.0.1:${50_000 + conn}` });
     return program;

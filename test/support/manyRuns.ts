@@ -13,7 +13,7 @@ import type { Case, Question } from '../../src/formats/questions/Question.ts';
 import type { Workers } from '../../src/analysis/experiments/Workers.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 
-export const USUAL_CLUSTER = expandSetup(DEFAULT_SETUP);
+export const DEFAULT_CLUSTER = expandSetup(DEFAULT_SETUP);
 
 export const HERE: Workers = {
   count: 1,
@@ -33,7 +33,7 @@ export function caseOf(...faults: readonly string[]): Case {
 export function questionOf(own: Partial<Question> = {}): Question {
   const cases = [caseOf('0 kill A')];
   return {
-    setup: USUAL_CLUSTER,
+    setup: DEFAULT_CLUSTER,
     given: '',
     choices: [''],
     cases,
@@ -46,8 +46,8 @@ export function questionOf(own: Partial<Question> = {}): Question {
 }
 
 export async function answered(own: Partial<Question>): Promise<Experiment> {
-  const inquiry = valueOf(planExperiment(questionOf(own)));
-  const failure = await playExperiment(inquiry, HERE, () => {});
+  const experiment = valueOf(planExperiment(questionOf(own)));
+  const failure = await playExperiment(experiment, HERE, () => {});
   if (failure !== null) throw new Error(failure.text);
-  return inquiry;
+  return experiment;
 }

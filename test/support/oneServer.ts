@@ -110,7 +110,7 @@ export class OneServer {
   }
 
   /** The n-th client's unread replies, with each push message as an array. */
-  heard(index: number): unknown[] {
+  received(index: number): unknown[] {
     return this.taken(index).map((reply) =>
       typeof reply === 'object' && reply !== null && Object.hasOwn(reply, 'push')
         ? (reply as PushReply).push

@@ -12,7 +12,7 @@ import { readTimeline, type TimelineData } from '../../src/views/failover/readTi
 import { AUTOMATIC, type TimelineChoice } from '../../src/views/failover/timelineChoice.ts';
 import { CAST } from '../../src/views/story/cast.ts';
 import { formatStory } from '../../src/views/story/storyWords.ts';
-import type { WatchedRun } from './watchedRun.ts';
+import type { ObservedRun } from './watchedRun.ts';
 
 /**
  * The run generation number. The stores are reset between test files, but the views' caches are
@@ -21,7 +21,7 @@ import type { WatchedRun } from './watchedRun.ts';
 let generation = 1_000_000;
 
 /** @returns the arguments of the Overview's `read…` functions */
-export function openOnPage(run: WatchedRun): readonly [RunSummary, readonly NodeFacts[]] {
+export function openOnPage(run: ObservedRun): readonly [RunSummary, readonly NodeFacts[]] {
   const { world, summary, sink } = run;
   runStore.setState({ summary, setup: world.shared.setup, generation: ++generation });
   applyTrace(sink.events, true, 0);
@@ -30,22 +30,22 @@ export function openOnPage(run: WatchedRun): readonly [RunSummary, readonly Node
   return [summary, summary.nodes.map(({ index }) => readFacts(fields, index))];
 }
 
-export function timelineOf(run: WatchedRun, choice: TimelineChoice = AUTOMATIC): TimelineData {
+export function timelineOf(run: ObservedRun, choice: TimelineChoice = AUTOMATIC): TimelineData {
   const [summary] = openOnPage(run);
-  const wishes = { t: translatorFor('en'), choice, isNarrow: false, cursorUs: summary.nowUs };
-  const timeline = readTimeline(summary, wishes);
+  const options = { t: translatorFor('en'), choice, isNarrow: false, cursorUs: summary.nowUs };
+  const timeline = readTimeline(summary, options);
   if (timeline === null) throw new Error('no run is open');
   return timeline;
 }
 
-export function headlineOf(run: WatchedRun): string {
+export function headlineOf(run: ObservedRun): string {
   const [summary, nodes] = openOnPage(run);
   const past = {
     selected: null,
     isScripted: false,
     wasBroken: true,
     wasCut: false,
-    strangers: null,
+    formation: null,
   };
   const isCluster = summary.slots !== undefined;
   return formatStory(chooseStory({ summary, nodes, isCluster, ...past }), CAST);

@@ -24,7 +24,7 @@ export class QuickHost implements WorkerPort {
       {
         nowMs: () => this.nowMs,
         schedule: (delayMs, turn) => this.turns.push({ dueMs: this.nowMs + delayMs, turn }),
-        post: (message) => this.tell(message),
+        post: (message) => this.deliver(message),
         codec: nodeCodec,
       },
       engineApi,
@@ -44,7 +44,7 @@ export class QuickHost implements WorkerPort {
   postMessage(message: ToHost): void {
     if (message.name !== 'frame.return' && this.refused.has(message.name)) {
       const answer: Answer<unknown> = { ok: false, error: { code: 'refused', text: 'not now' } };
-      this.tell({ kind: 'answer', id: message.id, answer });
+      this.deliver({ kind: 'answer', id: message.id, answer });
     } else this.host.receive(structuredClone(message));
   }
 
@@ -52,7 +52,7 @@ export class QuickHost implements WorkerPort {
     this.isOver = true;
   }
 
-  private tell(message: ToPage): void {
+  private deliver(message: ToPage): void {
     queueMicrotask(() => this.onmessage?.({ data: message } as MessageEvent<ToPage>));
   }
 

@@ -1,9 +1,9 @@
 /** A client that runs scripts on a node of a live world and returns the raw replies. */
 import { encodeReply } from '../../src/engine/server/encodeReply.ts';
-import type { LiveBench, OutsideProgram } from './liveWorld.ts';
+import type { LiveBench, ExternalClient } from './liveWorld.ts';
 
 export class ScriptCaller {
-  readonly program: OutsideProgram;
+  readonly program: ExternalClient;
   private readonly bench: LiveBench;
 
   constructor(bench: LiveBench, node = 0) {

@@ -83,8 +83,8 @@ export function livedBy(world: World): readonly unknown[] {
     const { process, cluster } = server;
     const peers = cluster.known.map((column) => {
       const cell = process * bus.stride + column;
-      const flags = (bus.flags[cell] as number) & ~(NodeFlag.untold | NodeFlag.refused);
-      const times = [...bus.near.subarray(cell * NEAR, cell * NEAR + Near.heard)];
+      const flags = (bus.flags[cell] as number) & ~(NodeFlag.excludedFromGossip | NodeFlag.refused);
+      const times = [...bus.near.subarray(cell * NEAR, cell * NEAR + Near.knownHeader)];
       const reports = failureReportsCount(world, server, column);
       return [
         column,

@@ -9,10 +9,10 @@ import { failoverSentence } from '../../src/views/anatomy/failoverSentence.ts';
 import { activeCauseSentence } from '../../src/views/anatomy/activeCauseSentence.ts';
 import { formatStory } from '../../src/views/story/storyWords.ts';
 import { eventText } from '../../src/views/timeline/eventText.ts';
-import type { WatchedRun } from './watchedRun.ts';
+import type { ObservedRun } from './watchedRun.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 
-export interface Told {
+export interface PageTexts {
   readonly story: string;
   readonly panel: string;
   readonly events: string;
@@ -20,7 +20,7 @@ export interface Told {
   readonly warnings: readonly string[];
 }
 
-export function toldByPage({ world, summary, sink }: WatchedRun): Told {
+export function pageTextsOf({ world, summary, sink }: ObservedRun): PageTexts {
   const t = translatorFor('en');
   const count = summary.nodes.length;
   const fields = new Float64Array(count * NodeField.size);
@@ -33,7 +33,7 @@ export function toldByPage({ world, summary, sink }: WatchedRun): Told {
     isScripted: false,
     wasBroken: true,
     wasCut: false,
-    strangers: null,
+    formation: null,
   };
   const story = chooseStory({ summary, nodes, isCluster, ...past });
   const failover = currentFailover(summary.failovers);

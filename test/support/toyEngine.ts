@@ -150,13 +150,13 @@ export const toyEngine: Engine = {
     outcome: (world) => ({ masters: [[0, 1]], acked: toy(world).ticks[0] ?? 0, lost: 0 }),
     inspectNode: (_world, node, topic) => ({ topic, text: `node ${node}`, rows: [] }),
     inspectSlot: () => ({ slot: 0, owner: 0, hashedPart: '' }),
-    operatorFate: () => ({ transfers: [], keys: 0, bytes: 0, answers: null, slots: [] }),
-    slotFates: () => [],
+    dryRunOutcome: () => ({ transfers: [], keys: 0, bytes: 0, answers: null, slots: [] }),
+    slotGroups: () => [],
     countWrites: () => emptySummary.ledger,
-    standingOf: () => ({
+    serviceStatusOf: () => ({
       states: [],
       masters: [],
-      uncopied: [],
+      unlinkedReplicas: [],
       follows: [],
       openSlots: [],
     }),

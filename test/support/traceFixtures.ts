@@ -64,8 +64,8 @@ export function recordedFailover(): TraceEvent[] {
   const first = trace.add(at(2_102), 'node.pfail', A, { subject: B }, kill);
   const second = trace.add(at(2_145), 'node.pfail', C, { subject: B }, kill);
   trace.add(at(2_176), 'node.pfail', C1, { subject: B }, kill);
-  const heard = { subject: B, reporter: A, reports: 1, needed: 2 };
-  const report = trace.add(at(2_333), 'node.reported', C, heard, first);
+  const reportFacts = { subject: B, reporter: A, reports: 1, needed: 2 };
+  const report = trace.add(at(2_333), 'node.reported', C, reportFacts, first);
   const quorum = { subject: B, via: 'quorum', reports: 2, needed: 2 };
   const fail = trace.add(at(2_333), 'node.fail', C, quorum, report >= 0 ? report : second);
   for (const node of [A, A1, B1, C1]) {
@@ -122,7 +122,7 @@ export const NO_WAIT = {
   candidate: -1,
   keys: 0,
   ageUs: -1,
-  trouble: null,
+  syncProblem: null,
   denial: null,
   denier: -1,
 } as const;
@@ -197,7 +197,7 @@ export function recordedBySentinels(change: Partial<SentinelFailover> = {}): Sen
     leader: 3,
     aborts: 0,
     lastAbort: null,
-    unrest: null,
+    needlessCause: null,
     faultAtUs: at(0),
     faultKind: 'fault.kill',
     command: '',
@@ -215,7 +215,7 @@ export function recordedBySentinels(change: Partial<SentinelFailover> = {}): Sen
     chosenAtUs: at(5_298),
     wonAtUs: at(6_206),
     writeOkAtUs: at(6_275),
-    told: 1,
+    instructed: 1,
     following: 1,
     reconfiguredAtUs: at(7_318),
     switchedAtUs: at(7_318),

@@ -15,7 +15,7 @@ import type { ClusterFailover, RunSummary, SentinelFailover } from '../../src/pr
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 
-export interface WatchedOptions {
+export interface ObservedOptions {
   readonly seed?: number;
   readonly topology?: Partial<TopologySetup>;
   readonly config?: Readonly<Record<string, string>>;
@@ -27,11 +27,11 @@ export interface ClusterSummary extends RunSummary {
   readonly failovers: readonly ClusterFailover[];
 }
 
-export class WatchedRun {
+export class ObservedRun {
   readonly world: World;
   readonly sink: TraceSink = createTraceSink();
 
-  constructor(options: WatchedOptions = {}) {
+  constructor(options: ObservedOptions = {}) {
     const setup: CountedSetup = {
       ...DEFAULT_SETUP,
       seed: options.seed ?? 42,

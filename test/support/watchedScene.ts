@@ -22,7 +22,7 @@ interface Watched {
  * The topology view's scene for A, A/1 and A/2 (nodes 0 to 2), monitored by S1, S2 and S3 (nodes 3
  * to 5).
  */
-export function watchedScene({ sentinels, killed = [], clients, nowUs = 0 }: Watched): Scene {
+export function sentinelScene({ sentinels, killed = [], clients, nowUs = 0 }: Watched): Scene {
   const { nodes, shards } = fakeRun(1, 2);
   const watchers = [3, 4, 5].map((index) => ({
     index,

@@ -1,6 +1,6 @@
 /**
  * Bare TCP without a server: two machines, each with a process that logs its socket events.
- * `wires().dial()` connects a to b, and `heard` holds the log.
+ * `wires().dial()` connects a to b, and `events` holds the log.
  */
 import { handleEvents, runEvents } from '../../src/engine/kernel/dispatch.ts';
 import { EventKind } from '../../src/engine/kernel/EventKind.ts';
@@ -34,7 +34,7 @@ import { canSend, send } from '../../src/engine/network/transmit.ts';
 const WIRE = 'wire' as 'clients';
 export const PORT = 22_001;
 
-export interface Heard {
+export interface SocketEvent {
   readonly at: 'a' | 'b';
   readonly what: 'connected' | 'refused' | 'accepted' | 'data' | 'end' | 'reset' | 'writable';
   /** The time in µs since the test started measuring. */
@@ -44,7 +44,7 @@ export interface Heard {
 
 export class Wires {
   readonly world: World;
-  readonly heard: Heard[] = [];
+  readonly events: SocketEvent[] = [];
   /** Whether each side reads incoming data. */
   readonly reads = { a: true, b: true };
   /** The maximum number of bytes per read. */
@@ -105,7 +105,7 @@ export class Wires {
   connect(noDelay = true): number {
     const socket = this.dial(noDelay);
     this.run(1);
-    this.heard.length = 0;
+    this.events.length = 0;
     return socket;
   }
 
@@ -143,14 +143,14 @@ export class Wires {
 
   /** One side's socket events as text, including data payloads. */
   story(at: 'a' | 'b'): string[] {
-    return this.heard
+    return this.events
       .filter((each) => each.at === at)
       .map(({ what, payload }) => (payload === undefined ? what : `${what} ${String(payload)}`));
   }
 
   /** The time in µs of one side's `index`-th event of a kind. */
-  momentOf(at: 'a' | 'b', what: Heard['what'], index = 0): number {
-    return this.heard.filter((each) => each.at === at && each.what === what)[index]?.atUs ?? NaN;
+  momentOf(at: 'a' | 'b', what: SocketEvent['what'], index = 0): number {
+    return this.events.filter((each) => each.at === at && each.what === what)[index]?.atUs ?? NaN;
   }
 
   #look(process: Process): void {
@@ -162,9 +162,9 @@ export class Wires {
 
   #serve(process: Process, socket: number, bits: number): void {
     const at = process === this.a ? 'a' : 'b';
-    const note = (what: Heard['what'], payload?: string | number): void => {
+    const note = (what: SocketEvent['what'], payload?: string | number): void => {
       const atUs = this.world.nowUs;
-      this.heard.push(payload === undefined ? { at, what, atUs } : { at, what, atUs, payload });
+      this.events.push(payload === undefined ? { at, what, atUs } : { at, what, atUs, payload });
     };
     if ((bits & SocketBit.acceptPending) !== 0) {
       this.accepted.push(socket);

@@ -3,9 +3,9 @@ import type { Diagnosis, CauseFactor, Remedy, RemedyResult } from '../../src/pro
 import { translatorFor, type T } from '../../src/i18n/translate.ts';
 import {
   describeDiagnosis,
-  sayElement,
+  describeFactor,
   describeOutcome,
-  sayRemedy,
+  describeRemedy,
 } from '../../src/views/diagnosisWords.ts';
 import { startWords } from '../support/startWords.ts';
 
@@ -15,7 +15,7 @@ const t: T = (key, params) => translatorFor('en')(key, params);
 const nameOf = (node: number): string => 'ABC'[node] ?? '–';
 const KNOWN: Diagnosis = {
   atUs: 20_000_000,
-  harm: { kind: 'unserved', amount: 16_384, answer: 'CLUSTERDOWN', node: -1 },
+  symptom: { kind: 'unserved', amount: 16_384, answer: 'CLUSTERDOWN', node: -1 },
   passesAfterUs: -1,
   cause: null,
   trials: [],
@@ -41,16 +41,23 @@ test('symptom and cause form one sentence', () => {
 });
 
 describe('an element of a cause', () => {
-  const impatience = { kind: 'impatience', setting: 'cluster-node-timeout', valueMs: 250 } as const;
+  const shortTimeout = {
+    kind: 'impatience',
+    setting: 'cluster-node-timeout',
+    valueMs: 250,
+  } as const;
   const typed = { type: 'console.command', console: 0, follow: false } as const;
   const given = (input: object): CauseFactor =>
     ({ kind: 'deed', atUs: 5_000_000, inputs: [input] }) as CauseFactor;
   test.each<readonly [CauseFactor, string]>([
     [
-      { ...impatience, answerMs: 300 },
+      { ...shortTimeout, answerMs: 300 },
       'replies take 300 ms, longer than cluster-node-timeout (250)',
     ],
-    [{ ...impatience, answerMs: 200 }, 'replies take 200 ms, and cluster-node-timeout is only 250'],
+    [
+      { ...shortTimeout, answerMs: 200 },
+      'replies take 200 ms, and cluster-node-timeout is only 250',
+    ],
     [{ kind: 'withoutFiles', atUs: 0, nodes: [0, 2] }, 'A, C restarted with no persisted data'],
     [{ kind: 'setting', name: 'save', value: '' }, 'save is empty'],
     [
@@ -68,8 +75,8 @@ describe('an element of a cause', () => {
     ],
     [given({ type: 'network.latency', latencyUs: 300_000 }), 'network latency is 300 ms each way'],
     [given({ type: 'workload.set' }), 'the change made at 00:05.000'],
-  ])('%j', (element, said) => {
-    expect(sayElement(element, nameOf, t)).toBe(said);
+  ])('%j', (element, expected) => {
+    expect(describeFactor(element, nameOf, t)).toBe(expected);
   });
 });
 
@@ -79,8 +86,8 @@ test.each<readonly [Remedy, string]>([
   [{ kind: 'set', name: 'maxmemory', value: '0' }, 'Set maxmemory to 0'],
   [{ kind: 'set', name: 'requirepass', value: '' }, 'Remove requirepass'],
   [{ kind: 'command', line: 'CLUSTER FAILOVER', nodes: [2] }, 'CLUSTER FAILOVER on C'],
-])('a remedy: %j', (remedy, said) => {
-  expect(sayRemedy(remedy, nameOf, t)).toBe(said);
+])('a remedy: %j', (remedy, expected) => {
+  expect(describeRemedy(remedy, nameOf, t)).toBe(expected);
 });
 
 test("a remedy's result lists every write that it loses, restores or leaves lost", () => {

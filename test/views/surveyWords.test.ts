@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import type { DomainFailureResult } from '../../src/protocol/ResilienceReport.ts';
-import { sayRisk, describeVerdict } from '../../src/views/surveyWords.ts';
+import { describeRisk, describeVerdict } from '../../src/views/surveyWords.ts';
 import { startWords } from '../support/startWords.ts';
 
 beforeAll(startWords);
@@ -21,7 +21,7 @@ test('a loss after which clients still fail is not called safe, though every slo
   };
   const done = { atUs: 0, watchedUs: 30e6, isServed: true, isComplete: true, toTry: 1, untried: 0 };
 
-  expect(sayRisk(risk, t)).toContain('clients still get errors');
+  expect(describeRisk(risk, t)).toContain('clients still get errors');
   expect(describeVerdict({ ...done, masters: 3, risks: [risk] }, String, t)).toContain(
     'not always',
   );

@@ -83,10 +83,10 @@ export async function measureMemory(keys: number): Promise<Metrics[]> {
   const empty = holdKeys(0).usedMemory();
   const client = holdKeys(keys);
   const heapBytes = collectedHeap() - heap;
-  const told = client.usedMemory() - empty;
+  const reported = client.usedMemory() - empty;
   const rows: Metrics[] = [
     { holder: 'simulated node, JavaScript heap', keys, bytesPerKey: heapBytes / keys },
-    { holder: 'simulated node, used_memory', keys, bytesPerKey: told / keys },
+    { holder: 'simulated node, used_memory', keys, bytesPerKey: reported / keys },
   ];
   try {
     rows.push({

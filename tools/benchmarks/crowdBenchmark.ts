@@ -20,7 +20,7 @@ import type { Clock } from './measureSlices.ts';
  * Returns a setup of masters with one replica each, spread over three sites, with Redis's default
  * node timeout.
  */
-export function crowdSetup(masters: number): RunSetup {
+export function largeSetup(masters: number): RunSetup {
   const config = { 'cluster-node-timeout': '15000', 'cluster-require-full-coverage': 'no' };
   const plain = expandSetup({
     ...DEFAULT_SETUP,
@@ -58,8 +58,8 @@ export interface PhaseMetrics {
   readonly rows: number;
 }
 
-export function measureCrowd(masters: number, nowMs: Clock, codec: Codec): PhaseMetrics[] {
-  const setup = crowdSetup(masters);
+export function measureLargeCluster(masters: number, nowMs: Clock, codec: Codec): PhaseMetrics[] {
+  const setup = largeSetup(masters);
   const page = new TimedPage(nowMs, codec);
   page.send('view.subscribe', { beliefs: true, slots: true, packets: true, seenBy: -1 });
   page.send('run.open', { setup, inputs: [], atUs: 0 });
@@ -102,7 +102,7 @@ class TimedPage {
     const port = {
       nowMs: () => this.nowMs(),
       schedule,
-      post: (told: ToPage) => this.hear(told),
+      post: (message: ToPage) => this.receive(message),
       codec,
     };
     this.host = new Host(port, this.timedEngine());
@@ -178,12 +178,12 @@ class TimedPage {
     };
   }
 
-  private hear(told: ToPage): void {
-    if (told.kind === 'answer') {
-      if (!told.answer.ok) throw new Error(told.answer.error.text);
-    } else if (told.name === 'trace') this.tally.rows += told.payload.events.length;
-    else if (told.name === 'frame') {
-      const { buffer } = told.payload;
+  private receive(message: ToPage): void {
+    if (message.kind === 'answer') {
+      if (!message.answer.ok) throw new Error(message.answer.error.text);
+    } else if (message.name === 'trace') this.tally.rows += message.payload.events.length;
+    else if (message.name === 'frame') {
+      const { buffer } = message.payload;
       const bytes = new Float64Array(buffer, 0, FrameHeader.size)[FrameHeader.byteLength] ?? 0;
       this.tally.bytes = Math.max(this.tally.bytes, bytes);
       this.turns.push({

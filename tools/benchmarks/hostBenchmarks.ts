@@ -10,7 +10,7 @@ import { copyWorld, createTraceSink, createWorld, runEvents } from '../../src/en
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { Host } from '../../src/host/Host.ts';
 import type { Codec } from '../../src/formats/runs/Codec.ts';
-import { crowdSetup } from './crowdBenchmark.ts';
+import { largeSetup } from './crowdBenchmark.ts';
 import { benchWorld, best } from './engineBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
 
@@ -108,7 +108,7 @@ export interface FrameMetrics {
 export function measureFrame(masters: number, replicas: number, nowMs: Clock): FrameMetrics {
   const world =
     masters > 100
-      ? createWorld(crowdSetup(masters), createTraceSink(false))
+      ? createWorld(largeSetup(masters), createTraceSink(false))
       : benchWorld(masters, replicas, 5_000);
   runEvents(world, masters > 100 ? 3e6 : 20e6, Infinity);
   const wants = { beliefs: true, slots: true, seenBy: -1, packets: true };

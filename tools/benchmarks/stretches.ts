@@ -11,7 +11,7 @@ type Stretch = () => void;
 const WARM_US = 20e6;
 
 /** A workload that advances a simulation by this many virtual seconds. */
-function living(world: World, seconds: number, warmUs = WARM_US): Stretch {
+function advancing(world: World, seconds: number, warmUs = WARM_US): Stretch {
   let untilUs = warmUs;
   runEvents(world, untilUs, Infinity);
   return () => void runEvents(world, (untilUs += seconds * 1e6), Infinity);
@@ -27,7 +27,7 @@ function settled(
   nodeTimeoutMs: number,
   seconds: number,
 ): Stretch {
-  return living(
+  return advancing(
     benchWorld(masters, replicas, nodeTimeoutMs, undefined, { settled: true }),
     seconds,
     240e6,
@@ -91,21 +91,21 @@ function copying(): Stretch {
  * slice of it, which takes a few hundredths of a second.
  */
 export const STRETCHES: Readonly<Record<string, () => Stretch>> = {
-  'idle: 6 nodes': () => living(benchWorld(3, 1, 2_000), 300),
-  'idle: 30 nodes': () => living(benchWorld(15, 1, 5_000), 50),
-  'idle: 100 nodes': () => living(benchWorld(50, 1, 15_000), 15),
-  'idle: 6 nodes, bus only': () => living(benchWorld(6, 0, 5_000), 500),
-  'idle: 30 nodes, bus only': () => living(benchWorld(30, 0, 5_000), 80),
+  'idle: 6 nodes': () => advancing(benchWorld(3, 1, 2_000), 300),
+  'idle: 30 nodes': () => advancing(benchWorld(15, 1, 5_000), 50),
+  'idle: 100 nodes': () => advancing(benchWorld(50, 1, 15_000), 15),
+  'idle: 6 nodes, bus only': () => advancing(benchWorld(6, 0, 5_000), 500),
+  'idle: 30 nodes, bus only': () => advancing(benchWorld(30, 0, 5_000), 80),
   'settled: 6 masters': () => settled(6, 0, 5_000, 500),
   'settled: 30 masters': () => settled(30, 0, 5_000, 80),
   'settled: 300 masters': () => settled(300, 0, 15_000, 8),
   'settled: 1000 masters': () => settled(1_000, 0, 15_000, 2),
   'settled: 1000 nodes, half replicas': () => settled(500, 1, 15_000, 2),
-  'load: 2,000 commands/s': () => living(loaded({ clients: 20, ratePerSecond: 2_000 }), 2),
-  'load: 50 clients, closed loop': () => living(loaded(CLOSED_LOOP), 0.1),
-  'load: 50 clients, pipeline 16': () => living(loaded({ ...CLOSED_LOOP, pipeline: 16 }), 0.02),
-  'load: 50 clients, writes only': () => living(loaded({ ...CLOSED_LOOP, readPercent: 0 }), 0.1),
-  'load: 50 clients, a restored world': () => living(restored(), 0.1),
+  'load: 2,000 commands/s': () => advancing(loaded({ clients: 20, ratePerSecond: 2_000 }), 2),
+  'load: 50 clients, closed loop': () => advancing(loaded(CLOSED_LOOP), 0.1),
+  'load: 50 clients, pipeline 16': () => advancing(loaded({ ...CLOSED_LOOP, pipeline: 16 }), 0.02),
+  'load: 50 clients, writes only': () => advancing(loaded({ ...CLOSED_LOOP, readPercent: 0 }), 0.1),
+  'load: 50 clients, a restored world': () => advancing(restored(), 0.1),
   'execution: SET': () => executing((pick) => ['SET', `key:${pick}`, 'xyz']),
   'execution: GET': () => executing((pick) => ['GET', `key:${pick}`]),
   'execution: INCR': () => executing((pick) => ['INCR', `int:${pick}`]),

@@ -54,11 +54,11 @@ export function comparePhase(
   const expected = median(recorded);
   const difference = median(simulated) - expected;
   const isEnough = recorded.length >= ENOUGH_RUNS;
-  const doubt = isEnough ? medianHalfWidth(recorded, CONFIDENCE) : 0;
+  const uncertainty = isEnough ? medianHalfWidth(recorded, CONFIDENCE) : 0;
   const isLong = Math.abs(expected) >= LONG_MS;
   const short = reading === 'log' || reading === 'count' ? SHORT_LOG_MS : SHORT_POLLED_MS;
-  const allowed = isLong ? Math.max(Math.abs(expected) * SHARE, doubt) : short;
-  const agreement = isEnough ? agreementOf(difference, allowed, doubt) : 'tooFewRecordings';
+  const allowed = isLong ? Math.max(Math.abs(expected) * SHARE, uncertainty) : short;
+  const agreement = isEnough ? agreementOf(difference, allowed, uncertainty) : 'tooFewRecordings';
   return { ...samples, difference, allowed, agreement };
 }
 

@@ -82,12 +82,12 @@ export function createTrial(options: TrialOptions): Trial {
 }
 
 export function trialSetup(options: TrialOptions): RunSetup {
-  const isStrange = options.start === 'strangers';
+  const isUnjoined = options.start === 'strangers';
   const setup = countedSetup(options, {
     topology: {
-      masters: isStrange ? 0 : options.masters,
-      replicasPerMaster: isStrange ? 0 : options.replicas,
-      emptyNodes: isStrange ? options.masters : 0,
+      masters: isUnjoined ? 0 : options.masters,
+      replicasPerMaster: isUnjoined ? 0 : options.replicas,
+      emptyNodes: isUnjoined ? options.masters : 0,
       start: options.start ?? 'formed',
     },
     config: {

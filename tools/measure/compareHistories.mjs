@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
 import { ROOT } from '../../scripts/run.mjs';
 
-const TELLER = 'test/simulation/history.ts';
+const HISTORY_SCRIPT = 'test/simulation/history.ts';
 
 /**
  * Runs the history script in a checkout and returns its output lines.
@@ -18,8 +18,8 @@ const TELLER = 'test/simulation/history.ts';
  * @param {string} checkout
  * @param {readonly string[]} args
  */
-function tell(checkout, args) {
-  const program = ['scripts/runNode.mjs', TELLER, ...args];
+function report(checkout, args) {
+  const program = ['scripts/runNode.mjs', HISTORY_SCRIPT, ...args];
   return outputOf(process.execPath, program, checkout).trimEnd().split('\n');
 }
 
@@ -29,13 +29,13 @@ if (revision === undefined || !/^[1-9]\d*$/.test(seeds)) {
   process.exit(2);
 }
 const { commit, folder, remove } = earlierCheckout(revision);
-copyFileSync(join(ROOT, TELLER), join(folder, TELLER));
-const then = tell(folder, [seeds]);
-const now = tell(ROOT, [seeds]);
+copyFileSync(join(ROOT, HISTORY_SCRIPT), join(folder, HISTORY_SCRIPT));
+const then = report(folder, [seeds]);
+const now = report(ROOT, [seeds]);
 const different = now.filter((line, at) => line !== then[at]);
 const first = different[0]?.split(' ')[0];
 if (first !== undefined) {
-  const [old, young] = [folder, ROOT].map((checkout) => tell(checkout, ['--seed', first]));
+  const [old, young] = [folder, ROOT].map((checkout) => report(checkout, ['--seed', first]));
   const at = (young ?? []).findIndex((line, index) => line !== old?.[index]);
   console.log(`seed ${first}, line ${at + 1}\n${commit}: ${old?.[at]}\nnow: ${young?.[at]}`);
 }

@@ -31,7 +31,7 @@ await page.getByRole('button', { name: 'Nodes', exact: true }).click();
 const list = page.getByRole('navigation', { name: 'Nodes' });
 
 /** @param {object} figures */
-const say = (figures) => console.log(JSON.stringify(figures));
+const report = (figures) => console.log(JSON.stringify(figures));
 
 async function open() {
   const form = await fillSetup(page, masters, 1);
@@ -44,7 +44,7 @@ async function open() {
   await page.keyboard.press('Enter');
   await list.getByRole('button', { name: /^Site 3 / }).waitFor();
   await waitForClock(page, 0.1);
-  say({
+  report({
     what: `click to ${masters * 2} living nodes`,
     ms: Math.round(performance.now() - startMs),
   });
@@ -73,7 +73,7 @@ async function watch(what, seconds) {
     const to = frames.find(([ms]) => ms >= from[0] + 2_000);
     return to === undefined ? [] : paceOf(from, to);
   });
-  say({
+  report({
     what,
     pace: paceOf(frames[0] ?? [], frames.at(-1) ?? []),
     slowestPace: Math.min(...paces),
@@ -112,7 +112,7 @@ async function seekBack() {
       setTimeout(() => done(before > ${from * 0.8} && ${SECONDS} === before), 1000);
     })`,
     );
-    say({ what, ms: Math.round(performance.now() - startMs - 1_000), ...(await memory()) });
+    report({ what, ms: Math.round(performance.now() - startMs - 1_000), ...(await memory()) });
   }
 }
 

@@ -80,7 +80,7 @@ async function scrubToPaint(page) {
  * @param {string} what
  * @param {readonly number[]} times
  */
-function say(what, times) {
+function report(what, times) {
   console.log(JSON.stringify({ what, ...spreadOf(times) }));
 }
 
@@ -98,7 +98,7 @@ async function visit(measure) {
   return times;
 }
 
-say('kill to paint', await visit(killToPaint));
-say('scrub to paint', await visit(scrubToPaint));
+report('kill to paint', await visit(killToPaint));
+report('scrub to paint', await visit(scrubToPaint));
 await browser.close();
 await site.close();

@@ -34,7 +34,7 @@ import type { NodeIndex, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { readFacts, type NodeFacts } from '../../src/store/readFacts.ts';
 import { chooseStory, type Story } from '../../src/analysis/story/story.ts';
 import { isMasterUp, isUp } from '../../src/analysis/story/storyNodes.ts';
-import { isBreaking, troubleIn } from '../../src/analysis/story/troubleIn.ts';
+import { isBreaking, faultKindIn } from '../../src/analysis/story/troubleIn.ts';
 
 const SECOND_US = 1_000_000;
 /**
@@ -55,30 +55,30 @@ export class Scene {
   readonly isCluster: boolean;
   private readonly halt: Halt;
   private readonly setup: RunSetup;
-  private readonly tell: typeof chooseStory;
+  private readonly chooseHeadline: typeof chooseStory;
   private readonly frame: FrameView;
   private ahead: Scene | null = null;
   private probed: Service | null = null;
 
-  /** @param tell the function that chooses the headline to check; defaults to the page's */
-  constructor(setup: RunSetup, halt: Halt, tell = chooseStory) {
+  /** @param chooseHeadline the function that chooses the headline to check; defaults to the page's */
+  constructor(setup: RunSetup, halt: Halt, chooseHeadline = chooseStory) {
     const { world, events, given } = halt;
     this.setup = setup;
     this.halt = halt;
-    this.tell = tell;
+    this.chooseHeadline = chooseHeadline;
     this.summary = engineApi.look.summarize(world, events);
     this.frame = frameOf(world, -1);
     this.nodes = this.summary.nodes.map((_, node) => readFacts(this.frame.nodes, node));
     this.isCluster = hasSlots(setup);
     const breaking = given.flatMap(({ input }) => (isBreaking(input) ? [input.type] : []));
-    this.story = tell({
+    this.story = chooseHeadline({
       summary: this.summary,
       nodes: this.nodes,
       selected: null,
       isCluster: this.isCluster,
       isScripted: false,
-      strangers: null,
-      ...troubleIn(breaking, this.summary),
+      formation: null,
+      ...faultKindIn(breaking, this.summary),
     });
   }
 
@@ -98,18 +98,18 @@ export class Scene {
    * @param entry the node that the client contacts first; if it is not `node`, the client follows
    *   redirections
    */
-  answerOf(node: NodeIndex, patienceUs = REPLY_TIMEOUT_US, entry = node): string {
+  answerOf(node: NodeIndex, timeoutUs = REPLY_TIMEOUT_US, entry = node): string {
     const { world } = this.halt;
     const own = this.isCluster ? frameOf(world, node).slots : null;
-    const fates = engineApi.look.slotFates(world);
-    const fate = fates.find(({ slots }) => own === null || own[slots[0] ?? 0] === node);
-    if (fate === undefined) return 'MOVED';
+    const groups = engineApi.look.slotGroups(world);
+    const group = groups.find(({ slots }) => own === null || own[slots[0] ?? 0] === node);
+    if (group === undefined) return 'MOVED';
     const sandbox = withoutWorkload(engineApi, world);
     sandbox.apply({
       type: 'console.command',
       console: CONSOLE,
       node: entry,
-      argv: ['SET', fate.key, 'x'],
+      argv: ['SET', group.key, 'x'],
       follow: entry !== node,
     });
     const isFinal = (reply: ConsoleReply): boolean =>
@@ -117,7 +117,7 @@ export class Scene {
     let answer = undefined as ConsoleReply | undefined;
     const isAnswered = (): boolean =>
       (answer ??= sandbox.takeReplies().find(isFinal)) !== undefined;
-    finish(sandbox.runUntil(isAnswered, POLL_US, patienceUs));
+    finish(sandbox.runUntil(isAnswered, POLL_US, timeoutUs));
     return answer === undefined ? '' : firstWord(answer.text);
   }
 
@@ -131,31 +131,31 @@ export class Scene {
     for (const input of inputs) sandbox.apply(input);
     finish(sandbox.runTo(world.nowUs + afterUs));
     const halt = { world: sandbox.world, events: sandbox.eventsFrom(0), given };
-    return new Scene(this.setup, halt, this.tell);
+    return new Scene(this.setup, halt, this.chooseHeadline);
   }
 
   /** Returns the diagnosis that the page would show now. */
   diagnosis(): Diagnosis {
     const { world, given } = this.halt;
-    const told: Diagnosis[] = [];
+    const results: Diagnosis[] = [];
     const run = { setup: this.setup, inputs: given };
-    finish(diagnose(engineApi, run, world.nowUs, (known) => told.push(known)));
-    return must(told.at(-1), 'a diagnosis reports at least once');
+    finish(diagnose(engineApi, run, world.nowUs, (known) => results.push(known)));
+    return must(results.at(-1), 'a diagnosis reports at least once');
   }
 
   /** Returns the node that replaces a master within 30 s if nothing else happens, or -1. */
-  heirOf(master: NodeIndex): NodeIndex {
+  successorOf(master: NodeIndex): NodeIndex {
     this.ahead ??= this.later(AHEAD_US);
-    return this.heirIn(this.ahead, master);
+    return this.successorIn(this.ahead, master);
   }
 
   /**
    * Returns the node that replaces a master before the time `untilUs` (and within 30 s) if nothing
    * else happens, or -1.
    */
-  heirBefore(master: NodeIndex, untilUs: number): NodeIndex {
+  successorBefore(master: NodeIndex, untilUs: number): NodeIndex {
     const afterUs = Math.min(AHEAD_US, untilUs - this.halt.world.nowUs);
-    return afterUs <= 0 ? -1 : this.heirIn(this.later(afterUs), master);
+    return afterUs <= 0 ? -1 : this.successorIn(this.later(afterUs), master);
   }
 
   /** Whether the trace shows clients failing now or within this time. */
@@ -172,11 +172,11 @@ export class Scene {
    * Returns the node that would replace this running master within 30 s if it were killed now, or
    * -1.
    */
-  heirAfterDeath(master: NodeIndex): NodeIndex {
-    return this.heirIn(this.later(AHEAD_US, { type: 'node.kill', node: master }), master);
+  successorAfterKill(master: NodeIndex): NodeIndex {
+    return this.successorIn(this.later(AHEAD_US, { type: 'node.kill', node: master }), master);
   }
 
-  private heirIn(ahead: Scene, master: NodeIndex): NodeIndex {
+  private successorIn(ahead: Scene, master: NodeIndex): NodeIndex {
     if (!this.isCluster)
       return ahead.nodes.findIndex(
         (node, at) =>
@@ -227,7 +227,7 @@ export class Scene {
   }
 
   /** Returns the running nodes that have marked this node with one of the given flags. */
-  doubters(node: NodeIndex, ...beliefs: readonly ('pfail' | 'fail')[]): readonly NodeIndex[] {
+  nodesFlagging(node: NodeIndex, ...beliefs: readonly ('pfail' | 'fail')[]): readonly NodeIndex[] {
     const wanted = beliefs.map((each) => Belief[each] as number);
     const count = this.nodes.length;
     return [...this.nodes.keys()].filter((other) => {

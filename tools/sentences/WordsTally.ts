@@ -16,13 +16,13 @@ export class WordsTally {
     for (const code of unchecked) count(this.unchecked, code);
     for (const { code } of wrong) count(this.wrong, code);
     if (wrong.length === 0) return [];
-    const told = wrong.map(
+    const lines = wrong.map(
       ({ atUs, code, sentence, why }) =>
         `  ${(atUs / 1e6).toFixed(3)} s ${code}: "${sentence}" But ${why}.`,
     );
     return [
       `seed ${seed} HAS A FALSE STATEMENT, repeat it with: npm run sim -- --words --seed ${seed}`,
-      ...told,
+      ...lines,
     ];
   }
 

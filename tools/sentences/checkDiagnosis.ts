@@ -9,10 +9,10 @@ const GRACE_US = 5_000_000;
  * prediction.
  */
 export function checkDiagnosis(scene: Scene): string | null | undefined {
-  const { harm, passesAfterUs, trials } = scene.diagnosis();
-  if (harm === null)
+  const { symptom, passesAfterUs, trials } = scene.diagnosis();
+  if (symptom === null)
     return scene.unserved() > 0 ? `${scene.unserved()} slots are not served` : null;
-  if (harm.kind !== 'unserved') return undefined;
+  if (symptom.kind !== 'unserved') return undefined;
   if (passesAfterUs >= 0) return leftAfter(scene.later(passesAfterUs + GRACE_US), 'waiting');
   const [best] = trials;
   if (best?.helps !== true) return undefined;

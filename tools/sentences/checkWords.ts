@@ -9,7 +9,7 @@ import { drawStrain } from '../simulation/drawStrain.ts';
 import { drawSwarm, type Swarm } from '../simulation/drawSwarm.ts';
 import { drawTrees } from '../simulation/drawTrees.ts';
 import { checkDiagnosis } from './checkDiagnosis.ts';
-import { judge } from './judges.ts';
+import { checkHeadline } from './judges.ts';
 import { formatHeadline } from './formatHeadline.ts';
 import { Scene } from './Scene.ts';
 
@@ -61,14 +61,14 @@ const EXTRA_FAULTS: Readonly<Record<number, (swarm: Swarm) => Swarm>> = {
   11: withSlowNetwork,
 };
 
-export function drawSpoken(seed: number): Swarm {
+export function drawHeadlineRun(seed: number): Swarm {
   const swarm = (GENERATORS[seed % GENERATORS.length] ?? drawOperated)(seed);
   return EXTRA_FAULTS[seed % EXTRA_FAULTS_EVERY]?.(swarm) ?? swarm;
 }
 
 /** @param diagnoses whether to also test the diagnosis's advice, which takes most of the time */
 export function checkWords(seed: number, { halts = HALTS, diagnoses = true } = {}): WordsResult {
-  const swarm = drawSpoken(seed);
+  const swarm = drawHeadlineRun(seed);
   const result = { seed, checked: [] as string[], unchecked: [] as string[] };
   const wrong: WrongSentence[] = [];
   let isDiagnosed = !diagnoses;
@@ -83,7 +83,7 @@ export function checkWords(seed: number, { halts = HALTS, diagnoses = true } = {
         wrong.push({ atUs: halt.world.nowUs, code: DIAGNOSIS, sentence: 'What helps?', why });
     }
     if (code === null) continue;
-    const why = judge(scene);
+    const why = checkHeadline(scene);
     result.checked.push(code);
     const lasting = why !== null ? stillWrong(scene) : null;
     if (lasting !== null)
@@ -102,5 +102,5 @@ function stillWrong(scene: Scene): string | null {
     after.story.code === scene.story.code &&
     after.story.node === scene.story.node &&
     after.story.failover?.id === scene.story.failover?.id;
-  return isSame ? judge(after) : null;
+  return isSame ? checkHeadline(after) : null;
 }

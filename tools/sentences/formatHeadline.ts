@@ -6,7 +6,7 @@ import { english } from '../../src/views/story/english.ts';
 import type { Scene } from './Scene.ts';
 
 export function formatHeadline(scene: Scene): string {
-  const { code, failover, node, cause, isNobodyServing, isPartlyUnserved } = scene.story;
+  const { code, failover, node, cause, areAllMastersRejecting, isPartlyUnserved } = scene.story;
   const texts: Readonly<Record<string, string>> = english;
   const text = texts[code ?? ''] ?? texts[`${code}_one`] ?? '';
   const wait = failover?.waitingFor;
@@ -17,7 +17,7 @@ export function formatHeadline(scene: Scene): string {
     node: scene.nameOf(cause?.nodes[0] ?? node),
     reason: cause?.id ?? wait?.block ?? '',
   };
-  const said = text.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => values[name] ?? '…');
-  if (isNobodyServing) return said + english.meanwhile;
-  return isPartlyUnserved ? said + english.meanwhileUnserved : said;
+  const sentence = text.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => values[name] ?? '…');
+  if (areAllMastersRejecting) return sentence + english.meanwhile;
+  return isPartlyUnserved ? sentence + english.meanwhileUnserved : sentence;
 }

@@ -7,19 +7,19 @@ import type { NodeIndex } from '../../src/protocol/WorldInput.ts';
 import type { StoryCode } from '../../src/analysis/story/StoryCode.ts';
 import { isMasterUp, isOut, isUp } from '../../src/analysis/story/storyNodes.ts';
 import { ALL_SLOTS, type Scene } from './Scene.ts';
-import { STATE_JUDGES } from './stateJudges.ts';
+import { STATE_CHECKS } from './stateJudges.ts';
 
 /** A check of one headline. It returns why the headline is false, or null if it is true. */
-type Judge = (scene: Scene) => string | null;
+type Check = (scene: Scene) => string | null;
 /** A check of a headline about a failover. */
-type FailoverJudge = (scene: Scene, failover: FailoverPhases) => string | null;
+type FailoverCheck = (scene: Scene, failover: FailoverPhases) => string | null;
 
 const about =
-  (judge: FailoverJudge): Judge =>
+  (check: FailoverCheck): Check =>
   (scene) =>
     scene.story.failover === null
       ? 'the headline does not refer to a failover'
-      : judge(scene, scene.story.failover);
+      : check(scene, scene.story.failover);
 
 /** A write that is delayed for longer than this counts as rejected, even if it succeeds later. */
 const SOON_US = 200_000;
@@ -38,36 +38,36 @@ const AGE_US = 10_000_000;
 
 /** Combines checks, returning the first error. */
 const all =
-  (...judges: readonly FailoverJudge[]): Judge =>
+  (...checks: readonly FailoverCheck[]): Check =>
   (scene) =>
-    judges.reduce<string | null>((found, judge) => found ?? about(judge)(scene), null);
+    checks.reduce<string | null>((found, check) => found ?? about(check)(scene), null);
 
-const isDead: FailoverJudge = (scene, { master }) =>
+const isDead: FailoverCheck = (scene, { master }) =>
   isOut(scene.nodes[master]?.state ?? 0) ? null : `${scene.nameOf(master)} is running`;
 
-const runs: FailoverJudge = (scene, { master }) =>
+const runs: FailoverCheck = (scene, { master }) =>
   isUp(scene.nodes[master]?.state ?? -1) ? null : `${scene.nameOf(master)} is not running`;
 
-const isUnnoticed: FailoverJudge = (scene, { master }) => {
+const isUnnoticed: FailoverCheck = (scene, { master }) => {
   const watchers = scene.summary.sentinels.filter((view) => view.master === master && view.isSdown);
   const [witness] = [
-    ...scene.doubters(master, 'pfail', 'fail'),
+    ...scene.nodesFlagging(master, 'pfail', 'fail'),
     ...watchers.map((one) => one.node),
   ];
   return witness === undefined ? null : `${scene.nameOf(witness)} has noticed`;
 };
 
-const isSuspected: FailoverJudge = (scene, { master }) =>
-  scene.doubters(master, 'pfail', 'fail').length > 0 ? null : 'no node suspects the master';
+const isSuspected: FailoverCheck = (scene, { master }) =>
+  scene.nodesFlagging(master, 'pfail', 'fail').length > 0 ? null : 'no node suspects the master';
 
-const hasFailed: FailoverJudge = (scene, { master }) =>
-  scene.doubters(master, 'fail').length > 0 ? null : 'no node has marked the master FAIL';
+const hasFailed: FailoverCheck = (scene, { master }) =>
+  scene.nodesFlagging(master, 'fail').length > 0 ? null : 'no node has marked the master FAIL';
 
 /**
  * Checks that the promoted replica serves clients. It uses that node's own view, which is what
  * clients experience.
  */
-const winnerServes: FailoverJudge = (scene, { winner, by }) => {
+const winnerServes: FailoverCheck = (scene, { winner, by }) => {
   const node = scene.nodes[winner];
   if (!isMasterUp(node)) return `${scene.nameOf(winner)} is not a running master`;
   return by === 'sentinels' || scene.slotsOf(winner) > 0
@@ -75,72 +75,73 @@ const winnerServes: FailoverJudge = (scene, { winner, by }) => {
     : `${scene.nameOf(winner)} has no slots`;
 };
 
-const hasLostItsSlots: FailoverJudge = (scene, { master, by }) =>
+const hasLostItsSlots: FailoverCheck = (scene, { master, by }) =>
   by === 'cluster' && scene.slotsOf(master) > 0
     ? `${scene.nameOf(master)} has ${scene.slotsOf(master)} slots`
     : null;
 
-const takesWrites: FailoverJudge = (scene, { master }) => takes(scene, master);
+const takesWrites: FailoverCheck = (scene, { master }) => takes(scene, master);
 
-const refusesWrites: FailoverJudge = (scene, { master }) =>
+const refusesWrites: FailoverCheck = (scene, { master }) =>
   scene.answerOf(master, SOON_US) === 'OK' ? `${scene.nameOf(master)} accepts a write` : null;
 
 /**
  * Checks that the master is never replaced. The check is skipped if the headline describes a wait
  * that has a known end time.
  */
-const isNeverReplaced: FailoverJudge = (scene, { master, waitingFor }) =>
-  (waitingFor?.untilUs ?? -1) >= 0 ? null : nobodyReplaces(scene, master);
+const isNeverReplaced: FailoverCheck = (scene, { master, waitingFor }) =>
+  (waitingFor?.untilUs ?? -1) >= 0 ? null : isNotReplaced(scene, master);
 
 function takes(scene: Scene, node: NodeIndex): string | null {
   const answer = scene.answerOf(node);
   return answer === 'OK' ? null : `${scene.nameOf(node)} replies to a write with '${answer}'`;
 }
 
-function nobodyReplaces(scene: Scene, master: NodeIndex): string | null {
-  const heir = scene.heirOf(master);
-  return heir < 0 ? null : `${scene.nameOf(heir)} replaces it within 30 s`;
+function isNotReplaced(scene: Scene, master: NodeIndex): string | null {
+  const successor = scene.successorOf(master);
+  return successor < 0 ? null : `${scene.nameOf(successor)} replaces it within 30 s`;
 }
 
 /**
  * Checks that the candidate replica stays blocked, either permanently or until the time that the
  * headline states.
  */
-const staysBarred: FailoverJudge = (scene, { master, waitingFor }) => {
+const staysBarred: FailoverCheck = (scene, { master, waitingFor }) => {
   const candidate = waitingFor?.candidate ?? -1;
   // Check only the current state for `masterNotFail`, because a FAIL message can arrive at any time
   // and unblock the replica.
   if (waitingFor?.block === 'masterNotFail')
-    return scene.doubters(master, 'fail').includes(candidate)
+    return scene.nodesFlagging(master, 'fail').includes(candidate)
       ? 'the candidate has marked its master FAIL'
       : null;
   // The replica's data counts as fresh again when it closes an unresponsive master link (cluster.c,
   // clusterHandleSlaveFailover: repl_down_since).
   const isLinked = waitingFor?.block === 'dataTooOld' && scene.isLinked(candidate);
   const untilUs = isLinked ? scene.linkEndsUs(candidate) : (waitingFor?.untilUs ?? -1);
-  const heir = untilUs < 0 ? scene.heirOf(master) : scene.heirBefore(master, untilUs);
-  return heir >= 0 && heir === candidate
-    ? `${scene.nameOf(heir)} does replace it within 30 s`
+  const successor =
+    untilUs < 0 ? scene.successorOf(master) : scene.successorBefore(master, untilUs);
+  return successor >= 0 && successor === candidate
+    ? `${scene.nameOf(successor)} does replace it within 30 s`
     : null;
 };
 
-const candidateFollows: FailoverJudge = (scene, { master, waitingFor }) => {
+const candidateFollows: FailoverCheck = (scene, { master, waitingFor }) => {
   const candidate = scene.nodes[waitingFor?.candidate ?? -1];
   if (candidate === undefined || !isUp(candidate.state)) return 'the candidate is not running';
   return candidate.master === master ? null : 'the candidate does not replicate from that master';
 };
 
-const isOutOfService: Judge = (scene) => {
+const isOutOfService: Check = (scene) => {
   const { node } = scene.story;
   return isOut(scene.nodes[node]?.state ?? 0) ? null : `${scene.nameOf(node)} is running`;
 };
 
-const serves: Judge = (scene) =>
+const serves: Check = (scene) =>
   scene.unserved() > 0 ? `${scene.unserved()} slots are not served` : null;
 
-const missesSlots: Judge = (scene) => (scene.unserved() === 0 ? 'every slot is served' : null);
+const missesSlots: Check = (scene) => (scene.unserved() === 0 ? 'every slot is served' : null);
 
-const misdirects: Judge = (scene) => {
+const misdirects: Check = (scene) => {
   const [master] = scene.summary.causes.find(({ stops }) => stops === 'redirect')?.nodes ?? [];
   const fails = (entry: NodeIndex): boolean =>
     master !== undefined && scene.answerOf(master, undefined, entry) !== 'OK';
@@ -149,32 +150,32 @@ const misdirects: Judge = (scene) => {
     : 'every redirect leads to its master';
 };
 
-const servesNobody: Judge = (scene) =>
+const servesNoSlot: Check = (scene) =>
   scene.unserved() < ALL_SLOTS ? `${ALL_SLOTS - scene.unserved()} slots are served` : null;
 
-const isWhole: Judge = (scene) => {
+const isWhole: Check = (scene) => {
   const out = scene.nodes.findIndex(({ state }) => !isUp(state));
   if (out >= 0) return `${scene.nameOf(out)} is not up`;
   return scene.summary.faults.length > 0 ? 'a link has a fault' : serves(scene);
 };
 
-const standsAlone: Judge = (scene) =>
-  isOutOfService(scene) ?? nobodyReplaces(scene, scene.story.node);
+const isDownAndNotReplaced: Check = (scene) =>
+  isOutOfService(scene) ?? isNotReplaced(scene, scene.story.node);
 
-const hasNothing: FailoverJudge = (scene, { master }) => {
+const hasNothing: FailoverCheck = (scene, { master }) => {
   const [slots, keys] = [scene.nodes[master]?.slots ?? 0, scene.keysOf(master)];
   return slots + keys === 0 ? null : `${scene.nameOf(master)} has ${slots} slots, ${keys} keys`;
 };
 
-const hasRejoined: FailoverJudge = (scene, { master }) => {
+const hasRejoined: FailoverCheck = (scene, { master }) => {
   const follows = scene.nodes[master]?.master ?? -1;
   return follows >= 0 && follows === scene.story.node
     ? null
     : `it replicates from ${scene.nameOf(follows)}`;
 };
 
-const JUDGES: Readonly<Record<StoryCode, Judge>> = {
-  ...STATE_JUDGES,
+const CHECKS: Readonly<Record<StoryCode, Check>> = {
+  ...STATE_CHECKS,
   // Headlines for Cluster failovers in progress.
   deadUnnoticed: all(isDead, isUnnoticed),
   cutUnnoticed: all(isUnnoticed, takesWrites),
@@ -217,7 +218,7 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
     scene.unserved() > 0 || scene.haveClientsFailed(MOMENT_US)
       ? null
       : 'every slot is served and no client has failed',
-  dissolved: servesNobody,
+  dissolved: servesNoSlot,
   forgetful: missesSlots,
   unserved: missesSlots,
   misdirected: misdirects,
@@ -225,19 +226,19 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
   replicaDown: (scene) =>
     isOutOfService(scene) ?? takes(scene, scene.nodes[scene.story.node]?.master ?? -1),
   copyGone: isOutOfService,
-  serverDown: standsAlone,
-  copiedDown: standsAlone,
-  emptyHeir: standsAlone,
+  serverDown: isDownAndNotReplaced,
+  copiedDown: isDownAndNotReplaced,
+  emptyHeir: isDownAndNotReplaced,
   slotlessDown: (scene) =>
     isOutOfService(scene) ?? (scene.slotsOf(scene.story.node) > 0 ? 'it still owns slots' : null),
   sentinelDown: (scene) => isOutOfService(scene) ?? serves(scene),
   sentinelGone: isOutOfService,
   sentinelsFew: (scene) => {
     const master = scene.nodes.findIndex(isMasterUp);
-    const heir = master < 0 ? -1 : scene.heirAfterDeath(master);
-    return heir < 0
+    const successor = master < 0 ? -1 : scene.successorAfterKill(master);
+    return successor < 0
       ? null
-      : `if the master is killed, ${scene.nameOf(heir)} replaces it within 30 s`;
+      : `if the master is killed, ${scene.nameOf(successor)} replaces it within 30 s`;
   },
   // Headlines for persistent problems.
   notServed: (scene) => {
@@ -258,10 +259,10 @@ const JUDGES: Readonly<Record<StoryCode, Judge>> = {
 };
 
 /** Returns why the headline is false, or null if it is true or there is none. */
-export function judge(scene: Scene): string | null {
-  const { code, isNobodyServing, isPartlyUnserved } = scene.story;
-  const judged = code === null ? null : JUDGES[code](scene);
-  if (judged !== null) return judged;
-  if (isNobodyServing) return servesNobody(scene);
+export function checkHeadline(scene: Scene): string | null {
+  const { code, areAllMastersRejecting, isPartlyUnserved } = scene.story;
+  const mistake = code === null ? null : CHECKS[code](scene);
+  if (mistake !== null) return mistake;
+  if (areAllMastersRejecting) return servesNoSlot(scene);
   return isPartlyUnserved && misdirects(scene) !== null ? missesSlots(scene) : null;
 }

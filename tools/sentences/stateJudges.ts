@@ -47,24 +47,24 @@ function isOutOfSync(scene: Scene): string | null {
  * link only once it is 15 s old (redis 7.0.15, sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD), and
  * then waits for its timeout.
  */
-function isMistrusted(scene: Scene): string | null {
-  const isAnybodyDoubted = (at: Scene): boolean =>
+function isWronglyFlagged(scene: Scene): string | null {
+  const isAnyFlagged = (at: Scene): boolean =>
     at.nodes.some(
-      ({ state }, node) => isUp(state) && at.doubters(node, 'pfail', 'fail').length > 0,
+      ({ state }, node) => isUp(state) && at.nodesFlagging(node, 'pfail', 'fail').length > 0,
     ) || at.summary.sentinels.some(({ isSdown }) => isSdown);
   let at = scene;
-  for (let look = 0; look < 125 && !isAnybodyDoubted(at); look++) at = at.later(SOON_US);
-  return isAnybodyDoubted(at) ? null : 'no node is suspected within 25 s';
+  for (let look = 0; look < 125 && !isAnyFlagged(at); look++) at = at.later(SOON_US);
+  return isAnyFlagged(at) ? null : 'no node is suspected within 25 s';
 }
 
 const slotsOwned = ({ nodes }: Scene): number => nodes.reduce((sum, { slots }) => sum + slots, 0);
 
-export const STATE_JUDGES = {
+export const STATE_CHECKS = {
   linkCut: isInForce('cut'),
   linkSlow: isInForce('slow'),
   linkLossy: isInForce('lossy'),
   outOfSync: isOutOfSync,
-  mistrusted: isMistrusted,
+  mistrusted: isWronglyFlagged,
   impatient: (scene: Scene) =>
     scene.summary.sentinels.some(({ downAfterMs }) => scene.longestAnswerMs() * 2 > downAfterMs)
       ? null
@@ -82,8 +82,8 @@ export const STATE_JUDGES = {
       ? null
       : 'no Sentinel is waiting to retry',
   merged: (scene: Scene) => {
-    const keeper = scene.story.merger?.losers.find((node) => scene.slotsOf(node) > 0);
-    return keeper === undefined ? null : `${scene.nameOf(keeper)} has slots`;
+    const stillOwner = scene.story.merger?.losers.find((node) => scene.slotsOf(node) > 0);
+    return stillOwner === undefined ? null : `${scene.nameOf(stillOwner)} has slots`;
   },
   unacquainted: (scene: Scene) => (scene.unserved() < ALL_SLOTS ? 'slots are served' : null),
   homeless: (scene: Scene) => (slotsOwned(scene) > 0 ? 'a node has slots' : null),

@@ -5,19 +5,19 @@
 import { nextBelow, type RandomStreams } from '../../src/base/random.ts';
 
 /** One random number stream, derived from the seed of a random test run. */
-export interface Dice {
+export interface RandomSource {
   readonly streams: RandomStreams;
   readonly stream: number;
 }
 
-export function below(dice: Dice, bound: number): number {
-  return nextBelow(dice.streams, dice.stream, bound);
+export function below(random: RandomSource, bound: number): number {
+  return nextBelow(random.streams, random.stream, bound);
 }
 
-export function pick<T>(dice: Dice, from: readonly T[]): T {
-  return from[below(dice, from.length)] as T;
+export function pick<T>(random: RandomSource, from: readonly T[]): T {
+  return from[below(random, from.length)] as T;
 }
 
-export function chance(dice: Dice, percent: number): boolean {
-  return below(dice, 100) < percent;
+export function chance(random: RandomSource, percent: number): boolean {
+  return below(random, 100) < percent;
 }

@@ -43,13 +43,13 @@ export class SwarmTally {
       return [];
     }
     this.failed++;
-    const told = broken
+    const lines = broken
       .slice(0, FINDINGS_SHOWN)
       .map(({ atUs, checker, detail }) => `  ${(atUs / 1e6).toFixed(2)} s ${checker}: ${detail}`);
     const more =
       broken.length > FINDINGS_SHOWN ? [`  and ${broken.length - FINDINGS_SHOWN} more`] : [];
     const command = `npm run sim -- --seed ${seed}${this.options}`;
-    return [`seed ${seed} FAILED, repeat it with: ${command}`, ...told, ...more];
+    return [`seed ${seed} FAILED, repeat it with: ${command}`, ...lines, ...more];
   }
 
   summary(): string[] {

@@ -5,7 +5,7 @@
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { holdsData } from '../../src/protocol/deployment.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type Dice } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './Dice.ts';
 import type { Swarm } from './drawSwarm.ts';
 
 /**
@@ -14,7 +14,7 @@ import type { Swarm } from './drawSwarm.ts';
  */
 const FIRST_CONSOLE = 500;
 
-function diceOf({ seed }: Swarm, name: string): Dice {
+function randomSourceOf({ seed }: Swarm, name: string): RandomSource {
   const streams = createRandomStreams(seed);
   return { streams, stream: randomStream(streams, name) };
 }
@@ -25,12 +25,12 @@ function adding(swarm: Swarm, more: readonly TimedInput[]): Swarm {
 
 /** Gives some servers a password, or a wrong masterauth, and drops their existing connections. */
 export function withPasswords(swarm: Swarm): Swarm {
-  const dice = diceOf(swarm, 'passwords');
+  const random = randomSourceOf(swarm, 'passwords');
   const servers = [...swarm.setup.processes.entries()].filter(([, one]) => holdsData(one));
   const more = servers.flatMap(([node]) => {
-    if (!chance(dice, 40)) return [];
-    const atUs = 2_000_000 + below(dice, swarm.calmAtUs);
-    const lines = pick(dice, [
+    if (!chance(random, 40)) return [];
+    const atUs = 2_000_000 + below(random, swarm.faultsEndUs);
+    const lines = pick(random, [
       ['CONFIG SET requirepass secret', 'CLIENT KILL TYPE normal'],
       ['CONFIG SET requirepass secret', 'CLIENT KILL TYPE replica'],
       ['CONFIG SET masterauth wrong', 'CLIENT KILL TYPE master'],
@@ -45,12 +45,12 @@ export function withPasswords(swarm: Swarm): Swarm {
 
 /** Temporarily makes replies take about as long as the timeout, or longer. */
 export function withSlowNetwork(swarm: Swarm): Swarm {
-  const dice = diceOf(swarm, 'slow network');
-  const latencyUs = swarm.nodeTimeoutMs * pick(dice, [100, 300, 600]);
+  const random = randomSourceOf(swarm, 'slow network');
+  const latencyUs = swarm.nodeTimeoutMs * pick(random, [100, 300, 600]);
   return adding(swarm, [
-    { atUs: below(dice, swarm.calmAtUs), input: { type: 'network.latency', latencyUs } },
+    { atUs: below(random, swarm.faultsEndUs), input: { type: 'network.latency', latencyUs } },
     {
-      atUs: swarm.calmAtUs,
+      atUs: swarm.faultsEndUs,
       input: { type: 'network.latency', latencyUs: swarm.setup.network.latencyUs },
     },
   ]);

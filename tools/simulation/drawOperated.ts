@@ -4,7 +4,7 @@
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type Dice } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './Dice.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
 
 /** The earliest time for an operation. All nodes are serving by this time. */
@@ -16,19 +16,19 @@ const ORDERS = 2;
 export function drawOperated(seed: number): Swarm {
   const swarm = drawSwarm(seed);
   const streams = createRandomStreams(seed);
-  const dice: Dice = { streams, stream: randomStream(streams, 'operations') };
+  const random: RandomSource = { streams, stream: randomStream(streams, 'operations') };
   const operations: TimedInput[] = [];
-  const count = 3 + below(dice, 8);
+  const count = 3 + below(random, 8);
   for (let i = 0; i < count; i++) {
-    const atUs = drawMoment(dice, swarm);
-    if (chance(dice, 10)) {
-      operations.push(...drawMove(dice, swarm, atUs));
+    const atUs = drawMoment(random, swarm);
+    if (chance(random, 10)) {
+      operations.push(...drawMove(random, swarm, atUs));
       continue;
     }
-    for (const input of drawOperation(dice, swarm)) operations.push({ atUs, input });
+    for (const input of drawOperation(random, swarm)) operations.push({ atUs, input });
     // Interrupt 40 % of the `redis-cli --cluster` jobs, and let the others finish.
-    if (!chance(dice, 40)) continue;
-    const crashUs = atUs + below(dice, pick(dice, [20_000, 200_000, 2_000_000]));
+    if (!chance(random, 40)) continue;
+    const crashUs = atUs + below(random, pick(random, [20_000, 200_000, 2_000_000]));
     operations.push({ atUs: crashUs, input: { type: 'console.interrupt', console: OPERATOR } });
   }
   const inputs = [...swarm.inputs, ...operations].toSorted((a, b) => a.atUs - b.atUs);
@@ -44,14 +44,14 @@ export function drawOperated(seed: number): Swarm {
  */
 export function drawMoved(seed: number): Swarm {
   const swarm = drawOperated(seed);
-  const { setup, nodeTimeoutMs, calmAtUs } = swarm;
+  const { setup, nodeTimeoutMs, faultsEndUs } = swarm;
   const streams = createRandomStreams(seed);
-  const dice: Dice = { streams, stream: randomStream(streams, 'homes') };
-  const moves = Array.from({ length: 1 + below(dice, 3) }, (_, at): TimedInput => ({
-    atUs: calmAtUs + (1 + at) * 4_000 * nodeTimeoutMs,
+  const random: RandomSource = { streams, stream: randomStream(streams, 'homes') };
+  const moves = Array.from({ length: 1 + below(random, 3) }, (_, at): TimedInput => ({
+    atUs: faultsEndUs + (1 + at) * 4_000 * nodeTimeoutMs,
     input: {
       type: 'node.restart',
-      node: below(dice, setup.processes.length),
+      node: below(random, setup.processes.length),
       files: 'kept',
       address: 'new',
     },
@@ -65,13 +65,13 @@ export function drawMoved(seed: number): Swarm {
  * their addresses at once never find each other again.
  */
 function isAddressStale({ inputs, nodeTimeoutMs }: Swarm, atUs: number): boolean {
-  const told = new Map<number, { readonly ip: string; readonly sinceUs: number }>();
+  const announced = new Map<number, { readonly ip: string; readonly sinceUs: number }>();
   for (const { atUs: sinceUs, input } of inputs) {
     if (sinceUs > atUs || input.type !== 'console.command') continue;
     const [, , name, ip = ''] = input.argv;
-    if (name === 'cluster-announce-ip') told.set(input.node, { ip, sinceUs });
+    if (name === 'cluster-announce-ip') announced.set(input.node, { ip, sinceUs });
   }
-  return [...told.values()].some(
+  return [...announced.values()].some(
     ({ ip, sinceUs }) => ip !== '' || atUs - sinceUs < 4_000 * nodeTimeoutMs,
   );
 }
@@ -81,23 +81,25 @@ function isAddressStale({ inputs, nodeTimeoutMs }: Swarm, atUs: number): boolean
  * hits a migration; early faults are preferred, because a broken cluster allows no migration.
  * Otherwise it is in the quiet period after the faults.
  */
-function drawMoment(dice: Dice, { inputs, calmAtUs, nodeTimeoutMs }: Swarm): number {
-  const calmUs = calmAtUs + (1 + below(dice, 7_000)) * nodeTimeoutMs;
-  const fault = chance(dice, 50) ? inputs[below(dice, 1 + below(dice, inputs.length))] : undefined;
-  if (fault === undefined) return calmUs;
-  return Math.max(START_US, fault.atUs - below(dice, LEAD_US));
+function drawMoment(random: RandomSource, { inputs, faultsEndUs, nodeTimeoutMs }: Swarm): number {
+  const afterFaultsUs = faultsEndUs + (1 + below(random, 7_000)) * nodeTimeoutMs;
+  const fault = chance(random, 50)
+    ? inputs[below(random, 1 + below(random, inputs.length))]
+    : undefined;
+  if (fault === undefined) return afterFaultsUs;
+  return Math.max(START_US, fault.atUs - below(random, LEAD_US));
 }
 
 const LEAD_US = 1_000_000;
 
-function drawOperation(dice: Dice, { setup }: Swarm): WorldInput[] {
+function drawOperation(random: RandomSource, { setup }: Swarm): WorldInput[] {
   const masters = setup.shards;
   const nodes = setup.processes.length;
-  const draw = below(dice, 100);
-  if (draw < 60 && masters > 1) return reshard(dice, setup, masters);
+  const draw = below(random, 100);
+  if (draw < 60 && masters > 1) return reshard(random, setup, masters);
   if (nodes === masters) return [];
-  const replica = masters + below(dice, nodes - masters);
-  const words = pick(dice, [[], [], ['FORCE'], ['TAKEOVER']]);
+  const replica = masters + below(random, nodes - masters);
+  const words = pick(random, [[], [], ['FORCE'], ['TAKEOVER']]);
   return [command(replica, ['CLUSTER', 'FAILOVER', ...words])];
 }
 
@@ -106,14 +108,14 @@ function drawOperation(dice: Dice, { setup }: Swarm): WorldInput[] {
  * The correction is sent after a random delay, and repeated after the faults have ended, when the
  * node is certain to be running.
  */
-function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
-  const { setup, calmAtUs, nodeTimeoutMs } = swarm;
-  const node = below(dice, setup.processes.length);
-  const backUs = atUs + below(dice, nodeTimeoutMs * 2_000);
+function drawMove(random: RandomSource, swarm: Swarm, atUs: number): TimedInput[] {
+  const { setup, faultsEndUs, nodeTimeoutMs } = swarm;
+  const node = below(random, setup.processes.length);
+  const backUs = atUs + below(random, nodeTimeoutMs * 2_000);
   return [
     { atUs, input: announce(node, UNUSED_IP) },
     { atUs: backUs, input: announce(node, '') },
-    { atUs: Math.max(calmAtUs, backUs), input: announce(node, '') },
+    { atUs: Math.max(faultsEndUs, backUs), input: announce(node, '') },
   ];
 }
 
@@ -121,11 +123,15 @@ function drawMove(dice: Dice, swarm: Swarm, atUs: number): TimedInput[] {
 const UNUSED_IP = '192.0.2.1';
 
 /** Only one `redis-cli --cluster` job runs at a time, so a new job interrupts the previous job. */
-function reshard(dice: Dice, { hosts, processes }: Swarm['setup'], masters: number): WorldInput[] {
-  const from = below(dice, masters);
-  const to = (from + 1 + below(dice, masters - 1)) % masters;
+function reshard(
+  random: RandomSource,
+  { hosts, processes }: Swarm['setup'],
+  masters: number,
+): WorldInput[] {
+  const from = below(random, masters);
+  const to = (from + 1 + below(random, masters - 1)) % masters;
   const place = `${hosts[to]?.ip}:${processes[to]?.port}`;
-  const slots = pick(dice, [1, 10, 100, 1_000]);
+  const slots = pick(random, [1, 10, 100, 1_000]);
   const words = `redis-cli --cluster reshard ${place} --cluster-from ${idOf(from)} \
 --cluster-to ${idOf(to)} --cluster-slots ${slots} --cluster-yes`;
   return [

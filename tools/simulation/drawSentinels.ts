@@ -8,7 +8,7 @@ import { isSentinel } from '../../src/protocol/deployment.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type Dice } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './Dice.ts';
 import { drawStorm, type Storm } from './drawStorm.ts';
 import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
 
@@ -20,8 +20,8 @@ const FAILOVER_TIMEOUTS_OF_REST = 5;
 
 export function drawSentinels(seed: number): Swarm {
   const streams = createRandomStreams(seed);
-  const dice = (name: string): Dice => ({ streams, stream: randomStream(streams, name) });
-  const shape = dice('sentinels');
+  const random = (name: string): RandomSource => ({ streams, stream: randomStream(streams, name) });
+  const shape = random('sentinels');
   const count = pick(shape, [1, 2, 3, 3, 3, 3, 4, 5, 5]);
   const masters = pick(shape, [1, 1, 1, 2]);
   const replicasPerMaster = pick(shape, [1, 2, 2, 2, 3]);
@@ -42,37 +42,37 @@ export function drawSentinels(seed: number): Swarm {
       mode: 'standalone',
       sentinels: { count, quorum, downAfterMs, failoverTimeoutMs, parallelSyncs },
     },
-    config: drawConfig(dice('config')),
-    network: drawNetwork(dice('network')),
+    config: drawConfig(random('config')),
+    network: drawNetwork(random('network')),
     machine,
-    workload: drawWorkload(dice('workload')),
+    workload: drawWorkload(random('workload')),
   };
   const run = expandSetup(setup);
-  const storm = drawStorm(dice('storm'), run.processes.length, downAfterMs);
+  const storm = drawStorm(random('storm'), run.processes.length, downAfterMs);
   return {
     seed,
     setup: run,
     nodeTimeoutMs: downAfterMs,
-    ...addOrders(dice('orders'), storm, run),
+    ...addOrders(random('orders'), storm, run),
     restMs: failoverTimeoutMs * FAILOVER_TIMEOUTS_OF_REST,
   };
 }
 
-function drawConfig(dice: Dice): Record<string, string> {
+function drawConfig(random: RandomSource): Record<string, string> {
   const config: Record<string, string> = {
-    ...pick(dice, [
+    ...pick(random, [
       { 'repl-timeout': '30', 'repl-ping-replica-period': '10' },
       { 'repl-timeout': '12', 'repl-ping-replica-period': '10' },
       { 'repl-timeout': '5', 'repl-ping-replica-period': '1' },
     ]),
-    'repl-backlog-size': pick(dice, ['1mb', '16kb', '64kb']),
-    'repl-diskless-sync': pick(dice, ['yes', 'yes', 'no']),
-    'repl-diskless-sync-delay': pick(dice, ['5', '0', '1']),
+    'repl-backlog-size': pick(random, ['1mb', '16kb', '64kb']),
+    'repl-diskless-sync': pick(random, ['yes', 'yes', 'no']),
+    'repl-diskless-sync-delay': pick(random, ['5', '0', '1']),
   };
-  if (chance(dice, 60)) config['save'] = '';
-  if (chance(dice, 15)) {
+  if (chance(random, 60)) config['save'] = '';
+  if (chance(random, 15)) {
     config['min-replicas-to-write'] = '1';
-    config['min-replicas-max-lag'] = pick(dice, ['1', '2', '10']);
+    config['min-replicas-max-lag'] = pick(random, ['1', '2', '10']);
   }
   return config;
 }
@@ -81,16 +81,16 @@ function drawConfig(dice: Dice): Record<string, string> {
  * Adds SENTINEL FAILOVER commands to a quarter of the runs. The commands are spaced so that their
  * failovers do not overlap, because two concurrent failovers may use the same epoch.
  */
-function addOrders(dice: Dice, storm: Storm, { processes }: RunSetup): Storm {
-  if (!chance(dice, 25)) return storm;
+function addOrders(random: RandomSource, storm: Storm, { processes }: RunSetup): Storm {
+  if (!chance(random, 25)) return storm;
   const sentinels = processes.flatMap((process, node) => (isSentinel(process) ? [node] : []));
   const argv = ['SENTINEL', 'FAILOVER', 'mymaster'];
   const order: TimedInput = {
-    atUs: below(dice, storm.calmAtUs),
+    atUs: below(random, storm.faultsEndUs),
     input: {
       type: 'console.command',
       console: 0,
-      node: pick(dice, sentinels),
+      node: pick(random, sentinels),
       argv,
       follow: false,
     },

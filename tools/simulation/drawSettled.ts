@@ -10,7 +10,7 @@ import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
 import { nodesBySite, overSites } from '../../src/formats/setup/sites.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type Dice } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './Dice.ts';
 import { drawOperated } from './drawOperated.ts';
 import { addMachineFaults, drawStorm, type Storm } from './drawStorm.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
@@ -36,61 +36,66 @@ const USUAL_SIZES: readonly Size[] = [
 /** @param wanted the cluster size category; chosen at random if absent */
 export function drawSettled(seed: number, wanted?: Size): Swarm {
   const streams = createRandomStreams(seed);
-  const dice = (name: string): Dice => ({
+  const random = (name: string): RandomSource => ({
     streams,
     stream: randomStream(streams, `settled.${name}`),
   });
-  const size = wanted ?? pick(dice('size'), USUAL_SIZES);
+  const size = wanted ?? pick(random('size'), USUAL_SIZES);
   const swarm =
-    size === 'small' ? drawSmall(dice('kind'), seed) : drawLarge(dice('shape'), seed, size);
-  const start = dice('start');
+    size === 'small' ? drawSmall(random('kind'), seed) : drawLarge(random('shape'), seed, size);
+  const start = random('start');
   const processes = swarm.setup.processes.map((process) => withOffset(start, process));
   const setup: RunSetup = { ...swarm.setup, processes, settled: true };
   return { ...swarm, setup, ...(chance(start, 30) && atOnce(start, swarm)) };
 }
 
-function drawSmall(dice: Dice, seed: number): Swarm {
-  return chance(dice, 30) ? drawOperated(seed) : drawSwarm(seed, chance(dice, 40));
+function drawSmall(random: RandomSource, seed: number): Swarm {
+  return chance(random, 30) ? drawOperated(seed) : drawSwarm(seed, chance(random, 40));
 }
 
 /**
  * Generates a large cluster. Its settings, network and clients are those of the small run with the
  * same seed.
  */
-function drawLarge(dice: Dice, seed: number, size: keyof typeof SIZES): Swarm {
+function drawLarge(random: RandomSource, seed: number, size: keyof typeof SIZES): Swarm {
   const {
     nodes: [least, most],
     timeoutsMs,
   } = SIZES[size];
-  const replicasPerMaster = pick(dice, [0, 1, 1, 1, 2]);
-  const masters = Math.ceil((least + below(dice, most - least - 1)) / (1 + replicasPerMaster));
-  const nodeTimeoutMs = pick(dice, timeoutsMs);
+  const replicasPerMaster = pick(random, [0, 1, 1, 1, 2]);
+  const masters = Math.ceil((least + below(random, most - least - 1)) / (1 + replicasPerMaster));
+  const nodeTimeoutMs = pick(random, timeoutsMs);
   const small = countSetup(drawSwarm(seed).setup);
   const plain = expandSetup({
     ...small,
     topology: { ...small.topology, masters, replicasPerMaster },
     config: { ...small.config, 'cluster-node-timeout': String(nodeTimeoutMs) },
   });
-  const setup = overSites(plain, pick(dice, [2, 3, 3, 5, 9]), pick(dice, [0, 500, 5_000]));
+  const setup = overSites(plain, pick(random, [2, 3, 3, 5, 9]), pick(random, [0, 500, 5_000]));
   const nodes = setup.processes.length;
-  const single = drawStorm(dice, nodes, nodeTimeoutMs);
-  const storm = chance(dice, 60) ? afterLostSite(dice, single, setup, nodeTimeoutMs) : single;
+  const single = drawStorm(random, nodes, nodeTimeoutMs);
+  const storm = chance(random, 60) ? afterLostSite(random, single, setup, nodeTimeoutMs) : single;
   return {
     seed,
     setup,
     nodeTimeoutMs,
-    ...(chance(dice, 25) ? addMachineFaults(dice, storm, nodes) : storm),
+    ...(chance(random, 25) ? addMachineFaults(random, storm, nodes) : storm),
   };
 }
 
 /**
  * Partitions, powers off or kills a whole site before the other faults begin, and then restores it.
  */
-function afterLostSite(dice: Dice, storm: Storm, setup: RunSetup, nodeTimeoutMs: number): Storm {
+function afterLostSite(
+  random: RandomSource,
+  storm: Storm,
+  setup: RunSetup,
+  nodeTimeoutMs: number,
+): Storm {
   const sites = nodesBySite(setup);
-  const from = pick(dice, sites);
+  const from = pick(random, sites);
   const to = sites.filter((site) => site !== from).flat();
-  const [loss, back] = pick<readonly [readonly FaultInput[], readonly FaultInput[]]>(dice, [
+  const [loss, back] = pick<readonly [readonly FaultInput[], readonly FaultInput[]]>(random, [
     [
       [{ type: 'link.cut', from, to, ways: 'both', clients: false }],
       [{ type: 'link.heal', fault: 'all' }],
@@ -104,8 +109,8 @@ function afterLostSite(dice: Dice, storm: Storm, setup: RunSetup, nodeTimeoutMs:
       from.map((node) => ({ type: 'node.restart', node, files: 'kept' })),
     ],
   ]);
-  const lostUs = below(dice, nodeTimeoutMs * 1_000);
-  const awayUs = 1 + below(dice, nodeTimeoutMs * 4_000);
+  const lostUs = below(random, nodeTimeoutMs * 1_000);
+  const awayUs = 1 + below(random, nodeTimeoutMs * 4_000);
   const later = moved(storm, lostUs + awayUs);
   const inputs: readonly TimedInput[] = [
     ...loss.map((input) => ({ atUs: lostUs, input })),
@@ -116,22 +121,22 @@ function afterLostSite(dice: Dice, storm: Storm, setup: RunSetup, nodeTimeoutMs:
 }
 
 /** Shifts the faults so that they start in the first millisecond. */
-function atOnce(dice: Dice, storm: Storm): Storm {
-  return moved(storm, below(dice, 1_000) - (storm.inputs[0]?.atUs ?? 0));
+function atOnce(random: RandomSource, storm: Storm): Storm {
+  return moved(storm, below(random, 1_000) - (storm.inputs[0]?.atUs ?? 0));
 }
 
-function moved({ inputs, calmAtUs }: Storm, byUs: number): Storm {
+function moved({ inputs, faultsEndUs }: Storm, byUs: number): Storm {
   return {
     inputs: inputs.map((one) => ({ ...one, atUs: one.atUs + byUs })),
-    calmAtUs: calmAtUs + byUs,
+    faultsEndUs: faultsEndUs + byUs,
   };
 }
 
 /** Gives some masters a small replication offset and others one beyond 32 bits. */
-function withOffset(dice: Dice, process: ProcessSetup): ProcessSetup {
+function withOffset(random: RandomSource, process: ProcessSetup): ProcessSetup {
   const member = process.files?.nodesConf;
-  if (typeof member !== 'object' || member.replicaOf !== undefined || chance(dice, 50))
+  if (typeof member !== 'object' || member.replicaOf !== undefined || chance(random, 50))
     return process;
-  const offset = pick(dice, [1, 5_000, 2 ** 31, 2 ** 40]) + below(dice, 1_000);
+  const offset = pick(random, [1, 5_000, 2 ** 31, 2 ** 40]) + below(random, 1_000);
   return { ...process, files: { nodesConf: { ...member, offset } } };
 }

@@ -14,7 +14,7 @@ import {
 } from '../../src/protocol/faults/faults.table.ts';
 import { NEEDS, type Field, type NodeState } from '../../src/protocol/faults/FaultRow.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type Dice } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './Dice.ts';
 
 /**
  * Earliest time of a fault, in µs. By then the cluster is healthy and serving, after the 2 s delay
@@ -24,7 +24,7 @@ const START_US = 3_000_000;
 
 export interface Storm {
   readonly inputs: readonly TimedInput[];
-  readonly calmAtUs: number;
+  readonly faultsEndUs: number;
 }
 
 /**
@@ -38,42 +38,42 @@ const FACES: readonly FaultType[] = FAULT_TYPES.flatMap((type) => {
   .toSorted((a, b) => a.face - b.face)
   .map(({ type }) => type);
 
-export function drawStorm(dice: Dice, nodes: number, nodeTimeoutMs: number): Storm {
+export function drawStorm(random: RandomSource, nodes: number, nodeTimeoutMs: number): Storm {
   const health: NodeState[] = Array.from({ length: nodes }, () => 'up');
   const inputs: TimedInput[] = [];
-  const faults = 1 + below(dice, 12);
-  const losesFiles = chance(dice, 15);
-  let atUs = START_US + below(dice, nodeTimeoutMs * 2000);
+  const faults = 1 + below(random, 12);
+  const losesFiles = chance(random, 15);
+  let atUs = START_US + below(random, nodeTimeoutMs * 2000);
   for (let i = 0; i < faults; i++) {
-    const input = drawFault(dice, health, losesFiles);
+    const input = drawFault(random, health, losesFiles);
     if (input !== null) inputs.push({ atUs, input });
     // Pick the gap before the next fault, mixing bursts, gaps shorter than failure detection, and
     // gaps long enough for a failover.
-    const scaleMs = pick(dice, [10, 200, nodeTimeoutMs, nodeTimeoutMs * 2, nodeTimeoutMs * 4]);
-    atUs += 1 + below(dice, scaleMs * 1000);
+    const scaleMs = pick(random, [10, 200, nodeTimeoutMs, nodeTimeoutMs * 2, nodeTimeoutMs * 4]);
+    atUs += 1 + below(random, scaleMs * 1000);
   }
-  const calmAtUs = atUs + below(dice, nodeTimeoutMs * 3000);
-  for (const input of calm(health)) inputs.push({ atUs: calmAtUs, input });
-  return { inputs, calmAtUs };
+  const faultsEndUs = atUs + below(random, nodeTimeoutMs * 3000);
+  for (const input of restoreAll(health)) inputs.push({ atUs: faultsEndUs, input });
+  return { inputs, faultsEndUs };
 }
 
 /**
  * Adds disk and clock faults, which are all undone when the other faults end. They are opt-in and
  * use their own random stream, so that the runs of existing seeds do not change.
  */
-export function addMachineFaults(dice: Dice, storm: Storm, nodes: number): Storm {
+export function addMachineFaults(random: RandomSource, storm: Storm, nodes: number): Storm {
   const drawn: TimedInput[] = [];
-  const faults = 1 + below(dice, 6);
+  const faults = 1 + below(random, 6);
   for (let i = 0; i < faults; i++) {
-    const type = pick(dice, WEIGHTED);
-    const node = below(dice, nodes);
+    const type = pick(random, WEIGHTED);
+    const node = below(random, nodes);
     const { fields, undoneBy } = FAULT_ROWS[type];
-    const atUs = START_US + below(dice, storm.calmAtUs - START_US);
-    drawn.push({ atUs, input: made(type, { node, ...drawFields(dice, fields, false) }) });
+    const atUs = START_US + below(random, storm.faultsEndUs - START_US);
+    drawn.push({ atUs, input: made(type, { node, ...drawFields(random, fields, false) }) });
     if (undoneBy === undefined) continue;
     const input = made(undoneBy, { node });
-    drawn.push({ atUs: atUs + below(dice, storm.calmAtUs - atUs), input });
-    drawn.push({ atUs: storm.calmAtUs, input });
+    drawn.push({ atUs: atUs + below(random, storm.faultsEndUs - atUs), input });
+    drawn.push({ atUs: storm.faultsEndUs, input });
   }
   const inputs = [...storm.inputs, ...drawn].toSorted((a, b) => a.atUs - b.atUs);
   return { ...storm, inputs };
@@ -87,35 +87,39 @@ const WEIGHTED: readonly FaultType[] = FAULT_TYPES.flatMap((type) => {
 });
 
 /** Generates a random fault. Returns null if the chosen fault would have no effect now. */
-function drawFault(dice: Dice, health: NodeState[], losesFiles: boolean): FaultInput | null {
-  const node = below(dice, health.length);
+function drawFault(
+  random: RandomSource,
+  health: NodeState[],
+  losesFiles: boolean,
+): FaultInput | null {
+  const node = below(random, health.length);
   const state = health[node] as NodeState;
-  if (state !== 'up' && chance(dice, 60)) {
-    const files = losesFiles && chance(dice, 30) ? 'lost' : 'kept';
+  if (state !== 'up' && chance(random, 60)) {
+    const files = losesFiles && chance(random, 30) ? 'lost' : 'kept';
     health[node] = 'up';
     return undoing(state, node, files);
   }
-  const type = pick(dice, FACES);
+  const type = pick(random, FACES);
   const { needs, leaves, fields } = FAULT_ROWS[type];
-  if (needs === undefined) return drawLinkFault(dice, type, health.length);
+  if (needs === undefined) return drawLinkFault(random, type, health.length);
   const states: readonly NodeState[] = NEEDS[needs];
   if (!states.includes(state)) return null;
   health[node] = leaves ?? state;
-  return made(type, { node, ...drawFields(dice, fields, losesFiles) });
+  return made(type, { node, ...drawFields(random, fields, losesFiles) });
 }
 
-function drawLinkFault(dice: Dice, type: FaultType, nodes: number): FaultInput | null {
+function drawLinkFault(random: RandomSource, type: FaultType, nodes: number): FaultInput | null {
   if (type === 'link.heal') return { type, fault: 'all' };
   if (nodes < 2) return null;
   const from: number[] = [];
   const to: number[] = [];
-  const share = pick(dice, [20, 35, 50]);
+  const share = pick(random, [20, 35, 50]);
   for (let node = 0; node < nodes; node++) {
-    if (chance(dice, share)) from.push(node);
-    else if (chance(dice, 85)) to.push(node);
+    if (chance(random, share)) from.push(node);
+    else if (chance(random, 85)) to.push(node);
   }
   if (from.length === 0 || to.length === 0) return null;
-  return made(type, { from, to, ...drawFields(dice, FAULT_ROWS[type].fields, false) });
+  return made(type, { from, to, ...drawFields(random, FAULT_ROWS[type].fields, false) });
 }
 
 /**
@@ -131,28 +135,28 @@ function made(type: FaultType, fields: Readonly<Record<string, unknown>>): Fault
  * them.
  */
 function drawFields(
-  dice: Dice,
+  random: RandomSource,
   fields: Readonly<Record<string, Field>>,
   losesFiles: boolean,
 ): Readonly<Record<string, unknown>> {
   const drawn: Record<string, unknown> = {};
   for (const [name, field] of Object.entries(fields)) {
-    const value = drawField(dice, field, losesFiles);
+    const value = drawField(random, field, losesFiles);
     if (value !== undefined) drawn[name] = value;
   }
   return drawn;
 }
 
-function drawField(dice: Dice, field: Field, losesFiles: boolean): unknown {
+function drawField(random: RandomSource, field: Field, losesFiles: boolean): unknown {
   switch (field.is) {
     case 'whole':
-      return field.isOptional ? undefined : pick(dice, field.drawn);
+      return field.isOptional ? undefined : pick(random, field.drawn);
     case 'flag':
-      return chance(dice, field.drawn);
+      return chance(random, field.drawn);
     case 'choice':
       if (field.isOptional) return undefined;
       if (field.isRare && !losesFiles) return field.of[0];
-      return field.of[chance(dice, field.drawn) ? 1 : 0];
+      return field.of[chance(random, field.drawn) ? 1 : 0];
     case 'node':
     case 'group':
     case 'directives':
@@ -172,7 +176,7 @@ function undoing(state: NodeState, node: number, files: 'kept' | 'lost'): FaultI
   return made(type, type === 'node.restart' ? { node, files } : { node });
 }
 
-function calm(health: readonly NodeState[]): FaultInput[] {
+function restoreAll(health: readonly NodeState[]): FaultInput[] {
   const back = health.flatMap((state, node) =>
     state === 'up' ? [] : [undoing(state, node, 'kept')],
   );

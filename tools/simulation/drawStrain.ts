@@ -7,7 +7,7 @@ import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, pick, type Dice } from './Dice.ts';
+import { below, pick, type RandomSource } from './Dice.ts';
 import type { Swarm } from './drawSwarm.ts';
 
 const MASTERS = 3;
@@ -19,7 +19,7 @@ const PAUSES = 6;
 
 export function drawStrain(seed: number): Swarm {
   const streams = createRandomStreams(seed);
-  const dice: Dice = { streams, stream: randomStream(streams, 'strain') };
+  const random: RandomSource = { streams, stream: randomStream(streams, 'strain') };
   const setup = expandSetup({
     engineVersion: ENGINE_VERSION,
     seed,
@@ -35,9 +35,9 @@ export function drawStrain(seed: number): Swarm {
       'cluster-node-timeout': String(NODE_TIMEOUT_MS),
       'cluster-allow-replica-migration': 'no',
       'repl-timeout': '30',
-      'repl-backlog-size': pick(dice, ['16kb', '64kb']),
-      'repl-backlog-ttl': pick(dice, ['1', '3600']),
-      'repl-diskless-sync': pick(dice, ['yes', 'no']),
+      'repl-backlog-size': pick(random, ['16kb', '64kb']),
+      'repl-backlog-ttl': pick(random, ['1', '3600']),
+      'repl-diskless-sync': pick(random, ['yes', 'no']),
       'repl-diskless-sync-delay': '0',
       save: '',
     },
@@ -62,18 +62,18 @@ export function drawStrain(seed: number): Swarm {
       replay: null,
     },
   });
-  return { seed, setup, nodeTimeoutMs: NODE_TIMEOUT_MS, ...drawPauses(dice) };
+  return { seed, setup, nodeTimeoutMs: NODE_TIMEOUT_MS, ...drawPauses(random) };
 }
 
-function drawPauses(dice: Dice): Pick<Swarm, 'inputs' | 'calmAtUs'> {
+function drawPauses(random: RandomSource): Pick<Swarm, 'inputs' | 'faultsEndUs'> {
   const inputs: TimedInput[] = [];
   let atUs = START_US;
   for (let i = 0; i < PAUSES; i++) {
-    const node = MASTERS + below(dice, REPLICAS);
+    const node = MASTERS + below(random, REPLICAS);
     inputs.push({ atUs, input: { type: 'node.pause', node } });
-    atUs += pick(dice, [300_000, 1_000_000, 2_500_000]);
+    atUs += pick(random, [300_000, 1_000_000, 2_500_000]);
     inputs.push({ atUs, input: { type: 'node.resume', node } });
-    atUs += pick(dice, [1_000, 100_000, 1_000_000]);
+    atUs += pick(random, [1_000, 100_000, 1_000_000]);
   }
-  return { inputs, calmAtUs: atUs };
+  return { inputs, faultsEndUs: atUs };
 }

@@ -8,7 +8,7 @@ import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type Dice } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './Dice.ts';
 import { drawStorm, type Storm } from './drawStorm.ts';
 import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
 
@@ -24,8 +24,8 @@ const LAST_ORDERS_US = [6_000_000, 12_000_000];
 
 export function drawTrees(seed: number): Swarm {
   const streams = createRandomStreams(seed);
-  const dice = (name: string): Dice => ({ streams, stream: randomStream(streams, name) });
-  const shape = dice('trees');
+  const random = (name: string): RandomSource => ({ streams, stream: randomStream(streams, name) });
+  const shape = random('trees');
   const setup: CountedSetup = {
     engineVersion: ENGINE_VERSION,
     seed,
@@ -37,38 +37,38 @@ export function drawTrees(seed: number): Swarm {
       start: 'formed',
       mode: 'standalone',
     },
-    config: drawConfig(dice('config')),
-    network: drawNetwork(dice('network')),
+    config: drawConfig(random('config')),
+    network: drawNetwork(random('network')),
     machine: pick(shape, ['typical', 'recorded', 'free']),
-    workload: drawWorkload(dice('workload')),
+    workload: drawWorkload(random('workload')),
   };
   const run = expandSetup(setup);
-  const storm = drawStorm(dice('storm'), run.processes.length, SCALE_MS);
-  return { seed, setup: run, nodeTimeoutMs: SCALE_MS, ...addOrders(dice('orders'), storm, run) };
+  const storm = drawStorm(random('storm'), run.processes.length, SCALE_MS);
+  return { seed, setup: run, nodeTimeoutMs: SCALE_MS, ...addOrders(random('orders'), storm, run) };
 }
 
-function drawConfig(dice: Dice): Record<string, string> {
+function drawConfig(random: RandomSource): Record<string, string> {
   return {
-    ...pick(dice, [
+    ...pick(random, [
       { 'repl-timeout': '12', 'repl-ping-replica-period': '10' },
       { 'repl-timeout': '5', 'repl-ping-replica-period': '1' },
     ]),
-    'repl-backlog-size': pick(dice, ['1mb', '16kb', '64kb']),
-    'repl-diskless-sync': pick(dice, ['yes', 'yes', 'no']),
-    'repl-diskless-sync-delay': pick(dice, ['0', '0', '1', '5']),
-    'repl-diskless-load': pick(dice, ['disabled', 'on-empty-db', 'swapdb']),
-    ...(chance(dice, 60) ? { save: '' } : {}),
+    'repl-backlog-size': pick(random, ['1mb', '16kb', '64kb']),
+    'repl-diskless-sync': pick(random, ['yes', 'yes', 'no']),
+    'repl-diskless-sync-delay': pick(random, ['0', '0', '1', '5']),
+    'repl-diskless-load': pick(random, ['disabled', 'on-empty-db', 'swapdb']),
+    ...(chance(random, 60) ? { save: '' } : {}),
   };
 }
 
-function addOrders(dice: Dice, storm: Storm, { processes, hosts }: RunSetup): Storm {
+function addOrders(random: RandomSource, storm: Storm, { processes, hosts }: RunSetup): Storm {
   const addressOf = (node: number): string =>
     `${hosts[processes[node]?.host ?? 0]?.ip} ${processes[node]?.port}`;
   const count = processes.length;
-  const drawn = Array.from({ length: 2 + below(dice, 14) }, () => {
-    const node = below(dice, count);
-    const other = addressOf((node + 1 + below(dice, count - 1)) % count);
-    const line = pick(dice, [
+  const drawn = Array.from({ length: 2 + below(random, 14) }, () => {
+    const node = below(random, count);
+    const other = addressOf((node + 1 + below(random, count - 1)) % count);
+    const line = pick(random, [
       'REPLICAOF NO ONE',
       `REPLICAOF ${other}`,
       `REPLICAOF ${other}`,
@@ -77,22 +77,22 @@ function addOrders(dice: Dice, storm: Storm, { processes, hosts }: RunSetup): St
       `FAILOVER TO ${other} FORCE TIMEOUT 300`,
       'FAILOVER ABORT',
     ]);
-    return order(below(dice, storm.calmAtUs), node, line);
+    return order(below(random, storm.faultsEndUs), node, line);
   });
-  const master = below(dice, count);
+  const master = below(random, count);
   const last = LAST_ORDERS_US.flatMap((afterUs, turn) => {
-    const atUs = storm.calmAtUs + afterUs;
+    const atUs = storm.faultsEndUs + afterUs;
     const all = processes.map((_, node) => node);
     // Use new consoles, because an earlier redis-cli may still be waiting for a server that lost
     // power.
-    const say = (lateUs: number, node: number, line: string): TimedInput =>
+    const send = (lateUs: number, node: number, line: string): TimedInput =>
       order(atUs + lateUs, node, line, count * (turn + 1) + node);
     return [
-      ...all.map((node) => say(0, node, 'FAILOVER ABORT')),
-      say(1, master, 'REPLICAOF NO ONE'),
+      ...all.map((node) => send(0, node, 'FAILOVER ABORT')),
+      send(1, master, 'REPLICAOF NO ONE'),
       ...all
         .filter((node) => node !== master)
-        .map((node) => say(2, node, `REPLICAOF ${addressOf(master)}`)),
+        .map((node) => send(2, node, `REPLICAOF ${addressOf(master)}`)),
     ];
   });
   const inputs = [...storm.inputs, ...drawn, ...last].toSorted((a, b) => a.atUs - b.atUs);

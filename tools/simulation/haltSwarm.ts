@@ -13,7 +13,7 @@ import type { EngineWorld } from '../../src/engine/Engine.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
-import { below, chance, type Dice } from './Dice.ts';
+import { below, chance, type RandomSource } from './Dice.ts';
 import type { Swarm } from './drawSwarm.ts';
 import { withIds } from './repairSlots.ts';
 
@@ -30,15 +30,15 @@ const EVENTS_MAX = 50_000_000;
  * Picks the times at which to pause. Half of them closely follow an input, when the headline
  * changes quickly.
  */
-export function drawMoments({ seed, inputs, calmAtUs, nodeTimeoutMs }: Swarm, count: number) {
+export function drawMoments({ seed, inputs, faultsEndUs, nodeTimeoutMs }: Swarm, count: number) {
   const streams = createRandomStreams(seed);
-  const dice: Dice = { streams, stream: randomStream(streams, 'halts') };
-  const endUs = calmAtUs + nodeTimeoutMs * 10_000;
+  const random: RandomSource = { streams, stream: randomStream(streams, 'halts') };
+  const endUs = faultsEndUs + nodeTimeoutMs * 10_000;
   return Array.from({ length: count }, () => {
-    const input = chance(dice, 50) ? inputs[below(dice, inputs.length)] : undefined;
+    const input = chance(random, 50) ? inputs[below(random, inputs.length)] : undefined;
     return input === undefined
-      ? 1 + below(dice, endUs)
-      : input.atUs + below(dice, nodeTimeoutMs * 4_000);
+      ? 1 + below(random, endUs)
+      : input.atUs + below(random, nodeTimeoutMs * 4_000);
   }).toSorted((a, b) => a - b);
 }
 

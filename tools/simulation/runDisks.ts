@@ -18,7 +18,7 @@ import {
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { chance, pick, type Dice } from './Dice.ts';
+import { chance, pick, type RandomSource } from './Dice.ts';
 import type { SwarmResult } from './runSwarm.ts';
 
 const ROUNDS = 6;
@@ -60,24 +60,21 @@ export function guaranteedAgeMs(policy: Policy, end: End, slowMs: number): numbe
 
 interface Trial {
   readonly world: World;
-  readonly dice: Dice;
+  readonly random: RandomSource;
   readonly setup: RunSetup;
   readonly policy: Policy;
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
-/** @param tell receives an English log of the actions and findings */
-export function runDisks(
-  seed: number,
-  tell: (line: string) => void = () => undefined,
-): SwarmResult {
+/** @param log receives an English log of the actions and findings */
+export function runDisks(seed: number, log: (line: string) => void = () => undefined): SwarmResult {
   const streams = createRandomStreams(seed);
-  const dice: Dice = { streams, stream: randomStream(streams, 'disks') };
-  const policy = pick(dice, POLICIES);
-  const setup = drawServer(seed, dice, policy);
+  const random: RandomSource = { streams, stream: randomStream(streams, 'disks') };
+  const policy = pick(random, POLICIES);
+  const setup = drawServer(seed, random, policy);
   const world = createWorld(setup, createTraceSink(false));
   runEvents(world, START_US, Infinity);
-  const trial: Trial = { world, dice, setup, policy, tell };
+  const trial: Trial = { world, random, setup, policy, log };
   const broken: SwarmResult['broken'][number][] = [];
   for (let round = 0; round < ROUNDS; round++) broken.push(...runRound(trial));
   return {
@@ -91,7 +88,7 @@ export function runDisks(
   };
 }
 
-function drawServer(seed: number, dice: Dice, policy: Policy): RunSetup {
+function drawServer(seed: number, random: RandomSource, policy: Policy): RunSetup {
   return expandSetup({
     engineVersion: ENGINE_VERSION,
     seed,
@@ -106,8 +103,8 @@ function drawServer(seed: number, dice: Dice, policy: Policy): RunSetup {
     config: {
       appendonly: 'yes',
       appendfsync: policy,
-      'aof-use-rdb-preamble': pick(dice, ['yes', 'yes', 'no']),
-      'auto-aof-rewrite-min-size': pick(dice, ['64mb', '10kb']),
+      'aof-use-rdb-preamble': pick(random, ['yes', 'yes', 'no']),
+      'auto-aof-rewrite-min-size': pick(random, ['64mb', '10kb']),
       save: '',
     },
     network: {
@@ -117,14 +114,14 @@ function drawServer(seed: number, dice: Dice, policy: Policy): RunSetup {
       bandwidthBps: 0,
       clientLatencyUs: 100,
     },
-    machine: pick(dice, ['typical', 'recorded']),
+    machine: pick(random, ['typical', 'recorded']),
     workload: {
       clients: 1,
-      ratePerSecond: pick(dice, [50, 300]),
-      keySpace: pick(dice, [10, 200]),
+      ratePerSecond: pick(random, [50, 300]),
+      keySpace: pick(random, [10, 200]),
       readPercent: 0,
       valueBytes: 16,
-      pipeline: pick(dice, [1, 5]),
+      pipeline: pick(random, [1, 5]),
       readFromReplicas: false,
       replay: null,
     },
@@ -133,17 +130,17 @@ function drawServer(seed: number, dice: Dice, policy: Policy): RunSetup {
 
 /** Writes for a while, crashes and restarts the server, and checks what survived. */
 function runRound(trial: Trial): SwarmResult['broken'][number][] {
-  const { world, dice, setup, policy, tell } = trial;
+  const { world, random, setup, policy, log } = trial;
   const { workload } = setup;
-  const slowMs = chance(dice, 30) ? pick(dice, [20, 300, 1_500]) : 0;
-  const end = pick(dice, ['node.kill', 'host.powerCut'] as const);
-  const lastsUs = pick(dice, policy === 'no' ? [1e6, 45e6] : [3e5, 1.3e6, 4e6, 8e6]);
+  const slowMs = chance(random, 30) ? pick(random, [20, 300, 1_500]) : 0;
+  const end = pick(random, ['node.kill', 'host.powerCut'] as const);
+  const lastsUs = pick(random, policy === 'no' ? [1e6, 45e6] : [3e5, 1.3e6, 4e6, 8e6]);
   if (slowMs > 0) give(trial, { type: 'disk.slow', node: 0, addedUs: slowMs * 1_000 });
   const held = heldWrites(world, 0, workload.keySpace);
   const newest = Math.max(...ackedWrites(world, held, 0));
   const seen = [{ atUs: world.nowUs, acked: held }];
   for (const untilUs = world.nowUs + lastsUs; world.nowUs < untilUs;) {
-    if (chance(dice, REWRITES_PERCENT)) rewrite(trial);
+    if (chance(random, REWRITES_PERCENT)) rewrite(trial);
     runEvents(world, world.nowUs + STEP_US, Infinity);
     seen.push({ atUs: world.nowUs, acked: ackedWrites(world, held, newest) });
   }
@@ -156,7 +153,7 @@ function runRound(trial: Trial): SwarmResult['broken'][number][] {
   if (slowMs > 0) give(trial, { type: 'disk.free', node: 0 });
   runEvents(world, world.nowUs + START_US, Infinity);
   const found = checkDurability(world, 0, promised);
-  for (const { detail } of found) tell(`${policy}, ${end}, ${slowMs} ms: ${detail}`);
+  for (const { detail } of found) log(`${policy}, ${end}, ${slowMs} ms: ${detail}`);
   give(trial, { type: 'workload.set', workload });
   return found.map((finding) => ({ ...finding, atUs: world.nowUs }));
 }
@@ -166,7 +163,7 @@ function rewrite(trial: Trial): void {
   give(trial, { type: 'console.command', console: 0, node: 0, argv, follow: false });
 }
 
-function give({ world, tell }: Trial, input: WorldInput): void {
-  tell(`${(world.nowUs / 1_000_000).toFixed(3)} s  ${JSON.stringify(input)}`);
+function give({ world, log }: Trial, input: WorldInput): void {
+  log(`${(world.nowUs / 1_000_000).toFixed(3)} s  ${JSON.stringify(input)}`);
   giveInput(world, input);
 }

@@ -29,17 +29,17 @@ export function runOperator(
   const argv = ['redis-cli', '--cluster', ...line.split(' ')];
   giveInput(world, { type: 'console.command', console, node: 0, argv, follow: false });
   const untilUs = world.nowUs + limitUs;
-  const said = () => world.trace.replies.slice(before).map(({ reply }) => reply);
-  const isOver = (): boolean => said().some(({ kind }) => kind === 'ended');
+  const replies = () => world.trace.replies.slice(before).map(({ reply }) => reply);
+  const isOver = (): boolean => replies().some(({ kind }) => kind === 'ended');
   let answers = 0;
   while (!isOver() && world.nowUs < untilUs) {
     advance();
-    if (said().filter(({ text }) => text.endsWith(QUESTION)).length === answers) continue;
+    if (replies().filter(({ text }) => text.endsWith(QUESTION)).length === answers) continue;
     answers++;
     giveInput(world, { type: 'console.command', console, node: 0, argv: ['yes'], follow: false });
   }
   if (!isOver()) return null;
-  return said()
+  return replies()
     .map(({ text }) => text)
     .join('');
 }

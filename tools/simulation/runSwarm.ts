@@ -53,21 +53,21 @@ interface Found {
 
 /**
  * @param hasMachineFaults see `drawSwarm`
- * @param tell receives each trace event in English; without it, tracing is off
+ * @param log receives each trace event in English; without it, tracing is off
  */
 export function runSwarm(
   seed: number,
   hasMachineFaults = false,
-  tell?: (line: string) => void,
+  log?: (line: string) => void,
 ): SwarmResult {
-  return runDrawn(drawSwarm(seed, hasMachineFaults), tell);
+  return runDrawn(drawSwarm(seed, hasMachineFaults), log);
 }
 
 /** Like `runSwarm`, but for a random run that was generated or modified elsewhere. */
-export function runDrawn(swarm: Swarm, tell?: (line: string) => void): SwarmResult {
+export function runDrawn(swarm: Swarm, log?: (line: string) => void): SwarmResult {
   const sentinels = swarm.setup.processes.filter(isSentinel).length;
   // Tracing is also needed for operator runs, because redis-cli's output is written to the trace.
-  const isTraced = tell !== undefined || sentinels > 0 || swarm.isOperated === true;
+  const isTraced = log !== undefined || sentinels > 0 || swarm.isOperated === true;
   const sink = createTraceSink(isTraced);
   const world = createWorld(swarm.setup, sink);
   const found: Found = { broken: [], exceptions: [], closedSlots: 0 };
@@ -86,7 +86,7 @@ export function runDrawn(swarm: Swarm, tell?: (line: string) => void): SwarmResu
   for (const finding of checkElections(sink.events, sentinels, losesFiles(swarm)))
     sort(found, finding, world.nowUs);
   for (const { atUs, node, kind, facts } of sink.events)
-    tell?.(`${(atUs / 1_000_000).toFixed(3)} s  ${node} ${kind} ${JSON.stringify(facts)}`);
+    log?.(`${(atUs / 1_000_000).toFixed(3)} s  ${node} ${kind} ${JSON.stringify(facts)}`);
   return {
     seed: swarm.seed,
     ...found,
@@ -109,7 +109,7 @@ function movedSlots(world: World): number {
 /** Runs the faults and the ten node timeouts after them. */
 function runFaults(world: World, swarm: Swarm, broken: (Finding & { atUs: number })[]): void {
   const stepUs = swarm.nodeTimeoutMs * 500;
-  const endUs = swarm.calmAtUs + swarm.nodeTimeoutMs * 10_000;
+  const endUs = swarm.faultsEndUs + swarm.nodeTimeoutMs * 10_000;
   let next = 0;
   for (let atUs = stepUs; atUs <= endUs; atUs += stepUs) {
     for (; (swarm.inputs[next]?.atUs ?? Infinity) <= atUs; next++) {
@@ -117,7 +117,7 @@ function runFaults(world: World, swarm: Swarm, broken: (Finding & { atUs: number
       advance(world, givenUs);
       giveInput(world, withIds(world, input));
     }
-    if (atUs >= swarm.calmAtUs && atUs - stepUs < swarm.calmAtUs) restartDeadNodes(world);
+    if (atUs >= swarm.faultsEndUs && atUs - stepUs < swarm.faultsEndUs) restartDeadNodes(world);
     advance(world, atUs);
     for (const finding of checkInvariants(world))
       if (finding.exception === null) note(broken, finding, world.nowUs);

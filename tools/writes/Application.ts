@@ -4,7 +4,7 @@
  */
 import { writeOf } from '../../src/engine/clients/keys.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
-import { below, chance, pick, type Dice } from '../simulation/Dice.ts';
+import { below, chance, pick, type RandomSource } from '../simulation/Dice.ts';
 import type { ExternalClients, Reply } from './ExternalClients.ts';
 import { JOBS, type JobCommand, type Step } from './jobs.ts';
 
@@ -19,14 +19,14 @@ export const TAGS: readonly string[] = ['b', 'f', 'c', 'g', 'a', 'd'];
 
 export class Application {
   readonly writes: RecordedWrite[] = [];
-  private readonly dice: Dice;
+  private readonly random: RandomSource;
   private readonly live: LiveWorld;
   private readonly clients: ExternalClients;
   private readonly open: Step[][] = [];
   private jobs = 0;
 
-  constructor(dice: Dice, live: LiveWorld, clients: ExternalClients) {
-    this.dice = dice;
+  constructor(random: RandomSource, live: LiveWorld, clients: ExternalClients) {
+    this.random = random;
     this.live = live;
     this.clients = clients;
   }
@@ -36,17 +36,17 @@ export class Application {
    * unfinished job.
    */
   work(): void {
-    const { dice, open } = this;
-    if (open.length === 0 || chance(dice, 50)) {
-      const name = `{${pick(dice, TAGS)}}${++this.jobs}`;
-      open.push([...pick(dice, JOBS)(`${name}a`, `${name}b`)]);
+    const { random, open } = this;
+    if (open.length === 0 || chance(random, 50)) {
+      const name = `{${pick(random, TAGS)}}${++this.jobs}`;
+      open.push([...pick(random, JOBS)(`${name}a`, `${name}b`)]);
     }
-    const at = below(dice, open.length);
+    const at = below(random, open.length);
     const step = open[at]?.shift();
     if (open[at]?.length === 0) open.splice(at, 1);
     const masters = this.live.nodes().filter(({ role }) => role === 'master');
-    if (step !== undefined && masters.length > 0) this.send(step, pick(dice, masters).index, 3);
-    this.clients.wait(pick(dice, [1, 1, 5, 40]));
+    if (step !== undefined && masters.length > 0) this.send(step, pick(random, masters).index, 3);
+    this.clients.wait(pick(random, [1, 1, 5, 40]));
   }
 
   recordWorkloadWrite(write: number, key: number): void {

@@ -1,7 +1,7 @@
 /** Injects random faults and operator actions into a deployment, and repairs it at the end. */
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { chance, pick, type Dice } from '../simulation/Dice.ts';
+import { chance, pick, type RandomSource } from '../simulation/Dice.ts';
 import { TAGS } from './Application.ts';
 import type { Deployment } from './drawDeployment.ts';
 import type { ExternalClients } from './ExternalClients.ts';
@@ -10,7 +10,7 @@ import { keySlot } from '../../src/engine/keyspace/keySlot.ts';
 const RECOVERY_MS = 12_000;
 
 export class Operator {
-  private readonly dice: Dice;
+  private readonly random: RandomSource;
   private readonly live: LiveWorld;
   private readonly clients: ExternalClients;
   private readonly deployment: Deployment;
@@ -19,8 +19,13 @@ export class Operator {
   /** The keys that MIGRATE has sent to a node while it was paused. */
   private readonly sentToPaused: (readonly [key: string, target: number])[] = [];
 
-  constructor(dice: Dice, live: LiveWorld, clients: ExternalClients, deployment: Deployment) {
-    this.dice = dice;
+  constructor(
+    random: RandomSource,
+    live: LiveWorld,
+    clients: ExternalClients,
+    deployment: Deployment,
+  ) {
+    this.random = random;
     this.live = live;
     this.clients = clients;
     this.deployment = deployment;
@@ -31,33 +36,33 @@ export class Operator {
    * power.
    */
   injectFault(): void {
-    const { dice, live } = this;
+    const { random, live } = this;
     const all = [...live.ports().keys()];
-    const node = pick(dice, chance(dice, 85) ? this.deployment.servers : all);
-    const others = all.filter((one) => one !== node && chance(dice, 85));
-    const hasFiles = !this.deployment.servers.includes(node) || chance(dice, 70);
+    const node = pick(random, chance(random, 85) ? this.deployment.servers : all);
+    const others = all.filter((one) => one !== node && chance(random, 85));
+    const hasFiles = !this.deployment.servers.includes(node) || chance(random, 70);
     const faults: readonly WorldInput[] = [
       { type: 'node.kill', node },
       { type: 'node.restart', node, files: hasFiles ? 'kept' : 'lost' },
       { type: 'node.restart', node, files: 'kept' },
       { type: 'host.powerCut', node },
       { type: 'host.powerOn', node },
-      { type: chance(dice, 50) ? 'node.pause' : 'node.resume', node },
+      { type: chance(random, 50) ? 'node.pause' : 'node.resume', node },
       { type: 'link.cut', from: [node], to: others, ways: 'both', clients: false },
       { type: 'link.cut', from: [node], to: others, ways: 'both', clients: false },
       { type: 'link.heal', fault: 'all' },
     ];
-    live.give(pick(dice, faults));
+    live.give(pick(random, faults));
   }
 
   operate(): void {
-    const { dice, clients } = this;
+    const { random, clients } = this;
     const { mode, servers } = this.deployment;
-    const node = pick(dice, servers);
-    if (chance(dice, 70)) this.migrate();
-    else if (chance(dice, 50)) clients.ask(node, [pick(dice, ['BGSAVE', 'BGREWRITEAOF'])]);
+    const node = pick(random, servers);
+    if (chance(random, 70)) this.migrate();
+    else if (chance(random, 50)) clients.ask(node, [pick(random, ['BGSAVE', 'BGREWRITEAOF'])]);
     else if (mode === 'cluster')
-      clients.ask(node, ['CLUSTER', 'FAILOVER', ...pick(dice, [[], ['FORCE'], ['TAKEOVER']])]);
+      clients.ask(node, ['CLUSTER', 'FAILOVER', ...pick(random, [[], ['FORCE'], ['TAKEOVER']])]);
     else if (mode === 'standalone') clients.ask(node, ['REPLICAOF', 'NO', 'ONE']);
     else clients.ask(servers.length, ['SENTINEL', 'FAILOVER', this.monitoredName()]);
   }
@@ -105,7 +110,7 @@ export class Operator {
     const { processes } = this.deployment.setup;
     for (const shard of new Set(processes.map((one) => one.shard))) {
       const nodes = this.deployment.servers.filter((node) => processes[node]?.shard === shard);
-      const master = pick(this.dice, nodes);
+      const master = pick(this.random, nodes);
       const address = ['127.0.0.1', String(this.live.ports()[master])];
       for (const node of nodes)
         this.clients.ask(node, ['REPLICAOF', ...(node === master ? ['NO', 'ONE'] : address)]);
@@ -120,19 +125,19 @@ export class Operator {
    * Runs only a few steps of a migration, so that faults and writes can occur between the steps.
    */
   private migrate(): void {
-    const { dice } = this;
+    const { random } = this;
     if (this.migration.length === 0) this.migration = this.planMigration();
-    for (let steps = pick(dice, [1, 2, 6]); steps > 0; steps--) this.migration.shift()?.();
+    for (let steps = pick(random, [1, 2, 6]); steps > 0; steps--) this.migration.shift()?.();
   }
 
   private planMigration(): (() => void)[] {
-    const { dice, clients } = this;
-    const tag = pick(dice, TAGS);
+    const { random, clients } = this;
+    const tag = pick(random, TAGS);
     const masters = this.live.nodes().filter(({ role }) => role === 'master');
     const source = masters.find(({ index }) => this.keysOf(index, tag).length > 0)?.index;
     const targets = masters.filter(({ index }) => index !== source);
     if (source === undefined || targets.length === 0) return [];
-    const target = pick(dice, targets).index;
+    const target = pick(random, targets).index;
     const moveKeys = (count: number) => (): void => this.moveKeys(source, target, tag, count);
     if (this.deployment.mode !== 'cluster') return [moveKeys(3)];
     const [from, to] = [source, target].map((node) => clients.ask(node, ['CLUSTER', 'MYID'])[0]);
@@ -159,7 +164,7 @@ export class Operator {
     const { password } = this.deployment;
     const address = ['127.0.0.1', String(this.live.ports()[target])];
     const options = [
-      ...(chance(this.dice, 30) ? ['REPLACE'] : []),
+      ...(chance(this.random, 30) ? ['REPLACE'] : []),
       ...(password === null ? [] : ['AUTH', password]),
     ];
     if (this.isPaused(target)) for (const key of keys) this.sentToPaused.push([key, target]);

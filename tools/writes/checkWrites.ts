@@ -14,7 +14,7 @@ import { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { Run } from '../../src/host/Run.ts';
 import type { LedgerSummary } from '../../src/protocol/Summary.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type Dice } from '../simulation/Dice.ts';
+import { below, chance, pick, type RandomSource } from '../simulation/Dice.ts';
 import { Application } from './Application.ts';
 import { compareWithData, type Scene } from './compareWithData.ts';
 import { drawDeployment, TIMEOUT_MS } from './drawDeployment.ts';
@@ -36,16 +36,16 @@ const WARM_UP_MS = 4_000;
 /** Time for all data in flight to arrive. */
 const DRAIN_MS = 200;
 
-/** @param tell receives every input except the application's traffic */
-export function checkWrites(seed: number, tell?: (line: string) => void): WritesResult {
+/** @param log receives every input except the application's traffic */
+export function checkWrites(seed: number, log?: (line: string) => void): WritesResult {
   const streams = createRandomStreams(seed);
-  const dice: Dice = { streams, stream: randomStream(streams, 'writes') };
-  const deployment = drawDeployment(dice, seed);
+  const random: RandomSource = { streams, stream: randomStream(streams, 'writes') };
+  const deployment = drawDeployment(random, seed);
   const live = new LiveWorld(liveEngineApi, deployment.setup);
   live.nameWrites();
   const clients = new ExternalClients(live, deployment.password);
-  const application = new Application(dice, live, clients);
-  const operator = new Operator(dice, live, clients, deployment);
+  const application = new Application(random, live, clients);
+  const operator = new Operator(random, live, clients, deployment);
   const ledger = writeObserver.current;
   observeWrites({
     ...ledger,
@@ -56,23 +56,27 @@ export function checkWrites(seed: number, tell?: (line: string) => void): Writes
   });
   try {
     const scene = { live, clients, deployment, operator, writes: application.writes };
-    return { seed, ...play(dice, scene, application) };
+    return { seed, ...play(random, scene, application) };
   } finally {
     observeWrites(ledger);
-    if (tell !== undefined) tellInputs(live, tell);
+    if (log !== undefined) logInputs(live, log);
   }
 }
 
-function play(dice: Dice, scene: Scene, application: Application): Omit<WritesResult, 'seed'> {
+function play(
+  random: RandomSource,
+  scene: Scene,
+  application: Application,
+): Omit<WritesResult, 'seed'> {
   const { live, clients, operator } = scene;
   const disagreements: string[] = [];
   clients.wait(WARM_UP_MS);
-  for (let round = 4 + below(dice, 10); round > 0; round--) {
-    for (let step = below(dice, 12); step >= 0; step--) application.work();
-    if (chance(dice, 60)) operator.operate();
-    if (chance(dice, 60)) operator.injectFault();
-    clients.wait(pick(dice, [1, 50, 1_500, 4_000]));
-    if (!chance(dice, 15)) continue;
+  for (let round = 4 + below(random, 10); round > 0; round--) {
+    for (let step = below(random, 12); step >= 0; step--) application.work();
+    if (chance(random, 60)) operator.operate();
+    if (chance(random, 60)) operator.injectFault();
+    clients.wait(pick(random, [1, 50, 1_500, 4_000]));
+    if (!chance(random, 15)) continue;
     clients.wait(DRAIN_MS);
     disagreements.push(...compareWithData(scene, 'held'));
   }
@@ -126,10 +130,10 @@ function compareCounts(
   });
 }
 
-function tellInputs(live: LiveWorld, tell: (line: string) => void): void {
+function logInputs(live: LiveWorld, log: (line: string) => void): void {
   const { processes, config, network, workload } = live.setup;
   const machines = processes.map(({ name, host }) => `${name}@${host}`).join(' ');
-  tell(
+  log(
     JSON.stringify({ machines, config, latencyUs: network.latencyUs, clients: workload.clients }),
   );
   const nodes = new Map<number, number>();
@@ -142,6 +146,6 @@ function tellInputs(live: LiveWorld, tell: (line: string) => void): void {
             .replaceAll(/ +/g, ' ')
             .slice(0, 200)}`
         : JSON.stringify(input);
-    if (input.type !== 'outside.open') tell(`${(atUs / 1e6).toFixed(3)} s  ${text}`);
+    if (input.type !== 'outside.open') log(`${(atUs / 1e6).toFixed(3)} s  ${text}`);
   }
 }

@@ -2,7 +2,7 @@
 import { liveSetup, type LiveOptions } from '../../src/host/live/liveSetup.ts';
 import { holdsData } from '../../src/protocol/deployment.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
-import { below, chance, pick, type Dice } from '../simulation/Dice.ts';
+import { below, chance, pick, type RandomSource } from '../simulation/Dice.ts';
 
 export interface Deployment {
   readonly mode: LiveOptions['mode'];
@@ -28,55 +28,55 @@ const PERSISTENCE: readonly Readonly<Record<string, string>>[] = [
 /** The key space is so large that the workload almost never writes a key twice. */
 const WORKLOAD = { ...NO_WORKLOAD, clients: 2, ratePerSecond: 20, keySpace: 1e7, valueBytes: 8 };
 
-export function drawDeployment(dice: Dice, seed: number): Deployment {
-  const mode = pick(dice, ['cluster', 'cluster', 'cluster', 'sentinel', 'standalone'] as const);
-  const password = chance(dice, 25) ? 'secret' : null;
+export function drawDeployment(random: RandomSource, seed: number): Deployment {
+  const mode = pick(random, ['cluster', 'cluster', 'cluster', 'sentinel', 'standalone'] as const);
+  const password = chance(random, 25) ? 'secret' : null;
   const sentinels = { count: 3, quorum: 2, downAfterMs: TIMEOUT_MS, failoverTimeoutMs: 3_000 };
   const options: LiveOptions = {
     mode,
-    masters: mode === 'cluster' ? 3 : mode === 'sentinel' ? 1 : pick(dice, [1, 2]),
-    replicas: pick(dice, mode === 'sentinel' ? [1, 2] : [0, 1, 1, 2]),
+    masters: mode === 'cluster' ? 3 : mode === 'sentinel' ? 1 : pick(random, [1, 2]),
+    replicas: pick(random, mode === 'sentinel' ? [1, 2] : [0, 1, 1, 2]),
     empty: 0,
     sentinels: mode === 'sentinel' ? sentinels : null,
     nodeTimeoutMs: TIMEOUT_MS,
     ip: '127.0.0.1',
     port: 7_000,
     seed,
-    config: drawConfig(dice, mode, password),
+    config: drawConfig(random, mode, password),
     cpu: 'real',
     startWallUs: 1_700_000_000_000_000,
   };
   const made = liveSetup(options, () => null);
   if (!made.ok) throw new Error(made.error.text);
-  const latencyUs = pick(dice, [25, 1_000, 20_000]);
+  const latencyUs = pick(random, [25, 1_000, 20_000]);
   const setup: RunSetup = {
-    ...(chance(dice, 30) ? onSharedMachines(dice, made.value) : made.value),
+    ...(chance(random, 30) ? onSharedMachines(random, made.value) : made.value),
     network: { ...made.value.network, latencyUs },
-    workload: chance(dice, 50) ? WORKLOAD : NO_WORKLOAD,
+    workload: chance(random, 50) ? WORKLOAD : NO_WORKLOAD,
   };
   const servers = [...setup.processes.keys()].filter((node) => holdsData(setup.processes[node]));
   return { mode, setup, password, servers };
 }
 
 function drawConfig(
-  dice: Dice,
+  random: RandomSource,
   mode: Deployment['mode'],
   password: string | null,
 ): Readonly<Record<string, string>> {
   return {
-    ...pick(dice, PERSISTENCE),
+    ...pick(random, PERSISTENCE),
     ...(password !== null && { requirepass: password, masterauth: password }),
     ...(mode === 'cluster' && { 'cluster-require-full-coverage': 'no' }),
-    'repl-diskless-sync': pick(dice, ['yes', 'no']),
-    'repl-diskless-sync-delay': pick(dice, ['0', '1']),
-    'repl-diskless-load': pick(dice, ['disabled', 'disabled', 'swapdb']),
+    'repl-diskless-sync': pick(random, ['yes', 'no']),
+    'repl-diskless-sync-delay': pick(random, ['0', '1']),
+    'repl-diskless-load': pick(random, ['disabled', 'disabled', 'swapdb']),
     'repl-ping-replica-period': '1',
     'repl-timeout': '5',
   };
 }
 
-function onSharedMachines(dice: Dice, setup: RunSetup): RunSetup {
+function onSharedMachines(random: RandomSource, setup: RunSetup): RunSetup {
   const machines = Math.min(3, setup.hosts.length);
-  const processes = setup.processes.map((one) => ({ ...one, host: below(dice, machines) }));
+  const processes = setup.processes.map((one) => ({ ...one, host: below(random, machines) }));
   return { ...setup, processes };
 }

@@ -20,7 +20,7 @@ export type CausePriority = (typeof CAUSE_PRIORITY)[number];
 
 export interface Candidate {
   readonly element: CauseFactor;
-  readonly surprise: CausePriority;
+  readonly priority: CausePriority;
   /**
    * The earliest time at which the changed run can differ from the original, or 0 if it can differ
    * from the start.

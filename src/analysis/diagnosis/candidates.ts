@@ -39,15 +39,15 @@ export function candidatesOf(
   look: Observers,
 ): readonly Candidate[] {
   return [
-    ...deedCandidates(run),
+    ...actionCandidates(run),
     ...mannerCandidates(run),
     ...settingCandidates(run, measure, answerMs, look),
     ...missingParts(run),
   ];
 }
 
-function deedCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
-  const groups = groupAlike(episodesOf(inputs));
+function actionCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
+  const groups = groupSimilar(episodesOf(inputs));
   return groups.flatMap((group) => {
     const all = candidateOf(
       group,
@@ -60,12 +60,12 @@ function deedCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
   });
 }
 
-function candidateOf(group: readonly Episode[], isUsual: boolean): Candidate {
+function candidateOf(group: readonly Episode[], isDefault: boolean): Candidate {
   const members = new Set(group.flatMap((episode) => episode.members));
   const atUs = group[0]?.atUs ?? 0;
   return {
     element: { kind: 'deed', atUs, inputs: group.map(({ first }) => first) },
-    surprise: isUsual ? 'loss' : 'deed',
+    priority: isDefault ? 'loss' : 'deed',
     fromUs: atUs,
     change: (run) => ({ ...run, inputs: run.inputs.filter((one) => !members.has(one)) }),
   };
@@ -73,7 +73,7 @@ function candidateOf(group: readonly Episode[], isUsual: boolean): Candidate {
 
 function episodesOf(inputs: readonly TimedInput[]): readonly Episode[] {
   const episodes: Episode[] = [];
-  for (const { timed, deed: input } of userActionsIn(inputs)) {
+  for (const { timed, action: input } of userActionsIn(inputs)) {
     const { atUs } = timed;
     const undone = episodes.findLast(({ first }) => isUndoneBy(first, input));
     if (undone === undefined) episodes.push({ atUs, first: input, members: [timed] });
@@ -95,7 +95,7 @@ function nodesOf(group: readonly Episode[]): readonly NodeIndex[] {
   return group.map(({ first }) => nodeOf(first));
 }
 
-function groupAlike(episodes: readonly Episode[]): readonly (readonly Episode[])[] {
+function groupSimilar(episodes: readonly Episode[]): readonly (readonly Episode[])[] {
   const groups: Episode[][] = [];
   for (const episode of episodes) {
     const group = groups.findLast(
@@ -162,14 +162,14 @@ function mannerCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
     kind: 'withoutFiles' | 'atNewAddress',
     found: typeof restarts,
     instead: Partial<(typeof restarts)[number]['input']>,
-    surprise: CausePriority,
+    priority: CausePriority,
   ): void => {
     const [first] = found;
     if (first === undefined) return;
     const done = new Set<WorldInput>(found.map(({ input }) => input));
     manners.push({
       element: { kind, atUs: first.atUs, nodes: found.map(({ input }) => input.node) },
-      surprise,
+      priority,
       fromUs: first.atUs,
       change: (run) => ({
         ...run,
@@ -186,7 +186,7 @@ function mannerCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
   if (setup.workload.fixedAddress === true)
     manners.push({
       element: { kind: 'fixedAddress' },
-      surprise: 'manner',
+      priority: 'manner',
       fromUs: 0,
       change: (run) => ({
         ...run,

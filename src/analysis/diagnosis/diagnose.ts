@@ -23,7 +23,7 @@ import { rankTrials, tryRemedy, type Incident } from './tryRemedy.ts';
 const AHEAD_US = 15_000_000;
 
 const NOTHING_KNOWN: Omit<Diagnosis, 'atUs'> = {
-  harm: null,
+  symptom: null,
   passesAfterUs: -1,
   cause: null,
   trials: [],
@@ -34,12 +34,12 @@ const NOTHING_KNOWN: Omit<Diagnosis, 'atUs'> = {
   isComplete: false,
 };
 
-/** @param tell called with the partial result after each update */
+/** @param report called with the partial result after each update */
 export function* diagnose(
   engine: Engine,
   whole: WhatIfRun,
   atUs: number,
-  tell: (known: Diagnosis) => void,
+  report: (known: Diagnosis) => void,
 ): Steps<void> {
   const run = { ...whole, inputs: whole.inputs.filter((one) => one.atUs <= atUs) };
   const known: Diagnosis = { ...NOTHING_KNOWN, atUs };
@@ -47,22 +47,26 @@ export function* diagnose(
   const measure = yield* measureImpact(run.setup, now);
   const refused = measure.unserved > 0 ? undefined : refusedProgram(engine, now.world);
   if (refused !== undefined)
-    return tell({ ...known, ...(yield* diagnoseExternalClient(engine, run, now.world, refused)) });
+    return report({
+      ...known,
+      ...(yield* diagnoseExternalClient(engine, run, now.world, refused)),
+    });
   const later = yield* resumeRun(now, run, atUs + AHEAD_US);
   const measureLater = yield* measureImpact(run.setup, later);
-  const harm = lastingSymptom(measure, measureLater);
-  const patient = { at: now, measure, harm };
-  if (harm === null) return tell({ ...known, ...(yield* diagnoseTransient(engine, run, patient)) });
-  tell({ ...known, harm });
+  const symptom = lastingSymptom(measure, measureLater);
+  const incident = { at: now, measure, symptom };
+  if (symptom === null)
+    return report({ ...known, ...(yield* diagnoseTransient(engine, run, incident)) });
+  report({ ...known, symptom });
   const trials = runBudget(engine.look.nodeCount(now.world));
   const played = { end: later, snapshots };
-  const cause = yield* findCause(engine, { run, played, measure: measureLater, harm, trials });
-  const proposals = remediesOf(now.world, run.setup, { harm, cause }, engine.look);
+  const cause = yield* findCause(engine, { run, played, measure: measureLater, symptom, trials });
+  const proposals = remediesOf(now.world, run.setup, { symptom, cause }, engine.look);
   const toTry = Math.min(trials, proposals.length);
-  const found = { ...known, harm, cause, toTry, untried: proposals.length - toTry };
-  tell(found);
-  yield* tryEach(engine, patient, proposals.slice(0, toTry), (done) =>
-    tell({ ...found, trials: done, isComplete: done.length === toTry }),
+  const found = { ...known, symptom, cause, toTry, untried: proposals.length - toTry };
+  report(found);
+  yield* tryEach(engine, incident, proposals.slice(0, toTry), (done) =>
+    report({ ...found, trials: done, isComplete: done.length === toTry }),
   );
 }
 
@@ -86,31 +90,31 @@ function lastingSymptom(now: Impact, later: Impact): Symptom | null {
 function* diagnoseTransient(
   engine: Engine,
   { setup }: WhatIfRun,
-  patient: Incident,
+  incident: Incident,
 ): Steps<Partial<Diagnosis>> {
-  const { world } = patient.at;
-  const [harm = null] = symptomsIn(patient.measure);
-  const passing = { ...patient, harm };
-  const waited = harm === null ? null : yield* tryRemedy(engine, passing, WAIT);
+  const { world } = incident.at;
+  const [symptom = null] = symptomsIn(incident.measure);
+  const passing = { ...incident, symptom };
+  const waited = symptom === null ? null : yield* tryRemedy(engine, passing, WAIT);
   const budget = runBudget(engine.look.nodeCount(world));
   const proposals = repairsOf(world, setup, engine.look).slice(0, budget);
   const repairs = yield* tryEach(engine, passing, proposals, () => {});
-  return { harm, passesAfterUs: waited?.servedAfterUs ?? -1, repairs, isComplete: true };
+  return { symptom, passesAfterUs: waited?.servedAfterUs ?? -1, repairs, isComplete: true };
 }
 
-/** @param tell called after each remedy with all results so far, best first */
+/** @param report called after each remedy with all results so far, best first */
 function* tryEach(
   engine: Engine,
-  patient: Incident,
+  incident: Incident,
   proposals: readonly Proposal[],
-  tell: (done: readonly RemedyResult[]) => void,
+  report: (done: readonly RemedyResult[]) => void,
 ): Steps<readonly RemedyResult[]> {
   const tried: RemedyResult[] = [];
   let ranked: readonly RemedyResult[] = [];
   for (const proposal of proposals) {
-    tried.push(yield* tryRemedy(engine, patient, proposal));
+    tried.push(yield* tryRemedy(engine, incident, proposal));
     ranked = rankTrials(tried);
-    tell(ranked);
+    report(ranked);
   }
   return ranked;
 }
@@ -137,7 +141,7 @@ function* diagnoseExternalClient(
   const [node = -1] = nodes;
   const named = [{ kind: 'program', id: id as ExternalClientCause, node, error } as const];
   return {
-    harm: { kind: 'refused', amount: nodes.length, answer: error, node },
+    symptom: { kind: 'refused', amount: nodes.length, answer: error, node },
     cause: { named, chain: named },
     asked: MISDIRECTED.has(id) ? yield* tryClientFixes(engine, world, setup, node) : [],
     isComplete: true,

@@ -1,5 +1,5 @@
 /** Lists a deployment's failure domains, each with the inputs that take it down. */
-import type { Standing } from '../../engine/index.ts';
+import type { ServiceStatus } from '../../engine/index.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
@@ -19,7 +19,7 @@ export interface Loss {
 export function failureDomains(
   setup: RunSetup,
   cards: readonly NodeSummary[],
-  { states, masters }: Standing,
+  { states, masters }: ServiceStatus,
 ): readonly Loss[] {
   const running = [...cards.keys()].filter((node) => states[node] === 'up');
   const placeOf = (

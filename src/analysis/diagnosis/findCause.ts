@@ -20,29 +20,29 @@ export interface CauseSearch {
   /** The original run, with its intermediate snapshots. */
   readonly played: Played;
   readonly measure: Impact;
-  readonly harm: Symptom;
+  readonly symptom: Symptom;
   /** Maximum number of what-if simulations to run. */
   readonly trials: number;
 }
 
 export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | null> {
-  const { run, played, measure, harm } = file;
+  const { run, played, measure, symptom } = file;
   const answerMs = engine.look.longestAnswerMs(played.end.world);
   const all = candidatesOf(run, measure, answerMs, engine.look);
   const present = all
-    .filter(({ surprise }) => surprise !== 'lack')
+    .filter(({ priority }) => priority !== 'lack')
     .toSorted((a, b) => b.fromUs - a.fromUs)
     .slice(0, file.trials);
   const needless: Candidate[] = [];
   for (const one of present) {
     const without = yield* measureWithout(engine, file, [...needless, one]);
-    if (without !== null && isSame(measure, without, harm)) needless.push(one);
+    if (without !== null && isSame(measure, without, symptom)) needless.push(one);
   }
   const core = present.filter((one) => !needless.includes(one));
   const chain = core.toReversed().map(({ element }) => element);
-  for (const surprise of CAUSE_PRIORITY.slice(0, CAUSE_PRIORITY.indexOf('loss'))) {
-    const found = core.filter((one) => one.surprise === surprise);
-    const named = surprise === 'relation' || surprise === 'manner' ? found.slice(0, 1) : found;
+  for (const priority of CAUSE_PRIORITY.slice(0, CAUSE_PRIORITY.indexOf('loss'))) {
+    const found = core.filter((one) => one.priority === priority);
+    const named = priority === 'relation' || priority === 'manner' ? found.slice(0, 1) : found;
     if (named.length > 0) return { named: named.map(({ element }) => element), chain };
   }
   return (
@@ -67,9 +67,9 @@ function* findMissingPart(
   );
   if (lost.length > 1 && exceedsFaultTolerance(file.run.setup.processes, lost))
     return { named: chain, chain };
-  for (const one of all.filter(({ surprise }) => surprise === 'lack').slice(0, file.trials)) {
+  for (const one of all.filter(({ priority }) => priority === 'lack').slice(0, file.trials)) {
     const with_ = yield* measureWithout(engine, file, [one]);
-    if (with_ !== null && isPrevented(file.measure, with_, file.harm))
+    if (with_ !== null && isPrevented(file.measure, with_, file.symptom))
       return { named: [one.element], chain };
   }
   return null;
@@ -100,8 +100,8 @@ function* measureWithout(
   }
 }
 
-function isSame(was: Impact, now: Impact, harm: Symptom): boolean {
-  return amountOf(now, harm) > amountOf(was, harm) * RESIDUAL_FRACTION;
+function isSame(was: Impact, now: Impact, symptom: Symptom): boolean {
+  return amountOf(now, symptom) > amountOf(was, symptom) * RESIDUAL_FRACTION;
 }
 
 /**
@@ -115,9 +115,9 @@ const CHANCE_FRACTION = 0.1;
  * Whether a what-if run prevented the symptom: the symptom is gone, no other symptom has appeared
  * instead, and clients still wrote at least half as much as in the original run.
  */
-function isPrevented(was: Impact, now: Impact, harm: Symptom): boolean {
+function isPrevented(was: Impact, now: Impact, symptom: Symptom): boolean {
   const unsafe = ({ writes }: Impact): number => writes.lost + writes.atRisk;
   const allowed = unsafe(was) + CHANCE_LOSSES + was.writes.acked * CHANCE_FRACTION;
   const isWorse = unsafe(now) > allowed || now.unserved > was.unserved;
-  return now.writes.acked >= was.writes.acked / 2 && !isWorse && !isSame(was, now, harm);
+  return now.writes.acked >= was.writes.acked / 2 && !isWorse && !isSame(was, now, symptom);
 }

@@ -1,5 +1,5 @@
 /** Measures the impact on clients at one point in a run. */
-import type { Standing } from '../../engine/index.ts';
+import type { ServiceStatus } from '../../engine/index.ts';
 import { hasSlots } from '../../protocol/deployment.ts';
 import type { Symptom, SymptomKind } from '../../protocol/Diagnosis.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -14,7 +14,7 @@ export interface Impact extends Service, Instability {
   readonly writes: Pick<Outcome, 'acked' | 'atRisk' | 'lost'>;
   /** Masters that were demoted by an unnecessary failover and have not become masters again. */
   readonly replaced: readonly NodeIndex[];
-  readonly uncopied: readonly NodeIndex[];
+  readonly unlinkedReplicas: readonly NodeIndex[];
   readonly orphaned: readonly NodeIndex[];
   readonly openSlots: readonly number[];
 }
@@ -29,40 +29,40 @@ export function* measureImpact(setup: RunSetup, at: Snapshot): Steps<Impact> {
   const { engine, world } = at;
   const service = yield* probeService(engine, world);
   const outcome = outcomeOf(at.summarize());
-  const standing = engine.look.standingOf(world);
-  const { masters, uncopied, follows, openSlots } = standing;
+  const serviceStatus = engine.look.serviceStatusOf(world);
+  const { masters, unlinkedReplicas, follows, openSlots } = serviceStatus;
   const replaced = new Set(outcome.unnecessaryFailovers.map(({ master }) => master));
   return {
     ...service,
     ...instabilityIn(at.eventsFrom(0), world.nowUs, setup, follows),
     writes: outcome,
     replaced: [...replaced].filter((node) => !masters.includes(node)),
-    uncopied,
-    orphaned: orphanedMasters(setup, standing),
+    unlinkedReplicas,
+    orphaned: orphanedMasters(setup, serviceStatus),
     openSlots,
   };
 }
 
-function replicasOf({ follows, states }: Standing, master: NodeIndex): number {
+function replicasOf({ follows, states }: ServiceStatus, master: NodeIndex): number {
   return follows.filter((one, node) => one === master && states[node] === 'up').length;
 }
 
-export function hasReplica(standing: Standing, master: NodeIndex): boolean {
-  return replicasOf(standing, master) > 0;
+export function hasReplica(service: ServiceStatus, master: NodeIndex): boolean {
+  return replicasOf(service, master) > 0;
 }
 
 /**
  * Returns the masters that have no replica although another master has a spare one. Cluster
  * replicas migrate automatically, but only to a master that has had a replica before.
  */
-function orphanedMasters(setup: RunSetup, standing: Standing): readonly NodeIndex[] {
-  const { masters } = standing;
-  if (!hasSlots(setup) || masters.every((node) => replicasOf(standing, node) < 2)) return [];
+function orphanedMasters(setup: RunSetup, service: ServiceStatus): readonly NodeIndex[] {
+  const { masters } = service;
+  if (!hasSlots(setup) || masters.every((node) => replicasOf(service, node) < 2)) return [];
   const shardOf = (node: NodeIndex): number | undefined => setup.processes[node]?.shard;
   const copied = new Set(
     [...setup.processes.keys()].filter((node) => startsAsReplica(setup, node)).map(shardOf),
   );
-  return masters.filter((node) => copied.has(shardOf(node)) && !hasReplica(standing, node));
+  return masters.filter((node) => copied.has(shardOf(node)) && !hasReplica(service, node));
 }
 
 export function startsAsReplica({ processes }: RunSetup, node: NodeIndex): boolean {
@@ -86,7 +86,7 @@ export function amountOf(measure: Impact, { kind, node, amount }: Symptom): numb
     case 'replaced':
       return measure.replaced.includes(node) ? 1 : 0;
     case 'uncopied':
-      return measure.uncopied.length;
+      return measure.unlinkedReplicas.length;
     case 'orphaned':
       return measure.orphaned.includes(node) ? 1 : 0;
     case 'open':
@@ -106,8 +106,8 @@ export function amountOf(measure: Impact, { kind, node, amount }: Symptom): numb
  * ended.
  */
 export function symptomsIn(measure: Impact): readonly Symptom[] {
-  const { unserved, writes, replaced, uncopied, answer } = measure;
-  const harm = (kind: SymptomKind, amount: number, node: NodeIndex = -1): Symptom => ({
+  const { unserved, writes, replaced, unlinkedReplicas, answer } = measure;
+  const symptomOf = (kind: SymptomKind, amount: number, node: NodeIndex = -1): Symptom => ({
     kind,
     amount,
     answer: kind === 'unserved' ? answer : '',
@@ -115,17 +115,19 @@ export function symptomsIn(measure: Impact): readonly Symptom[] {
   });
   const isUnusual = (count: number): boolean => count > EXPECTED_LOSSES || count * 2 > writes.acked;
   return [
-    ...(unserved > 0 ? [harm('unserved', unserved)] : []),
+    ...(unserved > 0 ? [symptomOf('unserved', unserved)] : []),
     ...(['restless', 'flapping', 'abandoned'] as const).flatMap((kind) => {
       const found = measure[kind];
-      return found === null ? [] : [harm(kind, found.times, found.node)];
+      return found === null ? [] : [symptomOf(kind, found.times, found.node)];
     }),
-    ...measure.openSlots.map((slot) => harm('open', slot)),
-    ...(uncopied.length > 0 ? [harm('uncopied', uncopied.length, uncopied[0])] : []),
+    ...measure.openSlots.map((slot) => symptomOf('open', slot)),
+    ...(unlinkedReplicas.length > 0
+      ? [symptomOf('uncopied', unlinkedReplicas.length, unlinkedReplicas[0])]
+      : []),
     ...(['lost', 'atRisk'] as const).flatMap((kind) =>
-      isUnusual(writes[kind]) ? [harm(kind, writes[kind])] : [],
+      isUnusual(writes[kind]) ? [symptomOf(kind, writes[kind])] : [],
     ),
-    ...replaced.map((node) => harm('replaced', 1, node)),
-    ...measure.orphaned.map((node) => harm('orphaned', 1, node)),
+    ...replaced.map((node) => symptomOf('replaced', 1, node)),
+    ...measure.orphaned.map((node) => symptomOf('orphaned', 1, node)),
   ];
 }

@@ -36,7 +36,7 @@ export function missingParts({ setup, inputs, since }: WhatIfRun): readonly Cand
 function lack(element: CauseFactor, change: (setup: RunSetup) => RunSetup): Candidate {
   return {
     element,
-    surprise: 'lack',
+    priority: 'lack',
     fromUs: 0,
     change: (run) => ({ ...run, setup: change(run.setup) }),
   };

@@ -46,7 +46,7 @@ export function withoutWorkload(engine: Engine, world: EngineWorld): Sandbox {
 }
 
 export function* probeService(engine: Engine, world: EngineWorld): Steps<Service> {
-  const groups = engine.look.slotFates(world);
+  const groups = engine.look.slotGroups(world);
   const sandbox = withoutWorkload(engine, world);
   const probes: Probe[] = [];
   for (const [group, { key, entries }] of groups.entries())

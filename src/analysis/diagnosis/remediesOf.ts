@@ -3,7 +3,7 @@
  * which ones help.
  */
 import { quoteArgument } from '../../base/splitWords.ts';
-import type { Standing } from '../../engine/index.ts';
+import type { ServiceStatus } from '../../engine/index.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import type { Cause, CauseFactor, Symptom, Remedy } from '../../protocol/Diagnosis.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
@@ -23,7 +23,7 @@ export interface Proposal {
   readonly inputs: readonly WorldInput[];
 }
 
-interface Scene extends Standing {
+interface Scene extends ServiceStatus {
   readonly world: EngineWorld;
   readonly setup: RunSetup;
   readonly summary: RunSummary;
@@ -46,12 +46,12 @@ export const WAIT: Proposal = { remedy: { kind: 'wait' }, inputs: [] };
 
 function sceneOf(world: EngineWorld, setup: RunSetup, look: Observers): Scene {
   const summary = look.summarize(world, []);
-  const standing = look.standingOf(world);
-  const nodes = [...standing.states.keys()];
-  const up = nodes.filter((node) => standing.states[node] === 'up');
+  const service = look.serviceStatusOf(world);
+  const nodes = [...service.states.keys()];
+  const up = nodes.filter((node) => service.states[node] === 'up');
   const isServer = (node: NodeIndex): boolean => holdsData(summary.nodes[node]);
   return {
-    ...standing,
+    ...service,
     world,
     setup,
     summary,
@@ -59,7 +59,7 @@ function sceneOf(world: EngineWorld, setup: RunSetup, look: Observers): Scene {
     isCluster: hasSlots(setup),
     servers: up.filter(isServer),
     sentinels: up.filter((node) => !isServer(node)),
-    dead: nodes.filter((node) => standing.states[node] === 'dead'),
+    dead: nodes.filter((node) => service.states[node] === 'dead'),
   };
 }
 
@@ -76,7 +76,7 @@ export function repairsOf(
 export function remediesOf(
   world: EngineWorld,
   setup: RunSetup,
-  { harm, cause }: { readonly harm: Symptom; readonly cause: Cause | null },
+  { symptom, cause }: { readonly symptom: Symptom; readonly cause: Cause | null },
   look: Observers,
 ): readonly Proposal[] {
   const scene = sceneOf(world, setup, look);
@@ -89,7 +89,7 @@ export function remediesOf(
     ...undoAll([...undos, ...restarts.slice(0, 1)]),
     ...restarts,
     ...undos,
-    ...(harm.kind === 'abandoned' ? forcedFailovers(harm.node, scene) : []),
+    ...(symptom.kind === 'abandoned' ? forcedFailovers(symptom.node, scene) : []),
     ...(scene.isCluster ? clusterCommands(scene) : aloneCommands(scene)),
   ];
   const known = new Set<string>();
@@ -257,7 +257,7 @@ function undoAll(repairs: readonly Proposal[]): readonly Proposal[] {
 }
 
 function clusterCommands(scene: Scene): readonly Proposal[] {
-  const { servers, uncopied, summary } = scene;
+  const { servers, unlinkedReplicas, summary } = scene;
   const [first = -1, ...others] = servers;
   const placeOf = (node: NodeIndex): string =>
     `${summary.nodes[node]?.ip} ${summary.nodes[node]?.port}`;
@@ -266,11 +266,11 @@ function clusterCommands(scene: Scene): readonly Proposal[] {
     inputs: others.map((node) => consoleCommand(first, `CLUSTER MEET ${placeOf(node)}`)),
   };
   const fix = `redis-cli --cluster fix ${placeOf(first).replace(' ', ':')}`;
-  const isHomeless = scene.masters.length === 0 && others.length > 0;
+  const hasNoMaster = scene.masters.length === 0 && others.length > 0;
   return [
-    ...(isHomeless ? [reformCluster(scene, meet)] : []),
+    ...(hasNoMaster ? [reformCluster(scene, meet)] : []),
     ...set('cluster-require-full-coverage', 'no', scene),
-    ...takeOvers(uncopied.slice(0, FEW)),
+    ...takeOvers(unlinkedReplicas.slice(0, FEW)),
     ...(others.length > 0 ? [meet, ...command(fix, [first])] : []),
     // `--cluster-replace` is needed if a key exists on both the source and the target of an
     // interrupted slot migration.
@@ -296,19 +296,19 @@ function reformCluster({ setup, servers }: Scene, meet: Proposal): Proposal {
 }
 
 function aloneCommands(scene: Scene): readonly Proposal[] {
-  const { sentinels, summary, masters, uncopied, servers } = scene;
+  const { sentinels, summary, masters, unlinkedReplicas, servers } = scene;
   // Prefer a Sentinel that has itself marked the master as down.
   const views = summary.sentinels.filter(({ node }) => sentinels.includes(node));
   const view = views.find(({ isSdown }) => isSdown) ?? views[0];
   const [master] = masters;
-  const heirs = servers.filter((node) => !masters.includes(node));
-  const orphans = heirs.filter((node) => uncopied.includes(node));
-  const barred = heirs.filter((node) => directiveAt(node, 'replica-priority', scene) === '0');
+  const nonMasters = servers.filter((node) => !masters.includes(node));
+  const orphans = nonMasters.filter((node) => unlinkedReplicas.includes(node));
+  const barred = nonMasters.filter((node) => directiveAt(node, 'replica-priority', scene) === '0');
   return [
     ...(view === undefined ? [] : command('CONFIG SET replica-priority 100', barred)),
     ...(view === undefined ? [] : command(`SENTINEL FAILOVER ${view.name}`, [view.node])),
-    ...(master === undefined ? [] : command(following(master, scene), uncopied)),
-    ...(orphans.length > 0 ? orphans : heirs).slice(0, 2).map((node) => promote(node, scene)),
+    ...(master === undefined ? [] : command(following(master, scene), unlinkedReplicas)),
+    ...(orphans.length > 0 ? orphans : nonMasters).slice(0, 2).map((node) => promote(node, scene)),
   ];
 }
 

@@ -29,7 +29,9 @@ const ANSWERED_BY: Readonly<Record<string, RegExp>> = {
  * The reasonable range of each timeout, and the value to try when a timeout is outside that range.
  * The value is listed here because Redis's default is not necessarily a better choice.
  */
-const SANE: Readonly<Record<string, readonly [least: number, most: number, instead: string]>> = {
+const REASONABLE_RANGES: Readonly<
+  Record<string, readonly [least: number, most: number, instead: string]>
+> = {
   'cluster-node-timeout': [1_000, 30_000, '5000'],
   'repl-timeout': [2, 600, '60'],
 };
@@ -41,7 +43,7 @@ export function settingCandidates(
   answerMs: number,
   look: Observers,
 ): readonly Candidate[] {
-  const tooShort = impatience(setup, answerMs);
+  const tooShort = shortTimeoutCandidates(setup, answerMs);
   const isTooShort = (name: string): boolean =>
     tooShort.some(({ element }) => element.kind === 'impatience' && element.setting === name);
   return [
@@ -56,12 +58,12 @@ export function settingCandidates(
 
 function changing(
   element: Candidate['element'],
-  surprise: CausePriority,
+  priority: CausePriority,
   change: (setup: RunSetup) => RunSetup,
 ): Candidate {
   return {
     element,
-    surprise,
+    priority,
     fromUs: 0,
     change: (run) => ({ ...run, setup: change(run.setup) }),
   };
@@ -70,9 +72,10 @@ function changing(
 function ownValues(setup: RunSetup, { answer }: Impact, look: Observers): readonly Candidate[] {
   return [...directivesOf(setup)].flatMap(([name, value]) => {
     const initial = look.initialOf(name);
-    const sane = SANE[name];
-    const isSane = sane !== undefined && Number(value) >= sane[0] && Number(value) <= sane[1];
-    if (IDENTITY.has(name) || initial === null || value === initial || isSane) return [];
+    const range = REASONABLE_RANGES[name];
+    const isReasonable =
+      range !== undefined && Number(value) >= range[0] && Number(value) <= range[1];
+    if (IDENTITY.has(name) || initial === null || value === initial || isReasonable) return [];
     const isProtection = PROTECTION.test(`${name} ${value}`);
     if (isProtection && ANSWERED_BY[answer]?.test(name) !== true) return [];
     const instead = settingInstead(name, look);
@@ -101,7 +104,7 @@ function userRights(setup: RunSetup): readonly Candidate[] {
 
 /** Returns the value to try instead of a directive's current value. */
 export function settingInstead(name: string, look: Observers): string {
-  return SANE[name]?.[2] ?? look.initialOf(name) ?? '';
+  return REASONABLE_RANGES[name]?.[2] ?? look.initialOf(name) ?? '';
 }
 
 /**
@@ -144,7 +147,7 @@ function unlikeNodes(setup: RunSetup): readonly Candidate[] {
   return [changing({ kind: 'unlike', names }, 'setting', same)];
 }
 
-function impatience(setup: RunSetup, answerMs: number): readonly Candidate[] {
+function shortTimeoutCandidates(setup: RunSetup, answerMs: number): readonly Candidate[] {
   const ample = Math.max(LONG_TIMEOUT_MS, answerMs * 5);
   const compare = (
     setting: TimeoutSetting,

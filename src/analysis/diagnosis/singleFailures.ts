@@ -34,25 +34,25 @@ const OBSERVATION_US_MAX = 180 * SECOND_US;
  */
 const LARGE_CLUSTER_TIMEOUTS = 7;
 
-/** @param tell called with the partial result after each update */
+/** @param report called with the partial result after each update */
 export function* analyzeSingleFailures(
   engine: Engine,
   whole: WhatIfRun,
   askedUs: number,
-  tell: (known: ResilienceReport) => void,
+  report: (known: ResilienceReport) => void,
 ): Steps<void> {
   const { look } = engine;
   const run = { ...whole, inputs: whole.inputs.filter(({ atUs }) => atUs <= askedUs) };
   const present = yield* settle(engine, run, askedUs);
   const { world } = present.at;
-  const standing = look.standingOf(world);
+  const service = look.serviceStatusOf(world);
   const isServed = present.measure.unserved === 0;
   const losses = isServed
-    ? failureDomains(run.setup, look.summarize(world, []).nodes, standing)
+    ? failureDomains(run.setup, look.summarize(world, []).nodes, service)
     : [];
   const toTry = Math.min(losses.length, runBudget(look.nodeCount(world)));
   const watchedUs = longEnoughUs(engine, world);
-  const masters = standing.masters.length;
+  const masters = service.masters.length;
   const known = {
     atUs: world.nowUs,
     watchedUs,
@@ -62,14 +62,14 @@ export function* analyzeSingleFailures(
     untried: losses.length - toTry,
   };
   const risks: DomainFailureResult[] = [];
-  const tellSoFar = (): void =>
-    tell({ ...known, risks: risks.toSorted(worstFirst), isComplete: risks.length === toTry });
-  tellSoFar();
+  const reportProgress = (): void =>
+    report({ ...known, risks: risks.toSorted(worstFirst), isComplete: risks.length === toTry });
+  reportProgress();
   for (const { place, inputs } of losses.slice(0, toTry)) {
     const watched = yield* watchFuture(engine, present, inputs, watchedUs);
     const { unserved } = yield* probeService(engine, watched.world);
     risks.push({ ...watched.future, place, unserved });
-    tellSoFar();
+    reportProgress();
   }
 }
 
@@ -77,7 +77,7 @@ function* settle(engine: Engine, run: WhatIfRun, askedUs: number): Steps<Present
   let { end: at } = yield* playRun(engine, run, askedUs);
   for (;;) {
     const measure = yield* measureImpact(run.setup, at);
-    const isSettled = measure.unserved === 0 && measure.uncopied.length === 0;
+    const isSettled = measure.unserved === 0 && measure.unlinkedReplicas.length === 0;
     if (isSettled || at.world.nowUs >= askedUs + SETTLING_US) return { at, measure };
     at = yield* resumeRun(at, run, at.nowUs + SETTLING_STEP_US);
   }
@@ -89,7 +89,7 @@ function* settle(engine: Engine, run: WhatIfRun, askedUs: number): Steps<Present
  */
 function longEnoughUs({ look }: Engine, world: EngineWorld): number {
   const { sentinels } = look.summarize(world, []);
-  const [master = 0] = look.standingOf(world).masters;
+  const [master = 0] = look.serviceStatusOf(world).masters;
   const config = new Map(
     look.inspectNode(world, master, 'config').rows.map(([name, value]) => [name, value]),
   );

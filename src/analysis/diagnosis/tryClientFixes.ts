@@ -23,7 +23,7 @@ export function* tryClientFixes(
   setup: RunSetup,
   node: NodeIndex,
 ): Steps<readonly ClientProbeResult[]> {
-  const { masters, states } = engine.look.standingOf(world);
+  const { masters, states } = engine.look.serviceStatusOf(world);
   const running = [...setup.processes.keys()].filter(
     (one) => states[one] === 'up' && holdsData(setup.processes[one]),
   );

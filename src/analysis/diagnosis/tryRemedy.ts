@@ -25,22 +25,22 @@ export interface Incident extends Present {
    * The symptom to fix. If it is null, a remedy counts as helpful whenever it leaves all slots
    * served.
    */
-  readonly harm: Symptom | null;
+  readonly symptom: Symptom | null;
 }
 
 export function* tryRemedy(
   engine: Engine,
-  patient: Incident,
+  incident: Incident,
   { remedy, inputs }: Proposal,
 ): Steps<RemedyResult> {
-  const watched = yield* watchFuture(engine, patient, inputs, OBSERVATION_US);
+  const watched = yield* watchFuture(engine, incident, inputs, OBSERVATION_US);
   const { future, writes } = watched;
-  const before = patient.measure.writes;
+  const before = incident.measure.writes;
   const brings = Math.max(0, before.lost + before.atRisk - writes.lost - writes.atRisk);
   return {
     ...future,
     remedy,
-    helps: future.servedAfterUs >= 0 && isEnded(engine, patient, watched, brings),
+    helps: future.servedAfterUs >= 0 && isEnded(engine, incident, watched, brings),
     lost: writes.lost,
     brings,
     refusal: watched.refusal,
@@ -49,35 +49,35 @@ export function* tryRemedy(
 
 function isEnded(
   engine: Engine,
-  { at, harm }: Incident,
+  { at, symptom }: Incident,
   watched: Observation,
   brings: number,
 ): boolean {
-  const standing = engine.look.standingOf(watched.world);
-  const { uncopied, masters, openSlots } = standing;
-  const isCalm = (wanted: string): boolean =>
+  const service = engine.look.serviceStatusOf(watched.world);
+  const { unlinkedReplicas, masters, openSlots } = service;
+  const isAbsent = (wanted: string): boolean =>
     watched.events.every(
       ({ kind, atUs }) => kind !== wanted || atUs < at.world.nowUs + SETTLING_US,
     );
-  switch (harm?.kind) {
+  switch (symptom?.kind) {
     case undefined:
     case 'unserved':
       return true;
     case 'restless':
-      return isCalm('role.master');
+      return isAbsent('role.master');
     case 'flapping':
-      return isCalm('repl.lost') && !uncopied.includes(harm.node);
+      return isAbsent('repl.lost') && !unlinkedReplicas.includes(symptom.node);
     case 'abandoned':
-      return masters.includes(harm.node);
+      return masters.includes(symptom.node);
     case 'open':
-      return !openSlots.includes(harm.amount);
+      return !openSlots.includes(symptom.amount);
     case 'orphaned':
-      return hasReplica(standing, harm.node);
+      return hasReplica(service, symptom.node);
     case 'lost':
     case 'atRisk':
-      return brings > harm.amount * RECOVERED_FRACTION_MIN;
+      return brings > symptom.amount * RECOVERED_FRACTION_MIN;
     case 'uncopied':
-      return uncopied.length < harm.amount;
+      return unlinkedReplicas.length < symptom.amount;
     // No remedy undoes a completed failover or changes an external client's behaviour.
     case 'replaced':
     case 'refused':

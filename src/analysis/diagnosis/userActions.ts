@@ -11,7 +11,7 @@ export interface UserAction {
    * The action as a simulation input. A command sent by a real client is converted to the
    * equivalent console command.
    */
-  readonly deed: WorldInput;
+  readonly action: WorldInput;
 }
 
 /** Commands that only read, or write a single value. */
@@ -40,11 +40,11 @@ export function userActionsIn(inputs: readonly TimedInput[]): readonly UserActio
   return inputs.flatMap((timed) => {
     const { input } = timed;
     if (input.type === 'outside.open') nodeOfConnection.set(input.conn, input.node);
-    const deed =
+    const action =
       input.type === 'outside.data'
         ? commandIn(input.bytes, nodeOfConnection.get(input.conn))
         : input;
-    return deed === null || isHarmless(deed) ? [] : [{ timed, deed }];
+    return action === null || isHarmless(action) ? [] : [{ timed, action }];
   });
 }
 

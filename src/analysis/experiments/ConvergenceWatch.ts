@@ -2,7 +2,7 @@
 import type { RunPlan } from '../../protocol/Measuring.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
-import type { Standing } from '../../engine/index.ts';
+import type { ServiceStatus } from '../../engine/index.ts';
 import type { Sandbox } from '../Sandbox.ts';
 import { delayedEffectUs } from './delayedEffectUs.ts';
 
@@ -40,7 +40,7 @@ const BUSY_PER_SECOND = 10;
 export class ConvergenceWatch {
   private readonly sandbox: Sandbox;
   private readonly first: RunSummary;
-  private readonly standing: Standing;
+  private readonly service: ServiceStatus;
   private readonly noticeUs: number;
   /** Upper bound on how long an active fault can take to affect clients. */
   private readonly effectUs: number;
@@ -62,13 +62,13 @@ export class ConvergenceWatch {
   private readonly spanUs: number;
   private readonly joining: number;
   private slowestUs = 0;
-  private looksAtRest = 0;
+  private stableChecks = 0;
 
   constructor(sandbox: Sandbox, plan: RunPlan, script: readonly TimedInput[]) {
     const { setup, faultUs, noticeUs } = plan;
     this.sandbox = sandbox;
     this.first = sandbox.summarize();
-    this.standing = sandbox.engine.look.standingOf(sandbox.world);
+    this.service = sandbox.engine.look.serviceStatusOf(sandbox.world);
     this.noticeUs = noticeUs;
     const writesPerSecond = this.first.clients.okPerSecond * (1 - setup.workload.readPercent / 100);
     const delayedUs = delayedEffectUs(setup, script, writesPerSecond);
@@ -95,16 +95,16 @@ export class ConvergenceWatch {
     const overdueUs = sinceUs - 2 * this.noticeUs - this.effectUs;
     const isLate = overdueUs >= TIMEOUT_MARGIN_US;
     if (sinceUs <= 0 || (!isServed && !isLate)) {
-      this.looksAtRest = 0;
+      this.stableChecks = 0;
       return null;
     }
     const last = this.sandbox.summarize();
-    const standing = engine.look.standingOf(world);
+    const service = engine.look.serviceStatusOf(world);
     const isAtWork = last.operators.some(({ state }) => state === 'running');
-    const isCalm = isServed && !isAtWork && this.isSettled(last, standing);
-    this.looksAtRest = isCalm ? this.looksAtRest + 1 : 0;
-    const isAtRest = this.looksAtRest >= STABLE_CHECKS && sinceUs >= this.waitUs(last, standing);
-    const goesOn = isAtWork ? sinceUs < MIGRATION_TIMEOUT_US : isCalm || !isLate;
+    const isStable = isServed && !isAtWork && this.isSettled(last, service);
+    this.stableChecks = isStable ? this.stableChecks + 1 : 0;
+    const isAtRest = this.stableChecks >= STABLE_CHECKS && sinceUs >= this.waitUs(last, service);
+    const goesOn = isAtWork ? sinceUs < MIGRATION_TIMEOUT_US : isStable || !isLate;
     if (!isAtRest && goesOn && overdueUs < MIGRATION_TIMEOUT_US) return null;
     return { first: this.first, last, isServed, slowestUs: this.slowestUs };
   }
@@ -113,14 +113,14 @@ export class ConvergenceWatch {
    * Whether no failover is in progress, no replaced master still acts as a master, and all replicas
    * are synced.
    */
-  private isSettled(summary: RunSummary, { masters, uncopied }: Standing): boolean {
+  private isSettled(summary: RunSummary, { masters, unlinkedReplicas }: ServiceStatus): boolean {
     const { failovers, clients } = summary;
     return (
       summary.interruptions.every(({ toUs }) => toUs >= 0) &&
       failovers.every(({ outcome }) => outcome !== 'running') &&
       !clients.shardOk.includes(0) &&
-      masters.length <= this.standing.masters.length + this.joining &&
-      uncopied.length <= this.standing.uncopied.length
+      masters.length <= this.service.masters.length + this.joining &&
+      unlinkedReplicas.length <= this.service.unlinkedReplicas.length
     );
   }
 
@@ -129,7 +129,7 @@ export class ConvergenceWatch {
    * connection may stay silent for as long as it was broken, because TCP doubles its retransmission
    * timeout.
    */
-  private waitUs({ faults, nodeFaults }: RunSummary, { states }: Standing): number {
+  private waitUs({ faults, nodeFaults }: RunSummary, { states }: ServiceStatus): number {
     const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');
     const repairedUs = Math.max(this.commandEffectUs, Math.min(this.spanUs, this.noticeUs));
     const lateUs = isWhole ? repairedUs : this.effectUs;

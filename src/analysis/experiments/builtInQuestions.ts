@@ -120,7 +120,7 @@ export function builtInQuestion(
   const clients = setup.workload.clients > 0 ? '' : 'clients 8; rate 300; reads 50; value-bytes 64';
   const settings = [mode, given, sites, clients].filter((text) => text !== '').join('; ');
   const deployed = deployedBy({ setup, given: settings });
-  const usual = cases
+  const typical = cases
     .map((one) =>
       typeof one === 'string' ? defaultCase(one, deployed) : defaultCase(one[0], deployed, one[1]),
     )
@@ -134,7 +134,7 @@ export function builtInQuestion(
     must: [],
     worst: 0,
   };
-  return { ...asked, ...rest, cases: topic === 'incident' ? [caseOfRun(setup, inputs)] : usual };
+  return { ...asked, ...rest, cases: topic === 'incident' ? [caseOfRun(setup, inputs)] : typical };
 }
 
 /**

@@ -83,10 +83,10 @@ export function kindOf(
   const seconds = Number(/^[\d.]+/.exec(faults.at(-1) ?? '')?.[0]);
   const site = Number(/site (\d)$/.exec(text)?.[1] ?? 1);
   const kind = KINDS.find((one) => {
-    const usual: DefaultCase = DEFAULT_CASES[one];
+    const typical: DefaultCase = DEFAULT_CASES[one];
     const lines = defaultCase(one, setup, site).faults;
     const last =
-      usual.seconds === undefined ? lines.at(-1) : lines.at(-1)?.replace(/^\d+/, String(seconds));
+      typical.seconds === undefined ? lines.at(-1) : lines.at(-1)?.replace(/^\d+/, String(seconds));
     return [...lines.slice(0, -1), last].join('\n') === text;
   });
   return kind === undefined ? null : { kind, seconds, site };

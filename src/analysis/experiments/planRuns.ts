@@ -116,9 +116,9 @@ function numberOf({ config, processes }: RunSetup, name: string, initial: number
 
 function settledUs(setup: RunSetup): number {
   const { sentinels } = countSentinels(setup.processes);
-  const mustHear = sentinels !== undefined && sentinels.knowReplicas !== true;
+  const mustDiscoverReplicas = sentinels !== undefined && sentinels.knowReplicas !== true;
   const delayUs = numberOf(setup, 'repl-diskless-sync-delay', SYNC_DELAY_S) * SECOND_US;
-  return SERVING_US + delayUs + (mustHear ? INFO_US : 0);
+  return SERVING_US + delayUs + (mustDiscoverReplicas ? INFO_US : 0);
 }
 
 /**

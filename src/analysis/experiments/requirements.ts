@@ -54,20 +54,20 @@ export function checkRequirements(many: ManyRuns): Verdict {
       .filter((index) => (requirement.case ?? index) === index)
       .map((index) => ({ ...requirement, case: index })),
   );
-  const judged = choices.map((_, choice) =>
+  const results = choices.map((_, choice) =>
     requirements.map((requirement): RequirementResult => {
       const runs = many.played(choice, requirement.case).map(({ figures }) => figures);
-      const one = judge(requirement, runs);
+      const one = evaluate(requirement, runs);
       return invalid.includes(choice) ? { ...one, holds: false } : one;
     }),
   );
   const holding = [...choices.keys()].filter(
-    (choice) => !invalid.includes(choice) && judged[choice]?.every((one) => one.holds),
+    (choice) => !invalid.includes(choice) && results[choice]?.every((one) => one.holds),
   );
-  return { judged, holding, invalid, problems };
+  return { judged: results, holding, invalid, problems };
 }
 
-function judge(
+function evaluate(
   requirement: Requirement & Pick<RequirementResult, 'case'>,
   runs: readonly RunMetrics[],
 ): RequirementResult {

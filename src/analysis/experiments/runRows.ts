@@ -32,8 +32,8 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
           const values = FIRST_METRICS.map((figure) =>
             METRICS[figure].of({ ...figures, isBack: true }),
           );
-          const told = [Number(figures.isBack), figures.reason ?? '', figures.atRisk];
-          return [choice, name || faults.join('; '), seed, ...values, ...told];
+          const extraColumns = [Number(figures.isBack), figures.reason ?? '', figures.atRisk];
+          return [choice, name || faults.join('; '), seed, ...values, ...extraColumns];
         },
       ),
     ),

@@ -98,13 +98,13 @@ export function undoneAfterS(setup: RunSetup): number {
 
 export function faultsOf(row: FaultSequence, setup: RunSetup): readonly string[] {
   const endS = (row.at(-1)?.second ?? 0) + undoneAfterS(setup);
-  const said = (form: string, who: string): string => form.replace('#', () => who);
+  const fill = (form: string, who: string): string => form.replace('#', () => who);
   const undoing = row.flatMap(({ act, who }) => {
     const form = FAULT_SYNTAX[act][1];
-    return form === null ? [] : [`${endS} ${said(form, who)}`];
+    return form === null ? [] : [`${endS} ${fill(form, who)}`];
   });
   return [
-    ...row.map(({ act, who, second }) => `${second} ${said(FAULT_SYNTAX[act][0], who)}`),
+    ...row.map(({ act, who, second }) => `${second} ${fill(FAULT_SYNTAX[act][0], who)}`),
     ...new Set(undoing),
   ];
 }

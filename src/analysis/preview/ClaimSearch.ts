@@ -49,8 +49,8 @@ export class ClaimSearch {
       isOver = sandbox.advance(endUs, 1);
       const replies = sandbox.takeReplies();
       this.replies.push(...replies);
-      const hasNews = sandbox.world.traceSeq > seq || replies.length > 0;
-      if (!this.isDue(claim, hasNews) || !this.holds(claim)) continue;
+      const hasNewEvents = sandbox.world.traceSeq > seq || replies.length > 0;
+      if (!this.isDue(claim, hasNewEvents) || !this.holds(claim)) continue;
       // The UI's timeline can seek only to whole microseconds, so process the remaining events of
       // the current microsecond.
       yield* sandbox.runTo(sandbox.nowUs);
@@ -60,8 +60,8 @@ export class ClaimSearch {
     return false;
   }
 
-  private isDue(claim: Claim, hasNews: boolean): boolean {
-    if (!needsSummary(claim)) return hasNews;
+  private isDue(claim: Claim, hasNewEvents: boolean): boolean {
+    if (!needsSummary(claim)) return hasNewEvents;
     const { nowUs } = this.sandbox;
     if (nowUs - this.checkedUs < CHECK_US) return false;
     this.checkedUs = nowUs;

@@ -29,5 +29,5 @@ export interface StoryFacts {
   readonly wasBroken: boolean;
   readonly wasCut: boolean;
   /** The progress of forming a cluster, or null if the run started with a formed cluster. */
-  readonly strangers: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
+  readonly formation: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
 }

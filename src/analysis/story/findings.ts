@@ -34,12 +34,12 @@ const SELF_EXPLANATORY: ReadonlySet<StoryCode | null> = new Set<StoryCode>([
  * something to show.
  */
 export function isLasting(diagnosis: Diagnosis | null): boolean {
-  return diagnosis !== null && diagnosis.harm !== null && diagnosis.passesAfterUs < 0;
+  return diagnosis !== null && diagnosis.symptom !== null && diagnosis.passesAfterUs < 0;
 }
 
 /** Whether the symptom requires action. If so, only tested remedies are suggested. */
 export function needsRemedy(diagnosis: Diagnosis | null): boolean {
-  const kind = diagnosis?.harm?.kind;
+  const kind = diagnosis?.symptom?.kind;
   return isLasting(diagnosis) && kind !== undefined && ACUTE.has(kind);
 }
 
@@ -56,20 +56,20 @@ export function isHeadlineFromDiagnosis(
  * it was not tested.
  */
 export function trialOf(
-  { deed, node }: Suggestion,
+  { action, node }: Suggestion,
   { trials, repairs }: Diagnosis,
 ): RemedyResult | undefined {
   return [...repairs, ...trials].find(({ remedy }) => {
-    if (remedy.kind === 'healLinks') return deed === 'heal';
+    if (remedy.kind === 'healLinks') return action === 'heal';
     if (remedy.kind === 'restart')
-      return deed === 'restart' && remedy.nodes.join() === String(node);
+      return action === 'restart' && remedy.nodes.join() === String(node);
     const isOfNode = remedy.kind === 'undo' && 'node' in remedy.input && remedy.input.node === node;
-    return isOfNode && remedy.input.type.endsWith(`.${deed}`);
+    return isOfNode && remedy.input.type.endsWith(`.${action}`);
   });
 }
 
 /** Returns the worst single failure that leaves slots unserved, or null if none is known. */
-export function warningOf(survey: ResilienceReport | 'asked' | null): DomainFailureResult | null {
-  if (survey === null || survey === 'asked' || !survey.isComplete) return null;
-  return survey.risks.find(({ unserved }) => unserved > 0) ?? null;
+export function warningOf(report: ResilienceReport | 'asked' | null): DomainFailureResult | null {
+  if (report === null || report === 'asked' || !report.isComplete) return null;
+  return report.risks.find(({ unserved }) => unserved > 0) ?? null;
 }

@@ -16,17 +16,17 @@ export function suggestionsOf(
   failover: FailoverPhases | null,
 ): readonly Suggestion[] {
   const why: readonly Suggestion[] =
-    facts.summary.ledger.lost > 0 ? [{ deed: 'why', node: -1 }] : [];
+    facts.summary.ledger.lost > 0 ? [{ action: 'why', node: -1 }] : [];
   const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
   if (facts.isScripted || isGoingOn) return why;
   const move = migrationTopic(facts.summary.operators, facts.summary.openSlots);
   // Suggest no fault during a slot migration, so that the user can watch it. For a slot that is
   // stuck in migration, suggest opening the panel that repairs it.
   if (move?.code === 'moving') return why;
-  if (move !== null) return [...why, { deed: 'openSlot', node: -1 }];
+  if (move !== null) return [...why, { action: 'openSlot', node: -1 }];
   if (isMisled(facts)) return why;
   const missing = missingOf(facts, failover);
-  const next = repair(facts, failover) ?? (isInTrouble(facts) ? null : nextFault(facts));
+  const next = repair(facts, failover) ?? (areClientsFailing(facts) ? null : nextFault(facts));
   return [...why, ...[missing, next].filter((offer) => offer !== null)];
 }
 
@@ -42,7 +42,7 @@ function isMisled({ summary }: StoryFacts): boolean {
  * Whether clients are failing although nodes are running. Suggesting another fault would not be
  * useful then.
  */
-function isInTrouble({ summary }: StoryFacts): boolean {
+function areClientsFailing({ summary }: StoryFacts): boolean {
   return summary.causes.some(
     ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
   );
@@ -70,7 +70,7 @@ function repair(
     : nodes.findIndex(({ state }) => isOut(state));
   const back = bringBack(nodes, node);
   if (back !== null) return back;
-  return summary.faults.length > 0 ? { deed: 'heal', node: -1 } : null;
+  return summary.faults.length > 0 ? { action: 'heal', node: -1 } : null;
 }
 
 /**
@@ -90,12 +90,12 @@ function nextFault({
     const isMissed = (one: StoryNode | undefined): boolean =>
       isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
     const node = isMissed(nodes[selected ?? -1]) ? (selected ?? -1) : nodes.findIndex(isMissed);
-    return node < 0 ? null : { deed: 'kill', node };
+    return node < 0 ? null : { action: 'kill', node };
   }
   if (wasCut || !isCluster) return null;
   const followed = nodes.findIndex(
     (one, at) => isMasterUp(one) && nodes.some(({ master, state }) => master === at && isUp(state)),
   );
   const masters = nodes.filter(isMasterUp).length;
-  return followed < 0 || masters < 3 ? null : { deed: 'isolate', node: followed };
+  return followed < 0 || masters < 3 ? null : { action: 'isolate', node: followed };
 }

@@ -52,8 +52,8 @@ function changedLines(
   { quorum, ...others }: SentinelOptions,
 ): Readonly<Record<string, string>> {
   const changed = { ...config };
-  for (const { line, name, ip, port, quorum: former } of mastersNamed(config)) {
-    changed[line] = `${ip} ${port} ${quorum ?? former}`;
+  for (const { line, name, ip, port, quorum: previous } of mastersNamed(config)) {
+    changed[line] = `${ip} ${port} ${quorum ?? previous}`;
     for (const [option, wanted] of Object.entries(others))
       changed[`sentinel ${option} ${name}`] = String(wanted);
   }
@@ -65,9 +65,9 @@ export function changedOptions(
   from: Processes,
   to: Processes,
 ): readonly (readonly [option: string, value: number])[] {
-  const [former, present] = [sentinelOptions(from), sentinelOptions(to)];
-  if (former === null || present === null) return [];
+  const [previous, present] = [sentinelOptions(from), sentinelOptions(to)];
+  if (previous === null || present === null) return [];
   return (['quorum', ...NAMES] as const)
-    .filter((option) => former[option] !== present[option])
+    .filter((option) => previous[option] !== present[option])
     .map((option) => [option, present[option]] as const);
 }

@@ -58,12 +58,12 @@ export function sentinelCode(
  * that is still running keeps accepting writes until a Sentinel reconfigures it.
  */
 function codeOfEnd(
-  { outcome, writeOkAtUs, unrest }: SentinelFailover,
+  { outcome, writeOkAtUs, needlessCause }: SentinelFailover,
   master: StoryNode | undefined,
   isRefusing: boolean,
 ): SentinelCode | null {
   if (outcome !== 'won') return null;
-  if (unrest !== null) return 'hasty';
+  if (needlessCause !== null) return 'hasty';
   if (master !== undefined && master.isMaster && !isOut(master.state))
     return isRefusing ? 'replacedRefusing' : 'stale';
   const isAway = master === undefined || master.isMaster;

@@ -99,6 +99,6 @@ export function silenceOf(
 ): 'dead' | 'cut' | 'silent' {
   const state = nodes[master]?.state;
   if (FATAL_FAULTS.has(faultKind) || ENDED.includes(state)) return 'dead';
-  const isHeard = !isOut(state ?? 0) && !isCutFromClients(faults, master);
-  return faultKind === 'fault.cut' && isHeard ? 'cut' : 'silent';
+  const isReachable = !isOut(state ?? 0) && !isCutFromClients(faults, master);
+  return faultKind === 'fault.cut' && isReachable ? 'cut' : 'silent';
 }

@@ -53,7 +53,7 @@ export interface Story {
   readonly move: SlotMove | null;
   readonly merger: Merger | null;
   /** Whether every master rejects commands during the failover, even for keys in its own slots. */
-  readonly isNobodyServing: boolean;
+  readonly areAllMastersRejecting: boolean;
   /**
    * Whether some keys cannot be written even though the headline reports a recovery or a harmless
    * event.
@@ -71,7 +71,7 @@ export const NO_STORY: Story = {
   cause: null,
   move: null,
   merger: null,
-  isNobodyServing: false,
+  areAllMastersRejecting: false,
   isPartlyUnserved: false,
   offers: [],
 };
@@ -108,13 +108,13 @@ export function chooseStory(facts: StoryFacts): Story {
     aboutFailover(facts, last);
   // The `neverCopied` headline is too long to be followed by the extra "cluster is down" sentence.
   const isLong = topic.code === 'neverCopied';
-  const isTold = isWaiting && topic.failover === last;
-  const isNobodyServing = isTold && !isLong && isClusterDown(facts.nodes);
+  const isCurrentTopic = isWaiting && topic.failover === last;
+  const areAllMastersRejecting = isCurrentTopic && !isLong && isClusterDown(facts.nodes);
   const isPartlyUnserved = REASSURING.has(topic.code) && hasUnservedKeys(facts);
   return {
     ...NO_STORY,
     ...topic,
-    isNobodyServing,
+    areAllMastersRejecting,
     isPartlyUnserved,
     offers: suggestionsOf(facts, last),
   };
@@ -172,8 +172,8 @@ function writeRejectionOf({ summary }: StoryFacts, node: NodeIndex): ActiveCause
 }
 
 /** Returns a master that joined a running cluster and has no slots yet, or -1. */
-function slotlessMaster({ nodes, isCluster, strangers }: StoryFacts): NodeIndex {
-  if (!isCluster || strangers !== null || nodes.every(({ slots }) => slots === 0)) return -1;
+function slotlessMaster({ nodes, isCluster, formation }: StoryFacts): NodeIndex {
+  if (!isCluster || formation !== null || nodes.every(({ slots }) => slots === 0)) return -1;
   return nodes.findIndex((node) => isMasterUp(node) && node.slots === 0);
 }
 
@@ -243,12 +243,12 @@ function moving({ summary }: StoryFacts): Topic | null {
 function activeCauseTopic({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
   // Until the failover's result has reached every node, some nodes still consider the slots
   // uncovered.
-  const isNewsUnderWay = last?.by === 'cluster' && last.outcome === 'won' && last.spreadAtUs < 0;
+  const isPropagating = last?.by === 'cluster' && last.outcome === 'won' && last.spreadAtUs < 0;
   const replaced = last?.outcome === 'won' ? last.master : -1;
   const cause = summary.causes.find(
     ({ id, stops, nodes }) =>
       (stops === 'program' || nodes.some((node) => node !== replaced)) &&
-      !(isNewsUnderWay && (id === 'slotsUncovered' || id === 'inMinority')),
+      !(isPropagating && (id === 'slotsUncovered' || id === 'inMinority')),
   );
   if (cause === undefined) return null;
   if (cause.id === 'filesGone') return { node: cause.nodes[0] ?? -1, code: 'forgetful' };
@@ -272,14 +272,14 @@ const FORMING = { meet: 'unacquainted', slots: 'homeless', replicas: 'uncopied' 
 function formingStory(step: FormStep, { nodes }: StoryFacts): Story {
   const isEarly =
     step === 'replicas' && nodes.some(({ state, isClusterOk }) => !isOut(state) && !isClusterOk);
-  return { ...NO_STORY, code: FORMING[step], offers: isEarly ? [] : [{ deed: step, node: -1 }] };
+  return { ...NO_STORY, code: FORMING[step], offers: isEarly ? [] : [{ action: step, node: -1 }] };
 }
 
-function nextFormStep({ strangers, nodes }: StoryFacts): FormStep | null {
-  if (strangers === null) return null;
-  if (!strangers.haveMet) return 'meet';
+function nextFormStep({ formation, nodes }: StoryFacts): FormStep | null {
+  if (formation === null) return null;
+  if (!formation.haveMet) return 'meet';
   if (nodes.every(({ slots }) => slots === 0)) return 'slots';
-  return strangers.wantReplicas && nodes.every(({ isMaster }) => isMaster) ? 'replicas' : null;
+  return formation.wantReplicas && nodes.every(({ isMaster }) => isMaster) ? 'replicas' : null;
 }
 
 function codeOf(
@@ -330,6 +330,6 @@ function codeOfWait(
   if (kind === 'agreement') return faultKind === 'node.busy' ? 'suspectedBusy' : 'suspected';
   if (kind === 'schedule') return 'failed';
   if (kind === 'votes' && isRefused) return 'votesRefused';
-  if (kind === 'blocked' && waitingFor?.trouble) return 'neverCopied';
+  if (kind === 'blocked' && waitingFor?.syncProblem) return 'neverCopied';
   return kind;
 }

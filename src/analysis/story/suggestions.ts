@@ -13,7 +13,7 @@ export type SuggestedAction =
   | 'why';
 
 export interface Suggestion {
-  readonly deed: SuggestedAction;
+  readonly action: SuggestedAction;
   /** The target node, or -1 if there is none. */
   readonly node: NodeIndex;
 }
@@ -21,7 +21,7 @@ export interface Suggestion {
 /** Suggests the action that gets a node running again. */
 export function bringBack(nodes: readonly StoryNode[], node: NodeIndex): Suggestion | null {
   const state = nodes[node]?.state;
-  if (state === ProcessState.killed) return { deed: 'restart', node };
-  if (state === ProcessState.paused) return { deed: 'resume', node };
-  return state === ProcessState.powerCut ? { deed: 'powerOn', node } : null;
+  if (state === ProcessState.killed) return { action: 'restart', node };
+  if (state === ProcessState.paused) return { action: 'resume', node };
+  return state === ProcessState.powerCut ? { action: 'powerOn', node } : null;
 }

@@ -19,7 +19,7 @@ export function isBreaking({ type }: Pick<WorldInput, 'type'>): boolean {
 }
 
 /** @param given the types of the fault inputs so far */
-export function troubleIn(
+export function faultKindIn(
   given: readonly WorldInput['type'][],
   { faults, failovers }: Pick<RunSummary, 'faults' | 'failovers'>,
 ): Pick<StoryFacts, 'wasBroken' | 'wasCut'> {

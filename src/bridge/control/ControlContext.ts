@@ -20,7 +20,10 @@ export interface ControlContext {
    *
    * @returns the time skipped in µs, or null if `isDone` is still false after `usMax`
    */
-  readonly leap: (usMax: number, isDone: (world: LiveWorld) => boolean) => Promise<number | null>;
+  readonly fastForward: (
+    usMax: number,
+    isDone: (world: LiveWorld) => boolean,
+  ) => Promise<number | null>;
   /** Replaces the simulation with a new one built from the same options. */
   readonly reset: () => Promise<void>;
   /**

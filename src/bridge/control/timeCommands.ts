@@ -10,7 +10,7 @@ const DAY_MS = 86_400_000;
  */
 const SETTLED_MS = 30 * 60_000;
 
-function leapUs(text = ''): number {
+function parseDurationUs(text = ''): number {
   const ms = /^\d{1,15}(\.\d{1,3})?$/.test(text) ? Number(text) : NaN;
   if (ms <= DAY_MS) return Math.round(ms * 1_000);
   const hint = ms > DAY_MS ? '; use CLOCK to expire keys with a longer TTL' : '';
@@ -20,7 +20,10 @@ function leapUs(text = ''): number {
 /** @returns the simulated time that the deployment took to converge, in ms */
 async function settle(context: ControlContext, ms = String(SETTLED_MS)): Promise<number> {
   let reason: string | null = null;
-  const us = await context.leap(leapUs(ms), (world) => (reason = world.whyUnsettled()) === null);
+  const us = await context.fastForward(
+    parseDurationUs(ms),
+    (world) => (reason = world.whyUnsettled()) === null,
+  );
   if (us === null) throw new Refusal(`not settled within ${ms} ms: ${String(reason)}`);
   return us / 1_000;
 }
@@ -30,7 +33,7 @@ export const TIME_COMMANDS: Readonly<Record<string, ControlCommand>> = {
     syntax: 'ms',
     forms: ['ADVANCE ms - fast-forward simulated time by ms'],
     words: [1, 1],
-    run: (context, [ms]) => context.leap(leapUs(ms), () => false).then(() => OK),
+    run: (context, [ms]) => context.fastForward(parseDurationUs(ms), () => false).then(() => OK),
   },
   SETTLED: {
     syntax: '[ms]',

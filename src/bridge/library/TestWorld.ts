@@ -13,17 +13,17 @@ import { diskWords, errorWords, portOf, restartWords, sideOf } from './commandAr
 export class TestWorld implements Api.World {
   readonly controlPort: number | null;
   readonly pageUrl: string | null;
-  readonly #door: Transport;
+  readonly #transport: Transport;
   /** Indexes of the Sentinels among all nodes. */
   readonly #watchers: ReadonlySet<number>;
   readonly #untrack: () => void;
   #all: readonly Api.NodeInfo[];
   #closed: Promise<() => string> | null = null;
 
-  constructor(door: Transport, { nodes }: Api.Status) {
-    this.controlPort = door.controlPort;
-    this.pageUrl = door.pageUrl;
-    this.#door = door;
+  constructor(transport: Transport, { nodes }: Api.Status) {
+    this.controlPort = transport.controlPort;
+    this.pageUrl = transport.pageUrl;
+    this.#transport = transport;
     this.#all = nodes;
     this.#untrack = trackOpenWorld(nodes[0]?.port ?? 0);
     this.#watchers = new Set(nodes.flatMap(({ role }, at) => (role === 'sentinel' ? [at] : [])));
@@ -44,7 +44,7 @@ export class TestWorld implements Api.World {
     if (this.#closed !== null) throw new Error('slotscope: this world is closed');
     const sent = args.map((arg) => bytesOf(arg instanceof Uint8Array ? arg : String(arg)));
     try {
-      const answer = await this.#door.order(sent);
+      const answer = await this.#transport.order(sent);
       if (/^(RESTART|RESET)$/i.test(sent[0] ?? '')) await this.status();
       return answer;
     } catch (thrown) {
@@ -177,7 +177,7 @@ export class TestWorld implements Api.World {
 
   async close(): Promise<void> {
     this.#untrack();
-    await (this.#closed ??= this.#door.close());
+    await (this.#closed ??= this.#transport.close());
   }
 
   [Symbol.asyncDispose](): Promise<void> {

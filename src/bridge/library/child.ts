@@ -15,21 +15,21 @@ export type Outcome = { readonly id: number } & (
   | { readonly error: string }
 );
 
-let door: Transport | undefined;
+let transport: Transport | undefined;
 
-async function fulfil(wish: ChildRequest): Promise<unknown> {
-  if ('order' in wish) return door?.order(wish.order);
-  if ('close' in wish) return (await door?.close())?.();
-  door = await inProcessTransport(wish.open);
-  return { controlPort: door.controlPort, pageUrl: door.pageUrl };
+async function fulfil(request: ChildRequest): Promise<unknown> {
+  if ('order' in request) return transport?.order(request.order);
+  if ('close' in request) return (await transport?.close())?.();
+  transport = await inProcessTransport(request.open);
+  return { controlPort: transport.controlPort, pageUrl: transport.pageUrl };
 }
 
 function answer(outcome: Outcome): void {
   if (process.connected) process.send?.(outcome);
 }
 
-process.on('message', ({ id, wish }: { id: number; wish: ChildRequest }) => {
-  fulfil(wish).then(
+process.on('message', ({ id, request }: { id: number; request: ChildRequest }) => {
+  fulfil(request).then(
     (value) => answer({ id, value }),
     ({ message }: Error) => answer({ id, error: message }),
   );

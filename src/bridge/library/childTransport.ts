@@ -20,19 +20,19 @@ export async function childTransport(flags: readonly string[]): Promise<Transpor
     child.on('error', ({ message }) => resolve(`the world's process failed: ${message}`));
     child.once('exit', (code, signal) => resolve(`the world's process ended (${signal ?? code})`));
   });
-  void ended.then((error) => waiting.forEach((hear, id) => hear({ id, error })));
+  void ended.then((error) => waiting.forEach((respond, id) => respond({ id, error })));
 
   // An idle child must not keep this process alive (see `openWorlds.ts`), but an awaited reply must.
   const holdProcess = (isHeld: boolean): void => {
     for (const handle of [child, child.channel]) handle?.[isHeld ? 'ref' : 'unref']();
   };
-  const ask = async (wish: ChildRequest): Promise<unknown> => {
+  const ask = async (request: ChildRequest): Promise<unknown> => {
     if (!child.connected) throw new Error(await ended);
     const id = ++lastId;
     const outcome = await new Promise<Outcome>((resolve) => {
       waiting.set(id, resolve);
       holdProcess(true);
-      child.send({ id, wish });
+      child.send({ id, request });
     });
     waiting.delete(id);
     holdProcess(waiting.size > 0 || !child.connected);

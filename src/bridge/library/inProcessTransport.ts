@@ -10,8 +10,8 @@ import type { Transport } from './Transport.ts';
 export async function inProcessTransport(flags: readonly string[]): Promise<Transport> {
   const parsed = parseOptions(flags);
   if (parsed.kind !== 'options') throw new Error('text' in parsed ? parsed.text : 'no options');
-  const say = (text: string): void => console.error(`slotscope: ${text}`);
-  const bridge = await OpenBridge.open(parsed.options, { say, isGuest: true });
+  const log = (text: string): void => console.error(`slotscope: ${text}`);
+  const bridge = await OpenBridge.open(parsed.options, { log, isInTestProcess: true });
   const { context, controlPort, pageUrl } = bridge;
   return {
     controlPort,

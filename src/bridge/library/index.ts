@@ -29,18 +29,18 @@ async function start<W extends TestWorld>(
   options: Api.WorldOptions = {},
 ): Promise<W> {
   const flags = flagsOf(mode, options);
-  const door = await (options.ownProcess === true ? childTransport : inProcessTransport)(
+  const transport = await (options.ownProcess === true ? childTransport : inProcessTransport)(
     flags,
   ).catch((thrown: Error) =>
     Promise.reject(new Error(`slotscope: ${withOptionNames(thrown.message)}`)),
   );
   let world: W | undefined;
   try {
-    world = new Kind(door, (await door.order(['STATUS'])) as Api.Status);
+    world = new Kind(transport, (await transport.order(['STATUS'])) as Api.Status);
     await world.settled({ withinMs: LATE_MS });
     return world;
   } catch (thrown) {
-    await (world ?? door).close();
+    await (world ?? transport).close();
     throw thrown;
   }
 }

@@ -16,7 +16,7 @@ const STEP_SHARE = 20;
  * Real time to wait for the caller's async condition to resolve before fast-forwarding again. It is
  * also the polling interval during the final real-time grace period.
  */
-const PATIENCE_MS = 10;
+const POLL_TIMEOUT_MS = 10;
 
 type Answer = { readonly value: unknown } | { readonly thrown: unknown };
 
@@ -33,24 +33,24 @@ export async function until(
   if (!(withinMs >= 0 && graceMs >= 0))
     throw new TypeError('slotscope: withinMs and graceMs must be non-negative numbers');
   const ask = (): Promise<Answer> => answerOf(isCondition ? wanted : () => wanted);
-  let [leaptMs, endMs] = [0, Infinity];
+  let [skippedMs, endMs] = [0, Infinity];
   let last: Answer | null = null;
   for (let question: Promise<Answer> | null = null; ;) {
-    const answer: Answer | null = await withinPatience((question ??= ask()));
+    const answer: Answer | null = await withPollTimeout((question ??= ask()));
     if (answer !== null) {
       if ('value' in answer && (!isCondition || Boolean(answer.value))) return answer.value;
       if ('thrown' in answer && !isCondition) throw answer.thrown;
       [last, question] = [answer, null];
     }
-    const stepMs = Math.min(Math.max(STEP_MS_MIN, leaptMs / STEP_SHARE), withinMs - leaptMs);
+    const stepMs = Math.min(Math.max(STEP_MS_MIN, skippedMs / STEP_SHARE), withinMs - skippedMs);
     if (stepMs < 1) {
       if (monotonicMs() >= endMs) throw notMet(withinMs, last);
       endMs = Math.min(endMs, monotonicMs() + graceMs);
-      if (answer !== null) await withinPatience(new Promise(() => {}));
+      if (answer !== null) await withPollTimeout(new Promise(() => {}));
     }
     // Call `advance` even for 0 ms, because it fails if the simulation has been closed.
     await advance(Math.floor(stepMs));
-    leaptMs += Math.floor(stepMs);
+    skippedMs += Math.floor(stepMs);
   }
 }
 
@@ -62,10 +62,10 @@ async function answerOf(condition: () => unknown): Promise<Answer> {
   }
 }
 
-/** Resolves with the result, or with null if it is still pending after `PATIENCE_MS`. */
-function withinPatience(question: Promise<Answer>): Promise<Answer | null> {
+/** Resolves with the result, or with null if it is still pending after `POLL_TIMEOUT_MS`. */
+function withPollTimeout(question: Promise<Answer>): Promise<Answer | null> {
   return new Promise((resolve) => {
-    const timer = setTimeout(() => resolve(null), PATIENCE_MS);
+    const timer = setTimeout(() => resolve(null), POLL_TIMEOUT_MS);
     void question.then(resolve).then(() => clearTimeout(timer));
   });
 }

@@ -41,7 +41,7 @@ const TOKEN_WANTED =
 const MESSAGE_BYTES_MAX = 32 * 1024 * 1024;
 
 export class PageServer {
-  private readonly life: Shown;
+  private readonly session: Shown;
   private readonly starts: Starts;
   private readonly access: PageAccess;
   private readonly folder: string;
@@ -50,7 +50,7 @@ export class PageServer {
   private readonly pages = new Set<PageSocket>();
 
   constructor(life: Shown, starts: Starts, folder: string, access: PageAccess) {
-    this.life = life;
+    this.session = life;
     this.starts = starts;
     this.access = access;
     this.folder = folder;
@@ -135,7 +135,7 @@ export class PageServer {
       'Content-Disposition': 'attachment; filename="workload.txt"',
       'Cache-Control': 'no-store',
     });
-    response.end(this.life().recorder.write().text);
+    response.end(this.session().recorder.write().text);
   }
 
   private upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
@@ -146,7 +146,7 @@ export class PageServer {
       return;
     }
     this.sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      const page = new PageSocket(webSocket, this.life().world, this.starts, () =>
+      const page = new PageSocket(webSocket, this.session().world, this.starts, () =>
         this.pages.delete(page),
       );
       this.pages.add(page);

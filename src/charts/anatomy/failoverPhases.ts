@@ -42,10 +42,10 @@ export function expectedTotalUs(failover: FailoverPhases): readonly [minUs: numb
  * Returns the duration that the full width of the phase bar represents: a round number that covers
  * all phases and the maximum expected duration.
  */
-export function phaseScaleUs(phases: readonly FailoverPhase[], promisedMaxUs: number): number {
+export function phaseScaleUs(phases: readonly FailoverPhase[], expectedMaxUs: number): number {
   const last = phases.reduce((max, one) => Math.max(max, one.endUs), 0);
   const first = phases[0]?.startUs ?? 0;
-  return Math.max(promisedMaxUs, (last - first) * 1.04);
+  return Math.max(expectedMaxUs, (last - first) * 1.04);
 }
 
 /** Returns the sequential phases, which add up to the total. */

@@ -32,8 +32,8 @@ export interface FailoverPhase {
   readonly state: PhaseState;
   readonly startUs: number;
   readonly endUs: number;
-  readonly promisedMinUs: number;
-  readonly promisedMaxUs: number;
+  readonly expectedMinUs: number;
+  readonly expectedMaxUs: number;
   /**
    * How the phase's duration compares with its expected range, if it has one. A phase that is still
    * running can only be `late` or `unknown`.
@@ -85,7 +85,7 @@ export function firstWrite(failover: FailoverPhases, nowUs: number): FailoverPha
 export function phase(
   name: PhaseName,
   [fromUs, toUs]: readonly [number, number],
-  [promisedMinUs, promisedMaxUs]: readonly [number, number],
+  [expectedMinUs, expectedMaxUs]: readonly [number, number],
   { nowUs, isOver }: PhaseContext,
 ): FailoverPhase {
   const isDone = fromUs >= 0 && toUs >= 0;
@@ -93,8 +93,8 @@ export function phase(
   const startUs = fromUs;
   const endUs = isDone ? toUs : state === 'running' ? Math.max(fromUs, nowUs) : fromUs;
   const tookUs = endUs - startUs;
-  const isLate = tookUs > promisedMaxUs + TOLERANCE_US;
-  const doneVerdict = tookUs < promisedMinUs - TOLERANCE_US ? 'early' : 'within';
+  const isLate = tookUs > expectedMaxUs + TOLERANCE_US;
+  const doneVerdict = tookUs < expectedMinUs - TOLERANCE_US ? 'early' : 'within';
   const verdict = isLate ? 'late' : state === 'done' ? doneVerdict : 'unknown';
-  return { name, state, startUs, endUs, promisedMinUs, promisedMaxUs, verdict };
+  return { name, state, startUs, endUs, expectedMinUs, expectedMaxUs, verdict };
 }

@@ -14,7 +14,7 @@ import { Belief, BELIEF_MASK } from '../../protocol/Frame.ts';
 export const VERDICTS = ['fail', 'pfail', 'strange'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
-export interface Camp {
+export interface ObserverGroup {
   readonly nodes: readonly number[];
   /**
    * For each flag and each subject node, the number of nodes in this group that have set the flag.
@@ -26,7 +26,7 @@ export interface Camp {
  * Maximum number of groups of nodes with the same view of the cluster. A chart with more groups
  * cannot be read at a glance.
  */
-const CAMPS_MAX = 5;
+const GROUPS_MAX = 5;
 
 /** Returns the index in `VERDICTS`, or -1 for a healthy node. */
 function verdictOf(word: number): number {
@@ -56,23 +56,27 @@ export function verdictAbout(
  * @param observers the running nodes
  * @param placeOf a location ID for each node
  */
-export function campsOf(
+export function groupObservers(
   beliefs: Beliefs,
   observers: readonly number[],
   placeOf: ArrayLike<number>,
-): readonly Camp[] {
+): readonly ObserverGroup[] {
   const nodeCount = placeOf.length;
   const believers = observers.filter((node) => differencesOf(beliefs, nodeCount, node) !== null);
-  const groups = groupBy(believers, (node) => viewChecksum(beliefs, nodeCount, node), CAMPS_MAX);
+  const groups = groupBy(believers, (node) => viewChecksum(beliefs, nodeCount, node), GROUPS_MAX);
   const together = groups ?? groupBy(believers, (node) => placeOf[node] ?? 0, Infinity) ?? [];
   const sorted = together.toSorted((a, b) => b.length - a.length);
-  const rest = sorted.slice(CAMPS_MAX - 1).flat();
-  return [...sorted.slice(0, CAMPS_MAX - 1), ...(rest.length > 0 ? [rest] : [])].map((nodes) =>
-    campOf(beliefs, nodeCount, nodes),
+  const rest = sorted.slice(GROUPS_MAX - 1).flat();
+  return [...sorted.slice(0, GROUPS_MAX - 1), ...(rest.length > 0 ? [rest] : [])].map((nodes) =>
+    observerGroupOf(beliefs, nodeCount, nodes),
   );
 }
 
-export function campOf(beliefs: Beliefs, nodeCount: number, nodes: readonly number[]): Camp {
+export function observerGroupOf(
+  beliefs: Beliefs,
+  nodeCount: number,
+  nodes: readonly number[],
+): ObserverGroup {
   const counts = VERDICTS.map(() => new Uint16Array(nodeCount));
   for (const node of nodes) {
     const list = differencesOf(beliefs, nodeCount, node);
@@ -82,8 +86,8 @@ export function campOf(beliefs: Beliefs, nodeCount: number, nodes: readonly numb
       if (verdict >= 0) ((counts[verdict] as Uint16Array)[word >> CELL_BITS] as number)++;
     }
   }
-  const [fail, pfail, strange] = counts as [Uint16Array, Uint16Array, Uint16Array];
-  return { nodes, counts: { fail, pfail, strange } };
+  const [fail, pfail, unknown] = counts as [Uint16Array, Uint16Array, Uint16Array];
+  return { nodes, counts: { fail, pfail, strange: unknown } };
 }
 
 /**

@@ -4,7 +4,7 @@
  * marked area is proportional to the number of node pairs that it represents, but is widened if it
  * would be too thin to see.
  */
-import { VERDICTS, type Camp, type Verdict } from './campsOf.ts';
+import { VERDICTS, type ObserverGroup, type Verdict } from './campsOf.ts';
 import type { Statement } from './statementsOf.ts';
 
 interface Box {
@@ -27,7 +27,7 @@ export interface Areas {
   readonly areas: readonly Area[];
 }
 
-export interface DescribedCamp extends Camp {
+export interface DescribedGroup extends ObserverGroup {
   readonly statements: readonly Statement[];
 }
 
@@ -41,10 +41,10 @@ const ROW_PX_MIN = 5;
  */
 export function orderBands(
   bands: readonly (readonly number[])[],
-  camps: readonly DescribedCamp[],
+  groups: readonly DescribedGroup[],
 ): readonly (readonly number[])[] {
   const weights = new Map<number, number>();
-  for (const { statements, counts } of camps)
+  for (const { statements, counts } of groups)
     for (const { verdict, subjects, scope } of statements) {
       if (scope === 'named') continue;
       for (const node of subjects) {
@@ -59,7 +59,7 @@ export function orderBands(
 
 export function layoutAreas(
   bands: readonly (readonly number[])[],
-  camps: readonly DescribedCamp[],
+  groups: readonly DescribedGroup[],
   { width, height }: Pick<Box, 'width' | 'height'>,
 ): Areas {
   const columns = divide(
@@ -68,14 +68,14 @@ export function layoutAreas(
     ROW_PX_MIN,
   );
   const heights = divide(
-    camps.map(({ nodes }) => nodes.length),
+    groups.map(({ nodes }) => nodes.length),
     height,
     ROW_PX_MIN,
   );
-  const areas = camps.flatMap((camp, row) =>
+  const areas = groups.flatMap((group, row) =>
     bands.flatMap((band, at) => {
       const [[x = 0, wide = 0] = [], [y = 0, high = 0] = []] = [columns[at], heights[row]];
-      return areasIn(camp, band, { x, y, width: wide, height: high });
+      return areasIn(group, band, { x, y, width: wide, height: high });
     }),
   );
   return {
@@ -107,16 +107,16 @@ function divide(sizes: readonly number[], room: number, least: number): [number,
  * Returns the rectangles for one group of observers and one band of columns. The areas of different
  * flags are stacked vertically, and adjacent identical areas are merged.
  */
-function areasIn(camp: DescribedCamp, band: readonly number[], box: Box): Area[] {
+function areasIn(group: DescribedGroup, band: readonly number[], box: Box): Area[] {
   const named = new Set(
-    camp.statements.flatMap((one) => (one.scope === 'named' ? one.subjects : [])),
+    group.statements.flatMap((one) => (one.scope === 'named' ? one.subjects : [])),
   );
   const step = box.width / band.length;
   const areas: Area[] = [];
   const above = new Float64Array(band.length);
   for (const verdict of VERDICTS)
     band.forEach((subject, at) => {
-      const share = (camp.counts[verdict][subject] ?? 0) / camp.nodes.length;
+      const share = (group.counts[verdict][subject] ?? 0) / group.nodes.length;
       if (share === 0) return;
       const [x, y] = [box.x + at * step, box.y + (above[at] ?? 0) * box.height];
       above[at] = (above[at] ?? 0) + share;

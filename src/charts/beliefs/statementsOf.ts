@@ -3,7 +3,7 @@
  * described by site, and exceptions by name.
  */
 import type { LargeCluster } from '../crowd/groupCrowd.ts';
-import { VERDICTS, type Camp, type Verdict } from './campsOf.ts';
+import { VERDICTS, type ObserverGroup, type Verdict } from './campsOf.ts';
 
 export interface Statement {
   readonly verdict: Verdict;
@@ -24,24 +24,26 @@ const NAMED_MAX = 3;
  * Summarizes which nodes a group of observers has flagged. Statements about FAIL come first, and
  * statements about many nodes come before those about individual nodes.
  */
-export function statementsOf(camp: Camp, crowd: LargeCluster): readonly Statement[] {
-  const own = new Set(camp.nodes);
+export function statementsOf(group: ObserverGroup, cluster: LargeCluster): readonly Statement[] {
+  const own = new Set(group.nodes);
   return VERDICTS.flatMap((verdict) => {
-    const counts = camp.counts[verdict];
-    const bySite = crowd.sites.map(({ nodes }) => nodes.filter((node) => (counts[node] ?? 0) > 0));
-    const say = (subjects: readonly number[], scope: Statement['scope']): Statement => {
-      const said = subjects.reduce((sum, node) => sum + (counts[node] ?? 0), 0);
+    const counts = group.counts[verdict];
+    const bySite = cluster.sites.map(({ nodes }) =>
+      nodes.filter((node) => (counts[node] ?? 0) > 0),
+    );
+    const statementAbout = (subjects: readonly number[], scope: Statement['scope']): Statement => {
+      const flagged = subjects.reduce((sum, node) => sum + (counts[node] ?? 0), 0);
       const pairs = subjects.reduce((sum, node) => sum + own.size - (own.has(node) ? 1 : 0), 0);
-      return { verdict, subjects, scope, share: said / pairs };
+      return { verdict, subjects, scope, share: flagged / pairs };
     };
     const many = bySite.filter(({ length }) => length > NAMED_MAX).flat();
     const few = bySite.filter(({ length }) => length <= NAMED_MAX).flat();
-    const others = crowd.cards.length - own.size - few.filter((node) => !own.has(node)).length;
+    const others = cluster.cards.length - own.size - few.filter((node) => !own.has(node)).length;
     const isRest =
       many.length === others && others > own.size && many.every((node) => !own.has(node));
     return [
-      ...(many.length > 0 ? [say(many, isRest ? 'rest' : 'many')] : []),
-      ...few.map((node) => say([node], 'named')),
+      ...(many.length > 0 ? [statementAbout(many, isRest ? 'rest' : 'many')] : []),
+      ...few.map((node) => statementAbout([node], 'named')),
     ];
   });
 }

@@ -43,7 +43,7 @@ export type StuckReason =
 export interface ShardStatus {
   /** The shard's current master, whether or not it is running. */
   readonly master: number;
-  readonly standing: 'served' | 'refused' | 'waits' | 'stuck';
+  readonly availability: 'served' | 'refused' | 'waits' | 'stuck';
   /** Why the shard needs manual action, or null if it does not. */
   readonly reason: StuckReason | null;
   /** Number of slots, or 0 outside Cluster. */

@@ -1,7 +1,7 @@
 /** Named accessors for the node fields of a frame. */
 import { NodeField, NodeRole, ProcessState } from '../../protocol/Frame.ts';
 
-export class CrowdNodes {
+export class NodeFields {
   private readonly fields: Float64Array;
   /** All node indices. */
   readonly all: readonly number[];

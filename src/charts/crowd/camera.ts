@@ -4,7 +4,7 @@
  */
 import { labelPx, type NodePosition, type StageLayout } from '../stage/stageLayout.ts';
 import type { Point } from '../stage/stagePick.ts';
-import type { Column, CrowdLayout } from './crowdLayout.ts';
+import type { Column, LargeLayout } from './crowdLayout.ts';
 
 export interface Camera {
   /** The zoom factor. At 1, the whole cluster is visible. */
@@ -20,7 +20,7 @@ export const WHOLE: Camera = { zoom: 1, x: 0, y: 0 };
  * The topology layout after zooming and panning. `places` also includes the positions of nodes that
  * are out of view.
  */
-export interface CrowdView extends StageLayout {
+export interface LargeView extends StageLayout {
   readonly pitch: number;
   readonly columns: readonly Column[];
   readonly inView: readonly NodePosition[];
@@ -42,19 +42,19 @@ const MARKS_MAX = 330;
 const RADIUS_NAMES = 14;
 const RADIUS_MAX = 27;
 
-export function zoomMax({ pitch }: CrowdLayout): number {
+export function zoomMax({ pitch }: LargeLayout): number {
   return Math.max(1, PITCH_NEAREST / pitch);
 }
 
 /** Clamps the camera's zoom and keeps it within the layout's edges. */
-export function bounded(layout: CrowdLayout, camera: Camera): Camera {
+export function bounded(layout: LargeLayout, camera: Camera): Camera {
   const zoom = Math.max(1, Math.min(zoomMax(layout), camera.zoom));
   const within = (at: number, size: number): number => Math.max(0, Math.min(size * (zoom - 1), at));
   return { zoom, x: within(camera.x, layout.width), y: within(camera.y, layout.height) };
 }
 
 /** Zooms while keeping the given point fixed. */
-export function zoomAt(layout: CrowdLayout, camera: Camera, at: Point, factor: number): Camera {
+export function zoomAt(layout: LargeLayout, camera: Camera, at: Point, factor: number): Camera {
   const { zoom } = bounded(layout, { ...camera, zoom: camera.zoom * factor });
   const by = zoom / camera.zoom;
   return bounded(layout, {
@@ -64,12 +64,12 @@ export function zoomAt(layout: CrowdLayout, camera: Camera, at: Point, factor: n
   });
 }
 
-export function panBy(layout: CrowdLayout, camera: Camera, dx: number, dy: number): Camera {
+export function panBy(layout: LargeLayout, camera: Camera, dx: number, dy: number): Camera {
   return bounded(layout, { ...camera, x: camera.x - dx, y: camera.y - dy });
 }
 
 /** Returns the same camera if the node is in view, otherwise one that is centred on the node. */
-export function bringIntoView(layout: CrowdLayout, camera: Camera, node: number): Camera {
+export function bringIntoView(layout: LargeLayout, camera: Camera, node: number): Camera {
   const place = layout.places[node];
   if (place === undefined) return camera;
   const [x, y] = [place.x * camera.zoom - camera.x, place.y * camera.zoom - camera.y];
@@ -77,7 +77,7 @@ export function bringIntoView(layout: CrowdLayout, camera: Camera, node: number)
   return panBy(layout, camera, layout.width / 2 - x, layout.height / 2 - y);
 }
 
-export function viewOf(layout: CrowdLayout, { zoom, x, y }: Camera): CrowdView {
+export function viewOf(layout: LargeLayout, { zoom, x, y }: Camera): LargeView {
   const { width, height } = layout;
   const pitch = layout.pitch * zoom;
   const places = layout.places.map((place) => ({

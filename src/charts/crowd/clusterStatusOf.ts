@@ -4,7 +4,7 @@
  */
 import { ElectionPhase, NodeField } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
-import { CrowdNodes } from './CrowdNodes.ts';
+import { NodeFields } from './CrowdNodes.ts';
 import type { LargeCluster, SiteGroup } from './groupCrowd.ts';
 import { isCounted } from './isCounted.ts';
 import { evaluateShards, type ShardFacts } from './evaluateShards.ts';
@@ -21,57 +21,57 @@ const MASTER_MARKS = {
 
 /** @param fields `FrameView.nodes` */
 export function clusterStatusOf(
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   fields: Float64Array,
   summary: Pick<RunSummary, 'faults' | 'failovers' | 'nowUs'>,
 ): ClusterStatus {
-  const nodes = new CrowdNodes(fields, crowd.cards.length);
-  const voters = crowd.isCluster
-    ? ownersOf(crowd, nodes, summary.failovers)
+  const nodes = new NodeFields(fields, cluster.cards.length);
+  const voters = cluster.isCluster
+    ? ownersOf(cluster, nodes, summary.failovers)
     : nodes.all.filter((node) => nodes.isSentinel(node));
   const majority = majorityOf(nodes, voters, summary.faults);
   const failovers = new Map(summary.failovers.map((one) => [one.master, one]));
   const followers = nodes.followers();
-  const facts = { crowd, nodes, majority, followers, failovers, isWatched: voters.length > 0 };
+  const facts = { cluster, nodes, majority, followers, failovers, isWatched: voters.length > 0 };
   const shards = evaluateShards(facts, voters);
   const marks = Uint8Array.from(nodes.all, (node) => markOf(facts, node, summary.nowUs));
-  for (const { master, standing } of shards) marks[master] = MASTER_MARKS[standing];
+  for (const { master, availability } of shards) marks[master] = MASTER_MARKS[availability];
   const masters = new Set(shards.map(({ master }) => master));
-  const held = new Set(shards.map(({ master }) => crowd.cards[master]?.shard));
+  const held = new Set(shards.map(({ master }) => cluster.cards[master]?.shard));
   const replaced = nodes.all.filter(
     (node) =>
       !masters.has(node) &&
       (marks[node] === NodeMark.replaced ||
-        (nodes.isOut(node) && nodes.isMaster(node) && held.has(crowd.cards[node]?.shard))),
+        (nodes.isOut(node) && nodes.isMaster(node) && held.has(cluster.cards[node]?.shard))),
   );
   const { cutOff, have, need } = majority;
-  const sites = crowd.sites.map((site) => countSite(facts, site, marks, replaced));
+  const sites = cluster.sites.map((site) => countSite(facts, site, marks, replaced));
   return { marks, cutOff, shards, sites, replaced, voters: have, votersNeeded: need };
 }
 
 /** Returns the `NodeMark` of a node that is not a shard's master. */
-function markOf({ crowd, nodes, failovers }: ShardFacts, node: number, nowUs: number): number {
+function markOf({ cluster, nodes, failovers }: ShardFacts, node: number, nowUs: number): number {
   if (nodes.isOut(node)) return NodeMark.out;
   if (nodes.isSentinel(node)) return NodeMark.sentinel;
   if (nodes.isMaster(node))
-    return crowd.isCluster && nodes.slots(node) === 0 ? NodeMark.idle : NodeMark.replaced;
+    return cluster.isCluster && nodes.slots(node) === 0 ? NodeMark.idle : NodeMark.replaced;
   const failover = failovers.get(nodes.read(node, NodeField.master));
   const isChosen = failover?.by === 'sentinels' && failover.waitingFor?.kind === 'promotion';
   const isCandidate = isChosen
     ? failover.waitingFor?.candidate === node
-    : standsForElection(nodes, node, nowUs);
+    : isElectionPending(nodes, node, nowUs);
   return isCandidate ? NodeMark.candidate : NodeMark.copy;
 }
 
 /** Whether a replica is about to request votes or may still receive them. */
-function standsForElection(nodes: CrowdNodes, node: number, nowUs: number): boolean {
+function isElectionPending(nodes: NodeFields, node: number, nowUs: number): boolean {
   const phase = nodes.read(node, NodeField.election);
   if (phase !== ElectionPhase.votes) return phase === ElectionPhase.delay;
   return !isCounted(nodes.read(node, NodeField.electionStartsAtUs), nowUs);
 }
 
 function countSite(
-  { crowd, nodes, majority }: ShardFacts,
+  { cluster, nodes, majority }: ShardFacts,
   site: SiteGroup,
   marks: Uint8Array,
   replaced: readonly number[],
@@ -82,9 +82,9 @@ function countSite(
     out: site.nodes.filter((node) => nodes.isOut(node)).length,
     cutOff: site.nodes.filter((node) => majority.cutOff[node] === 1).length,
     masters: masters.length,
-    gained: masters.filter((node) => crowd.homeOf[node] !== site.index).length,
+    gained: masters.filter((node) => cluster.homeSiteOf[node] !== site.index).length,
     waiting: marked(NodeMark.waits).length,
     stuck: marked(NodeMark.stuck).length,
-    replaced: replaced.filter((node) => crowd.siteOf[node] === site.index).length,
+    replaced: replaced.filter((node) => cluster.siteOf[node] === site.index).length,
   };
 }

@@ -14,7 +14,7 @@ export interface Column {
   readonly right: number;
 }
 
-export interface CrowdLayout {
+export interface LargeLayout {
   readonly width: number;
   readonly height: number;
   /** Distance between adjacent nodes, in px. */
@@ -43,18 +43,24 @@ const EDGE_PX = 8;
 const GUTTER_PX = 28;
 /** Minimum node radius, in px, for the tree layout. Smaller nodes are drawn as dots. */
 const TREE_RADIUS_MIN = 5;
-const STRETCHES = [1.3, 1.15, 1] as const;
+const HEIGHT_FACTORS = [1.3, 1.15, 1] as const;
 
 type Spots = Map<number, Point>;
 
-export function layoutCrowd(crowd: LargeCluster, width: number, height: number): CrowdLayout {
+export function layoutLargeCluster(
+  cluster: LargeCluster,
+  width: number,
+  height: number,
+): LargeLayout {
   const whole = { width, height, columns: [{ left: 0, right: width }], clients: null };
-  const trees = hasShardColours(crowd) ? layoutTrees(crowd, width, height) : null;
+  const trees = hasShardColours(cluster) ? layoutTrees(cluster, width, height) : null;
   if (trees !== null) return { ...whole, ...trees };
   const { spots, ...rest } =
-    crowd.by === 'none' ? layoutRows(crowd, width, height) : layoutSites(crowd, width, height);
+    cluster.by === 'none'
+      ? layoutRows(cluster, width, height)
+      : layoutSites(cluster, width, height);
   const radius = rest.pitch * RADIUS_SHARE;
-  const places = crowd.cards.map(({ index, shard }) => {
+  const places = cluster.cards.map(({ index, shard }) => {
     return { index, shard, radius, x: 0, y: 0, ...spots.get(index) };
   });
   return { ...whole, ...rest, places };
@@ -68,16 +74,16 @@ function sentinelsOf({ cards }: LargeCluster): readonly number[] {
  * Lays out each shard as a tree. The detail view of the selected shard takes up some of the height,
  * so the rows of trees are moved closer together if that avoids shrinking the nodes.
  */
-function layoutTrees(crowd: LargeCluster, width: number, height: number) {
-  const shards = crowd.shards.map(({ index, nodes }) => ({ shard: index, nodes }));
-  for (const stretch of STRETCHES) {
-    const tall = layoutWithSentinels(shards, sentinelsOf(crowd), width, height * stretch);
-    const places = tall.places.map((place) => ({ ...place, y: place.y / stretch }));
+function layoutTrees(cluster: LargeCluster, width: number, height: number) {
+  const shards = cluster.shards.map(({ index, nodes }) => ({ shard: index, nodes }));
+  for (const factor of HEIGHT_FACTORS) {
+    const tall = layoutWithSentinels(shards, sentinelsOf(cluster), width, height * factor);
+    const places = tall.places.map((place) => ({ ...place, y: place.y / factor }));
     const radius = Math.max(...places.map((place) => place.radius));
-    if (places.length !== crowd.cards.length || radius < TREE_RADIUS_MIN) return null;
+    if (places.length !== cluster.cards.length || radius < TREE_RADIUS_MIN) return null;
     const pitch = leastDistance(places);
-    const clients = { ...tall.clients, y: Math.min(height - 20, tall.clients.y / stretch) };
-    if (stretch === 1 || pitch >= radius / RADIUS_SHARE) return { places, clients, pitch };
+    const clients = { ...tall.clients, y: Math.min(height - 20, tall.clients.y / factor) };
+    if (factor === 1 || pitch >= radius / RADIUS_SHARE) return { places, clients, pitch };
   }
   return null;
 }
@@ -99,8 +105,8 @@ function largestPitch(fits: (pitch: number) => boolean): number {
 /**
  * Lays out shards like wrapped text. A shard that is longer than a row continues on the next row.
  */
-function layoutRows(crowd: LargeCluster, width: number, height: number) {
-  const words = [...crowd.shards.map(({ nodes }) => nodes), sentinelsOf(crowd)];
+function layoutRows(cluster: LargeCluster, width: number, height: number) {
+  const words = [...cluster.shards.map(({ nodes }) => nodes), sentinelsOf(cluster)];
   const gap = words.some(({ length }) => length > 1) ? GAP : 0;
   const flow = (pitch: number) => {
     const room = (width - EDGE_PX * 2) / pitch;
@@ -131,12 +137,12 @@ type Blocks = readonly (readonly number[])[];
  * Splits a site into blocks: initial masters, replicas grouped by their shard's site, and
  * Sentinels.
  */
-function blocksOf({ cards, shards, homeOf }: LargeCluster, nodes: readonly number[]): Blocks {
+function blocksOf({ cards, shards, homeSiteOf }: LargeCluster, nodes: readonly number[]): Blocks {
   const shardOf = (node: number): number => cards[node]?.shard ?? -1;
   const blockOf = (node: number): number =>
     shardOf(node) < 0 ? 2 : shards[shardOf(node)]?.nodes[0] === node ? 0 : 1;
   const sorted = nodes.toSorted(
-    (a, b) => (homeOf[a] ?? 0) - (homeOf[b] ?? 0) || shardOf(a) - shardOf(b) || a - b,
+    (a, b) => (homeSiteOf[a] ?? 0) - (homeSiteOf[b] ?? 0) || shardOf(a) - shardOf(b) || a - b,
   );
   return [0, 1, 2]
     .map((block) => sorted.filter((node) => blockOf(node) === block))
@@ -147,11 +153,11 @@ function rowsOf(blocks: Blocks, across: number): number {
   return blocks.reduce((rows, { length }) => rows + Math.ceil(length / across) + GAP, -GAP);
 }
 
-function layoutSites(crowd: LargeCluster, width: number, height: number) {
-  const sites = crowd.sites.map(({ nodes }) => blocksOf(crowd, nodes));
+function layoutSites(cluster: LargeCluster, width: number, height: number) {
+  const sites = cluster.sites.map(({ nodes }) => blocksOf(cluster, nodes));
   // Give each site a minimum width, so that even a site with few nodes has space for its name.
-  const weights = crowd.sites.map(({ nodes }) =>
-    Math.max(nodes.length, crowd.cards.length / sites.length / 2),
+  const weights = cluster.sites.map(({ nodes }) =>
+    Math.max(nodes.length, cluster.cards.length / sites.length / 2),
   );
   const sum = (count: number): number => weights.slice(0, count).reduce((a, b) => a + b, 0);
   const edgeAt = (site: number): number => (width * sum(site)) / sum(sites.length);

@@ -3,7 +3,7 @@
  * action. The result holds counts, which the page turns into text.
  */
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
-import { CrowdNodes } from './CrowdNodes.ts';
+import { NodeFields } from './CrowdNodes.ts';
 import type { LargeCluster, SiteGroup } from './groupCrowd.ts';
 import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
 
@@ -38,8 +38,8 @@ export interface MassFailure {
   /** The number of reachable voters and the number needed, or null if a majority is reachable. */
   readonly minority: { readonly have: number; readonly need: number } | null;
   /** Whether every running master rejects commands. */
-  readonly isNobodyServing: boolean;
-  readonly deed: RecoveryAction | null;
+  readonly areAllMastersRejecting: boolean;
+  readonly action: RecoveryAction | null;
 }
 
 /** The state after a mass failure, when all nodes are running again but many roles have changed. */
@@ -68,21 +68,21 @@ const UNDOING: Readonly<Record<number, RecoveryAction['action']>> = {
  * @returns null if there is no mass failure
  */
 export function describeMassFailure(
-  crowd: LargeCluster,
-  standing: ClusterStatus,
+  cluster: LargeCluster,
+  status: ClusterStatus,
   fields: Float64Array,
 ): MassFailure | MassFailureAftermath | null {
-  const { marks, cutOff, shards } = standing;
-  const nodes = new CrowdNodes(fields, marks.length);
+  const { marks, cutOff, shards } = status;
+  const nodes = new NodeFields(fields, marks.length);
   const hit = nodes.all.filter((node) => nodes.isOut(node) || cutOff[node] === 1);
-  if (hit.length < MANY) return hit.length === 0 ? aftermath(crowd, standing) : null;
+  if (hit.length < MANY) return hit.length === 0 ? aftermath(cluster, status) : null;
   const isHit = new Set(hit);
-  const whole = crowd.sites.filter((site) => site.nodes.every((node) => isHit.has(node)));
-  const sites = crowd.by === 'none' ? [] : whole;
+  const whole = cluster.sites.filter((site) => site.nodes.every((node) => isHit.has(node)));
+  const sites = cluster.by === 'none' ? [] : whole;
   const scope = new Set(sites.length > 0 ? sites.flatMap((site) => site.nodes) : hit);
-  const lost = shards.filter((one) => one.standing === 'waits' || one.standing === 'stuck');
-  const stuck = lost.filter((one) => one.standing === 'stuck').map(({ master }) => master);
-  const replaced = standing.replaced.filter((node) => scope.has(node)).length;
+  const lost = shards.filter((one) => one.availability === 'waits' || one.availability === 'stuck');
+  const stuck = lost.filter((one) => one.availability === 'stuck').map(({ master }) => master);
+  const replaced = status.replaced.filter((node) => scope.has(node)).length;
   const isOk = (node: number): boolean =>
     nodes.isUp(node) && nodes.slots(node) > 0 && nodes.read(node, NodeField.clusterOk) === 1;
   return {
@@ -95,19 +95,19 @@ export function describeMassFailure(
     waiting: lost.length - stuck.length,
     stuck,
     minority: lost.some(({ reason }) => reason === 'noMajority')
-      ? { have: standing.voters, need: standing.votersNeeded }
+      ? { have: status.voters, need: status.votersNeeded }
       : null,
-    isNobodyServing: crowd.isCluster && !nodes.all.some(isOk),
+    areAllMastersRejecting: cluster.isCluster && !nodes.all.some(isOk),
     // Suggest no recovery action if automatic failovers will fix the problem, so that the user can
     // watch the elections.
-    deed:
+    action:
       stuck.length > 0 || lost.length === 0 ? recoveryActionFor(stuck, hit, nodes, cutOff) : null,
   };
 }
 
 function kindOf(
   scope: readonly number[],
-  nodes: CrowdNodes,
+  nodes: NodeFields,
   cutOff: Uint8Array,
 ): MassFailure['kind'] {
   if (scope.every((node) => nodes.isOut(node))) return 'down';
@@ -121,7 +121,7 @@ function kindOf(
 function recoveryActionFor(
   stuck: readonly number[],
   hit: readonly number[],
-  nodes: CrowdNodes,
+  nodes: NodeFields,
   cutOff: Uint8Array,
 ): RecoveryAction {
   const wanted = (stuck.length > 0 ? stuck : hit).filter(
@@ -135,11 +135,11 @@ function recoveryActionFor(
 
 function aftermath(
   { cards, shards }: LargeCluster,
-  standing: ClusterStatus,
+  status: ClusterStatus,
 ): MassFailureAftermath | null {
-  if (standing.shards.some((one) => one.standing === 'stuck')) return null;
-  const moved = standing.shards.filter(
+  if (status.shards.some((one) => one.availability === 'stuck')) return null;
+  const moved = status.shards.filter(
     ({ master }) => shards[cards[master]?.shard ?? -1]?.nodes[0] !== master,
   ).length;
-  return moved < MANY ? null : { kind: 'back', moved, unaware: standing.replaced.length };
+  return moved < MANY ? null : { kind: 'back', moved, unaware: status.replaced.length };
 }

@@ -5,14 +5,14 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
-import type { CrowdNodes } from './CrowdNodes.ts';
+import type { NodeFields } from './CrowdNodes.ts';
 import type { LargeCluster } from './groupCrowd.ts';
 import type { Majority } from './majorityOf.ts';
 import type { ShardStatus, StuckReason } from './ClusterStatus.ts';
 
 export interface ShardFacts {
-  readonly crowd: LargeCluster;
-  readonly nodes: CrowdNodes;
+  readonly cluster: LargeCluster;
+  readonly nodes: NodeFields;
   readonly majority: Majority;
   readonly isWatched: boolean;
   readonly followers: ReadonlyMap<number, readonly number[]>;
@@ -25,8 +25,8 @@ export interface ShardFacts {
 
 /** @param owners in a Cluster, the masters with slots */
 export function evaluateShards(facts: ShardFacts, owners: readonly number[]): ShardStatus[] {
-  const masters = facts.crowd.isCluster ? owners : standaloneMasters(facts);
-  const shards = masters.map((master) => judge(facts, master));
+  const masters = facts.cluster.isCluster ? owners : standaloneMasters(facts);
+  const shards = masters.map((master) => evaluateShard(facts, master));
   return [...shards, ...forgotten(facts, shards)].toSorted((a, b) => a.master - b.master);
 }
 
@@ -34,13 +34,19 @@ export function evaluateShards(facts: ShardFacts, owners: readonly number[]): Sh
  * Picks each shard's master when Cluster is not enabled. In order of priority, it prefers a master
  * that is running, has not been replaced, is reachable, and has replicas.
  */
-function standaloneMasters({ crowd, nodes, majority, followers, failovers }: ShardFacts): number[] {
+function standaloneMasters({
+  cluster,
+  nodes,
+  majority,
+  followers,
+  failovers,
+}: ShardFacts): number[] {
   const worth = (node: number): number =>
     (nodes.isOut(node) ? 0 : 8) +
     (failovers.get(node)?.outcome === 'won' && !followers.has(node) ? 0 : 4) +
     (majority.cutOff[node] === 1 ? 0 : 2) +
     (followers.has(node) ? 1 : 0);
-  return crowd.shards.flatMap((shard) =>
+  return cluster.shards.flatMap((shard) =>
     shard.nodes
       .filter((node) => node < nodes.all.length && nodes.isMaster(node))
       .toSorted((a, b) => worth(b) - worth(a))
@@ -48,16 +54,16 @@ function standaloneMasters({ crowd, nodes, majority, followers, failovers }: Sha
   );
 }
 
-function judge(facts: ShardFacts, master: number): ShardStatus {
-  const { crowd, nodes, majority, isWatched } = facts;
+function evaluateShard(facts: ShardFacts, master: number): ShardStatus {
+  const { cluster, nodes, majority, isWatched } = facts;
   const replicas = facts.followers.get(master) ?? [];
   const shard = { master, replicas, slots: nodes.slots(master), reason: null };
   if (nodes.isOut(master) || (isWatched && majority.cutOff[master] === 1)) {
     const reason = whyStuck(facts, master, replicas);
-    return { ...shard, reason, standing: reason === null ? 'waits' : 'stuck' };
+    return { ...shard, reason, availability: reason === null ? 'waits' : 'stuck' };
   }
-  const isOk = !crowd.isCluster || nodes.read(master, NodeField.clusterOk) === 1;
-  return { ...shard, standing: isOk && nodes.isUp(master) ? 'served' : 'refused' };
+  const isOk = !cluster.isCluster || nodes.read(master, NodeField.clusterOk) === 1;
+  return { ...shard, availability: isOk && nodes.isUp(master) ? 'served' : 'refused' };
 }
 
 function whyStuck(
@@ -68,13 +74,13 @@ function whyStuck(
   if (isWatched && majority.have < majority.need) return 'noMajority';
   if (replicas.length === 0) return 'noReplica';
   if (!isWatched) return 'unwatched';
-  const heard = replicas.filter((node) => majority.reaches(node));
-  if (heard.length === 0) return 'apart';
+  const reachable = replicas.filter((node) => majority.reaches(node));
+  if (reachable.length === 0) return 'apart';
   const failover = failovers.get(master);
   const wait = failover?.waitingFor;
   if (failover?.by === 'sentinels') return wait?.kind === 'blocked' ? 'unfit' : null;
   const isMisled = wait?.kind === 'blocked' && wait.block === 'masterTakenForReplica';
-  const isBarred = heard.every((node) => nodes.read(node, NodeField.isBarred) === 1);
+  const isBarred = reachable.every((node) => nodes.read(node, NodeField.isBarred) === 1);
   return isMisled || isBarred ? 'unfit' : null;
 }
 
@@ -82,18 +88,18 @@ function whyStuck(
  * Attributes unclaimed slots to the shards that started with slots but whose master has since
  * restarted without its files.
  */
-function forgotten({ crowd, nodes }: ShardFacts, known: readonly ShardStatus[]): ShardStatus[] {
+function forgotten({ cluster, nodes }: ShardFacts, known: readonly ShardStatus[]): ShardStatus[] {
   const unclaimed = SLOT_COUNT - known.reduce((sum, { slots }) => sum + slots, 0);
-  if (!crowd.isCluster || unclaimed <= 0 || known.length === 0) return [];
-  const owned = new Set(known.map(({ master }) => crowd.cards[master]?.shard));
+  if (!cluster.isCluster || unclaimed <= 0 || known.length === 0) return [];
+  const owned = new Set(known.map(({ master }) => cluster.cards[master]?.shard));
   const isNew = (node: number): boolean =>
     nodes.isUp(node) && nodes.isMaster(node) && nodes.read(node, NodeField.currentEpoch) === 0;
-  const masters = crowd.shards
-    .filter(({ index }) => index < crowd.shardsWithSlots && !owned.has(index))
+  const masters = cluster.shards
+    .filter(({ index }) => index < cluster.shardsWithSlots && !owned.has(index))
     .flatMap((shard) => shard.nodes.find(isNew) ?? []);
   return masters.map((master) => ({
     master,
-    standing: 'stuck',
+    availability: 'stuck',
     reason: 'forgotten',
     slots: Math.round(unclaimed / masters.length),
     replicas: [],

@@ -27,8 +27,8 @@ export function nodesMarked(
 }
 
 /** Returns the abnormal nodes, worst first. */
-export function exceptionsOf(standing: Pick<ClusterStatus, 'marks'>): readonly number[] {
-  return WORST_FIRST.flatMap((mark) => nodesMarked(standing, mark));
+export function exceptionsOf(status: Pick<ClusterStatus, 'marks'>): readonly number[] {
+  return WORST_FIRST.flatMap((mark) => nodesMarked(status, mark));
 }
 
 /**
@@ -66,11 +66,11 @@ export function nearestNode(
  */
 export function tappedNode(
   places: readonly NodePosition[],
-  standing: Pick<ClusterStatus, 'marks'>,
+  status: Pick<ClusterStatus, 'marks'>,
   at: Point,
 ): number | null {
   for (const mark of WORST_FIRST) {
-    const marked = nodesMarked(standing, mark).flatMap((node) => places[node] ?? []);
+    const marked = nodesMarked(status, mark).flatMap((node) => places[node] ?? []);
     const node = nearestNode(marked, at, FINGER_PX);
     if (node !== null) return node;
   }

@@ -28,7 +28,7 @@ export interface LargeCluster {
    * are the same.
    */
   readonly siteOf: Uint8Array;
-  readonly homeOf: Uint8Array;
+  readonly homeSiteOf: Uint8Array;
   readonly cards: readonly NodeSummary[];
   readonly shards: readonly ShardSummary[];
   readonly isCluster: boolean;
@@ -38,10 +38,10 @@ export interface LargeCluster {
 
 const SUBNETS_MAX = 6;
 
-type CrowdSetup = Pick<RunSetup, 'network' | 'processes' | 'config' | 'shards'>;
+type LargeSetup = Pick<RunSetup, 'network' | 'processes' | 'config' | 'shards'>;
 
-export function groupCrowd(
-  setup: CrowdSetup,
+export function groupLargeCluster(
+  setup: LargeSetup,
   { nodes: cards, shards }: Pick<RunSummary, 'nodes' | 'shards'>,
 ): LargeCluster {
   const ofHost = setup.network.sites?.ofHost;
@@ -64,7 +64,7 @@ export function groupCrowd(
     by: sites.length < 2 ? 'none' : subnets === null ? 'site' : 'address',
     sites,
     siteOf,
-    homeOf: Uint8Array.from(cards, (card) => siteOf[firstOf(card, shards)] ?? 0),
+    homeSiteOf: Uint8Array.from(cards, (card) => siteOf[firstOf(card, shards)] ?? 0),
     cards,
     shards,
     isCluster: hasSlots(setup),
@@ -117,6 +117,6 @@ export function hasShardColours({ by, cards }: LargeCluster): boolean {
 }
 
 /** Returns the argument for `shardMark` that gives a node's hue and pattern. */
-export function tintOf(crowd: LargeCluster, node: number): number {
-  return (hasShardColours(crowd) ? crowd.cards[node]?.shard : crowd.homeOf[node]) ?? -1;
+export function tintOf(cluster: LargeCluster, node: number): number {
+  return (hasShardColours(cluster) ? cluster.cards[node]?.shard : cluster.homeSiteOf[node]) ?? -1;
 }

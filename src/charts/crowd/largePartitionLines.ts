@@ -7,7 +7,7 @@ import { polygonHull } from 'd3-polygon';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 import type { Point } from '../stage/stagePick.ts';
 import { layoutPartitionLine, type PartitionLine } from '../stage/partitionLines.ts';
-import type { CrowdView } from './camera.ts';
+import type { LargeView } from './camera.ts';
 import type { LargeCluster } from './groupCrowd.ts';
 
 type Ends = Pick<LinkFault, 'from' | 'to'>;
@@ -20,8 +20,8 @@ const FENCE_PITCH_MIN = 24;
 const HANDLE_SHARE = 0.5;
 
 export function layoutLargePartitionLines(
-  crowd: LargeCluster,
-  view: CrowdView,
+  cluster: LargeCluster,
+  view: LargeView,
   fault: Ends,
 ): readonly PartitionLine[] {
   const { from, to } = fault;
@@ -32,9 +32,9 @@ export function layoutLargePartitionLines(
     const wall = hasRoom ? layoutPartitionLine(view, from, to) : null;
     return wall === null ? [] : [wall];
   }
-  const isOfSites = [from, to].every((group) => isWholeSites(crowd, group));
+  const isOfSites = [from, to].every((group) => isWholeSites(cluster, group));
   const line = isOfSites ? null : lineBetween(view, fault);
-  return line === null ? betweenSites(crowd, view, fault) : [line];
+  return line === null ? betweenSites(cluster, view, fault) : [line];
 }
 
 function isWholeSites({ sites, siteOf }: LargeCluster, group: readonly number[]): boolean {
@@ -43,7 +43,7 @@ function isWholeSites({ sites, siteOf }: LargeCluster, group: readonly number[])
   return nodes.length === group.length;
 }
 
-function lineBetween(view: CrowdView, { from, to }: Ends): PartitionLine | null {
+function lineBetween(view: LargeView, { from, to }: Ends): PartitionLine | null {
   // Shrink each node's circle and rings to a point, so that a partition line fits between any two
   // nodes, however close they are.
   const places = view.places.map((place) => ({ ...place, radius: -1.8 }));
@@ -57,7 +57,7 @@ function lineBetween(view: CrowdView, { from, to }: Ends): PartitionLine | null 
  * is also one parallel to an edge of either group's convex hull. In a dense layout, few other
  * directions work.
  */
-function acrossEdges({ places }: CrowdView, group: readonly number[]): readonly Point[] {
+function acrossEdges({ places }: LargeView, group: readonly number[]): readonly Point[] {
   const points = group
     .flatMap((node) => places[node] ?? [])
     .map(({ x, y }): [number, number] => [x, y]);
@@ -75,7 +75,7 @@ function acrossEdges({ places }: CrowdView, group: readonly number[]): readonly 
 
 function betweenSites(
   { sites }: LargeCluster,
-  view: CrowdView,
+  view: LargeView,
   { from, to }: Ends,
 ): readonly PartitionLine[] {
   const [near, far] = [new Set(from), new Set(to)];

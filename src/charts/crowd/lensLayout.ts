@@ -8,7 +8,7 @@ import type { ShardStatus, ClusterStatus } from './ClusterStatus.ts';
 
 export interface LensLayout extends StageLayout {
   /** The x coordinate of the partition line that splits the shard, or null if there is none. */
-  readonly wallX: number | null;
+  readonly partitionX: number | null;
 }
 
 const RADIUS_MAX = 24;
@@ -22,14 +22,14 @@ const STRIDE_MAX_PX = 170;
  * shard, returns the node's original shard, or null.
  */
 export function shardOfNode(
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   { shards }: ClusterStatus,
   node: number,
 ): ShardStatus | null {
-  const began = crowd.cards[node]?.shard ?? -1;
+  const began = cluster.cards[node]?.shard ?? -1;
   return (
     shards.find(({ master, replicas }) => master === node || replicas.includes(node)) ??
-    shards.find(({ master }) => crowd.cards[master]?.shard === began) ??
+    shards.find(({ master }) => cluster.cards[master]?.shard === began) ??
     null
   );
 }
@@ -39,14 +39,14 @@ export function shardOfNode(
  * in the shard and has not joined another shard.
  */
 export function membersOf(
-  crowd: LargeCluster,
-  standing: ClusterStatus,
+  cluster: LargeCluster,
+  status: ClusterStatus,
   node: number,
 ): readonly number[] {
-  const shard = shardOfNode(crowd, standing, node);
+  const shard = shardOfNode(cluster, status, node);
   if (shard === null) return [node];
-  const began = crowd.shards[crowd.cards[shard.master]?.shard ?? -1]?.nodes ?? [];
-  const others = began.filter((one) => shardOfNode(crowd, standing, one) === shard);
+  const began = cluster.shards[cluster.cards[shard.master]?.shard ?? -1]?.nodes ?? [];
+  const others = began.filter((one) => shardOfNode(cluster, status, one) === shard);
   return [...new Set([shard.master, ...shard.replicas, ...others])];
 }
 
@@ -80,7 +80,7 @@ export function layoutLens(cast: LensCast, width: number, height: number): LensL
     height,
     places,
     byNode,
-    wallX: beyond > 0 ? xAt(beyond - 0.5) : null,
+    partitionX: beyond > 0 ? xAt(beyond - 0.5) : null,
     clients: { x: 0, y: 0 },
     detail: 'full',
     arrangement: 'grid',

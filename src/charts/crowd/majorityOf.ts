@@ -3,7 +3,7 @@
  * rest.
  */
 import type { LinkFault } from '../../protocol/WorldInput.ts';
-import type { CrowdNodes } from './CrowdNodes.ts';
+import type { NodeFields } from './CrowdNodes.ts';
 import { sidesOf } from './sidesOf.ts';
 
 export interface Majority {
@@ -19,18 +19,18 @@ export interface Majority {
  *   majority side
  */
 export function majorityOf(
-  nodes: CrowdNodes,
+  nodes: NodeFields,
   voters: readonly number[],
   faults: readonly LinkFault[],
 ): Majority {
   const { count, sideOf, canTalk } = sidesOf(nodes.all.length, faults);
-  const heardOf = (who: readonly number[]): readonly number[] => {
+  const reachableBy = (who: readonly number[]): readonly number[] => {
     const own = Array.from({ length: count }, () => 0);
     for (const node of who) own[sideOf[node] ?? 0] = (own[sideOf[node] ?? 0] ?? 0) + 1;
     return own.map((_, side) => own.reduce((sum, n, to) => sum + (canTalk(side, to) ? n : 0), 0));
   };
-  const running = heardOf(voters.filter((node) => !nodes.isOut(node)));
-  const totals = heardOf(nodes.all);
+  const running = reachableBy(voters.filter((node) => !nodes.isOut(node)));
+  const totals = reachableBy(nodes.all);
   const worth = running.map((have, side) => have * (nodes.all.length + 1) + (totals[side] ?? 0));
   const best = worth.indexOf(Math.max(...worth));
   const need = Math.floor(voters.length / 2) + 1;

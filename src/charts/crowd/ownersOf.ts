@@ -5,12 +5,12 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
-import type { CrowdNodes } from './CrowdNodes.ts';
+import type { NodeFields } from './CrowdNodes.ts';
 import type { LargeCluster } from './groupCrowd.ts';
 
 export function ownersOf(
   { cards }: LargeCluster,
-  nodes: CrowdNodes,
+  nodes: NodeFields,
   failovers: readonly FailoverPhases[],
 ): readonly number[] {
   const claiming = nodes.all.filter((node) => nodes.isMaster(node) && nodes.slots(node) > 0);
@@ -22,8 +22,8 @@ export function ownersOf(
   );
   // Map each promoted replica to the master that it replaced, because after replica migration it
   // can be promoted in a shard other than its original one.
-  const former = new Map(won.map(({ winner, master }) => [winner, master]));
-  const shardOf = (node: number): number | undefined => cards[former.get(node) ?? node]?.shard;
+  const previous = new Map(won.map(({ winner, master }) => [winner, master]));
+  const shardOf = (node: number): number | undefined => cards[previous.get(node) ?? node]?.shard;
   const greatest = new Map<number | undefined, number>();
   for (const node of claiming)
     greatest.set(shardOf(node), Math.max(epochOf(node), greatest.get(shardOf(node)) ?? 0));

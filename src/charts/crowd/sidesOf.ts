@@ -23,12 +23,12 @@ export function sidesOf(nodeCount: number, faults: readonly LinkFault[]): Sides 
     const ends = new Uint8Array(nodeCount);
     for (const node of from) ends[node] = FROM;
     for (const node of to) ends[node] = (ends[node] ?? 0) | TO;
-    const [former, numbers] = [sides, new Map<number, number>()];
+    const [previous, numbers] = [sides, new Map<number, number>()];
     sides = [];
     for (let node = 0; node < nodeCount; node++) {
       const [side, end] = [sideOf[node] ?? 0, ends[node] ?? 0];
       const key = side * 4 + end;
-      if (!numbers.has(key)) numbers.set(key, sides.push([...(former[side] ?? []), end]) - 1);
+      if (!numbers.has(key)) numbers.set(key, sides.push([...(previous[side] ?? []), end]) - 1);
       sideOf[node] = numbers.get(key) ?? 0;
     }
   }

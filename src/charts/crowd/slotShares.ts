@@ -5,20 +5,20 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ShardStatus } from './ClusterStatus.ts';
 
-type SlotShares = Readonly<Record<ShardStatus['standing'] | 'unowned', number>>;
+type SlotShares = Readonly<Record<ShardStatus['availability'] | 'unowned', number>>;
 
 export function slotShares(shards: readonly ShardStatus[]): SlotShares {
   const shares = { served: 0, refused: 0, waits: 0, stuck: 0 };
-  for (const { standing, slots } of shards) shares[standing] += slots;
+  for (const { availability, slots } of shards) shares[availability] += slots;
   const owned = shares.served + shares.refused + shares.waits + shares.stuck;
   return { ...shares, unowned: Math.max(0, SLOT_COUNT - owned) };
 }
 
 export function mastersThat(
-  standing: ShardStatus['standing'],
+  availability: ShardStatus['availability'],
   shards: readonly ShardStatus[],
 ): readonly number[] {
-  return shards.filter((shard) => shard.standing === standing).map(({ master }) => master);
+  return shards.filter((shard) => shard.availability === availability).map(({ master }) => master);
 }
 
 /**
@@ -32,8 +32,9 @@ export function unevenShards(shards: readonly ShardStatus[]): {
   readonly usual: number;
   readonly uneven: readonly ShardStatus[];
 } {
-  const usual = shards.map(({ slots }) => slots).toSorted((a, b) => a - b)[shards.length >> 1] ?? 0;
-  const offBy = ({ slots }: ShardStatus): number => Math.abs(slots - usual);
-  const uneven = shards.filter((shard) => offBy(shard) > Math.max(1, usual * UNEVEN_SHARE));
-  return { usual, uneven: uneven.toSorted((a, b) => offBy(b) - offBy(a)) };
+  const typical =
+    shards.map(({ slots }) => slots).toSorted((a, b) => a - b)[shards.length >> 1] ?? 0;
+  const offBy = ({ slots }: ShardStatus): number => Math.abs(slots - typical);
+  const uneven = shards.filter((shard) => offBy(shard) > Math.max(1, typical * UNEVEN_SHARE));
+  return { usual: typical, uneven: uneven.toSorted((a, b) => offBy(b) - offBy(a)) };
 }

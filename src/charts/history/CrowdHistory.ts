@@ -5,7 +5,7 @@
  */
 import { NodeField } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import { CrowdNodes } from '../crowd/CrowdNodes.ts';
+import { NodeFields } from '../crowd/CrowdNodes.ts';
 import type { LargeCluster } from '../crowd/groupCrowd.ts';
 import type { ShardStatus, ClusterStatus } from '../crowd/ClusterStatus.ts';
 import { clusterStatusOf } from '../crowd/clusterStatusOf.ts';
@@ -47,8 +47,8 @@ export interface Stuck {
   readonly slots: number;
 }
 
-export class CrowdHistory {
-  readonly crowd: LargeCluster;
+export class LargeClusterHistory {
+  readonly cluster: LargeCluster;
   readonly sites: readonly SiteTracks[];
   /**
    * Number of shards that are waiting for an election, with one time series for each site in which
@@ -73,12 +73,12 @@ export class CrowdHistory {
   private resumedUs = -1;
   private isStale = true;
 
-  constructor(setup: TracedSetup, crowd: LargeCluster) {
-    this.crowd = crowd;
-    this.traced = new TracedNodes(setup, crowd);
-    this.waiting = crowd.sites.map(() => new SpanTrack());
-    this.sites = crowd.sites.map(() => ({
-      served: crowd.sites.map(() => new SpanTrack()),
+  constructor(setup: TracedSetup, cluster: LargeCluster) {
+    this.cluster = cluster;
+    this.traced = new TracedNodes(setup, cluster);
+    this.waiting = cluster.sites.map(() => new SpanTrack());
+    this.sites = cluster.sites.map(() => ({
+      served: cluster.sites.map(() => new SpanTrack()),
       refusing: new SpanTrack(),
       unaware: new SpanTrack(),
       minority: new SpanTrack(),
@@ -93,7 +93,7 @@ export class CrowdHistory {
   resume(present: Present): void {
     this.traced.resume(present);
     this.sinceUs = this.resumedUs = present.atUs;
-    this.judge();
+    this.evaluate();
     // Discard the recorded master failures. When the history resumes from a snapshot, the failure
     // times of masters that are already down are unknown.
     this.losses.waves.length = 0;
@@ -102,9 +102,9 @@ export class CrowdHistory {
   take(event: TraceEvent): void {
     if (event.atUs <= this.resumedUs) return;
     const isLater = event.atUs - this.sinceUs >= TOGETHER_US;
-    if (isLater) this.judge();
+    if (isLater) this.evaluate();
     if (event.kind === 'node.pfail' || event.kind === 'node.fail')
-      this.losses.doubt(numberFact(event, 'subject'), event);
+      this.losses.notePfail(numberFact(event, 'subject'), event);
     if (!this.traced.take(event)) return;
     this.isStale = true;
     if (isLater) this.sinceUs = event.atUs;
@@ -113,36 +113,39 @@ export class CrowdHistory {
   /**
    * Recomputes the cluster status after the last consumed event, and appends it to the time series.
    */
-  judge(): void {
+  evaluate(): void {
     if (!this.isStale) return;
     this.isStale = false;
     this.version++;
     const { fields, cuts } = this.traced;
-    const standing = clusterStatusOf(this.crowd, fields, { faults: cuts, failovers: [], nowUs: 0 });
-    const waiting = standing.shards.filter((shard) => shard.standing === 'waits');
-    const stuck = standing.shards.filter((shard) => shard.standing === 'stuck');
-    this.countSites(standing);
-    this.countByHome(this.waiting, waiting);
+    const status = clusterStatusOf(this.cluster, fields, { faults: cuts, failovers: [], nowUs: 0 });
+    const waiting = status.shards.filter((shard) => shard.availability === 'waits');
+    const stuck = status.shards.filter((shard) => shard.availability === 'stuck');
+    this.countSites(status);
+    this.countByHomeSite(this.waiting, waiting);
     this.noteStuck(stuck);
     this.most.masterless = Math.max(this.most.masterless, waiting.length + stuck.length);
-    this.losses.judge(standing.shards, this.sinceUs);
+    this.losses.evaluate(status.shards, this.sinceUs);
   }
 
   private countSites({ shards, sites, cutOff }: ClusterStatus): void {
-    const { siteOf, cards } = this.crowd;
-    const nodes = new CrowdNodes(this.traced.fields, cards.length);
+    const { siteOf, cards } = this.cluster;
+    const nodes = new NodeFields(this.traced.fields, cards.length);
     for (const [site, tracks] of this.sites.entries()) {
       const here = shards.filter(({ master }) => siteOf[master] === site);
-      const served = here.filter(({ standing }) => standing === 'served');
-      this.countByHome(tracks.served, served);
-      this.count(tracks.refusing, here.filter(({ standing }) => standing === 'refused').length);
+      const served = here.filter(({ availability }) => availability === 'served');
+      this.countByHomeSite(tracks.served, served);
+      this.count(
+        tracks.refusing,
+        here.filter(({ availability }) => availability === 'refused').length,
+      );
       // The partitioned masters include those that have been replaced but have not learned of the
       // failover yet.
-      const behind = (this.crowd.sites[site]?.nodes ?? []).filter(
+      const behind = (this.cluster.sites[site]?.nodes ?? []).filter(
         (node) => cutOff[node] === 1 && nodes.isUp(node) && nodes.isMaster(node),
       );
       const unaware = behind.filter(
-        (node) => !this.crowd.isCluster || nodes.read(node, NodeField.clusterOk) === 1,
+        (node) => !this.cluster.isCluster || nodes.read(node, NodeField.clusterOk) === 1,
       );
       this.count(tracks.unaware, unaware.length);
       this.count(tracks.minority, behind.length - unaware.length);
@@ -161,10 +164,10 @@ export class CrowdHistory {
     this.stuck.open(this.sinceUs, this.stuckOnes.length - 1, -1);
   }
 
-  private countByHome(tracks: readonly SpanTrack[], shards: readonly ShardStatus[]): void {
-    const { homeOf } = this.crowd;
+  private countByHomeSite(tracks: readonly SpanTrack[], shards: readonly ShardStatus[]): void {
+    const { homeSiteOf } = this.cluster;
     for (const [home, track] of tracks.entries())
-      this.count(track, shards.filter(({ master }) => homeOf[master] === home).length);
+      this.count(track, shards.filter(({ master }) => homeSiteOf[master] === home).length);
   }
 
   private count(track: SpanTrack, count: number): void {
@@ -177,6 +180,6 @@ export function countAt(track: SpanTrack, atUs: number): number {
   return track.values[track.indexAt(atUs)] ?? 0;
 }
 
-export function stuckAt({ stuck, stuckOnes }: CrowdHistory, atUs: number): Stuck | null {
+export function stuckAt({ stuck, stuckOnes }: LargeClusterHistory, atUs: number): Stuck | null {
   return stuckOnes[stuck.values[stuck.indexAt(atUs)] ?? -1] ?? null;
 }

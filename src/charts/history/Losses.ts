@@ -28,18 +28,20 @@ export class Losses {
   private readonly open = new Map<number, Loss>();
   private isWaiting = false;
 
-  judge(shards: readonly ShardStatus[], atUs: number): void {
-    const standings = new Map(shards.map(({ master, standing }) => [master, standing]));
+  evaluate(shards: readonly ShardStatus[], atUs: number): void {
+    const availabilities = new Map(
+      shards.map(({ master, availability }) => [master, availability]),
+    );
     const isLost = (master: number): boolean =>
-      standings.get(master) === 'waits' || standings.get(master) === 'stuck';
+      availabilities.get(master) === 'waits' || availabilities.get(master) === 'stuck';
     for (const [master, loss] of this.open) {
       if (isLost(master)) continue;
-      Object.assign(loss, { endAtUs: atUs, isReplaced: !standings.has(master) });
+      Object.assign(loss, { endAtUs: atUs, isReplaced: !availabilities.has(master) });
       this.open.delete(master);
     }
     for (const { master } of shards)
       if (isLost(master) && !this.open.has(master)) this.begin(master, atUs);
-    this.isWaiting = shards.some(({ standing }) => standing === 'waits');
+    this.isWaiting = shards.some(({ availability }) => availability === 'waits');
   }
 
   /**
@@ -52,7 +54,7 @@ export class Losses {
       .map(({ master }) => master);
   }
 
-  doubt(subject: number, { kind, atUs }: TraceEvent): void {
+  notePfail(subject: number, { kind, atUs }: TraceEvent): void {
     const loss = this.open.get(subject);
     if (loss === undefined) return;
     loss.pfailAtUs = Math.min(loss.pfailAtUs, atUs);

@@ -40,10 +40,10 @@ export class TracedNodes {
   cuts: readonly LinkFault[] = [];
   private readonly isCluster: boolean;
 
-  constructor(setup: TracedSetup, crowd: LargeCluster) {
-    this.fields = new Float64Array(crowd.cards.length * NodeField.size);
-    this.isCluster = crowd.isCluster;
-    for (const card of crowd.cards) this.begin(card, setup, crowd);
+  constructor(setup: TracedSetup, cluster: LargeCluster) {
+    this.fields = new Float64Array(cluster.cards.length * NodeField.size);
+    this.isCluster = cluster.isCluster;
+    for (const card of cluster.cards) this.begin(card, setup, cluster);
   }
 
   /** Initializes the state from a frame instead of replaying the events that led to it. */
@@ -146,9 +146,9 @@ export class TracedNodes {
   /** @returns whether the value changed */
   private write(node: number, field: number, value: number): boolean {
     const at = node * NodeField.size + field;
-    const isNews = this.fields[at] !== value;
+    const hasChanged = this.fields[at] !== value;
     this.fields[at] = value;
-    return isNews;
+    return hasChanged;
   }
 }
 

@@ -11,7 +11,7 @@ const BAND_MAX_PX = 40;
  */
 const LANE_PX = 18;
 
-export function layoutCrowdRows(size: {
+export function layoutLargeRows(size: {
   readonly heightPx: number;
   readonly sites: number;
   readonly lanes: number;
@@ -30,7 +30,7 @@ export function layoutCrowdRows(size: {
   const lanesPx = size.lanes === 0 ? 0 : below.lanes.heightPx;
   return {
     ...below,
-    crowd: {
+    cluster: {
       sites: Array.from({ length: size.sites }, (_, at) => band(at)),
       masterless: band(size.sites),
     },

@@ -3,7 +3,7 @@
  * over to.
  */
 import { NodeField, ReplLink } from '../../protocol/Frame.ts';
-import type { CrowdNodes } from '../crowd/CrowdNodes.ts';
+import type { NodeFields } from '../crowd/CrowdNodes.ts';
 import type { ClusterStatus } from '../crowd/ClusterStatus.ts';
 
 export const REPLICA_STATES = ['inStep', 'behind', 'copying', 'unlinked', 'down'] as const;
@@ -23,7 +23,7 @@ export interface ReplicaGroups {
 /** A replica is listed as lagging if its lag exceeds this. */
 export const BEHIND_US = 1_000_000;
 
-export function groupReplicas(nodes: CrowdNodes, { shards, cutOff }: ClusterStatus): ReplicaGroups {
+export function groupReplicas(nodes: NodeFields, { shards, cutOff }: ClusterStatus): ReplicaGroups {
   const all = nodes.all.filter((node) => !nodes.isMaster(node) && !nodes.isSentinel(node));
   const lagUs = (node: number): number => nodes.read(node, NodeField.lagUs);
   const states = new Map(all.map((node) => [node, stateOf(nodes, cutOff, node)]));
@@ -31,8 +31,8 @@ export function groupReplicas(nodes: CrowdNodes, { shards, cutOff }: ClusterStat
   const isCopy = (node: number): boolean =>
     states.get(node) === 'inStep' || states.get(node) === 'behind';
   const alone = shards.filter(
-    ({ standing, replicas }) =>
-      (standing === 'served' || standing === 'refused') && !replicas.some(isCopy),
+    ({ availability, replicas }) =>
+      (availability === 'served' || availability === 'refused') && !replicas.some(isCopy),
   );
   return {
     replicas: {
@@ -50,7 +50,7 @@ export function groupReplicas(nodes: CrowdNodes, { shards, cutOff }: ClusterStat
  * A link across a partition or to a dead master is reported as connected until it times out,
  * although it carries no data.
  */
-function stateOf(nodes: CrowdNodes, cutOff: Uint8Array, node: number): ReplicaState {
+function stateOf(nodes: NodeFields, cutOff: Uint8Array, node: number): ReplicaState {
   if (nodes.isOut(node)) return 'down';
   const master = nodes.read(node, NodeField.master);
   if (nodes.isOut(master) || cutOff[master] !== cutOff[node]) return 'unlinked';

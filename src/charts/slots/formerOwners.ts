@@ -2,7 +2,7 @@
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { parseRanges } from './slotRanges.ts';
 
-export interface FormerOwner {
+export interface PreviousOwner {
   /** The owner's node index, or -1 if the slot was unassigned. */
   readonly node: number;
   readonly untilUs: number;
@@ -12,11 +12,11 @@ export interface FormerOwner {
  * @param untilUs the current time; later events are ignored
  * @returns the owners, latest first
  */
-export function formerOwners(
+export function previousOwners(
   events: readonly TraceEvent[],
   slot: number,
   untilUs: number,
-): readonly FormerOwner[] {
+): readonly PreviousOwner[] {
   return events
     .filter(({ kind, atUs, facts }) => {
       return kind === 'slots.owned' && atUs <= untilUs && holds(String(facts['ranges']), slot);

@@ -45,8 +45,8 @@ export function layoutPartitionLine(
   const b = pick(to);
   if (a.length === 0 || b.length === 0) return null;
   const gap = widestGap(a, b, directions);
-  if (gap && gap.width > 0) return lineWall(layout, gap, [...a, ...b]);
-  return fenceWall(layout, a.length <= b.length ? a : b, a.length <= b.length ? 1 : -1);
+  if (gap && gap.width > 0) return straightLine(layout, gap, [...a, ...b]);
+  return enclosingLine(layout, a.length <= b.length ? a : b, a.length <= b.length ? 1 : -1);
 }
 
 interface Gap {
@@ -91,7 +91,11 @@ function reach(place: NodePosition): number {
  * Returns the partition line through the gap between two groups. It spans the whole drawing if
  * every node is in one of the groups, and otherwise only the two groups.
  */
-function lineWall(layout: StageLayout, gap: Gap, parted: readonly NodePosition[]): PartitionLine {
+function straightLine(
+  layout: StageLayout,
+  gap: Gap,
+  parted: readonly NodePosition[],
+): PartitionLine {
   const { across, at } = gap;
   const base = { x: across.x * at, y: across.y * at };
   const run = { x: -across.y, y: across.x };
@@ -104,14 +108,14 @@ function lineWall(layout: StageLayout, gap: Gap, parted: readonly NodePosition[]
     ? high
     : Math.min(high, Math.max(...parted.map((one) => along(one, run) + far(one))));
   const ends = [t0, t1].map((t) => ({ x: base.x + run.x * t, y: base.y + run.y * t }));
-  return { shape: 'line', points: ends, handle: freest(layout, ends), across };
+  return { shape: 'line', points: ends, handle: handlePosition(layout, ends), across };
 }
 
 /**
  * Chooses the position of a partition line's drag handle: the point on the line that is furthest
  * from the nodes and clients, avoiding the line's ends.
  */
-function freest(layout: StageLayout, ends: readonly Point[]): Point {
+function handlePosition(layout: StageLayout, ends: readonly Point[]): Point {
   const [a, b] = ends;
   if (!a || !b) return { x: 0, y: 0 };
   const busy = [...layout.places, layout.clients];
@@ -146,7 +150,7 @@ function clip(base: Point, run: Point, width: number, height: number): readonly 
   return [low, high];
 }
 
-function fenceWall(
+function enclosingLine(
   layout: StageLayout,
   group: readonly NodePosition[],
   sign: number,

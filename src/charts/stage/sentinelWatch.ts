@@ -32,8 +32,8 @@ export function majorityGauge(view: SentinelView, isGone: IsGone): VoteGauge {
   return voteGauge([own === node ? 'yes' : own < 0 ? 'open' : 'spent', ...others], votesNeeded);
 }
 
-function opinion({ node, isDown }: PeerView, hasSaidYes: boolean, isGone: IsGone): Segment {
-  if (hasSaidYes) return 'yes';
+function opinion({ node, isDown }: PeerView, hasAgreed: boolean, isGone: IsGone): Segment {
+  if (hasAgreed) return 'yes';
   return isDown || node < 0 || isGone(node) ? 'gone' : 'open';
 }
 
@@ -44,8 +44,8 @@ function opinion({ node, isDown }: PeerView, hasSaidYes: boolean, isGone: IsGone
 export function sdownViews(views: readonly SentinelView[]): readonly SentinelView[] {
   const best = new Map<number, SentinelView>();
   for (const view of views) {
-    const former = best.get(view.master);
-    if (view.isSdown && (former === undefined || weightOf(view) > weightOf(former)))
+    const previous = best.get(view.master);
+    if (view.isSdown && (previous === undefined || weightOf(view) > weightOf(previous)))
       best.set(view.master, view);
   }
   return [...best.values()];

@@ -281,13 +281,13 @@ function unitCorners(count: number): readonly { readonly x: number; readonly y: 
     const angle = start + (2 * Math.PI * k) / count;
     return { x: Math.cos(angle), y: Math.sin(angle) };
   });
-  const stretch = (values: readonly number[]) => {
+  const extentOf = (values: readonly number[]) => {
     const low = Math.min(...values);
     const high = Math.max(...values);
     return (value: number) => (high - low < 1e-6 ? 0 : ((value - low) / (high - low)) * 2 - 1);
   };
-  const x = stretch(raw.map((corner) => corner.x));
-  const y = stretch(raw.map((corner) => corner.y));
+  const x = extentOf(raw.map((corner) => corner.x));
+  const y = extentOf(raw.map((corner) => corner.y));
   return raw.map((corner) => ({ x: x(corner.x), y: y(corner.y) }));
 }
 

@@ -98,13 +98,13 @@ export function sidesOfStroke(
 
 function isInside(at: Point, stroke: readonly Point[]): boolean {
   let inside = false;
-  let former = stroke[stroke.length - 1];
+  let previous = stroke[stroke.length - 1];
   for (const point of stroke) {
-    if (former && point.y > at.y !== former.y > at.y) {
-      const x = ((former.x - point.x) * (at.y - point.y)) / (former.y - point.y) + point.x;
+    if (previous && point.y > at.y !== previous.y > at.y) {
+      const x = ((previous.x - point.x) * (at.y - point.y)) / (previous.y - point.y) + point.x;
       if (at.x < x) inside = !inside;
     }
-    former = point;
+    previous = point;
   }
   return inside;
 }

@@ -16,14 +16,14 @@ type RankedEvent = Pick<TraceEvent, 'kind' | 'facts' | 'atUs'>;
 
 export class SeverityTrack {
   /** The highest severity in each bucket plus 1, or 0 if it has no events. */
-  private readonly gravest = new Uint8Array(BUCKETS);
-  private stretchUs = FIRST_BUCKET_US;
+  private readonly maxSeverity = new Uint8Array(BUCKETS);
+  private bucketUs = FIRST_BUCKET_US;
 
   add(event: RankedEvent): void {
-    while (event.atUs >= this.stretchUs * BUCKETS) this.halve();
-    const at = Math.max(0, Math.floor(event.atUs / this.stretchUs));
+    while (event.atUs >= this.bucketUs * BUCKETS) this.halve();
+    const at = Math.max(0, Math.floor(event.atUs / this.bucketUs));
     const severity = eventSeverity(event) + 1;
-    if (severity > (this.gravest[at] ?? 0)) this.gravest[at] = severity;
+    if (severity > (this.maxSeverity[at] ?? 0)) this.maxSeverity[at] = severity;
   }
 
   /**
@@ -33,11 +33,11 @@ export class SeverityTrack {
   bins(headUs: number, count: number): Uint8Array {
     const out = new Uint8Array(count);
     const run = Math.max(1, headUs);
-    const last = Math.min(BUCKETS - 1, Math.floor(run / this.stretchUs));
+    const last = Math.min(BUCKETS - 1, Math.floor(run / this.bucketUs));
     for (let at = 0; at <= last; at++) {
-      const severity = this.gravest[at] ?? 0;
+      const severity = this.maxSeverity[at] ?? 0;
       if (severity === 0) continue;
-      const bin = Math.min(count - 1, Math.floor((((at + 0.5) * this.stretchUs) / run) * count));
+      const bin = Math.min(count - 1, Math.floor((((at + 0.5) * this.bucketUs) / run) * count));
       if (severity > (out[bin] ?? 0)) out[bin] = severity;
     }
     return out;
@@ -46,8 +46,11 @@ export class SeverityTrack {
   /** Merges pairs of buckets, which doubles the bucket length. */
   private halve(): void {
     for (let at = 0; at < BUCKETS / 2; at++)
-      this.gravest[at] = Math.max(this.gravest[at * 2] ?? 0, this.gravest[at * 2 + 1] ?? 0);
-    this.gravest.fill(0, BUCKETS / 2);
-    this.stretchUs *= 2;
+      this.maxSeverity[at] = Math.max(
+        this.maxSeverity[at * 2] ?? 0,
+        this.maxSeverity[at * 2 + 1] ?? 0,
+      );
+    this.maxSeverity.fill(0, BUCKETS / 2);
+    this.bucketUs *= 2;
   }
 }

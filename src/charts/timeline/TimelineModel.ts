@@ -147,12 +147,12 @@ export function readRole(value: number): { readonly shard: number; readonly isMa
 /**
  * Creates an empty timeline model with one row (lane) per node, in shard order.
  *
- * @param areStrangers whether the nodes boot as masters without slots, regardless of their names
+ * @param startsUnjoined whether the nodes boot as masters without slots, regardless of their names
  * @param only the nodes that get a row; defaults to all
  */
 export function createTimelineModel(
   run: Pick<RunSummary, 'nodes' | 'shards'>,
-  areStrangers = false,
+  startsUnjoined = false,
   only?: readonly number[],
 ): TimelineModel {
   const order = run.shards.flatMap((shard) => [...shard.nodes]);
@@ -162,7 +162,7 @@ export function createTimelineModel(
   const lanes = (only ?? order).flatMap((index) => {
     const card = cards.get(index);
     if (card === undefined) return [];
-    const isMaster = holdsData(card) && (areStrangers || !card.name.includes('/'));
+    const isMaster = holdsData(card) && (startsUnjoined || !card.name.includes('/'));
     return [createLane(card, isMaster)];
   });
   const laneOfNode: number[] = [];

@@ -4,7 +4,7 @@
  */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import { Belief, beliefOf, believe, numberFact, setBelief } from './beliefs.ts';
+import { Belief, beliefOf, recordFlag, numberFact, setBelief } from './beliefs.ts';
 import { ElectionSpan, VoteMark, type NodeLane, type TimelineModel } from './TimelineModel.ts';
 
 /** @param lane the timeline row of the Sentinel that emitted the event */
@@ -13,13 +13,13 @@ export function appendSentinelEvent(
   event: TraceEvent,
   lane: NodeLane | undefined,
 ): void {
-  const told = event.facts['event'] as SentinelEvent;
-  if (lane !== undefined) onOwnStep(lane, event, told);
-  switch (told) {
+  const eventName = event.facts['event'] as SentinelEvent;
+  if (lane !== undefined) onOwnStep(lane, event, eventName);
+  switch (eventName) {
     case '+sdown':
-      return believe(model, event, Belief.sdown);
+      return recordFlag(model, event, Belief.sdown);
     case '+odown':
-      return believe(model, event, Belief.odown);
+      return recordFlag(model, event, Belief.odown);
     case '-odown':
       return onOdownCleared(model, event);
     case '-sdown':
@@ -27,7 +27,7 @@ export function appendSentinelEvent(
     // When the master changes, a Sentinel resets its instances and rediscovers each one as healthy.
     case '+slave':
     case '+sentinel':
-      return believe(model, event, Belief.fine);
+      return recordFlag(model, event, Belief.fine);
     case '+switch-master':
       return onSwitch(model, event);
     default:
@@ -37,7 +37,7 @@ export function appendSentinelEvent(
 /** Handles the end of ODOWN. The Sentinel may still consider the master SDOWN. */
 function onOdownCleared(model: TimelineModel, event: TraceEvent): void {
   const isOdown = beliefOf(model, event.node, numberFact(event, 'subject')) === Belief.odown;
-  if (isOdown) believe(model, event, Belief.sdown);
+  if (isOdown) recordFlag(model, event, Belief.sdown);
 }
 
 /**
@@ -46,14 +46,14 @@ function onOdownCleared(model: TimelineModel, event: TraceEvent): void {
  */
 function onSwitch(model: TimelineModel, event: TraceEvent): void {
   const successor = numberFact(event, 'to');
-  believe(model, event, Belief.fine);
+  recordFlag(model, event, Belief.fine);
   setBelief(model, event, event.node, successor, Belief.fine);
   const to = model.lanes[model.laneOfNode[successor] ?? -1];
   to?.switches.add(event.atUs, event.node, event.seq);
 }
 
-function onOwnStep(lane: NodeLane, { atUs, seq }: TraceEvent, told: SentinelEvent): void {
-  switch (told) {
+function onOwnStep(lane: NodeLane, { atUs, seq }: TraceEvent, eventName: SentinelEvent): void {
+  switch (eventName) {
     case '+try-failover':
       return lane.election.open(atUs, ElectionSpan.votes, seq);
     case '+elected-leader':

@@ -10,7 +10,7 @@ import { FAULT_BY_TRACE, FAULT_ROWS } from '../../protocol/faults/faults.table.t
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { appendSentinelEvent } from './appendSentinelEvent.ts';
-import { Belief, believe, numberFact, setBelief, setCount } from './beliefs.ts';
+import { Belief, recordFlag, numberFact, setBelief, setCount } from './beliefs.ts';
 import { ElectionSpan, readRole, roleValue, VoteMark } from './TimelineModel.ts';
 import type { SpanTrack } from './SpanTrack.ts';
 import type { NodeLane, TimelineModel } from './TimelineModel.ts';
@@ -93,13 +93,13 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
     case 'sentinel.event':
       return appendSentinelEvent(model, event, lane);
     case 'node.pfail':
-      return believe(model, event, Belief.pfail);
+      return recordFlag(model, event, Belief.pfail);
     case 'node.fail':
-      return believe(model, event, Belief.fail);
+      return recordFlag(model, event, Belief.fail);
     case 'node.pfailCleared':
     case 'node.failCleared':
     case 'node.forgotten':
-      return believe(model, event, Belief.fine);
+      return recordFlag(model, event, Belief.fine);
     case 'role.master':
     case 'role.replica':
       return onRole(model, event, lane);

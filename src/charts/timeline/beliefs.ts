@@ -32,7 +32,7 @@ export function beliefOf(model: TimelineModel, observer: number, subject: number
   return model.beliefs.get(observer * SUBJECTS_MAX + subject) ?? Belief.fine;
 }
 
-export function believe(model: TimelineModel, event: TraceEvent, belief: number): void {
+export function recordFlag(model: TimelineModel, event: TraceEvent, belief: number): void {
   const subject = numberFact(event, 'subject');
   if (model.laneOfNode[subject] === undefined) return;
   for (const observer of nodesOf(event)) setBelief(model, event, observer, subject, belief);

@@ -41,9 +41,9 @@ const SENTINEL_SEVERITIES: Readonly<Partial<Record<SentinelEvent, number>>> = {
   '+config-update-from': Severity.quiet,
 };
 
-type Judged = Pick<TraceEvent, 'kind' | 'facts'>;
+type RatedEvent = Pick<TraceEvent, 'kind' | 'facts'>;
 
-export function eventSeverity({ kind, facts }: Judged): number {
+export function eventSeverity({ kind, facts }: RatedEvent): number {
   if (kind.startsWith('fault.')) return Severity.fault;
   if (kind === 'sentinel.event')
     return SENTINEL_SEVERITIES[facts['event'] as SentinelEvent] ?? Severity.note;

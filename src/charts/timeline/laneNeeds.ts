@@ -37,6 +37,6 @@ function isMasterAt({ role }: NodeLane, atUs: number): boolean {
 
 function isWrongAt(lane: NodeLane, atUs: number): boolean {
   const holds = (track: SpanTrack): boolean => track.indexAt(atUs) >= 0;
-  const isDoubted = [lane.pfail, lane.fail, lane.sdown, lane.odown].some(holds);
-  return isDoubted || processAt(lane, atUs) !== ProcessState.up;
+  const isFlagged = [lane.pfail, lane.fail, lane.sdown, lane.odown].some(holds);
+  return isFlagged || processAt(lane, atUs) !== ProcessState.up;
 }

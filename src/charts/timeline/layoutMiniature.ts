@@ -40,15 +40,15 @@ interface Span extends Window {
   readonly value: number;
 }
 
-/** @param areStrangers whether the nodes boot as masters without slots */
+/** @param startsUnjoined whether the nodes boot as masters without slots */
 export function layoutMiniature(
   summary: RunSummary,
   trace: readonly TraceEvent[],
-  areStrangers: boolean,
+  startsUnjoined: boolean,
   verdict: Pick<MiniatureOutcome, 'lost' | 'atRisk' | 'letter' | 'outageUs' | 'isFailing'>,
 ): Miniature {
   const events = trace.filter(({ atUs }) => atUs <= summary.nowUs);
-  const model = createTimelineModel(summary, areStrangers);
+  const model = createTimelineModel(summary, startsUnjoined);
   appendTrace(model, events);
   // Start each node's row at the node's first event. Otherwise the timeline would treat a node that
   // was stopped and restarted at the same instant as newly added.
@@ -174,15 +174,15 @@ function spansOf({ starts, ends, values, count }: SpanTrack): readonly Span[] {
 
 /** Converts spans to thumbnail intervals, merging those that touch at this scale. */
 function intervalsOf(spans: readonly Window[], window: Window): readonly MiniatureInterval[] {
-  const stretches: [number, number][] = [];
+  const intervals: [number, number][] = [];
   for (const { fromUs, toUs } of spans) {
     if (toUs <= window.fromUs || fromUs > window.toUs) continue;
     const [from, to] = [placeOf(fromUs, window), placeOf(toUs, window)];
-    const last = stretches.at(-1);
+    const last = intervals.at(-1);
     if (last !== undefined && from <= last[1] + 4) last[1] = Math.max(last[1], to);
-    else stretches.push([from, to]);
+    else intervals.push([from, to]);
   }
-  return stretches;
+  return intervals;
 }
 
 function marksOf(tracks: readonly MarkTrack[], window: Window, apart: number): readonly number[] {

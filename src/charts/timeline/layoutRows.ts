@@ -14,7 +14,7 @@ export interface TimelineRows {
    * The per-site rows of a large cluster. Such a cluster has per-node rows only for the selected
    * shard.
    */
-  readonly crowd?: CrowdBands;
+  readonly cluster?: SiteBands;
   /** The viewport in which the per-node rows (lanes) scroll. */
   readonly lanes: Row;
   /** The position and height of each node's row, relative to the top of the first node's row. */
@@ -34,7 +34,7 @@ export interface TimelineRows {
   readonly isMerged: boolean;
 }
 
-export interface CrowdBands {
+export interface SiteBands {
   readonly sites: readonly Row[];
   readonly masterless: Row;
 }

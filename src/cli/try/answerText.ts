@@ -17,8 +17,8 @@ import {
 import { describeBasis } from '../../views/runs/describeBasis.ts';
 import {
   captionOf,
-  sayChoice,
-  sayRow,
+  describeChoice,
+  describeSequence,
   formatDistributionInline,
   withRange,
 } from '../../views/runs/describeQuestion.ts';
@@ -29,9 +29,9 @@ function englishWords(): T {
   return translatorFor('en');
 }
 
-export function answerText(inquiry: Experiment): string {
+export function answerText(experiment: Experiment): string {
   const t = englishWords();
-  const { many, search } = inquiry;
+  const { many, search } = experiment;
   const { figures, cases } = metricRows(t, many);
   const tables = cases.map(({ name, choices }) =>
     textTable([
@@ -39,7 +39,7 @@ export function answerText(inquiry: Experiment): string {
       ...choices.map((choice) => [`  ${choice.name}`, ...choice.cells.map(withRange)]),
     ]),
   );
-  const sentences = [...describeAnswer(t, inquiry), ...describeWarnings(t, many)]
+  const sentences = [...describeAnswer(t, experiment), ...describeWarnings(t, many)]
     .map(isolate)
     .join('\n');
   const worst = search?.findings?.length ? [worstText(t, search)] : [];
@@ -48,8 +48,8 @@ export function answerText(inquiry: Experiment): string {
 }
 
 /** Explains why the experiment is invalid, or returns an empty string if it is valid. */
-export function invalidText(inquiry: Experiment): string {
-  return describeInvalid(englishWords(), inquiry).join(' ');
+export function invalidText(experiment: Experiment): string {
+  return describeInvalid(englishWords(), experiment).join(' ');
 }
 
 function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
@@ -60,19 +60,22 @@ function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
   return textTable([
     [t('runs.worstTitle', { tried }), t('runs.figure_lost'), t('runs.figure_atRisk')],
     ...(findings ?? []).map((finding) => [
-      `  ${sayRow(t, finding.row)}`,
+      `  ${describeSequence(t, finding.row)}`,
       ...cells(finding),
       finding.middle.figures.reason ?? '',
     ]),
     [t('runs.cures')],
-    ...cures.map((cure) => [`  ${sayChoice(t, cure.settings)}`, ...cells(cure)]),
+    ...cures.map((mitigation) => [
+      `  ${describeChoice(t, mitigation.settings)}`,
+      ...cells(mitigation),
+    ]),
   ]);
 }
 
 /** Formats the results as JSON. An outage that never ended is written as null. */
-export function answerJson(inquiry: Experiment, holds: boolean): string {
+export function answerJson(experiment: Experiment, holds: boolean): string {
   const t = englishWords();
-  const { many, search } = inquiry;
+  const { many, search } = experiment;
   const { judged, holding, invalid } = checkRequirements(many);
   const shown = redactQuestion(many.question);
   const { cases, seeds, firstSeed } = shown;
@@ -100,11 +103,11 @@ export function answerJson(inquiry: Experiment, holds: boolean): string {
     })),
     cures: search.cures,
   };
-  const told = {
-    answer: describeAnswer(t, inquiry),
+  const texts = {
+    answer: describeAnswer(t, experiment),
     warnings: describeWarnings(t, many),
-    errors: describeInvalid(t, inquiry),
+    errors: describeInvalid(t, experiment),
   };
-  const counts = { runs: runsPlayed(inquiry), seeds, firstSeed, engineVersion: ENGINE_VERSION };
-  return JSON.stringify({ holds, ...told, ...counts, choices, worst }, null, 2);
+  const counts = { runs: runsPlayed(experiment), seeds, firstSeed, engineVersion: ENGINE_VERSION };
+  return JSON.stringify({ holds, ...texts, ...counts, choices, worst }, null, 2);
 }

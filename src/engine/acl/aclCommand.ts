@@ -35,15 +35,15 @@ function setuser(call: Call): Reply {
   if (!rules.ok)
     return error(`ERR Unmatched parenthesis in acl selector starting at '${rules.error}'.`);
   const book = ruleBookOf(server);
-  const former = server.acl.shared.get(name);
-  const changed = changeUserByAll(book, former ?? newUser(book, name), rules.value);
+  const previous = server.acl.shared.get(name);
+  const changed = changeUserByAll(book, previous ?? newUser(book, name), rules.value);
   for (const rule of rules.value.filter((each) => allowsByFirstArgument(book, each)))
     log(world, server, 'warning', `${MISUSE} (offender: ${cString(rule)})`);
   if (!changed.ok) {
     const [rule, problem] = changed.error;
     return error(`ERR Error in ACL SETUSER modifier '${rule}': ${problem}`);
   }
-  if (former !== undefined) killPubsubClientsIfNeeded(world, server, former, changed.value);
+  if (previous !== undefined) killPubsubClientsIfNeeded(world, server, previous, changed.value);
   setUser(server, changed.value);
   return OK;
 }

@@ -70,9 +70,9 @@ export function loadAclFile(
     return `Error loading ACLs, opening file '${name}': No such file or directory`;
   const read = readUsers(ruleBookOf(server), name, text);
   if (!read.ok) return read.error + NOTHING_CHANGED;
-  const former = server.acl.shared;
+  const previous = server.acl.shared;
   setUsers(server, read.value);
-  for (const user of former.keys())
+  for (const user of previous.keys())
     if (user !== DEFAULT_NAME) killClientsOfUser(server, user, current);
   return null;
 }

@@ -24,12 +24,12 @@ export function addAclLogEntry({ world, server, client, argv }: Call, refused: R
   const { acl } = server;
   const atMs = serverMs(world, server);
   const line = catClientInfoString(world, server, client, argv);
-  const former = acl.log
+  const previous = acl.log
     .slice(0, ENTRIES_SEARCHED)
     .find((entry) => isLike(entry, refused) && Math.abs(entry.atMs - atMs) <= GROUPING_WINDOW_MS);
-  const entry: LogEntry = { ...refused, count: (former?.count ?? 0) + 1, atMs, client: line };
-  const others = acl.log.filter((each) => each !== former);
-  const entriesMax = former === undefined ? configNumber(server, 'acllog-max-len') : Infinity;
+  const entry: LogEntry = { ...refused, count: (previous?.count ?? 0) + 1, atMs, client: line };
+  const others = acl.log.filter((each) => each !== previous);
+  const entriesMax = previous === undefined ? configNumber(server, 'acllog-max-len') : Infinity;
   acl.log = [entry, ...others].slice(0, entriesMax);
 }
 

@@ -34,25 +34,25 @@ export function killClientsOfUser(server: ServerState, name: string, current: Cl
 export function killPubsubClientsIfNeeded(
   world: World,
   server: ServerState,
-  former: AclUser,
+  previous: AclUser,
   user: AclUser,
 ): void {
-  const heard = user.selectors.flatMap(({ channels }) => channels ?? []);
+  const allowed = user.selectors.flatMap(({ channels }) => channels ?? []);
   const isAll = user.selectors.some(({ channels }) => channels === null);
-  const hasLost = former.selectors.some(
-    ({ channels }) => channels === null || channels.some((channel) => !heard.includes(channel)),
+  const hasLost = previous.selectors.some(
+    ({ channels }) => channels === null || channels.some((channel) => !allowed.includes(channel)),
   );
   if (isAll || !hasLost) return;
   for (const client of server.clients.values())
-    if (client.user === user.name && client.kind === 'normal' && hasLostChannel(client, heard))
+    if (client.user === user.name && client.kind === 'normal' && hasLostChannel(client, allowed))
       closeClient(world, server, client);
 }
 
-function hasLostChannel({ subscriptions }: Client, heard: readonly string[]): boolean {
+function hasLostChannel({ subscriptions }: Client, allowed: readonly string[]): boolean {
   if (subscriptions === null) return false;
   const { channels, patterns, shardChannels } = subscriptions;
   return (
-    [...patterns].some((pattern) => !mayAccessChannel(heard, pattern, true)) ||
-    [...channels, ...shardChannels].some((channel) => !mayAccessChannel(heard, channel, false))
+    [...patterns].some((pattern) => !mayAccessChannel(allowed, pattern, true)) ||
+    [...channels, ...shardChannels].some((channel) => !mayAccessChannel(allowed, channel, false))
   );
 }

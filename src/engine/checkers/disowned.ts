@@ -8,7 +8,7 @@ import { members } from './members.ts';
  * its own slots.
  */
 export function findMemberWithDisownedSlot(world: World): number {
-  const all = members(world).filter(({ isStranger }) => !isStranger);
+  const all = members(world).filter(({ isAlone }) => !isAlone);
   const byColumn = new Map(all.map((member) => [member.column, member]));
   const missing = all.find(({ cluster: { owner: owners } }) =>
     owners.some((owner, slot) => {

@@ -22,33 +22,33 @@ export function checkElections(
    * Sentinels.
    */
   const isFew = ({ needed }: TraceEvent['facts']): boolean => Number(needed) * 2 <= sentinels;
-  const judge = (isUnacquainted: boolean, detail: string): Finding =>
+  const findingOf = (isUnacquainted: boolean, detail: string): Finding =>
     isUnacquainted
       ? excepted('sentinels', 'unacquaintedSentinel', detail)
       : losesFiles
         ? excepted('sentinels', 'forgetfulSentinel', detail)
         : broken('sentinels', detail);
-  const told = events.filter(({ kind }) => kind === 'sentinel.event');
-  const elected = told.filter(
+  const sentinelEvents = events.filter(({ kind }) => kind === 'sentinel.event');
+  const elected = sentinelEvents.filter(
     ({ facts }) => facts['event'] === '+elected-leader' && facts['forced'] === 0,
   );
   const leaders = new Map<string, TraceEvent>();
   const findings: Finding[] = [];
   for (const event of elected) {
     const { node, facts } = event;
-    const votes = votesFor(told, event);
+    const votes = votesFor(sentinelEvents, event);
     const epoch = Math.max(Number(facts['epoch']), ...votes.map((vote) => Number(vote['epoch'])));
     const term = `${facts['master']} in epoch ${epoch}`;
     const other = leaders.get(term);
     if (other !== undefined && other.node !== node) {
       const detail = `two leaders for ${term}: ${other.node} and ${node}`;
-      findings.push(judge(isFew(facts) || isFew(other.facts), detail));
+      findings.push(findingOf(isFew(facts) || isFew(other.facts), detail));
     }
     leaders.set(term, event);
     const voters = new Set(votes.map((vote) => vote['voter'])).size;
     if (voters * 2 <= sentinels)
       findings.push(
-        judge(isFew(facts), `${node} leads ${term} with ${voters} of ${sentinels} votes`),
+        findingOf(isFew(facts), `${node} leads ${term} with ${voters} of ${sentinels} votes`),
       );
   }
   return findings;
@@ -60,10 +60,10 @@ export function checkElections(
  * another master may have raised in the meantime.
  */
 function votesFor(
-  told: readonly TraceEvent[],
+  sentinelEvents: readonly TraceEvent[],
   { seq, node, facts: won }: TraceEvent,
 ): TraceEvent['facts'][] {
-  return told.flatMap(({ seq: votedSeq, node: voter, facts }) =>
+  return sentinelEvents.flatMap(({ seq: votedSeq, node: voter, facts }) =>
     votedSeq < seq &&
     facts['event'] === '+vote-for-leader' &&
     facts['candidate'] === node &&

@@ -17,7 +17,7 @@ export interface Member {
   readonly master: number;
   readonly configEpoch: number;
   /** True if the member knows no other node. */
-  readonly isStranger: boolean;
+  readonly isAlone: boolean;
 }
 
 /** Every running cluster node. */
@@ -34,7 +34,7 @@ export function members(world: World): Member[] {
       column: cluster.myself,
       master: world.bus.slaveOf[cell] as number,
       configEpoch: world.bus.configEpoch[cell] as number,
-      isStranger: cluster.known.length <= 1 && cluster.handshakes.length === 0,
+      isAlone: cluster.known.length <= 1 && cluster.handshakes.length === 0,
     });
   }
   return all;

@@ -27,9 +27,15 @@ export function checkSlotOwners(world: World): Finding[] {
           nameOf(world, (each as Member).column),
         );
         const detail = `slot ${slot}, epoch ${epoch}: ${names.join(' and ')}`;
-        const isHeard = knowEachOthersEpoch(world, masters[i] as Member, masters[j] as Member);
+        const knowEachOther = knowEachOthersEpoch(
+          world,
+          masters[i] as Member,
+          masters[j] as Member,
+        );
         findings.push(
-          isHeard ? broken('slotOwners', detail) : excepted('slotOwners', 'unheardEpoch', detail),
+          knowEachOther
+            ? broken('slotOwners', detail)
+            : excepted('slotOwners', 'unheardEpoch', detail),
         );
       }
     }

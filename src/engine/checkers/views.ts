@@ -15,7 +15,7 @@ import { isAlive, members, nameOf, type Member } from './members.ts';
 
 export function checkViews(world: World): Finding[] {
   const all = members(world);
-  const strangers = all.filter((member) => member.isStranger && all.length > 1);
+  const strangers = all.filter((member) => member.isAlone && all.length > 1);
   const known = all.filter((member) => !strangers.includes(member));
   return [
     ...strangers.map(({ column }) => excepted('views', 'stranger', nameOf(world, column))),
@@ -36,10 +36,10 @@ function checkOwners(world: World, known: readonly Member[]): Finding[] {
   const findings: Finding[] = [];
   for (const other of known) {
     const isOther = (owner: number, at: number): boolean => owner !== first.cluster.owner[at];
-    const isUnheard = (owner: number, at: number): boolean =>
-      isUnheardOwner(world, owner, first.cluster.owner[at] as number);
+    const isObsolete = (owner: number, at: number): boolean =>
+      isObsoleteOwner(world, owner, first.cluster.owner[at] as number);
     const { owner: owners } = other.cluster;
-    const wrong = owners.findIndex((owner, at) => isOther(owner, at) && !isUnheard(owner, at));
+    const wrong = owners.findIndex((owner, at) => isOther(owner, at) && !isObsolete(owner, at));
     const slot = wrong >= 0 ? wrong : owners.findIndex(isOther);
     if (slot < 0) continue;
     const views = [first, other].map((member) => {
@@ -62,7 +62,7 @@ function checkOwners(world: World, known: readonly Member[]): Finding[] {
  * Whether one member has no owner for a slot while the other has an owner that no longer exists.
  * This disagreement is permanent, because nodes announce only their own slots.
  */
-function isUnheardOwner(world: World, one: number, other: number): boolean {
+function isObsoleteOwner(world: World, one: number, other: number): boolean {
   const named = Math.max(one, other);
   return Math.min(one, other) < 0 && !isAlive(world, named);
 }
@@ -86,8 +86,8 @@ function whyNotReplaced(
   const replicas = known.filter((member) => member.master === owner);
   // If a node finds another ID at the owner's address before it detects the failure, it never marks
   // the owner as failed.
-  const judges = replicas.length > 0 ? replicas : known;
-  if (judges.every((member) => hasLostAddress(world, member, owner))) return 'addressTaken';
+  const observers = replicas.length > 0 ? replicas : known;
+  if (observers.every((member) => hasLostAddress(world, member, owner))) return 'addressTaken';
   if (!hasEnoughVoters(world, known, owner)) return 'addressTaken';
   if (replicas.length === 0) return 'noReplica';
   const willing = replicas.filter(

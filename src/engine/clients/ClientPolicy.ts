@@ -111,17 +111,17 @@ export interface DiscoveryPolicy {
    * The command that verifies a new master's role before any other command is sent. With HELLO, any
    * reply is accepted.
    */
-  readonly proof: 'ROLE' | 'INFO' | 'HELLO' | 'none';
+  readonly roleCheck: 'ROLE' | 'INFO' | 'HELLO' | 'none';
   /**
    * The retry policy for when the reported master fails the role check: the client queries Sentinel
    * again and reconnects.
    */
-  readonly unproven: Retry;
+  readonly roleCheckRetry: Retry;
   /**
    * The Sentinel events that the client subscribes to. After an event, the client asks for the
    * master's address again and disconnects from the old master if the address has changed.
    */
-  readonly hears: 'nothing' | 'switch' | 'changes';
+  readonly subscribesTo: 'nothing' | 'switch' | 'changes';
   /**
    * Whether all commands are held back during master discovery, even those of clients that still
    * have a connection.

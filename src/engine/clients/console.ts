@@ -152,7 +152,7 @@ function moveTo(world: World, session: ConsoleSession, endpoint: number): void {
   const conn = world.clients.conns[session.conn];
   if (conn !== undefined) {
     releaseConnection(world, world.clients, conn);
-    writeObserver.current.typed(world, session.console, 'unheard');
+    writeObserver.current.onConsoleResult(world, session.console, 'unheard');
   }
   session.conn = -1;
   session.isClosedUnseen = false;
@@ -169,7 +169,7 @@ function onReply(world: World, conn: Connection, tag: number, reply: Reply): voi
   if (input.argv[0]?.toLowerCase() === 'hello' && input.argv[1] === '2') session.resp = 2;
   const isError = typeof reply === 'object' && reply !== null && 'error' in reply;
   if (isError) session.isListening = false;
-  writeObserver.current.typed(world, session.console, isError ? 'refused' : 'acked');
+  writeObserver.current.onConsoleResult(world, session.console, isError ? 'refused' : 'acked');
   print(world, session, isError ? 'error' : 'reply', formatReply(reply, input.argv, session.resp));
   endCommand(world, session);
 }
@@ -215,7 +215,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
     session.isListening = false;
     return;
   }
-  writeObserver.current.typed(world, session.console, 'unheard');
+  writeObserver.current.onConsoleResult(world, session.console, 'unheard');
   const { ip, port } = world.clients.endpoints[conn.endpoint] as { ip: string; port: number };
   if (reason === 'closed' || reason === 'timeout')
     print(world, session, 'connection', SERVER_CLOSED);

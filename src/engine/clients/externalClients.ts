@@ -191,7 +191,7 @@ function handle(world: World, outside: ExternalClientsState, socket: number): vo
 
 function forget(world: World, outside: ExternalClientsState, conn: number): void {
   outside.conns.delete(conn);
-  writeObserver.current.hungUp(world, conn);
+  writeObserver.current.onExternalClose(world, conn);
 }
 
 function breakOff(
@@ -220,7 +220,7 @@ function readReplies(world: World, conn: number, found: ExternalConnection): voi
     const pieces = externalBytes(takeSegmentUnread(world, socket), found);
     const bytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
     found.untakenBytes += bytes;
-    writeObserver.current.heard(world, conn, found.sentBytes, pieces);
+    writeObserver.current.onExternalBytes(world, conn, found.sentBytes, pieces);
     found.sentBytes += bytes;
     emitExternalEvent(world, { kind: 'data', conn, pieces });
   }

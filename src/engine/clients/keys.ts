@@ -19,7 +19,7 @@ const slots: number[] = [];
  * to.
  */
 const values: string[] = [];
-const makers: number[] = [];
+const valueWrites: number[] = [];
 
 export function keyText(key: number): string {
   if (key >= CACHED_KEYS) return `key:${key}`;
@@ -40,7 +40,7 @@ function remember(key: number): void {
     texts.push(text);
     slots.push(crc16(text) % SLOT_COUNT);
     values.push('');
-    makers.push(-1);
+    valueWrites.push(-1);
   }
 }
 
@@ -150,10 +150,10 @@ function valueAt(key: number, write: number, valueBytes: number): string {
   if (key >= CACHED_KEYS || valueBytes < IDENTITY) return valueOf(write, valueBytes);
   const known = values[key] as string;
   const identity = write % IDENTITIES;
-  if (makers[key] === identity && known.length === valueBytes) return known;
+  if (valueWrites[key] === identity && known.length === valueBytes) return known;
   const value = valueOf(write, valueBytes);
   values[key] = value;
-  makers[key] = identity;
+  valueWrites[key] = identity;
   return value;
 }
 
@@ -231,7 +231,9 @@ function chooseTails(filler: number): void {
  * `writeOf`, but with a fast path for the key's most recently built value.
  */
 export function writeIn(key: number, value: string): number {
-  return key < makers.length && values[key] === value ? (makers[key] as number) : writeOf(value);
+  return key < valueWrites.length && values[key] === value
+    ? (valueWrites[key] as number)
+    : writeOf(value);
 }
 
 /**

@@ -194,10 +194,10 @@ function quantileUs(latency: Uint32Array, share: number): number {
 function masterPaths(world: World): readonly MasterPath[] {
   const { searches, cache, load } = world.clients;
   if (searches[0]?.name === '') return [];
-  return searches.slice(0, load.setup.clients).map(({ name, place, toldBy, phase }) => ({
+  return searches.slice(0, load.setup.clients).map(({ name, place, reportedBy, phase }) => ({
     name,
     node: nodeAt(world, cache.groups[place]?.master ?? -1),
-    toldBy: nodeAt(world, toldBy),
+    reportedBy: nodeAt(world, reportedBy),
     isSearching: phase !== 'none',
   }));
 }

@@ -59,17 +59,17 @@ function ask(world: World, generation: number): void {
  * Sends the ready check to one master.
  *
  * @param place index of the master in the slot map
- * @param isAnySure whether an earlier master reported that it is ready
+ * @param isAnyReady whether an earlier master reported that it is ready
  */
-function askMaster(world: World, generation: number, place: number, isAnySure: boolean): void {
+function askMaster(world: World, generation: number, place: number, isAnyReady: boolean): void {
   const group = world.clients.cache.groups[place];
   if (group !== undefined && group.master < 0)
-    return askMaster(world, generation, place + 1, isAnySure);
+    return askMaster(world, generation, place + 1, isAnyReady);
   if (group !== undefined) {
     const conn = connectClient(world, ConnUse.readyCheck, generation, group.master);
-    return queueOn(conn, CLUSTER_INFO, place * 2 + (isAnySure ? 1 : 0));
+    return queueOn(conn, CLUSTER_INFO, place * 2 + (isAnyReady ? 1 : 0));
   }
-  if (!isAnySure) return askLater(world, generation);
+  if (!isAnyReady) return askLater(world, generation);
   if (isWaiting(world, generation)) begin(world);
 }
 

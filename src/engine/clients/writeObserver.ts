@@ -28,14 +28,19 @@ export interface WriteObserver {
   /** Reports the outcome of the current command of recorded connection `client`. */
   readonly replayed: (world: World, client: number, end: ReplayEnd) => void;
   /** Reports the outcome of a console's current command. */
-  readonly typed: (world: World, console: number, end: ReplayEnd) => void;
+  readonly onConsoleResult: (world: World, console: number, end: ReplayEnd) => void;
   /**
    * Reports that `pieces` were sent to an external client, starting at byte offset `before` of its
    * connection.
    */
-  readonly heard: (world: World, conn: number, before: number, pieces: readonly string[]) => void;
+  readonly onExternalBytes: (
+    world: World,
+    conn: number,
+    before: number,
+    pieces: readonly string[],
+  ) => void;
   /** Reports that an external client's connection was closed. */
-  readonly hungUp: (world: World, conn: number) => void;
+  readonly onExternalClose: (world: World, conn: number) => void;
   /**
    * Reports the value that a read returned. `expected` is the oldest write that the read was
    * allowed to see.
@@ -50,9 +55,9 @@ export const writeObserver: { current: WriteObserver } = {
     abandoned: () => undefined,
     expected: () => 0,
     replayed: () => undefined,
-    typed: () => undefined,
-    heard: () => undefined,
-    hungUp: () => undefined,
+    onConsoleResult: () => undefined,
+    onExternalBytes: () => undefined,
+    onExternalClose: () => undefined,
     read: () => undefined,
   },
 };

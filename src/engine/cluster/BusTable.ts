@@ -45,7 +45,7 @@ export const NodeFlag = {
    */
   refused: 0x2000,
   /** Internal flag: the node has no slots and no link from us, so gossip sections exclude it. */
-  untold: 0x4000,
+  excludedFromGossip: 0x4000,
   /** Internal flag: the node is in this server's node table. */
   known: 0x8000,
 } as const;
@@ -59,7 +59,7 @@ export const WIRE_FLAGS = 0x3ff;
  */
 export const GOSSIP_SKIPPED = NodeFlag.myself | NodeFlag.pfail;
 /** Flags that exclude a node from gossip sections. */
-const GOSSIP_EXCLUDED = NodeFlag.handshake | NodeFlag.noaddr | NodeFlag.untold;
+const GOSSIP_EXCLUDED = NodeFlag.handshake | NodeFlag.noaddr | NodeFlag.excludedFromGossip;
 
 /**
  * The node flags that currently exclude a node from gossip. Between cron ticks they include
@@ -102,7 +102,7 @@ export const Near = {
    * ID of the latest packet header received from the node, if processing the same header again
    * would change nothing; see `knownHeaders.ts`.
    */
-  heard: 3,
+  knownHeader: 3,
 } as const;
 export const NEAR = 4;
 
@@ -306,8 +306,9 @@ export function clearCell(bus: BusTable, cell: number): void {
 /** Recomputes whether gossip may include a node. Call it after the node's link or slots change. */
 export function refreshGossipEligibility(bus: BusTable, cell: number): void {
   const link = bus.outLink[cell] as number;
-  const want = link === NONE ? NodeFlag.untold : link === Link.refused ? NodeFlag.refused : 0;
-  const others = (bus.flags[cell] as number) & ~(NodeFlag.untold | NodeFlag.refused);
+  const want =
+    link === NONE ? NodeFlag.excludedFromGossip : link === Link.refused ? NodeFlag.refused : 0;
+  const others = (bus.flags[cell] as number) & ~(NodeFlag.excludedFromGossip | NodeFlag.refused);
   bus.flags[cell] = bus.numSlots[cell] === 0 ? others | want : others;
 }
 

@@ -137,7 +137,7 @@ export interface ClusterState {
    * Number of other nodes whose recorded address differs from the address that they had when they
    * got their ID.
    */
-  elsewhere: number;
+  movedNodes: number;
   currentEpoch: number;
   lastVoteEpoch: number;
   state: 'ok' | 'fail';
@@ -224,7 +224,7 @@ export interface ClusterState {
    * The cached content of our latest heartbeat, reused for heartbeats on idle links whose sockets
    * are not simulated.
    */
-  voice: { shared: HeartbeatTemplate | null };
+  template: { shared: HeartbeatTemplate | null };
   /**
    * Messages queued in this event loop iteration, by link. A numeric entry is an index into
    * `HeartbeatRows`, used for a heartbeat on an idle link whose sockets are not simulated.
@@ -237,7 +237,7 @@ export interface ClusterState {
    * For each peer, the trace event of its last PFAIL or FAIL, which later events cite as their
    * cause.
    */
-  beliefCause: Map<number, number>;
+  failureCause: Map<number, number>;
 }
 
 /** A node's dictionary of known nodes, in hash bucket order (see `dict.ts`). */
@@ -341,11 +341,11 @@ export function createClusterState(dictSeed: number): ClusterState {
       buckets: 4,
       shared: { order: new Uint16Array(0), chains: new Uint32Array(0), sample: null },
     },
-    voice: { shared: null },
+    template: { shared: null },
     outbox: [],
     sendBuffers: [],
     pfailNodes: 0,
-    elsewhere: 0,
+    movedNodes: 0,
     handshakes: [],
     stated: NO_ADDRESS,
     extensionBytes: 0,
@@ -378,6 +378,6 @@ export function createClusterState(dictSeed: number): ClusterState {
     manual: { ...NO_MANUAL_FAILOVER },
     todo: { manual: false, failover: false, updateState: false, saveConfig: false, fsync: false },
     linksBufferLimitExceeded: 0,
-    beliefCause: new Map(),
+    failureCause: new Map(),
   };
 }

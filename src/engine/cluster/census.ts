@@ -16,7 +16,7 @@ import { clusterOf, type Census, type ClusterState } from './ClusterState.ts';
 export function invalidateCensus(server: ServerState): void {
   const cluster = clusterOf(server);
   cluster.census.isVoid = true;
-  cluster.voice.shared = null;
+  cluster.template.shared = null;
 }
 
 export function censusOf(world: World, server: ServerState): Census {

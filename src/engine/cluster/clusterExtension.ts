@@ -311,7 +311,7 @@ export const clusterExtension: ServerExtension = {
   ],
   roles: [SocketRole.busOut, SocketRole.busIn],
   onSocket: onBusSocket,
-  onParcel: onHeartbeatRowReady,
+  onSocketlessHeartbeat: onHeartbeatRowReady,
   onAccept,
   onExit,
   onCommandDone: clearAsking,

@@ -234,11 +234,11 @@ function nextDeadline(world: World, server: ServerState, cell: number, now: numb
   const pingSent = bus.near[cell * NEAR + Near.pingSentMs] as number;
   const isLinked = bus.outLink[cell] !== NONE;
   if (pingSent === 0) return isLinked ? pongMsOf(bus, cell) + half : Infinity;
-  const heard = Math.max(pingSent, bus.near[cell * NEAR + Near.dataMs] as number);
+  const lastSeenMs = Math.max(pingSent, bus.near[cell * NEAR + Near.dataMs] as number);
   const isSuspect = ((bus.flags[cell] as number) & (NodeFlag.pfail | NodeFlag.fail)) !== 0;
-  const suspicion = isSuspect ? Infinity : heard + timeout;
+  const suspicion = isSuspect ? Infinity : lastSeenMs + timeout;
   if (!isLinked) return suspicion;
-  if (heard + half >= now) return Math.min(heard + half, suspicion);
+  if (lastSeenMs + half >= now) return Math.min(lastSeenMs + half, suspicion);
   // The ping has been pending for more than half the node timeout. The next deadline is when the
   // link is old enough to be dropped or, if a pong arrives first, the next ping, which is at least
   // `half` from now. `aheadMs` is a safety margin: the link's age is measured at the start of the

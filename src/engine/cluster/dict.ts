@@ -41,8 +41,8 @@ export function nodesInOrder(world: World, cluster: ClusterState): Uint16Array {
  * Grows the node dictionary, if necessary, after a node or handshake was added. The dictionary
  * never shrinks.
  */
-export function growDict({ dict, known, handshakes, voice }: ClusterState): void {
-  voice.shared = null;
+export function growDict({ dict, known, handshakes, template }: ClusterState): void {
+  template.shared = null;
   const nodes = known.length + handshakes.length;
   while (dict.buckets < nodes) {
     dict.buckets *= 2;
@@ -79,9 +79,9 @@ function layoutOf(world: World, cluster: ClusterState): DictLayout {
   const seed = isLarge(cluster) ? mix32(dict.seed % SEEDS) : dict.seed;
   const { identities } = world.bus;
   for (const one of latest) {
-    const isAlike =
+    const isEqual =
       one.identities === identities && one.seed === seed && one.buckets === dict.buckets;
-    if (isAlike && isSameList(one.known, known)) return one.layout;
+    if (isEqual && isSameList(one.known, known)) return one.layout;
   }
   const { buckets } = dict;
   const layout = build(identities, known, seed, buckets);

@@ -124,7 +124,7 @@ export function handleReplicaFailover(world: World, server: ServerState): void {
 }
 
 function schedule(world: World, server: ServerState, nowMs: number): void {
-  const { election, myself, beliefCause, manual, todo } = clusterOf(server);
+  const { election, myself, failureCause, manual, todo } = clusterOf(server);
   const master = masterOf(world, server, myself);
   // A manual failover has no election delay, but a random number for the delay is still consumed.
   const isByHand = manual.endMs !== 0;
@@ -149,7 +149,7 @@ function schedule(world: World, server: ServerState, nowMs: number): void {
     server.process,
     'failover.scheduled',
     facts,
-    beliefCause.get(master) ?? -1,
+    failureCause.get(master) ?? -1,
   );
   world.cause = election.scheduledCause;
   broadcastPong(world, server, 'siblings');

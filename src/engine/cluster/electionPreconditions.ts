@@ -97,9 +97,9 @@ export function logCantFailover(world: World, server: ServerState, block: Failov
   const now = serverMs(world, server);
   if (before === block && (isQuiet || now - election.blockedLogMs < RELOG_MS)) return;
   election.blockedReason = block;
-  const isNews = before !== block && !(block === 'masterNotFail' && before === 'none');
+  const hasChanged = before !== block && !(block === 'masterNotFail' && before === 'none');
   const master = processOf(world, masterOf(world, server, clusterOf(server).myself));
-  if (isNews) {
+  if (hasChanged) {
     const keys = keyCount(server);
     const ageMs = secondsSinceMasterInteraction(server) * 1_000;
     emit(world, server.process, 'failover.blocked', { reason: block, master, keys, ageMs });

@@ -117,7 +117,7 @@ function isExpected(
   return (
     (its & (NodeFlag.known | NodeFlag.pfail | NodeFlag.fail)) === NodeFlag.known &&
     sender !== cluster.myself &&
-    bus.near[cell * NEAR + Near.heard] === headerNote(cluster, message) &&
+    bus.near[cell * NEAR + Near.knownHeader] === headerNote(cluster, message) &&
     isQuiet(world, server, cluster)
   );
 }
@@ -150,9 +150,9 @@ function receiveHeartbeat(
   countMessage(bus, server.process, type, Traffic.received);
   const clockUs = world.startWallUs + (world.hosts[process.host] as Host).wallOffsetUs;
   let endUs = nowUs + Math.ceil(cpuUs);
-  const heardMs = Math.floor((clockUs + endUs) / 1000);
+  const lastSeenMs = Math.floor((clockUs + endUs) / 1000);
   const cell = cellOf(bus, server.process, sender);
-  notePacketReceived(bus, cell, heardMs, message.offset);
+  notePacketReceived(bus, cell, lastSeenMs, message.offset);
   if (type === MessageType.ping) {
     const answer = buildHeartbeat(world, server, MessageType.pong, sender);
     countMessage(bus, server.process, MessageType.pong, Traffic.sent);
@@ -168,7 +168,7 @@ function receiveHeartbeat(
     endUs = nowUs + Math.ceil(cpuUs);
     send(world, from ^ 1, answer[0].bytes, answer, endUs);
   } else {
-    notePong(bus, cell, heardMs);
+    notePong(bus, cell, lastSeenMs);
     applyPongTimes(bus, server.process, message.entries, message.entriesEnd, clockUs + endUs);
   }
   releaseHeartbeat(write);

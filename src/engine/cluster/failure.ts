@@ -45,7 +45,7 @@ export function markPfail(
   const fault = world.faultSeq[subject] ?? -1;
   const facts = { subject, silentMs, timeoutMs: cluster.nodeTimeoutMs };
   const seq = emit(world, server.process, 'node.pfail', facts, fault);
-  cluster.beliefCause.set(column, seq);
+  cluster.failureCause.set(column, seq);
 }
 
 /**
@@ -162,7 +162,7 @@ export function setFail(
   setHealth(bus, cluster, cell, ((bus.flags[cell] as number) & ~NodeFlag.pfail) | NodeFlag.fail);
   cluster.failTimeMs.set(subject, serverMs(world, server));
   const cause =
-    facts['via'] === 'quorum' ? (cluster.beliefCause.get(subject) ?? world.cause) : world.cause;
+    facts['via'] === 'quorum' ? (cluster.failureCause.get(subject) ?? world.cause) : world.cause;
   const seq = emit(
     world,
     server.process,
@@ -170,7 +170,7 @@ export function setFail(
     { subject: processOf(world, subject), ...facts },
     cause,
   );
-  cluster.beliefCause.set(subject, seq);
+  cluster.failureCause.set(subject, seq);
   world.cause = seq;
   cluster.todo.updateState = true;
   cluster.todo.saveConfig = true;

@@ -97,7 +97,7 @@ export function writeGossip(
   const entries = message.entries as Int32Array;
   for (let k = message.entriesEnd; k < before; k++) entries[k] = 0;
   message.addresses =
-    cluster.elsewhere === 0 ? null : addressesOf(world, server, entries, message.entriesEnd);
+    cluster.movedNodes === 0 ? null : addressesOf(world, server, entries, message.entriesEnd);
 }
 
 /** Whether this node samples its gossip entries with a single random number (`wideGossip.ts`). */
@@ -109,7 +109,7 @@ export function takesSample({ known, handshakes, pfailNodes }: ClusterState): bo
  * Whether this node's heartbeats share one set of PFAIL nodes instead of listing each as an entry.
  */
 function sharesSuspects(cluster: ClusterState): boolean {
-  return isLarge(cluster) && cluster.elsewhere === 0;
+  return isLarge(cluster) && cluster.movedNodes === 0;
 }
 
 /** The addresses that this node has on record for the nodes in the gossip entries. */
@@ -161,14 +161,14 @@ function drawFresh(
   const { gossipSec, flags, stride } = bus;
   const base = Math.imul(server.process, stride);
   const mark = nextStamp();
-  const unfit = gossipExcludedFlags(server);
+  const excludedFlags = gossipExcludedFlags(server);
   const end = most * 2;
   // Nodes in handshake are in the dictionary too. Sampling such a node adds no entry, but uses up
   // an attempt and decrements `fresh`, the number of remaining candidates.
   const nameless = cluster.handshakes.length;
   const nodes = cluster.known.length + nameless;
   let fresh = nodes - 2;
-  let told = 0;
+  let included = 0;
   let written = 0;
   for (let tries = most * 3; tries > 0 && written < end && fresh > 0; tries--) {
     if (nameless > 0 && nextBelow(random, server.random, nodes) < nameless) {
@@ -183,24 +183,24 @@ function drawFresh(
     const its = flags[cell] as number;
     // Skip this node and PFAIL nodes. A node that is excluded from gossip also reduces the number
     // of remaining candidates (`fresh`).
-    const isSpoken = +((its & GOSSIP_SKIPPED) === 0);
-    if ((its & unfit & -isSpoken) !== 0) {
+    const isIncludable = +((its & GOSSIP_SKIPPED) === 0);
+    if ((its & excludedFlags & -isIncludable) !== 0) {
       fresh--;
       continue;
     }
     // Always write the gossip entry, but keep it only if its node is not in the packet yet. That
     // condition is random, so a branch would often be mispredicted.
-    const isNew = isSpoken & +(stamps[column] !== mark);
+    const isNew = isIncludable & +(stamps[column] !== mark);
     stamps[column] = mark;
     const sec = gossipSec[cell] as number;
-    told |= its & -isNew;
+    included |= its & -isNew;
     entries[written] = (column << 10) | (its & WIRE_FLAGS);
     entries[written + 1] = sec >= PENDING_MIN ? sec - PENDING : sec;
     written = (written + (isNew << 1)) | 0;
     fresh = (fresh - isNew) | 0;
   }
   if (written < end) entries[written] = entries[written + 1] = 0;
-  chosenFlags = told;
+  chosenFlags = included;
   return written;
 }
 

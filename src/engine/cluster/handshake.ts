@@ -126,7 +126,7 @@ function forgetFailureState(cluster: ClusterState, column: number): void {
   cluster.failTimeMs.delete(column);
   cluster.votedTimeMs.delete(column);
   cluster.orphanedMs.delete(column);
-  cluster.beliefCause.delete(column);
+  cluster.failureCause.delete(column);
 }
 
 /** Adds an unknown node ID that a known sender gossips about, with the gossiped flags. */

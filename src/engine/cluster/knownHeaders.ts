@@ -35,7 +35,7 @@ export function headingOf(world: World, server: ServerState): Heading {
   if (!isHeadingCurrent(world, server)) {
     const number = ++world.bus.headings;
     cluster.heading = withCopyLayout({ number, ...contentOf(world, server, subject) });
-    cluster.voice.shared = null;
+    cluster.template.shared = null;
   }
   return cluster.heading;
 }
@@ -88,7 +88,7 @@ function contentOf({ bus }: World, server: ServerState, subject: number): Omit<H
  */
 export function forgetKnownHeaders(cluster: ClusterState): void {
   cluster.beliefs++;
-  cluster.voice.shared = null;
+  cluster.template.shared = null;
 }
 
 /** Whether this header was received from the sender before and needed no action. */
@@ -99,7 +99,7 @@ export function isKnownHeader(
   cell: number,
 ): boolean {
   if (cluster.todo.saveConfig || cluster.todo.updateState) return false;
-  return world.bus.near[cell * NEAR + Near.heard] === headerNote(cluster, message);
+  return world.bus.near[cell * NEAR + Near.knownHeader] === headerNote(cluster, message);
 }
 
 /** Caches a fully processed header if processing it again would change nothing. */
@@ -108,7 +108,7 @@ export function noteKnownHeader(world: World, server: ServerState, message: Head
   const cell = cellOf(world.bus, server.process, message.sender);
   if (cluster.todo.saveConfig || cluster.todo.updateState) return;
   if (isSettled(world, server, message, cell))
-    world.bus.near[cell * NEAR + Near.heard] = headerNote(cluster, message);
+    world.bus.near[cell * NEAR + Near.knownHeader] = headerNote(cluster, message);
 }
 
 /**

@@ -124,8 +124,8 @@ export function applyGossipInBulk(
 ): void {
   const { gossipSec } = world.bus;
   const entries = given as GossipEntries;
-  const isHeeded = isReporter(world, server, sender);
-  if (isHeeded) {
+  const isValidReporter = isReporter(world, server, sender);
+  if (isValidReporter) {
     emptySets(world);
     if (suspects !== null) failing.set(suspects.bits);
     for (let k = 0; k < entriesEnd; k += 2) {
@@ -134,7 +134,7 @@ export function applyGossipInBulk(
       gossipSets[word] = (gossipSets[word] as number) | (1 << (packed >>> 10));
     }
   }
-  const counts = withdrawReports(world, server, cluster, isHeeded ? sender : -1);
+  const counts = withdrawReports(world, server, cluster, isValidReporter ? sender : -1);
   const base = firstCellOf(world.bus, server.process);
   for (let k = 0; k < entriesEnd; k += 2) {
     const packed = entries[k] as number;
@@ -143,8 +143,8 @@ export function applyGossipInBulk(
     if (mine === UNKNOWN_NODE_SEC) continue;
     const sec = entries[k + 1] as number;
     const newer = (sec - mine) | 0;
-    const doubts = ((counts[packed >>> 10] as number) + hasFailureFlag(packed)) | 0;
-    gossipSec[cell] = (mine + (newer & ~((newer | (latest - sec) | (0 - doubts)) >> 31))) | 0;
+    const suspicions = ((counts[packed >>> 10] as number) + hasFailureFlag(packed)) | 0;
+    gossipSec[cell] = (mine + (newer & ~((newer | (latest - sec) | (0 - suspicions)) >> 31))) | 0;
   }
-  if (isHeeded && flagged) addReports(world, server, cluster, sender);
+  if (isValidReporter && flagged) addReports(world, server, cluster, sender);
 }

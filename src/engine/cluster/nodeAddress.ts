@@ -36,8 +36,8 @@ export function recordAddress(
   const cluster = clusterOf(server);
   const cell = cellOf(bus, server.process, column);
   if (column !== cluster.myself) {
-    if (isElsewhere(world, column, bus.address[cell] as number)) cluster.elsewhere--;
-    if (isElsewhere(world, column, address)) cluster.elsewhere++;
+    if (isElsewhere(world, column, bus.address[cell] as number)) cluster.movedNodes--;
+    if (isElsewhere(world, column, address)) cluster.movedNodes++;
   }
   bus.address[cell] = address;
   // Invalidate the cached data, because the node may have been added or removed, or may have lost
@@ -54,8 +54,8 @@ export function recordAddress(
 function isElsewhere({ bus }: World, column: number, address: number): boolean {
   const { rows } = bus.addresses;
   const home = rows[bus.identities[column]?.home ?? NO_ADDRESS] as Address;
-  const believed = rows[address] as Address;
-  return believed.ip !== '' && !isSameEndpoint(believed, home);
+  const recorded = rows[address] as Address;
+  return recorded.ip !== '' && !isSameEndpoint(recorded, home);
 }
 
 /** Records a node's new address and drops our link to the old one. The next tick reconnects. */
@@ -115,9 +115,9 @@ export function isAt(
   fromIp: string,
 ): boolean {
   const { ip, port, busPort } = bus.addresses.rows[heading.address] as Address;
-  const believed = addressOf(bus, server.process, sender);
-  if (believed.port !== port || believed.busPort !== busPort) return false;
-  return believed.ip === (ip === '' ? fromIp : ip);
+  const recorded = addressOf(bus, server.process, sender);
+  if (recorded.port !== port || recorded.busPort !== busPort) return false;
+  return recorded.ip === (ip === '' ? fromIp : ip);
 }
 
 /**
@@ -160,9 +160,9 @@ export function updateAnnouncedHostname(
 ): void {
   const { bus } = world;
   const { hostname } = bus.addresses.rows[heading.address] as Address;
-  const believed = addressOf(bus, server.process, sender);
-  if (believed.hostname === hostname) return;
-  recordAddress(world, server, sender, internAddress(bus.addresses, { ...believed, hostname }));
+  const recorded = addressOf(bus, server.process, sender);
+  if (recorded.hostname === hostname) return;
+  recordAddress(world, server, sender, internAddress(bus.addresses, { ...recorded, hostname }));
 }
 
 /**

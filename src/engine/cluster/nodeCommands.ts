@@ -136,7 +136,7 @@ function orderFailover(
   world.cause = emit(world, server.process, 'failover.ordered', facts);
   // Record this CLUSTER FAILOVER as the cause of the election's trace events, which the next cron
   // tick emits.
-  cluster.beliefCause.set(master, world.cause);
+  cluster.failureCause.set(master, world.cause);
   if (how === 'takeover') {
     log(world, server, 'warning', 'Taking over the master (user request).');
     bumpConfigEpochWithoutConsensus(world, server);
@@ -186,15 +186,15 @@ function clusterReset(world: World, server: ServerState, isHard: boolean): void 
 
 function takeNewId(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
-  const former = cluster.myself;
+  const previous = cluster.myself;
   const id = nextHex(world.random, server.random, 40);
   cluster.currentEpoch = 0;
   cluster.lastVoteEpoch = 0;
-  const me = cellOf(world.bus, server.process, former);
+  const me = cellOf(world.bus, server.process, previous);
   const flags = world.bus.flags[me] as number;
   const address = world.bus.address[me] as number;
   log(world, server, 'warning', 'configEpoch set to 0 via CLUSTER RESET HARD');
-  delNode(world, server, former);
+  delNode(world, server, previous);
   cluster.myself = columnFor(world, id, server.process);
   addNode(world, server, cluster.myself, flags, address);
   log(world, server, 'notice', `Node hard reset, now I'm ${id}`);

@@ -119,7 +119,7 @@ export function processPacket(
   if (isKnown && !isOld) learnEpochs(server, bus, cell, message);
   if (message.type <= MessageType.meet)
     return onHeartbeat(world, server, socket, message, isKnown, isOld);
-  if (!isKnown) return ignoreStranger(world, server, message);
+  if (!isKnown) return ignoreUnknownSender(world, server, message);
   // Packet types other than heartbeats may affect clients, so the server no longer counts as idle.
   markActive(server);
   switch (message.type) {
@@ -152,7 +152,7 @@ function getNodeFromLinkAndMsg({ net }: World, socket: number, message: BusMessa
   return ref >= 0 ? ref : message.sender;
 }
 
-function ignoreStranger(world: World, server: ServerState, message: BusMessage): void {
+function ignoreUnknownSender(world: World, server: ServerState, message: BusMessage): void {
   if (message.type !== MessageType.fail) return;
   const [sender, subject] = [nodeId(world, message.sender), nodeId(world, message.subject)];
   log(
@@ -198,8 +198,9 @@ function onHeartbeat(
   if (world.bus.stride >= WIDE) readGossip(world, server.process);
   if (message.type !== MessageType.pong) {
     learnOwnIp(world, server, message.type);
-    const isStranger = !isKnown && message.sender !== clusterOf(server).myself;
-    if (isStranger && message.type === MessageType.meet) meetBack(world, server, socket, message);
+    const isUnknownSender = !isKnown && message.sender !== clusterOf(server).myself;
+    if (isUnknownSender && message.type === MessageType.meet)
+      meetBack(world, server, socket, message);
     sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NONE);
   }
   if (isOut && !onOwnLink(world, server, socket, message, isKnown)) return;

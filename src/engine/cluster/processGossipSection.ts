@@ -50,7 +50,7 @@ export function processGossipSection(
   const { bus } = world;
   // The gossiped addresses can differ from ours only if the sender or this node has recorded an
   // address change for some node.
-  const isPlain = message.addresses === null && cluster.elsewhere === 0;
+  const isPlain = message.addresses === null && cluster.movedNodes === 0;
   if (holdsReports(cluster) || message.flagged || !isPlain) {
     if (keepsLog(cluster)) return applyManyEntries(world, server, message, isPlain);
     return applyEachEntry(world, server, withSuspectEntries(world, message), true);
@@ -149,19 +149,19 @@ function applyEachEntry(
 ): void {
   const { flags, gossipSec, stride } = world.bus;
   const entries = message.entries as GossipEntries;
-  const teller = flags[cellOf(world.bus, server.process, message.sender)] as number;
+  const senderFlags = flags[cellOf(world.bus, server.process, message.sender)] as number;
   for (let k = 0; k < message.entriesEnd; k += 2) {
     const packed = entries[k] as number;
     const column = packed >>> 10;
     const cell = server.process * stride + column;
     if (!isAll && gossipSec[cell] !== UNKNOWN_NODE_SEC) continue;
-    const told = packed & WIRE_FLAGS;
+    const gossipedFlags = packed & WIRE_FLAGS;
     if (((flags[cell] as number) & NodeFlag.known) === 0) {
-      if ((teller & NodeFlag.known) !== 0)
-        discoverNode(world, server, column, told, gossipedAddress(world, message, k));
+      if ((senderFlags & NodeFlag.known) !== 0)
+        discoverNode(world, server, column, gossipedFlags, gossipedAddress(world, message, k));
       continue;
     }
-    applyEntry(world, server, message, column, told, entries[k + 1] as number);
+    applyEntry(world, server, message, column, gossipedFlags, entries[k + 1] as number);
     checkAddressIfUnreachable(world, server, message, k);
   }
 }
@@ -186,9 +186,9 @@ function checkAddressIfUnreachable(
 /** The interned address in the gossip entry at index `k`. */
 function gossipedAddress({ bus }: World, { addresses, entries }: GossipSection, k: number): number {
   const column = ((entries as GossipEntries)[k] as number) >>> 10;
-  const told = addresses === null ? bus.identities[column]?.home : addresses[k >> 1];
+  const addressIndex = addresses === null ? bus.identities[column]?.home : addresses[k >> 1];
   // Remove the hostname, because gossip entries do not carry hostnames.
-  return withoutHostname(bus.addresses, told ?? NO_ADDRESS);
+  return withoutHostname(bus.addresses, addressIndex ?? NO_ADDRESS);
 }
 
 /**
@@ -203,10 +203,10 @@ function adoptGossipedAddress(
   world: World,
   server: ServerState,
   column: number,
-  told: number,
+  addressIndex: number,
 ): void {
   const { bus } = world;
-  const address = bus.addresses.rows[told] as Address;
+  const address = bus.addresses.rows[addressIndex] as Address;
   if (address.port !== 0 && !isSameEndpoint(address, addressOf(bus, server.process, column)))
     moveNode(world, server, column, address);
 }

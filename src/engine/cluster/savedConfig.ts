@@ -58,7 +58,7 @@ export interface SavedNode {
   readonly epoch: number;
   readonly slotSet: number;
   /** Whether any heartbeat had been received from the node. */
-  readonly wasHeard: boolean;
+  readonly hasPong: boolean;
   /** Whether a ping to the node was pending. */
   readonly wasPinged: boolean;
 }
@@ -94,7 +94,7 @@ export function captureConfig(world: World, server: ServerState): SavedConfig {
     address: bus.address[base + column] as number,
     epoch: bus.configEpoch[base + column] as number,
     slotSet: slotSetOf(world, server, column),
-    wasHeard: pongMsOf(bus, base + column) !== 0,
+    hasPong: pongMsOf(bus, base + column) !== 0,
     wasPinged: bus.near[(base + column) * NEAR + Near.pingSentMs] !== 0,
   }));
   return {
@@ -235,7 +235,7 @@ function loadNode(world: World, server: ServerState, node: SavedNode): void {
   bus.configEpoch[cell] = (node.flags & NodeFlag.slave) !== 0 ? 0 : node.epoch;
   bus.numSlots[cell] = bus.sets.counts[node.slotSet] as number;
   bus.slotSet[cell] = node.slotSet;
-  if (node.wasHeard) bus.near[cell * NEAR + Near.pongMs] = serverMs(world, server);
+  if (node.hasPong) bus.near[cell * NEAR + Near.pongMs] = serverMs(world, server);
   if (node.wasPinged) bus.near[cell * NEAR + Near.pingSentMs] = serverMs(world, server);
   bus.gossipSec[cell] = (node.wasPinged ? PENDING : 0) + pongSecondOf(bus, cell);
   if ((node.flags & NodeFlag.fail) !== 0)

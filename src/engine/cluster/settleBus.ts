@@ -43,14 +43,14 @@ export function settleBus(
   const [first] = members;
   if (first === undefined) return;
   const nodes = members.length;
-  const told = members.map((member, place) => toldBy(world, member, place));
+  const headers = members.map((member, place) => headerOf(world, member, place));
   const phaseMs = serverMs(world, first) % 1000;
-  const patienceMs = Math.floor(clusterOf(first).nodeTimeoutMs / 2);
-  const ages = simulatePongAges(world, { nodes, patienceMs, phaseMs, stream });
+  const pingIntervalMs = Math.floor(clusterOf(first).nodeTimeoutMs / 2);
+  const ages = simulatePongAges(world, { nodes, pingIntervalMs, phaseMs, stream });
   world.bus.linkedUs.fill(sinceUs);
   for (const [at, member] of members.entries()) {
     const cluster = clusterOf(member);
-    const others = told.filter(({ process }) => process !== member.process);
+    const others = headers.filter(({ process }) => process !== member.process);
     cluster.firstUpdateMs = serverMs(world, member) + sinceUs / 1000;
     cluster.unlinked -= others.length;
     recordAllPeers(world, member, others, ages.subarray(at * nodes));
@@ -59,10 +59,10 @@ export function settleBus(
     for (const other of others) if (other.address !== NONE) noteKnownHeader(world, member, other);
   }
   if (world.resting.isOn) return;
-  for (const member of members) for (const { sender } of told) outSocket(world, member, sender);
+  for (const member of members) for (const { sender } of headers) outSocket(world, member, sender);
 }
 
-function toldBy(world: World, server: ServerState, place: number): AnnouncedHeader {
+function headerOf(world: World, server: ServerState, place: number): AnnouncedHeader {
   const { addresses } = world.bus;
   const heading = headingOf(world, server);
   const home = listenAddressOf(world, server.process);
@@ -94,14 +94,15 @@ function recordAllPeers(
   const nowMs = serverMs(world, server);
   for (const { place, sender, heading, process, address } of others) {
     const cell = cellOf(bus, server.process, sender);
-    const heardMs = nowMs - (ages[place] as number);
+    const lastSeenMs = nowMs - (ages[place] as number);
     bus.outLink[cell] = bus.inLink[cell] = Link.resting;
     bus.flags[cell] =
-      ((bus.flags[cell] as number) & ~NodeFlag.untold) | (heading.flags & NodeFlag.noFailover);
+      ((bus.flags[cell] as number) & ~NodeFlag.excludedFromGossip) |
+      (heading.flags & NodeFlag.noFailover);
     bus.configEpoch[cell] = heading.configEpoch;
     bus.replOffset[cell] = world.servers[process]?.replication.masterReplOffset ?? 0;
     if (address !== NONE) bus.address[cell] = address;
-    bus.near[cell * NEAR + Near.dataMs] = heardMs;
-    notePong(bus, cell, heardMs);
+    bus.near[cell * NEAR + Near.dataMs] = lastSeenMs;
+    notePong(bus, cell, lastSeenMs);
   }
 }

@@ -34,7 +34,7 @@ const PINGS_MAX = 30;
 export interface PongAgeOptions {
   readonly nodes: number;
   /** Half the node timeout, in ms. A node pings a peer whose last pong is older than this. */
-  readonly patienceMs: number;
+  readonly pingIntervalMs: number;
   /** The wall clock's offset within the current second, in ms. */
   readonly phaseMs: number;
   /** The random stream to use. */
@@ -56,11 +56,11 @@ interface Tables extends PongAgeOptions {
  *
  * @returns ages in ms, indexed by `observer * nodes + subject`
  */
-export function simulatePongAges({ random }: World, rehearsal: PongAgeOptions): Int32Array {
-  const { nodes, patienceMs, phaseMs } = rehearsal;
+export function simulatePongAges({ random }: World, options: PongAgeOptions): Int32Array {
+  const { nodes, pingIntervalMs, phaseMs } = options;
   const subjects = Math.min(nodes, SUBJECTS_MAX);
-  const tables = { ...rehearsal, random, subjects, pongMs: new Int32Array(nodes * subjects) };
-  const spreadMs = Math.min(patienceMs, WARM_SECONDS * 1_000) / subjects;
+  const tables = { ...options, random, subjects, pongMs: new Int32Array(nodes * subjects) };
+  const spreadMs = Math.min(pingIntervalMs, WARM_SECONDS * 1_000) / subjects;
   for (let cell = 0; cell < nodes * subjects; cell++)
     tables.pongMs[cell] = -(cell % subjects) * spreadMs;
   const ages = new Int32Array(nodes * nodes);
@@ -84,13 +84,13 @@ export function simulatePongAges({ random }: World, rehearsal: PongAgeOptions): 
  * @returns the number of PINGs that were triggered by old pong times
  */
 function playTick(tables: Tables, fromMs: number, pings: number): number {
-  const { nodes, subjects, pongMs, patienceMs, random, stream } = tables;
+  const { nodes, subjects, pongMs, pingIntervalMs, random, stream } = tables;
   let asked = 0;
   let owed = 0;
   for (let node = 0; node < nodes; node++) {
     const nowMs = fromMs + Math.floor((node * PERIOD_MS) / nodes);
     for (let cell = node * subjects; cell < (node + 1) * subjects; cell++) {
-      if (nowMs - (pongMs[cell] as number) <= patienceMs) continue;
+      if (nowMs - (pongMs[cell] as number) <= pingIntervalMs) continue;
       pongMs[cell] = nowMs;
       asked++;
     }
@@ -129,8 +129,8 @@ function simulateHeartbeat(
 ): void {
   const draw = nextUint32(random, stream);
   const count = (subjects * gossipEntriesWanted(nodes)) / nodes + (draw & 0xffff) / 0x1_0000;
-  for (let told = 1; told <= count; told++) {
-    const subject = ((draw >>> 16) + told) % subjects;
+  for (let entry = 1; entry <= count; entry++) {
+    const subject = ((draw >>> 16) + entry) % subjects;
     const ms = Math.floor((pongMs[from * subjects + subject] as number) / 1_000) * 1_000;
     if (ms > (pongMs[to * subjects + subject] as number)) pongMs[to * subjects + subject] = ms;
   }

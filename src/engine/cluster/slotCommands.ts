@@ -172,19 +172,19 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
   ) {
     return error('ERR Target node is not a master');
   }
-  const former = cluster.owner[slot] as number;
-  const wasMine = former === cluster.myself;
+  const previous = cluster.owner[slot] as number;
+  const wasMine = previous === cluster.myself;
   const keys = countKeysInSlot(server, slot);
   if (wasMine && column !== cluster.myself && keys > 0) {
     return error(
       `ERR Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`,
     );
   }
-  if (column !== former) reportRelease(world, server, slot, former);
+  if (column !== previous) reportRelease(world, server, slot, previous);
   if (keys === 0) cluster.migratingTo.delete(slot);
   delSlot(world, server, slot);
   addSlot(world, server, column, slot);
-  if (column === cluster.myself && !wasMine) traceOwnedSlots(world, server, [slot], former);
+  if (column === cluster.myself && !wasMine) traceOwnedSlots(world, server, [slot], previous);
   const isEmptied = world.bus.numSlots[cellOf(world.bus, server.process, cluster.myself)] === 0;
   if (
     wasMine &&
@@ -209,10 +209,10 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
  * Traces the end of a slot's migration. It ends on the source or the target, whichever receives
  * SETSLOT NODE first.
  */
-function reportRelease(world: World, server: ServerState, slot: number, former: number): void {
+function reportRelease(world: World, server: ServerState, slot: number, previous: number): void {
   const { myself, importingFrom } = clusterOf(server);
-  if (former === NONE || (former !== myself && !importingFrom.has(slot))) return;
-  const source = world.servers[processOf(world, former)];
+  if (previous === NONE || (previous !== myself && !importingFrom.has(slot))) return;
+  const source = world.servers[processOf(world, previous)];
   if (source && !source.isReplica) kit.dataListener.onSlotReleased(world, source, slot);
 }
 

@@ -32,14 +32,14 @@ export function createSlotSets(): SlotSets {
  */
 export function internSet(sets: SlotSets, bitmap: Uint8Array): number {
   const hash = hashBitmap(bitmap);
-  const alike = sets.byHash.get(hash) ?? [];
-  for (const set of alike) if (equals(sets.bitmaps[set] as Uint8Array, bitmap)) return set;
+  const sameHash = sets.byHash.get(hash) ?? [];
+  for (const set of sameHash) if (equals(sets.bitmaps[set] as Uint8Array, bitmap)) return set;
   const set = sets.bitmaps.length;
   sets.bitmaps.push(bitmap);
   sets.counts.push(countBits(bitmap));
   const isUsed = (byte: number): boolean => byte !== 0;
   sets.spans.push(Math.max(0, bitmap.findIndex(isUsed)), bitmap.findLastIndex(isUsed) + 1);
-  sets.byHash.set(hash, [...alike, set]);
+  sets.byHash.set(hash, [...sameHash, set]);
   return set;
 }
 

@@ -63,12 +63,13 @@ export function writeSampledGossip(
   // In a cluster that starts converged, most heartbeats are stored in the compact heartbeat table
   // (`resting/writeHeartbeatRow.ts`), which keeps all entries.
   const isSettled = world.shared.setup.settled === true;
-  const tellsAll = cluster.elsewhere > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
-  const theirs = Math.imul(rowOf(world, tellsAll ? NONE : to), stride);
+  const includesAll =
+    cluster.movedNodes > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
+  const theirs = Math.imul(rowOf(world, includesAll ? NONE : to), stride);
   const layout = freshDict(world, cluster);
   const sample = layout.sample ?? (layout.sample = layOutSample(layout, wanted));
   const draw = nextUint32(world.random, server.random);
-  const news = keepNewerEntries(
+  const newerCount = keepNewerEntries(
     gossipSec,
     sample,
     firstOfSample(sample, wanted, draw),
@@ -76,24 +77,24 @@ export function writeSampledGossip(
     mine,
     theirs,
   );
-  const untold = GOSSIP_SKIPPED | gossipExcludedFlags(server);
-  let told = 0;
+  const excluded = GOSSIP_SKIPPED | gossipExcludedFlags(server);
+  let included = 0;
   let end = 0;
-  for (let k = 0; k < news; k++) {
+  for (let k = 0; k < newerCount; k++) {
     const column = kept[k] as number;
     const known = gossipSec[mine + column] as number;
     const its = flags[mine + column] as number;
     const sec = known >= PENDING_MIN ? known - PENDING : known;
-    if ((its & untold) !== 0) continue;
+    if ((its & excluded) !== 0) continue;
     if (sec <= (gossipSec[theirs + column] as number) && (its & NodeFlag.fail) === 0) continue;
-    told |= its;
+    included |= its;
     entries[end] = (column << 10) | (its & WIRE_FLAGS);
     entries[end + 1] = sec;
     end += 2;
   }
   message.entriesEnd = end;
   message.bytes = HEADER_BYTES + wanted * GOSSIP_ENTRY_BYTES;
-  message.flagged = (told & NodeFlag.fail) !== 0;
+  message.flagged = (included & NodeFlag.fail) !== 0;
 }
 
 /**
@@ -114,17 +115,17 @@ function keepNewerEntries(
   mine: number,
   theirs: number,
 ): number {
-  let news = 0;
+  let newerCount = 0;
   for (let k = 0; k < count; k++) {
     const column = sample[(at + k) | 0] as number;
     const known = gossipSec[(mine + column) | 0] as number;
-    kept[news] = column;
+    kept[newerCount] = column;
     // Add the comparison's result to the count instead of branching, because a branch would be
     // mispredicted half of the time. A failed node is always kept: it has a pending ping, so its
     // pong time compares as newest.
-    news = (news + +(known > (gossipSec[(theirs + column) | 0] as number))) | 0;
+    newerCount = (newerCount + +(known > (gossipSec[(theirs + column) | 0] as number))) | 0;
   }
-  return news;
+  return newerCount;
 }
 
 /**
@@ -137,5 +138,5 @@ function rowOf(world: World, to: number): number {
   if (to < 0) return stranger;
   const process = processOf(world, to);
   const cluster = world.servers[process]?.cluster;
-  return cluster?.elsewhere === 0 && !holdsReports(cluster) ? process : stranger;
+  return cluster?.movedNodes === 0 && !holdsReports(cluster) ? process : stranger;
 }

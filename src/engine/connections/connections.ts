@@ -320,9 +320,9 @@ export function endConnection(
   if (!conn.isTaken) return;
   const tags = conn.expect.slice(conn.head);
   const user = users[conn.use];
-  const told = conn.isHeld ? UNSENT[reason] : reason;
+  const reported = conn.isHeld ? UNSENT[reason] : reason;
   releaseConnection(world, from, conn);
-  user?.onDown(world, conn, told, tags);
+  user?.onDown(world, conn, reported, tags);
 }
 
 /** Closes all open connections and notifies their owners. */

@@ -175,7 +175,7 @@ export class Database {
       if (expireMs === NO_EXPIRE) this.expires.delete(key);
       else this.setExpire(key, expireMs);
     }
-    if (!old.weighs(value, isRaw)) this.contentBytes += valueBytes(value, isRaw) - old.bytes;
+    if (!old.hasSameSize(value, isRaw)) this.contentBytes += valueBytes(value, isRaw) - old.bytes;
     if (old.isOf(this.#stamp)) {
       old.change(value, expireMs, lru, isRaw);
       return old;

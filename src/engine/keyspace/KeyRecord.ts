@@ -78,7 +78,7 @@ export class KeyRecord implements Entry {
   }
 
   /** Whether `value` is certain to use as much memory as the current value. */
-  weighs(value: Value, isRaw: boolean): boolean {
+  hasSameSize(value: Value, isRaw: boolean): boolean {
     return typeof value === 'string' && value.length === this.#length && isRaw === this.isRaw;
   }
 

@@ -117,7 +117,7 @@ export class ScoreOrder {
   }
 
   /** Returns `count` entries starting at rank `from`. The range must be valid. */
-  stretch(from: number, count: number): ScoredRange {
+  range(from: number, count: number): ScoredRange {
     if (count <= 0) return { members: [], scores: [] };
     let [at, place] = this.find(from);
     const first = this.chunks[at] as Chunk;
@@ -135,7 +135,7 @@ export class ScoreOrder {
   }
 
   /** Removes `count` entries starting at rank `from`. */
-  removeStretch(from: number, count: number): void {
+  removeRange(from: number, count: number): void {
     if (count <= 0) return;
     const [at, place] = this.find(from);
     const inFirst = (this.chunks[at] as Chunk).members.length - place;

@@ -87,7 +87,7 @@ export class SortedSet implements Collection {
   score(member: string): number | undefined {
     if (this.scores !== null) return this.scores.get(member);
     const rank = this.order.search(member);
-    return rank < 0 ? undefined : this.order.stretch(rank, 1).scores[0];
+    return rank < 0 ? undefined : this.order.range(rank, 1).scores[0];
   }
 
   /** Adds a new member. The set converts to a skiplist first if it would exceed a limit. */
@@ -117,9 +117,9 @@ export class SortedSet implements Collection {
   }
 
   /** Removes `count` members starting at rank `from`. The range must be valid. */
-  deleteStretch(from: number, count: number): void {
-    const { members, scores } = this.order.stretch(from, count);
-    this.order.removeStretch(from, count);
+  deleteRange(from: number, count: number): void {
+    const { members, scores } = this.order.range(from, count);
+    this.order.removeRange(from, count);
     for (let i = 0; i < count; i++) this.forget(members[i] as string, scores[i] as number);
   }
 
@@ -143,8 +143,8 @@ export class SortedSet implements Collection {
   }
 
   /** Returns `count` members in order, starting at rank `from`. The range must be valid. */
-  stretch(from: number, count: number): ScoredRange {
-    return this.order.stretch(from, count);
+  range(from: number, count: number): ScoredRange {
+    return this.order.range(from, count);
   }
 
   each(visit: (member: string, score: number) => void): void {
@@ -161,7 +161,7 @@ export class SortedSet implements Collection {
   /** Converts a newly built set to a listpack if it fits. */
   packIfSmall(limits: PackedLimits): void {
     if (this.isPacked || this.size > limits.entries) return;
-    const { members, scores } = this.order.stretch(0, this.size);
+    const { members, scores } = this.order.range(0, this.size);
     if (members.some((member) => member.length > limits.value)) return;
     this.isPacked = true;
     this.#savedBytes = -1;

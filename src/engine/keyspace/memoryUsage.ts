@@ -66,7 +66,7 @@ function objectComputeSize(value: Collection, samples: number): number {
     return tabledBytes(value, meanOf(value.table.entries(), pair, samples));
   }
   if (value instanceof SortedSet && value.table !== null) {
-    const { members } = value.stretch(0, Math.min(samples, value.size));
+    const { members } = value.range(0, Math.min(samples, value.size));
     return (
       SKIPLIST_BYTES + tabledBytes(value, SKIPLIST_NODE_BYTES + meanOf(members, textBytes, samples))
     );

@@ -50,10 +50,10 @@ class PackedRecords implements Packed<KeyRecord> {
 
   constructor(records: Records) {
     const { texts } = numbered;
-    const isMortal = (record: KeyRecord | undefined): boolean =>
+    const hasTtl = (record: KeyRecord | undefined): boolean =>
       record !== undefined && record.expireMs !== NO_EXPIRE;
     this.numbers = new Int32Array(records.length * RECORD_FIELDS);
-    this.expireMs = records.some(isMortal) ? new Float64Array(records.length) : null;
+    this.expireMs = records.some(hasTtl) ? new Float64Array(records.length) : null;
     let values: (Value | undefined)[] | null = null;
     records.forEach((record, entry) => {
       if (record === undefined) return;

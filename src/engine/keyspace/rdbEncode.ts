@@ -111,7 +111,7 @@ const BATCH_SIZE = 256;
 function putScored(out: RdbWriter, set: SortedSet, isCompressed: boolean): void {
   for (let end = set.size; end > 0; end -= BATCH_SIZE) {
     const from = Math.max(0, end - BATCH_SIZE);
-    const { members, scores } = set.stretch(from, end - from);
+    const { members, scores } = set.range(from, end - from);
     for (let i = end - from - 1; i >= 0; i--) {
       out.put(rdbString(members[i] as string, isCompressed));
       out.put(doubleBytes(scores[i] as number));

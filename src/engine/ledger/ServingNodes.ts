@@ -92,7 +92,8 @@ export class ServingNodes {
         if (this.ownerOf(slot) === process) addTo(this.importers, slot, processOf(world, column));
       for (const slot of cluster?.importingFrom.keys() ?? [])
         if (this.masterOf(slot, -1) === null) addTo(this.importers, slot, process);
-      if (claimants.has(process) && this.isOutbidByStranger(server)) this.anySlot.push(process);
+      if (claimants.has(process) && this.isClaimedBySeparateCluster(server))
+        this.anySlot.push(process);
       return;
     }
     const master = masterNodeOf(world, process);
@@ -104,7 +105,7 @@ export class ServingNodes {
    * Whether this master's slots are also claimed by a node of a separate cluster. In that case
    * neither master has replaced the other.
    */
-  private isOutbidByStranger({ process, cluster }: ServerState): boolean {
+  private isClaimedBySeparateCluster({ process, cluster }: ServerState): boolean {
     const { world, owners } = this;
     // A node nearly always knows all other nodes, in which case there is no separate cluster to
     // search for.

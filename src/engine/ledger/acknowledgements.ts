@@ -102,8 +102,8 @@ export const replyRecorder: WriteObserver = {
   abandoned: (world, write) => void world.ledger.unanswered.workload.delete(write),
   expected: (world, key) => world.ledger.keys.get(key, KeyField.acked),
   replayed: onSimulatedReply,
-  typed: (world, console, end) => onSimulatedReply(world, consoleSender(console), end),
-  heard: onBytesSent,
-  hungUp: (world, conn) => void world.ledger.unanswered.external.delete(conn),
+  onConsoleResult: (world, console, end) => onSimulatedReply(world, consoleSender(console), end),
+  onExternalBytes: onBytesSent,
+  onExternalClose: (world, conn) => void world.ledger.unanswered.external.delete(conn),
   read: checkRead,
 };

@@ -126,8 +126,8 @@ function clusterReason(
   const followsOwner = masterNodeOf(world, term.process) === successor.process;
   // Exclude a master that was once a promoted replica: its old master can demote it after an epoch
   // collision, which does not involve a separate cluster.
-  const wasStranger = term.began !== 'promoted' && followsOwner;
-  if (term.ended === 'demoted' && wasStranger && wasAlwaysMaster(world, successor))
+  const wasNeverMember = term.began !== 'promoted' && followsOwner;
+  if (term.ended === 'demoted' && wasNeverMember && wasAlwaysMaster(world, successor))
     return 'clustersMet';
   // A partitioned master counts as a minority master, unless it died before it was replaced.
   if (isCut && (wasReplaced || term.ended !== 'died')) return 'minorityMaster';

@@ -97,8 +97,8 @@ export function beginTerm(
 ): void {
   const { terms } = world.ledger;
   const { process } = server;
-  const isNewLife = began === 'start' || began === 'boot';
-  endTerm(world, process, isNewLife ? 'died' : isMaster ? 'promoted' : 'demoted');
+  const isRestart = began === 'start' || began === 'boot';
+  endTerm(world, process, isRestart ? 'died' : isMaster ? 'promoted' : 'demoted');
   const number = terms.next++;
   const isStale = began === 'promoted' && isStaleWinner(world, server);
   const startMs = nowMs(world);

@@ -19,10 +19,10 @@ export function secondOf(us: number): number {
 /** Counts the segments of the current and the previous virtual second, for display. */
 export function countSent(words: Int32Array, row: number, atUs: number): void {
   const now = secondOf(atUs);
-  const former = words[row + SocketField.sentSecond] as number;
-  if (now !== former) {
+  const previous = words[row + SocketField.sentSecond] as number;
+  if (now !== previous) {
     const before = words[row + SocketField.sentThisSecond] as number;
-    words[row + SocketField.sentLastSecond] = now === former + 1 ? before : 0;
+    words[row + SocketField.sentLastSecond] = now === previous + 1 ? before : 0;
     words[row + SocketField.sentThisSecond] = 0;
     words[row + SocketField.sentSecond] = now;
   }

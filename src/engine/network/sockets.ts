@@ -196,10 +196,10 @@ export function acknowledgeRead(world: World, socket: number, bytes: number): vo
   const left = (words[row + SocketField.queuedBytes] as number) - bytes;
   words[row + SocketField.queuedBytes] = Math.max(0, left);
   const waits = ((words[row + SocketField.bits] as number) & SocketBit.wantsWrite) !== 0;
-  if (waits && left < SOCKET_BUFFER_BYTES / 2) tellOfRoom(world, socket);
+  if (waits && left < SOCKET_BUFFER_BYTES / 2) notifySenderOfSpace(world, socket);
 }
 
-function tellOfRoom(world: World, socket: number): void {
+function notifySenderOfSpace(world: World, socket: number): void {
   const { net } = world;
   const sender = socket ^ 1;
   const bits = sender * SOCKET_FIELDS + SocketField.bits;

@@ -272,8 +272,11 @@ export function noteReceived(world: World, socket: number, peer: number): void {
 
 /** Whether this end has received data and sent nothing since. */
 export function isUnanswered({ times }: Network, socket: number): boolean {
-  const heardUs = times[socket * SOCKET_TIMES + Time.lastReceivedUs] as number;
-  return heardUs >= 0 && (times[socket * SOCKET_TIMES + Time.lastSentUs] as number) < heardUs;
+  const lastReceivedUs = times[socket * SOCKET_TIMES + Time.lastReceivedUs] as number;
+  return (
+    lastReceivedUs >= 0 &&
+    (times[socket * SOCKET_TIMES + Time.lastSentUs] as number) < lastReceivedUs
+  );
 }
 
 /**

@@ -28,10 +28,10 @@ export interface SentinelCase {
   /** `+promoted-slave`: the replica has reported the master role. */
   won: TraceEvent | null;
   /**
-   * `told` holds the replicas that were instructed to replicate from the promoted replica, and
+   * `instructed` holds the replicas that were instructed to replicate from the promoted replica, and
    * `following` those that already do.
    */
-  readonly told: Set<NodeIndex>;
+  readonly instructed: Set<NodeIndex>;
   readonly following: Set<NodeIndex>;
   reconfigured: TraceEvent | null;
   readonly switched: Set<NodeIndex>;

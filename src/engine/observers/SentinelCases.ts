@@ -32,7 +32,7 @@ export class SentinelCases {
   /**
    * For each master name, the Sentinels that currently mark it as down, with their `+sdown` events.
    */
-  private readonly doubts = new Map<string, Map<NodeIndex, TraceEvent>>();
+  private readonly sdowns = new Map<string, Map<NodeIndex, TraceEvent>>();
 
   private readonly watched: Map<string, NodeIndex>;
   /**
@@ -86,7 +86,7 @@ export class SentinelCases {
         this.disks.delete(event.node);
         return;
       case 'sentinel.event':
-        return this.onTold(event, event.facts['event'] as SentinelEvent);
+        return this.onSentinelEvent(event, event.facts['event'] as SentinelEvent);
       case 'role.replica':
         return this.onDemoted(event);
       case 'client.failing':
@@ -131,10 +131,10 @@ export class SentinelCases {
    * attempts after a restart.
    */
   private forget(event: TraceEvent): void {
-    for (const doubts of this.doubts.values()) doubts.delete(event.node);
+    for (const sdowns of this.sdowns.values()) sdowns.delete(event.node);
     for (const one of this.open.values()) {
       for (const each of one.tries) each.isOver ||= each.sentinel === event.node;
-      if (one.sdown !== null) this.endUndoubted(one, event);
+      if (one.sdown !== null) this.endIfNoSdown(one, event);
     }
   }
 
@@ -144,17 +144,17 @@ export class SentinelCases {
    */
   private endUnnoticed(one: SentinelCase, event: TraceEvent): void {
     if (one.sdown === null && one.tries.length === 0) this.endReturned(one, event);
-    else if (one.sdown !== null) this.endUndoubted(one, event);
+    else if (one.sdown !== null) this.endIfNoSdown(one, event);
   }
 
   /**
    * Closes a failover record, unless a Sentinel still marks the master as down or a failover is in
    * progress. A failover continues even if the master has returned.
    */
-  private endUndoubted(one: SentinelCase, event: TraceEvent): void {
-    const isDoubted = (this.doubts.get(one.name)?.size ?? 0) > 0;
+  private endIfNoSdown(one: SentinelCase, event: TraceEvent): void {
+    const isSdown = (this.sdowns.get(one.name)?.size ?? 0) > 0;
     const isTried = one.tries.some(({ isOver }) => !isOver);
-    if (isDoubted || isTried || this.down.has(one.master) || this.isCutOff(one.master)) return;
+    if (isSdown || isTried || this.down.has(one.master) || this.isCutOff(one.master)) return;
     this.endReturned(one, event);
   }
 
@@ -175,12 +175,12 @@ export class SentinelCases {
     }
   }
 
-  private onTold(event: TraceEvent, told: SentinelEvent): void {
+  private onSentinelEvent(event: TraceEvent, eventName: SentinelEvent): void {
     if (!this.sentinels.has(event.node)) this.onJoined(event.node);
     const name = String(event.facts['master']);
     const subject = num(event, 'subject');
     const isAboutMaster = subject === this.watched.get(name) && isMasters(event);
-    switch (told) {
+    switch (eventName) {
       case '+monitor':
         // Do not overwrite the master that is already known for this name, because a restarted
         // Sentinel may report an outdated address.
@@ -197,28 +197,28 @@ export class SentinelCases {
       case '+switch-master':
         return this.onSwitch(name, event);
       default:
-        return this.onStep(name, event, told);
+        return this.onStep(name, event, eventName);
     }
   }
 
   /** A single Sentinel may be wrong, so SDOWN counts only when most Sentinels report it. */
   private onSdown(name: string, event: TraceEvent): void {
-    const doubts = this.doubts.get(name) ?? new Map<NodeIndex, TraceEvent>();
-    this.doubts.set(name, doubts.set(event.node, event));
-    const isMost = doubts.size * 2 > this.sentinels.size;
-    const one = this.open.get(name) ?? (isMost ? this.beginByDoubt(name, event) : undefined);
-    if (one !== undefined) one.sdown ??= [...doubts.values()][0] ?? event;
+    const sdowns = this.sdowns.get(name) ?? new Map<NodeIndex, TraceEvent>();
+    this.sdowns.set(name, sdowns.set(event.node, event));
+    const isMost = sdowns.size * 2 > this.sentinels.size;
+    const one = this.open.get(name) ?? (isMost ? this.beginAtSdown(name, event) : undefined);
+    if (one !== undefined) one.sdown ??= [...sdowns.values()][0] ?? event;
   }
 
   private onCleared(name: string, event: TraceEvent): void {
-    const doubts = this.doubts.get(name);
+    const sdowns = this.sdowns.get(name);
     const one = this.open.get(name);
-    doubts?.delete(event.node);
-    if (one !== undefined && doubts !== undefined) this.endUndoubted(one, event);
+    sdowns?.delete(event.node);
+    if (one !== undefined && sdowns !== undefined) this.endIfNoSdown(one, event);
   }
 
   private onOdown(name: string, event: TraceEvent): void {
-    const one = this.open.get(name) ?? this.beginByDoubt(name, event);
+    const one = this.open.get(name) ?? this.beginAtSdown(name, event);
     one.sdown ??= event;
     one.odown ??= event;
   }
@@ -239,37 +239,37 @@ export class SentinelCases {
   }
 
   /** Records a step of the failover attempt that a Sentinel is leading. */
-  private onStep(name: string, event: TraceEvent, told: SentinelEvent): void {
+  private onStep(name: string, event: TraceEvent, eventName: SentinelEvent): void {
     const one = this.list.findLast((each) => each.name === name);
     const attempt = one?.tries.findLast(({ sentinel }) => sentinel === event.node);
     if (one === undefined) return;
-    if (told === '+vote-for-leader') return noteVote(one, event);
+    if (eventName === '+vote-for-leader') return noteVote(one, event);
     if (attempt === undefined) return;
-    if (told === '+elected-leader') attempt.elected = event;
-    else if (told === '+selected-slave') onChosen(one, attempt, event);
-    else if (told === '+promoted-slave') this.onWon(one, event);
-    else if (told === '+slave-reconf-sent') one.told.add(num(event, 'subject'));
-    else if (told === '+slave-reconf-done') one.following.add(num(event, 'subject'));
-    else if (told === '+failover-end') one.reconfigured ??= event;
-    else if (ABORTS[told] !== undefined) this.onAbort(one, attempt, event);
+    if (eventName === '+elected-leader') attempt.elected = event;
+    else if (eventName === '+selected-slave') onChosen(one, attempt, event);
+    else if (eventName === '+promoted-slave') this.onWon(one, event);
+    else if (eventName === '+slave-reconf-sent') one.instructed.add(num(event, 'subject'));
+    else if (eventName === '+slave-reconf-done') one.following.add(num(event, 'subject'));
+    else if (eventName === '+failover-end') one.reconfigured ??= event;
+    else if (ABORTS[eventName] !== undefined) this.onAbort(one, attempt, event);
   }
 
   private onAbort(one: SentinelCase, attempt: SentinelAttempt, event: TraceEvent): void {
     attempt.aborted = event;
     attempt.isOver = true;
-    const isMissed = (this.doubts.get(one.name)?.size ?? 0) > 0 || this.down.has(one.master);
+    const isMissed = (this.sdowns.get(one.name)?.size ?? 0) > 0 || this.down.has(one.master);
     if (!isMissed && one.won === null) this.endReturned(one, event);
   }
 
   private onWon(one: SentinelCase, event: TraceEvent): void {
     one.won = event;
     this.open.delete(one.name);
-    this.doubts.delete(one.name);
+    this.sdowns.delete(one.name);
     this.watched.set(one.name, num(event, 'subject'));
   }
 
   private onSwitch(name: string, event: TraceEvent): void {
-    this.doubts.get(name)?.delete(event.node);
+    this.sdowns.get(name)?.delete(event.node);
     const to = num(event, 'to');
     const one = this.list.findLast((each) => each.name === name && each.won !== null);
     if (one?.won === undefined || num(one.won as TraceEvent, 'subject') !== to) return;
@@ -311,8 +311,8 @@ export class SentinelCases {
     }
   }
 
-  private beginByDoubt(name: string, event: TraceEvent): SentinelCase {
-    const [first = event] = this.doubts.get(name)?.values() ?? [];
+  private beginAtSdown(name: string, event: TraceEvent): SentinelCase {
+    const [first = event] = this.sdowns.get(name)?.values() ?? [];
     const behind = this.bySeq(first.cause);
     const isFault = FAULT_BY_TRACE[behind?.kind ?? '']?.undoneBy !== undefined;
     const command = this.busy.get(num(first, 'subject'));
@@ -334,7 +334,7 @@ export class SentinelCases {
       odown: null,
       tries: [],
       won: null,
-      told: new Set(),
+      instructed: new Set(),
       following: new Set(),
       reconfigured: null,
       switched: new Set(),

@@ -16,16 +16,16 @@ import { masterNodeOf } from '../topology/identity.ts';
 /**
  * Lists the causes of errors that clients get repeatedly.
  *
- * @param told the causes already found for nodes that reject all clients; such errors are not the
+ * @param reported the causes already found for nodes that reject all clients; such errors are not the
  *   client's fault
  */
 export function clientErrorCauses(
   world: World,
-  told: readonly ActiveCause[],
+  reported: readonly ActiveCause[],
 ): readonly ActiveCause[] {
   const found = new Map<string, ActiveCause & { readonly nodes: number[] }>();
   for (const refusal of ongoingErrorSeries(world)) {
-    if (told.some((cause) => explains(cause, refusal))) continue;
+    if (reported.some((cause) => explains(cause, refusal))) continue;
     const { error, node } = refusal;
     const known = found.get(error);
     if (known !== undefined) known.nodes.push(node);

@@ -48,8 +48,8 @@ function exposureOf(
 }
 
 function facts(master: NodeIndex): Omit<Exposure, 'id'> {
-  const nobody = { node: NONE, sentinel: NONE, name: '' };
-  return { master, ...nobody, have: 0, need: 0, keys: 0, ageUs: NONE };
+  const noNode = { node: NONE, sentinel: NONE, name: '' };
+  return { master, ...noNode, have: 0, need: 0, keys: 0, ageUs: NONE };
 }
 
 /**
@@ -65,7 +65,8 @@ function noEligibleReplica(
   const blocks = servers.map(ownBlock);
   const isHopeful = blocks.some(
     (block, at) =>
-      block === 'none' || (block === 'neverInSync' && servers[at]?.replication.trouble === null),
+      block === 'none' ||
+      (block === 'neverInSync' && servers[at]?.replication.syncProblem === null),
   );
   const [server] = servers;
   const [id = 'none'] = blocks;

@@ -10,7 +10,7 @@ import type { World } from '../kernel/World.ts';
 import type { Exposure } from './Exposure.ts';
 import { isAlive, isMasterNode, everyNode } from '../topology/identity.ts';
 import { bestOf, quorumMissing, deadSentinel } from './sentinelWait.ts';
-import { unfitReplicas } from './unfitReplicas.ts';
+import { ineligibleReplicas } from './unfitReplicas.ts';
 
 const NONE = -1;
 
@@ -57,10 +57,10 @@ function exposureOf(
   // other within seconds as long as the master is reachable.
   if (obstacle !== null && obstacle.block !== 'sentinelsStrange')
     return { ...about, ...consentOf(obstacle) };
-  const { unfit, isHopeless } = unfitReplicas(world, master, view);
+  const { unfit, hasNoCandidate } = ineligibleReplicas(world, master, view);
   if (unfit.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
   const [first] = unfit.toSorted((a, b) => a.node - b.node);
-  if (!isHopeless || first === undefined) return null;
+  if (!hasNoCandidate || first === undefined) return null;
   return { ...about, id: first.reason, node: first.node };
 }
 

@@ -28,7 +28,7 @@ const MANUAL_US = 5_000_000;
 export class FailoverCases {
   readonly list: FailoverCase[] = [];
   private readonly scene: ActiveFaults;
-  private readonly doubts: PendingPfails;
+  private readonly pfails: PendingPfails;
   /** Number of nodes that must accept the new master before a failover is complete. */
   private readonly members: number;
   /**
@@ -52,7 +52,7 @@ export class FailoverCases {
     bySeq: BySeq,
     newcomers: Iterable<NodeIndex> = [],
   ) {
-    this.doubts = new PendingPfails(shardOf.length, bySeq);
+    this.pfails = new PendingPfails(shardOf.length, bySeq);
     this.members = shardOf.filter((shard) => shard >= 0).length;
     this.scene = {
       shardOf,
@@ -161,7 +161,7 @@ export class FailoverCases {
     // A node's PFAIL and FAIL flags are saved in nodes.conf and survive a restart, so clear them
     // only if the node lost its files.
     if (event.facts['files'] === 'lost')
-      for (const master of this.open.keys()) this.endDoubt(master, event);
+      for (const master of this.open.keys()) this.onPfailCleared(master, event);
   }
 
   /** Opens a failover record for each master that the partition separates from the majority. */
@@ -210,14 +210,14 @@ export class FailoverCases {
       this.beginByCommand(subject, event) ??
       this.beginByLink(subject, event);
     // A single PFAIL is often a false alarm, so it counts only if it leads to a FAIL.
-    if (one === null) return this.doubts.add(subject, event);
-    this.noteDoubt(one, event);
+    if (one === null) return this.pfails.add(subject, event);
+    this.notePfail(one, event);
   }
 
   private onFail(event: TraceEvent): void {
     const subject = num(event, 'subject');
     if (!this.scene.masters.has(subject)) return;
-    const one = this.open.get(subject) ?? this.beginByDoubt(subject, event);
+    const one = this.open.get(subject) ?? this.beginAtPfail(subject, event);
     one.suspecting.add(event.node);
     one.fail ??= event;
   }
@@ -228,11 +228,11 @@ export class FailoverCases {
    */
   private onCleared(event: TraceEvent): void {
     const subject = num(event, 'subject');
-    this.doubts.clear(subject, event.node);
-    this.endDoubt(subject, event);
+    this.pfails.clear(subject, event.node);
+    this.onPfailCleared(subject, event);
   }
 
-  private endDoubt(master: NodeIndex, event: TraceEvent): void {
+  private onPfailCleared(master: NodeIndex, event: TraceEvent): void {
     const one = this.open.get(master);
     if (one === undefined || !one.suspecting.delete(event.node)) return;
     if (one.suspecting.size > 0 || one.won !== null || this.scene.down.has(master)) return;
@@ -364,17 +364,17 @@ export class FailoverCases {
     return command === undefined ? null : this.begin(subject, command);
   }
 
-  private noteDoubt(one: FailoverCase, event: TraceEvent): void {
+  private notePfail(one: FailoverCase, event: TraceEvent): void {
     one.suspecting.add(event.node);
     const timeoutMs = num(event, 'timeoutMs');
     one.timeoutsMs.set(timeoutMs, (one.timeoutsMs.get(timeoutMs) ?? 0) + 1);
     one.firstPfail ??= event;
   }
 
-  private beginByDoubt(subject: NodeIndex, fail: TraceEvent): FailoverCase {
-    const doubts = this.doubts.take(subject);
-    const one = this.begin(subject, diskBehind(this.scene, subject) ?? doubts[0] ?? fail);
-    for (const doubt of doubts) this.noteDoubt(one, doubt);
+  private beginAtPfail(subject: NodeIndex, fail: TraceEvent): FailoverCase {
+    const pfails = this.pfails.take(subject);
+    const one = this.begin(subject, diskBehind(this.scene, subject) ?? pfails[0] ?? fail);
+    for (const pfail of pfails) this.notePfail(one, pfail);
     return one;
   }
 

@@ -30,11 +30,11 @@ const NONE = -1;
  */
 const FAIL_PROPAGATION_US = 1_000_000;
 
-export function failoverWait(roll: ClusterSnapshot, one: FailoverCase): FailoverWait {
-  const { world } = roll;
+export function failoverWait(snapshot: ClusterSnapshot, one: FailoverCase): FailoverWait {
+  const { world } = snapshot;
   // Detecting the failure needs at least one other running member.
-  if (roll.running.every((node) => node === one.master)) return wait('alone');
-  const best = bestCandidate(roll, one.master);
+  if (snapshot.running.every((node) => node === one.master)) return wait('alone');
+  const best = bestCandidate(snapshot, one.master);
   if (best === null) return wait('noReplica');
   const { candidate, have, need } = best;
   // Without a network fault, every replica reaches the same voters, so no other failed master's
@@ -42,13 +42,13 @@ export function failoverWait(roll: ClusterSnapshot, one: FailoverCase): Failover
   if (
     have < need &&
     (world.net.faults.length === 0 ||
-      have + electableReplicasSeenBy(roll, candidate, one.master) < need)
+      have + electableReplicasSeenBy(snapshot, candidate, one.master) < need)
   ) {
-    const kind = hasMajorityElsewhere(roll, one.master, need) ? 'apart' : 'noMajority';
+    const kind = hasMajorityElsewhere(snapshot, one.master, need) ? 'apart' : 'noMajority';
     return wait(kind, { candidate, have, need });
   }
-  if (one.fail === null) return detection(roll, one, need);
-  return election(roll, one);
+  if (one.fail === null) return detection(snapshot, one, need);
+  return election(snapshot, one);
 }
 
 function wait(kind: FailoverWait['kind'], facts: Partial<FailoverWait> = {}): FailoverWait {
@@ -63,7 +63,7 @@ const NOTHING = {
   candidate: NONE,
   keys: 0,
   ageUs: NEVER,
-  trouble: null,
+  syncProblem: null,
   denial: null,
   denier: NONE,
 } as const;
@@ -84,10 +84,10 @@ interface Voters {
 }
 
 /** The replica that can reach the most voters, or null if there is no replica. */
-function bestCandidate(roll: ClusterSnapshot, master: NodeIndex): Voters | null {
-  const all = candidatesOf(roll, master).map((candidate) => {
-    const need = quorum(clusterAt(roll.world, candidate)?.size ?? 1);
-    return { candidate, have: roll.votersSeenBy(candidate, master), need };
+function bestCandidate(snapshot: ClusterSnapshot, master: NodeIndex): Voters | null {
+  const all = candidatesOf(snapshot, master).map((candidate) => {
+    const need = quorum(clusterAt(snapshot.world, candidate)?.size ?? 1);
+    return { candidate, have: snapshot.votersSeenBy(candidate, master), need };
   });
   return all.toSorted((a, b) => b.have - b.need - (a.have - a.need))[0] ?? null;
 }
@@ -97,14 +97,14 @@ function bestCandidate(roll: ClusterSnapshot, master: NodeIndex): Voters | null 
  * voter once it is elected.
  */
 function electableReplicasSeenBy(
-  roll: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
   from: NodeIndex,
   master: NodeIndex,
 ): number {
-  return [...roll.followers.keys()].filter((other) => {
-    if (other === NONE || other === master || isAlive(roll.world, other)) return false;
-    const best = bestCandidate(roll, other);
-    return best !== null && best.have >= best.need && roll.canTalk(from, best.candidate);
+  return [...snapshot.followers.keys()].filter((other) => {
+    if (other === NONE || other === master || isAlive(snapshot.world, other)) return false;
+    const best = bestCandidate(snapshot, other);
+    return best !== null && best.have >= best.need && snapshot.canTalk(from, best.candidate);
   }).length;
 }
 
@@ -112,8 +112,8 @@ function electableReplicasSeenBy(
  * Whether a majority of masters can reach each other, although no replica of this master can reach
  * them.
  */
-function hasMajorityElsewhere(roll: ClusterSnapshot, master: NodeIndex, need: number): boolean {
-  return [...roll.voters].some((node) => roll.votersSeenBy(node, master) >= need);
+function hasMajorityElsewhere(snapshot: ClusterSnapshot, master: NodeIndex, need: number): boolean {
+  return [...snapshot.voters].some((node) => snapshot.votersSeenBy(node, master) >= need);
 }
 
 /**
@@ -133,21 +133,24 @@ function nodesFlagging(
 }
 
 /** Whether a master that was marked PFAIL has recovered, and no running node still flags it. */
-export function isCleared(roll: ClusterSnapshot, { master, firstPfail }: FailoverCase): boolean {
-  if (firstPfail === null || !isAlive(roll.world, master)) return false;
-  const isHeard = roll.running.every((node) => roll.canTalk(master, node));
-  return isHeard && nodesFlagging(roll, master).length === 0;
+export function isCleared(
+  snapshot: ClusterSnapshot,
+  { master, firstPfail }: FailoverCase,
+): boolean {
+  if (firstPfail === null || !isAlive(snapshot.world, master)) return false;
+  const isReachable = snapshot.running.every((node) => snapshot.canTalk(master, node));
+  return isReachable && nodesFlagging(snapshot, master).length === 0;
 }
 
 /**
  * Determines what is blocking a failover before the master is marked FAIL: either no node has
  * marked it PFAIL, or too few masters have.
  */
-function detection(roll: ClusterSnapshot, one: FailoverCase, need: number): FailoverWait {
-  const doubters = nodesFlagging(roll, one.master);
-  if (doubters.length === 0) return wait('pfail', { untilUs: firstPfailUs(roll, one.master) });
+function detection(snapshot: ClusterSnapshot, one: FailoverCase, need: number): FailoverWait {
+  const flagging = nodesFlagging(snapshot, one.master);
+  if (flagging.length === 0) return wait('pfail', { untilUs: firstPfailUs(snapshot, one.master) });
   // A node acts on failure reports only if it has marked the master PFAIL itself.
-  return wait('agreement', { have: mostReports(roll, doubters, one.master), need });
+  return wait('agreement', { have: mostReports(snapshot, flagging, one.master), need });
 }
 
 /**
@@ -189,8 +192,10 @@ function firstPfailUs({ world, running, clusters }: ClusterSnapshot, master: Nod
  * Determines what is blocking a failover after the master is marked FAIL, according to the
  * candidate that is closest to winning.
  */
-function election(roll: ClusterSnapshot, one: FailoverCase): FailoverWait {
-  const waits = candidatesOf(roll, one.master).map((node) => candidateWait(roll.world, one, node));
+function election(snapshot: ClusterSnapshot, one: FailoverCase): FailoverWait {
+  const waits = candidatesOf(snapshot, one.master).map((node) =>
+    candidateWait(snapshot.world, one, node),
+  );
   const order = (a: FailoverWait, b: FailoverWait): number =>
     rankOf(a) - rankOf(b) || a.untilUs - b.untilUs;
   return waits.toSorted(order)[0] ?? wait('schedule');
@@ -231,10 +236,10 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
 function replicaDataOf(
   world: World,
   server: ServerState,
-): Pick<FailoverWait, 'keys' | 'ageUs' | 'trouble'> {
+): Pick<FailoverWait, 'keys' | 'ageUs' | 'syncProblem'> {
   const keys = keyCount(server);
   const ageUs = wasEverInSync(server) ? secondsSinceMasterInteraction(server) * 1_000_000 : NEVER;
-  return { keys, ageUs, trouble: syncFailureOf(world, server) };
+  return { keys, ageUs, syncProblem: syncFailureOf(world, server) };
 }
 
 function denialOf(denial: TraceEvent | null | undefined): Partial<FailoverWait> {

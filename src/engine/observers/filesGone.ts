@@ -12,14 +12,14 @@ export function hasLostItsIdentity(world: World, { process, isReplica }: ServerS
   const myself = clusterAt(world, process)?.myself ?? NONE;
   if (isReplica || myself === NONE || (processes[process]?.incarnation ?? 0) < 2) return false;
   if (bus.numSlots[cellOf(bus, process, myself)] !== 0) return false;
-  const former = bus.identities.flatMap((one, column) =>
+  const previous = bus.identities.flatMap((one, column) =>
     one.process === process && column !== myself ? [column] : [],
   );
-  if (former.length === 0) return false;
+  if (previous.length === 0) return false;
   const nodes = everyNode(world);
   const others = nodes.filter((node) => isAlive(world, node) && clusterAt(world, node) !== null);
   const isRemembered = others.some((node) =>
-    former.some((column) => (bus.numSlots[cellOf(bus, node, column)] as number) > 0),
+    previous.some((column) => (bus.numSlots[cellOf(bus, node, column)] as number) > 0),
   );
   return isRemembered || others.every((node) => bus.numSlots[ownCell(world, node)] === 0);
 }

@@ -44,7 +44,7 @@ export function flowsOfLastSecond(world: World, isListed: boolean): FlowList {
   return flows;
 }
 
-function countFlows(world: World, second: number, toldApart: number): FlowList {
+function countFlows(world: World, second: number, separateMax: number): FlowList {
   const { net } = world;
   const rates = new Map<number, number>();
   let total = 0;
@@ -54,7 +54,7 @@ function countFlows(world: World, second: number, toldApart: number): FlowList {
     const rate = lastFullSecond(net, socket, second);
     if (rate === 0) continue;
     total += rate;
-    if (rates.size >= toldApart) continue;
+    if (rates.size >= separateMax) continue;
     const key = keyOf(endOf(world, socket), endOf(world, socket ^ 1), kindOf(world, socket));
     rates.set(key, (rates.get(key) ?? 0) + rate);
   }
@@ -62,7 +62,7 @@ function countFlows(world: World, second: number, toldApart: number): FlowList {
   const bare = [resting.sent, resting.sentBefore].find((sent) => sent.second === second - 1);
   total += bare?.count ?? 0;
   for (const sent of bare?.keys.subarray(0, bare.count) ?? []) {
-    if (rates.size >= toldApart) break;
+    if (rates.size >= separateMax) break;
     const { from, to, isBack } = readSentKey(sent);
     const key = keyOf(from, to, isBack ? PacketKind.pong : PacketKind.ping);
     rates.set(key, (rates.get(key) ?? 0) + 1);

@@ -73,11 +73,11 @@ const RANK: readonly ActiveCause['stops'][] = ['trust', 'write', 'redirect', 'pr
  * its master dies, the earlier reason is kept.
  */
 export function syncFailureOf(world: World, server: ServerState): SyncCause | null {
-  const { link, trouble } = server.replication;
+  const { link, syncProblem } = server.replication;
   if (link === 'connected') return isStalled(world, server) ? 'streamStalled' : null;
-  if (trouble === null || isKnown(trouble)) return null;
+  if (syncProblem === null || isKnown(syncProblem)) return null;
   const cause = syncCause(world, server);
-  return cause !== null && isKnown(cause) ? trouble : cause;
+  return cause !== null && isKnown(cause) ? syncProblem : cause;
 }
 
 /** The margin, in seconds, after which a master's periodic ping counts as late. */
@@ -154,7 +154,7 @@ function masterNow(world: World, server: ServerState, command: string | undefine
   const wanted = configNumber(server, 'min-replicas-to-write');
   const cluster = server.cluster === null ? 'ok' : whyDown(world, server);
   return {
-    isForgetful: server.cluster !== null && hasLostItsIdentity(world, server),
+    hasLostNodesConf: server.cluster !== null && hasLostItsIdentity(world, server),
     isReplica: server.isReplica && configBool(server, 'replica-read-only'),
     isBusy: command !== undefined,
     isLoading: isStillLoading(world, server.process),

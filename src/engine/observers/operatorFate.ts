@@ -24,7 +24,7 @@ const WEIGHED_MAX = 2_000;
  *
  * @param slots the slots whose current owners are reported
  */
-export function operatorFate(
+export function dryRunOutcome(
   world: World,
   console: number,
   slots: readonly number[],

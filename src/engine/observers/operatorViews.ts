@@ -8,11 +8,11 @@ import { clusterAt } from '../topology/identity.ts';
  * slots, then the running programs. Has no side effects.
  */
 export function operatorViews(world: World): OperatorView[] {
-  const { operators = [], formerOperator } = world.clients;
-  const former: OperatorView[] =
-    formerOperator === undefined
+  const { operators = [], previousOperator } = world.clients;
+  const previous: OperatorView[] =
+    previousOperator === undefined
       ? []
-      : [{ ...formerOperator, state: 'ended', done: doneOf(world, formerOperator.transfers) }];
+      : [{ ...previousOperator, state: 'ended', done: doneOf(world, previousOperator.transfers) }];
   const running = operators.map((one): OperatorView => {
     const { console, argv, startedAtUs, transfers, waitsFor, countsBefore } = one;
     return {
@@ -26,7 +26,7 @@ export function operatorViews(world: World): OperatorView[] {
       answers: answersSince(world, countsBefore),
     };
   });
-  return [...former, ...running];
+  return [...previous, ...running];
 }
 
 /** Number of slots that have been moved, in the view of their target nodes. */

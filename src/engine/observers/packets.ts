@@ -37,10 +37,10 @@ export function packetsInFlight(world: World): PacketList {
   let next = -1;
   let nextUs = Infinity;
   world.wheel.forEach((time, kind, a, b, c) => {
-    const isBeat = kind === EventKind.beatArrive;
-    if ((kind !== EventKind.netArrive && !isBeat) || count >= PACKETS_MAX) return;
-    if (!(isBeat ? writeHeartbeatPacket : writePacket)(world, count, time, a, b, c)) return;
-    if (time < nextUs && (isBeat || isBetweenNodes(world, a))) {
+    const isHeartbeat = kind === EventKind.beatArrive;
+    if ((kind !== EventKind.netArrive && !isHeartbeat) || count >= PACKETS_MAX) return;
+    if (!(isHeartbeat ? writeHeartbeatPacket : writePacket)(world, count, time, a, b, c)) return;
+    if (time < nextUs && (isHeartbeat || isBetweenNodes(world, a))) {
       nextUs = time;
       next = count;
     }
@@ -134,7 +134,7 @@ function writeHeartbeatPacket(
     word(HeartbeatField.type) === MessageType.ping ? PacketKind.ping : PacketKind.pong;
   scratch[at + PacketField.progress] = (world.nowUs - sentUs) / (arrivalUs - sentUs);
   scratch[at + PacketField.flagged] = about < 0 ? 0 : 1;
-  scratch[at + PacketField.bytes] = beats.voices[beat]?.bytes ?? 0;
+  scratch[at + PacketField.bytes] = beats.templates[beat]?.bytes ?? 0;
   scratch[at + PacketField.about] = about;
   return true;
 }

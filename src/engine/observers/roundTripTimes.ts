@@ -110,8 +110,8 @@ function bySentinels(world: World, views: readonly SentinelView[]): readonly Act
   const names = [...new Set(views.map(({ name }) => name))];
   return names.flatMap((name) => {
     const own = views.filter((view) => view.name === name && isAlive(world, view.node));
-    const judging = own.filter(({ tiltUntilUs }) => tiltUntilUs < 0);
-    const late = judging.flatMap(({ node: from, master: to, downAfterMs: timeoutMs }) => {
+    const outOfTilt = own.filter(({ tiltUntilUs }) => tiltUntilUs < 0);
+    const late = outOfTilt.flatMap(({ node: from, master: to, downAfterMs: timeoutMs }) => {
       const answer = roundTripMs(world, from, to);
       const isLate = isAlive(world, to) && answer > timeoutMs / 2;
       return isLate ? [{ from, to, answerMs: answer, timeoutMs }] : [];

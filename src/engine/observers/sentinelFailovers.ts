@@ -41,7 +41,7 @@ export function sentinelFailovers(
   return cases.list.map((one, at) => {
     const own = views.filter(({ name }) => name === one.name);
     const before = cases.list.slice(0, at).findLast(({ name }) => name === one.name);
-    return { ...failoverOf(world, one, own, bySeq), unrest: flappingCauseOf(one, before) };
+    return { ...failoverOf(world, one, own, bySeq), needlessCause: flappingCauseOf(one, before) };
   });
 }
 
@@ -74,7 +74,7 @@ function failoverOf(
   one: SentinelCase,
   views: readonly SentinelView[],
   bySeq: BySeq,
-): Omit<SentinelFailover, 'unrest'> {
+): Omit<SentinelFailover, 'needlessCause'> {
   const { won, returned, fault } = one;
   const waitingFor = won === null && returned === null ? sentinelWait(world, one, views) : null;
   const cannot = waitingFor?.kind === 'blocked';
@@ -104,7 +104,7 @@ function failoverOf(
     writeOkAtUs: writeOkAtUs(world, one),
     votes: attempt?.votes ?? 0,
     agreed: one.odown === null ? 0 : num(one.odown, 'agreed'),
-    told: one.told.size,
+    instructed: one.instructed.size,
     following: one.following.size,
     waitingFor,
     chain: chainOf(fault, milestonesOf(one, attempt), bySeq),
@@ -147,11 +147,11 @@ function flappingCauseOf(
   { master, fault, won }: SentinelCase,
   before: SentinelCase | undefined,
 ): NeedlessFailoverCause | null {
-  const crowned = before?.won ?? null;
+  const promotion = before?.won ?? null;
   const isNew =
-    crowned !== null &&
-    num(crowned, 'subject') === master &&
-    fault.atUs - crowned.atUs < CONNECTING_US;
+    promotion !== null &&
+    num(promotion, 'subject') === master &&
+    fault.atUs - promotion.atUs < CONNECTING_US;
   return isNew &&
     won !== null &&
     fault.kind === 'sentinel.event' &&

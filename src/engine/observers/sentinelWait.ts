@@ -14,7 +14,7 @@ import { configText } from '../server/config.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
 import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from '../topology/identity.ts';
 import { abortOf, type SentinelCase } from './SentinelCase.ts';
-import { unfitReplicas } from './unfitReplicas.ts';
+import { ineligibleReplicas } from './unfitReplicas.ts';
 
 const NONE = -1;
 const NEVER = -1;
@@ -92,12 +92,12 @@ const BYPASSED_BY_MANUAL_FAILOVER: ReadonlySet<SentinelWait['block']> = new Set(
  * manual failover would lose the data.
  */
 function unsyncedCandidate(world: World, { replicas }: SentinelView): Partial<SentinelWait> {
-  const heirs = replicas.flatMap(({ node, unfit }) => {
+  const candidates = replicas.flatMap(({ node, unfit }) => {
     const server = unfit === null && isAlive(world, node) ? world.servers[node] : null;
     return server ? [server] : [];
   });
-  const [first] = heirs;
-  if (first === undefined || heirs.some(wasEverInSync)) return {};
+  const [first] = candidates;
+  if (first === undefined || candidates.some(wasEverInSync)) return {};
   return { block: 'emptyReplica', candidate: first.process, keys: keyCount(first) };
 }
 
@@ -105,10 +105,10 @@ interface Reach {
   readonly view: SentinelView;
   /**
    * Counts of the Sentinels that this Sentinel knows and can reach, including itself. `awake`
-   * counts those that are running, and `judging` those that are running and not in TILT mode.
+   * counts those that are running, and `outOfTilt` those that are running and not in TILT mode.
    */
   readonly awake: number;
-  readonly judging: number;
+  readonly outOfTilt: number;
 }
 
 /**
@@ -117,7 +117,7 @@ interface Reach {
  */
 export function bestOf(world: World, there: readonly SentinelView[]): Reach | undefined {
   const all = reachesOf(world, there);
-  return all.toSorted((a, b) => b.judging - a.judging || b.awake - a.awake)[0];
+  return all.toSorted((a, b) => b.outOfTilt - a.outOfTilt || b.awake - a.awake)[0];
 }
 
 function reachesOf(world: World, there: readonly SentinelView[]): readonly Reach[] {
@@ -127,7 +127,7 @@ function reachesOf(world: World, there: readonly SentinelView[]): readonly Reach
     const group = [view.node, ...view.peers.map(({ node }) => node)].filter(
       (node) => node === view.node || (isAlive(world, node) && canTalk(world, view.node, node)),
     );
-    return { view, awake: group.length, judging: group.filter((node) => !isTilted(node)).length };
+    return { view, awake: group.length, outOfTilt: group.filter((node) => !isTilted(node)).length };
   });
 }
 
@@ -138,11 +138,11 @@ function reachesOf(world: World, there: readonly SentinelView[]): readonly Reach
 export function quorumMissing(
   world: World,
   there: readonly SentinelView[],
-  { view, awake, judging }: Reach,
+  { view, awake, outOfTilt }: Reach,
 ): SentinelWait | null {
   const { node: sentinel, quorum, votesNeeded, peers } = view;
   if (lacksPassword(world, view)) return blocked('noAuthPass', { sentinel });
-  if (judging < quorum && awake >= quorum) {
+  if (outOfTilt < quorum && awake >= quorum) {
     const tilted = there.filter(({ tiltUntilUs }) => tiltUntilUs >= 0);
     const { node = sentinel, tiltUntilUs = NEVER } = tilted[0] ?? {};
     return blocked('inTilt', { sentinel: node, untilUs: tiltUntilUs });
@@ -181,11 +181,11 @@ function missingToAll(
 
 /** Reports that no replica can be promoted, or returns null if one can be promoted now or soon. */
 function replicasMissing(world: World, one: SentinelCase, view: SentinelView): SentinelWait | null {
-  const { unfit, isHopeless } = unfitReplicas(world, one.master, view);
+  const { unfit, hasNoCandidate } = ineligibleReplicas(world, one.master, view);
   const last = one.tries.at(-1);
   const hasFailed = last !== undefined && abortOf(last) === 'no-good-slave';
   if (unfit.length === 0 && view.replicas.length === 0) return blocked('noReplica', {});
-  const isStuck = isHopeless || (hasFailed && unfit.length >= view.replicas.length);
+  const isStuck = hasNoCandidate || (hasFailed && unfit.length >= view.replicas.length);
   const { node: sentinel, nextTryUs: untilUs } = view;
   return isStuck ? blocked('noGoodReplica', { sentinel, untilUs, unfit }) : null;
 }

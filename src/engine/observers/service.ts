@@ -19,7 +19,7 @@ import { sentinelViews } from './sentinelViews.ts';
  * A group of slots that have the same owner in each node's view, so that one test write shows
  * whether all of them are served.
  */
-export interface SlotFate {
+export interface SlotGroup {
   readonly slots: readonly number[];
   /** A key in one of these slots. */
   readonly key: string;
@@ -31,10 +31,10 @@ export interface SlotFate {
  * A summary of the deployment's roles: the masters that are serving, and the replicas that should
  * be replicating from them.
  */
-export interface Standing {
+export interface ServiceStatus {
   readonly masters: readonly NodeIndex[];
   /** Running replicas that have no link to a master. */
-  readonly uncopied: readonly NodeIndex[];
+  readonly unlinkedReplicas: readonly NodeIndex[];
   /** The state of every process. */
   readonly states: readonly NodeState[];
   /** The master that each node is configured to replicate from, or -1 for none. */
@@ -51,11 +51,11 @@ export interface Standing {
  */
 const ENTRIES = 3;
 
-export function slotFates(world: World): readonly SlotFate[] {
+export function slotGroups(world: World): readonly SlotGroup[] {
   const nodes = everyNode(world);
   const running = nodes.filter((node) => isAlive(world, node) && holdsData(world.processes[node]));
   const inCluster = running.filter((node) => clusterAt(world, node) !== null);
-  if (inCluster.length > 0) return fatesInCluster(world, inCluster);
+  if (inCluster.length > 0) return slotGroupsInCluster(world, inCluster);
   return [...groupSlotsByValue(world.clients.slotShard)].map(([shard, slots]) => ({
     slots,
     key: keyOfSlot(slots[0] ?? 0, 0),
@@ -63,7 +63,7 @@ export function slotFates(world: World): readonly SlotFate[] {
   }));
 }
 
-function fatesInCluster(world: World, running: readonly NodeIndex[]): readonly SlotFate[] {
+function slotGroupsInCluster(world: World, running: readonly NodeIndex[]): readonly SlotGroup[] {
   const beliefs = new Int32Array(SLOT_COUNT);
   for (const table of new Set(running.map((node) => clusterAt(world, node)?.owner)))
     for (let slot = 0; slot < SLOT_COUNT; slot++)
@@ -109,7 +109,7 @@ function masterInUse(world: World, shard: number): NodeIndex {
   return named?.master ?? running ?? own[0] ?? 0;
 }
 
-export function standingOf(world: World): Standing {
+export function serviceStatusOf(world: World): ServiceStatus {
   const nodes = everyNode(world);
   const servers = nodes.filter((node) => isAlive(world, node) && holdsData(world.processes[node]));
   const masters = servers.filter((node) => isMasterNode(world, node) && holdsSlots(world, node));
@@ -118,7 +118,7 @@ export function standingOf(world: World): Standing {
     follows: nodes.map((node) => masterNodeOf(world, node)),
     openSlots: openSlots(world).map(({ slot }) => slot),
     masters,
-    uncopied: servers.filter((node) => {
+    unlinkedReplicas: servers.filter((node) => {
       const server = world.servers[node];
       return server?.isReplica === true && !isLinkUp(server);
     }),

@@ -3,7 +3,7 @@
  * for each known replica, and the replicas that the Sentinel has not discovered.
  */
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
-import type { UnfitReplica } from '../../protocol/Summary.ts';
+import type { IneligibleReplica } from '../../protocol/Summary.ts';
 import type { PromotionCause } from '../../protocol/causes/causes.table.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
@@ -15,13 +15,17 @@ import { isAlive, masterNodeOf, everyNode } from '../topology/identity.ts';
  */
 const TRANSIENT_CAUSES: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);
 
-export interface Unfit {
-  readonly unfit: readonly UnfitReplica[];
+export interface Ineligibility {
+  readonly unfit: readonly IneligibleReplica[];
   /** Whether no replica remains that could be promoted soon. */
-  readonly isHopeless: boolean;
+  readonly hasNoCandidate: boolean;
 }
 
-export function unfitReplicas(world: World, master: NodeIndex, view: SentinelView): Unfit {
+export function ineligibleReplicas(
+  world: World,
+  master: NodeIndex,
+  view: SentinelView,
+): Ineligibility {
   const known = view.replicas.flatMap(({ node, unfit: reason }) =>
     reason === null ? [] : [{ node, reason }],
   );
@@ -29,11 +33,11 @@ export function unfitReplicas(world: World, master: NodeIndex, view: SentinelVie
     .filter((node) => view.replicas.every((replica) => replica.node !== node))
     .map((node) => ({ node, reason: 'notKnown' as const }));
   const unfit = [...known, ...strangers];
-  const isHopeless =
+  const hasNoCandidate =
     known.length === view.replicas.length &&
     unfit.length > 0 &&
     !known.some(({ reason }) => TRANSIENT_CAUSES.has(reason));
-  return { unfit, isHopeless };
+  return { unfit, hasNoCandidate };
 }
 
 /** Running processes that are configured to replicate from this master. */

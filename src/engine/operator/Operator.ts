@@ -33,7 +33,7 @@ export interface Operator {
    * A step result, such as a server's reply, that arrived while the program was suspended. There is
    * at most one.
    */
-  unheard: { readonly answer: Answer } | null;
+  pendingResult: { readonly answer: Answer } | null;
   readonly startedAtUs: number;
   /** The workload's reply counts when the program started. */
   readonly countsBefore: AnswerCounts;
@@ -54,7 +54,7 @@ declare module '../clients/ClientsState.ts' {
   interface ClientsState {
     /** Absent until the first program is started. */
     operators?: Operator[];
-    formerOperator?: FinishedOperator;
+    previousOperator?: FinishedOperator;
   }
 }
 
@@ -67,7 +67,7 @@ export function createOperator(world: World, console: number, argv: readonly str
     waitsFor: 'time',
     typed: [],
     isStopped: false,
-    unheard: null,
+    pendingResult: null,
     startedAtUs: world.nowUs,
     countsBefore: answersSince(world),
     transfers: [],
@@ -99,5 +99,5 @@ export function forgetOperator(world: World, operator: Operator): void {
   const { console, argv, startedAtUs, transfers, countsBefore } = operator;
   if (transfers.length === 0) return;
   const answers = answersSince(world, countsBefore);
-  clients.formerOperator = { console, argv, startedAtUs, endedAtUs: nowUs, transfers, answers };
+  clients.previousOperator = { console, argv, startedAtUs, endedAtUs: nowUs, transfers, answers };
 }

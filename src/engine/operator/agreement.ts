@@ -32,20 +32,20 @@ function* signatureOf(member: Member): Program<string | null> {
 }
 
 export function* waitForJoin(session: Session): Program<void> {
-  const patience =
+  const checkAfterSeconds =
     LINK_CHECK_AFTER_SECONDS + Math.trunc(Math.fround(session.members.length * 0.15));
   yield* print('Waiting for the cluster to join\n');
   for (let waited = 0; !(yield* doAgree(session));) {
     yield* print('.');
     yield { do: 'sleep', ms: 1_000 };
-    if (++waited <= patience) continue;
-    yield* tellBrokenLinks(session);
+    if (++waited <= checkAfterSeconds) continue;
+    yield* printBrokenLinks(session);
     waited = 0;
   }
   yield* print('\n');
 }
 
-function* tellBrokenLinks({ members }: Session): Program<void> {
+function* printBrokenLinks({ members }: Session): Program<void> {
   const status = new Map<string, string[]>();
   for (const member of members) {
     const answer = yield* ask(member, 'CLUSTER', 'NODES');

@@ -23,7 +23,7 @@ export function* checkCluster(session: Session, isQuiet = false): Program<boolea
   if (!isQuiet) yield* showMembers(session);
   let isWell = yield* doAgree(session);
   if (isWell) yield* print('[OK] All nodes agree about slots configuration.\n');
-  else yield* complain(session, "[ERR] Nodes don't agree about configuration!");
+  else yield* printError(session, "[ERR] Nodes don't agree about configuration!");
   yield* print('>>> Check for open slots...\n');
   const open = yield* findOpenSlots(session);
   if (open.length > 0) {
@@ -35,7 +35,7 @@ export function* checkCluster(session: Session, isQuiet = false): Program<boolea
   return session.options.searchesOwners ? yield* checkOwners(session, isWell) : isWell;
 }
 
-function* complain(session: Session, text: string): Program<void> {
+function* printError(session: Session, text: string): Program<void> {
   session.errors++;
   yield* print(`${text}\n`);
 }
@@ -48,7 +48,7 @@ function* findOpenSlots(session: Session): Program<number[]> {
       if (slots.length === 0) continue;
       for (const slot of slots) open.add(slot);
       const what = `has slots in ${state} state ${slots.join(',')}.`;
-      yield* complain(session, `[WARNING] Node ${placeOf(member)} ${what}`);
+      yield* printError(session, `[WARNING] Node ${placeOf(member)} ${what}`);
     }
   }
   return [...open];
@@ -68,7 +68,7 @@ function* checkCoverage(session: Session, wasWell: boolean): Program<boolean> {
     yield* print(`[OK] All ${SLOT_COUNT} slots covered.\n`);
     return wasWell;
   }
-  yield* complain(session, `[ERR] Not all ${SLOT_COUNT} slots are covered by nodes.\n`);
+  yield* printError(session, `[ERR] Not all ${SLOT_COUNT} slots are covered by nodes.\n`);
   return session.isFixing && (yield* fixCoverage(session, uncovered));
 }
 

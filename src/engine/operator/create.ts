@@ -46,12 +46,12 @@ export function* create(session: Session, addresses: readonly string[]): Program
  * Loads a cluster node, which must have no keys and know no other nodes. If it does not qualify,
  * prints the problem and returns null. Also used by `add-node`.
  *
- * @param regret an extra message to print if the node is unreachable
+ * @param errorText an extra message to print if the node is unreachable
  */
 export function* loadEmptyNode(
   session: Session,
   address: string,
-  regret = '',
+  errorText = '',
 ): Program<Member | null> {
   const place = readAddress(address);
   if (place === null) {
@@ -60,7 +60,7 @@ export function* loadEmptyNode(
   }
   const member = createMember(place.ip, place.port);
   if (!(yield* connectMember(session, member))) {
-    yield* print(regret);
+    yield* print(errorText);
     return null;
   }
   if (!(yield* expectCluster(member))) return null;

@@ -122,8 +122,8 @@ function* coverWithFullest(session: Session, { slot, holders }: Uncovered): Prog
     if (source === target) continue;
     // Set the slot to IMPORTING on the source, so that its MIGRATE commands are not redirected.
     for (const state of ['NODE', 'IMPORTING'] as const) {
-      const told = yield* setSlot(source, slot, state, target, true);
-      if (!told.isDone) return false;
+      const outcome = yield* setSlot(source, slot, state, target, true);
+      if (!outcome.isDone) return false;
     }
     const moved = yield* moveSlot(session, { slot, source, target, hasDots: true, isCold: true });
     if (!moved.isDone || !(yield* closeSlot(source, slot))) return false;

@@ -95,8 +95,8 @@ function* leaveOneOwner(session: Session, claims: Claims, owner: Member): Progra
     if (!(yield* dropSlot(session, member, slot))) return false;
     member.slots[slot] = 0;
     for (const state of ['node', 'importing'] as const) {
-      const told = yield* setSlot(member, slot, state, owner, true);
-      if (!told.isDone) return false;
+      const outcome = yield* setSlot(member, slot, state, owner, true);
+      if (!outcome.isDone) return false;
     }
     claims.importing = [...claims.importing.filter((one) => one !== member), member];
     claims.migrating = claims.migrating.filter((one) => one !== member);
@@ -146,8 +146,8 @@ function* gather(session: Session, claims: Claims, owner: Member): Program<boole
   }
   for (const master of mastersOf(session)) {
     if (master === owner) continue;
-    const told = yield* setSlot(master, slot, 'NODE', owner, true);
-    if (!told.isDone) return false;
+    const outcome = yield* setSlot(master, slot, 'NODE', owner, true);
+    if (!outcome.isDone) return false;
   }
   return true;
 }

@@ -22,8 +22,8 @@ export function* fixOwners(
     const keys = yield* countKeys(master, slot);
     if (keys === null) return false;
     yield* dropSlot(session, master, slot);
-    const told = yield* setSlot(master, slot, 'node', owner, true);
-    if (!told.isDone) return false;
+    const outcome = yield* setSlot(master, slot, 'node', owner, true);
+    if (!outcome.isDone) return false;
     if (keys === 0) continue;
     const move = { slot, source: master, target: owner, hasDots: true, isCold: true };
     const moved = yield* moveSlot(session, move);

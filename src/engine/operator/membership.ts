@@ -28,8 +28,8 @@ export function* addNode(
   if (!(yield* loadCluster(session, first)) || !(yield* checkCluster(session))) return false;
   const master = yield* masterToBe(session);
   if (master === undefined) return false;
-  const regret = `[ERR] Sorry, can't connect to node ${place}\n`;
-  const member = yield* loadEmptyNode(session, place, regret);
+  const errorText = `[ERR] Sorry, can't connect to node ${place}\n`;
+  const member = yield* loadEmptyNode(session, place, errorText);
   if (member === null) return false;
   session.members.push(member);
   if (master === null && !(yield* copyFunctions(first, member))) return false;

@@ -35,19 +35,19 @@ const NO_MASTER_ANY_MORE = 'ERR Please use SETSLOT only with masters.';
 export function* moveSlot(session: Session, move: Move): Program<Outcome> {
   const { slot, source, target, isCold = false, isNoted = false, isQuiet = false } = move;
   if (!isQuiet) yield* print(`Moving slot ${slot} from ${placeOf(source)} to ${placeOf(target)}: `);
-  const isTold = move.isAsked !== true;
+  const printsErrors = move.isAsked !== true;
   if (!isCold) {
-    const opened = yield* setSlot(target, slot, 'importing', source, isTold);
+    const opened = yield* setSlot(target, slot, 'importing', source, printsErrors);
     if (!opened.isDone) return opened;
-    const left = yield* setSlot(source, slot, 'migrating', target, isTold);
+    const left = yield* setSlot(source, slot, 'migrating', target, printsErrors);
     if (!left.isDone) return left;
   }
   const moved = yield* migrateKeys(session, move);
   if (!isQuiet) yield* print('\n');
   if (!moved.isDone) return moved;
   if (!isCold) {
-    const told = yield* announceOwner(session, move, isTold);
-    if (!told.isDone) return told;
+    const outcome = yield* announceOwner(session, move, printsErrors);
+    if (!outcome.isDone) return outcome;
   }
   if (isNoted) {
     source.slots[slot] = 0;
@@ -63,16 +63,16 @@ export function* moveSlot(session: Session, move: Move): Program<Outcome> {
 function* announceOwner(
   session: Session,
   { slot, source, target }: Move,
-  isTold: boolean,
+  printsErrors: boolean,
 ): Program<Outcome> {
-  const known = yield* setSlot(target, slot, 'node', target, isTold);
+  const known = yield* setSlot(target, slot, 'node', target, printsErrors);
   if (!known.isDone) return known;
-  const left = yield* setSlot(source, slot, 'node', target, isTold);
+  const left = yield* setSlot(source, slot, 'node', target, printsErrors);
   if (left.error !== null && !left.error.startsWith(NO_MASTER_ANY_MORE)) return left;
   for (const member of mastersOf(session)) {
     if (member === source || member === target) continue;
-    const told = yield* setSlot(member, slot, 'node', target, isTold);
-    if (!told.isDone) return told;
+    const outcome = yield* setSlot(member, slot, 'node', target, printsErrors);
+    if (!outcome.isDone) return outcome;
   }
   return DONE;
 }
@@ -102,13 +102,13 @@ function* migrate(session: Session, move: Move, keys: readonly string[]): Progra
   if (first === undefined) return FAILED;
   if (error === null) return DONE;
   const isBusy = error.includes('BUSYKEY');
-  const isHomeless = !isBusy && (yield* isUnowned(session, source, slot));
-  if (isHomeless && session.isFixing) {
+  const hasNoOwner = !isBusy && (yield* isUnowned(session, source, slot));
+  if (hasNoOwner && session.isFixing) {
     yield* print(`*** Slot was not served, setting owner to node ${placeOf(target)}.\n`);
     yield* setSlot(source, slot, 'node', target, true);
   }
   if (isBusy && !(yield* mayReplace(session, move, keys))) return FAILED;
-  const again = isBusy || isHomeless ? yield* sendKeys(session, move, keys, isBusy) : first;
+  const again = isBusy || hasNoOwner ? yield* sendKeys(session, move, keys, isBusy) : first;
   if (isFine(again)) return DONE;
   const why = errorIn(again);
   if (why !== null) yield* print(`\nNode ${placeOf(source)} replied with error:\n${why}\n`);
@@ -152,7 +152,7 @@ function* mayReplace(session: Session, move: Move, keys: readonly string[]): Pro
       return false;
     }
     if (differing.length > 0) {
-      yield* tellDiffering(move, differing);
+      yield* printDiffering(move, differing);
       return false;
     }
   }
@@ -160,7 +160,7 @@ function* mayReplace(session: Session, move: Move, keys: readonly string[]): Pro
   return true;
 }
 
-function* tellDiffering({ source, target }: Move, keys: readonly string[]): Program<void> {
+function* printDiffering({ source, target }: Move, keys: readonly string[]): Program<void> {
   yield* print(
     `*** Found ${keys.length} key(s) in both source node and target node having different values.\n` +
       `    Source node: ${placeOf(source)}\n    Target node: ${placeOf(target)}\n    Keys(s):\n`,

@@ -47,7 +47,7 @@ export function isForOperator(world: World, { console, argv }: ConsoleCommand): 
 export function onOperatorLine(world: World, { console, argv }: ConsoleCommand): void {
   const running = operatorOf(world, console);
   if (running === undefined) start(world, console, argv);
-  else if (running.waitsFor === 'typing' && running.unheard === null)
+  else if (running.waitsFor === 'typing' && running.pendingResult === null)
     deliverAnswer(world, running, argv.join(' '));
   else running.typed.push(argv.join(' '));
   flushConnections(world);
@@ -69,10 +69,10 @@ export function stopOperator(
   if (running === undefined)
     return fail({ code: 'input.noProgram', text: 'no program runs at this console' });
   running.isStopped = isStopped;
-  const { unheard } = running;
-  if (isStopped || unheard === null) return ok(null);
-  running.unheard = null;
-  deliverAnswer(world, running, unheard.answer);
+  const { pendingResult } = running;
+  if (isStopped || pendingResult === null) return ok(null);
+  running.pendingResult = null;
+  deliverAnswer(world, running, pendingResult.answer);
   flushConnections(world);
   return ok(null);
 }
@@ -92,7 +92,7 @@ function runProgram(world: World, [name, ...argv]: readonly string[]): Program<n
 
 /** Passes a reply or an input line to the program, or holds it while the program is suspended. */
 function deliverAnswer(world: World, operator: Operator, answer: Answer): void {
-  if (operator.isStopped) operator.unheard = { answer };
+  if (operator.isStopped) operator.pendingResult = { answer };
   else resumeProgram(world, operator, answer);
 }
 
@@ -177,12 +177,12 @@ function programOf(world: World, operator: Operator): Program<number> {
   const program = runProgram(world, operator.argv);
   programs.set(operator, program);
   const { shared, count } = operator.answers;
-  let heard = 0;
+  let replayed = 0;
   let result = program.next();
   while (result.done !== true) {
-    const isHeard = isRemembered(result.value);
-    if (isHeard && heard === count) break;
-    result = program.next(isHeard ? shared[heard++] : undefined);
+    const isRecorded = isRemembered(result.value);
+    if (isRecorded && replayed === count) break;
+    result = program.next(isRecorded ? shared[replayed++] : undefined);
   }
   return program;
 }

@@ -89,16 +89,16 @@ interface Transfer {
 }
 
 function* runTransfers(session: Session, sorted: readonly Member[]): Program<boolean> {
-  const gifts = planTransfers(sorted);
+  const transfers = planTransfers(sorted);
   if (!session.options.isSimulated)
-    yield { do: 'plan', moves: gifts.flatMap(({ moves }) => moves) };
-  for (const gift of gifts) if (!(yield* moveSome(session, gift))) return false;
+    yield { do: 'plan', moves: transfers.flatMap(({ moves }) => moves) };
+  for (const gift of transfers) if (!(yield* moveSome(session, gift))) return false;
   return true;
 }
 
 /** Plans transfers from the master with the largest surplus to the one with the largest deficit. */
 function planTransfers(sorted: readonly Member[]): Transfer[] {
-  const gifts: Transfer[] = [];
+  const transfers: Transfer[] = [];
   const left = new Map(sorted.map((member) => [member, member.slots.slice()]));
   let to = 0;
   let from = sorted.length - 1;
@@ -110,14 +110,14 @@ function planTransfers(sorted: readonly Member[]): Transfer[] {
       const slots = left.get(source) as Uint8Array;
       const moves = planMoves([{ ...source, slots }], target, count);
       for (const { slot } of moves) slots[slot] = 0;
-      gifts.push({ source, target, count, moves });
+      transfers.push({ source, target, count, moves });
     }
     target.balance += count;
     source.balance -= count;
     if (target.balance === 0) to++;
     if (source.balance === 0) from--;
   }
-  return gifts;
+  return transfers;
 }
 
 function* moveSome(session: Session, { source, target, count, moves }: Transfer): Program<boolean> {

@@ -28,7 +28,7 @@ export function* reshard(session: Session, known: NodeAddress): Program<boolean>
   const to = options.to ?? (yield* readWord('What is the receiving node ID? '));
   const target = masterCalled(session, to);
   if (target === null) {
-    yield* tellUnknown(to);
+    yield* printUnknown(to);
     return false;
   }
   const sources = yield* findSources(session, target);
@@ -80,7 +80,7 @@ function masterCalled(session: Session, id: string): Member | null {
   return found === undefined || found.isReplica ? null : found;
 }
 
-function* tellUnknown(id: string): Program<void> {
+function* printUnknown(id: string): Program<void> {
   const what = 'is not known or not a master, please retry.';
   yield* print(`*** The specified node (${id}) ${what}\n`);
 }
@@ -105,7 +105,7 @@ function* findSources(session: Session, target: Member): Program<Member[] | null
       return session.members.filter((one) => one.follows === null && one !== target);
     const source = masterCalled(session, id);
     if (source === null) {
-      yield* tellUnknown(id);
+      yield* printUnknown(id);
       return null;
     }
     if (source !== target) sources.push(source);

@@ -16,20 +16,20 @@ export type SlotState = 'importing' | 'migrating' | 'node' | 'NODE' | 'IMPORTING
 /**
  * Sends CLUSTER SETSLOT to a node.
  *
- * @param isTold whether errors are printed instead of returned
+ * @param printsErrors whether errors are printed instead of returned
  */
 export function* setSlot(
   at: Member,
   slot: number,
   state: SlotState,
   other: Member,
-  isTold: boolean,
+  printsErrors: boolean,
 ): Program<Outcome> {
   const answer = yield* ask(at, 'CLUSTER', 'SETSLOT', String(slot), state, other.id);
   if (isFine(answer)) return DONE;
   const error = errorIn(answer);
-  if (isTold && error !== null) yield* printNodeError(at, error);
-  return { isDone: false, error: isTold ? null : (error ?? 'CLUSTER SETSLOT failed to run') };
+  if (printsErrors && error !== null) yield* printNodeError(at, error);
+  return { isDone: false, error: printsErrors ? null : (error ?? 'CLUSTER SETSLOT failed to run') };
 }
 
 export function* closeSlot(at: Member, slot: number): Program<boolean> {

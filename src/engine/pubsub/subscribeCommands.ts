@@ -47,7 +47,7 @@ function leave(call: Call, kind: SubscriptionKind): NoReply {
   const { server, client, argv } = call;
   const names = argv.length > 1 ? argv.slice(1) : [...(client.subscriptions?.[kind] ?? [])];
   for (const name of names) leaveOne(server, client, kind, name);
-  if (names.length === 0) sayLeft(server, client, kind, null);
+  if (names.length === 0) replyUnsubscribed(server, client, kind, null);
   return NO_REPLY;
 }
 
@@ -59,10 +59,10 @@ export function leaveOne(
   name: string,
 ): void {
   unsubscribe(server, client, kind, name);
-  sayLeft(server, client, kind, name);
+  replyUnsubscribed(server, client, kind, name);
 }
 
-function sayLeft(
+function replyUnsubscribed(
   server: ServerState,
   client: Client,
   kind: SubscriptionKind,

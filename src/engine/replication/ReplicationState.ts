@@ -241,7 +241,7 @@ export interface ReplicationState {
    * The reason why the last sync attempts failed, as reported in the trace; null if the replica is
    * in sync or nothing is blocking it.
    */
-  trouble: SyncCause | null;
+  syncProblem: SyncCause | null;
   /**
    * When each process was last disconnected for exceeding its output buffer limit, in Unix seconds.
    */
@@ -299,7 +299,7 @@ export function createReplication(world: World, server: ServerState): void {
     shutdown: null,
     failover: null,
     refusals: 0,
-    trouble: null,
+    syncProblem: null,
     overflows: new Map(),
     cause: -1,
   };

@@ -39,7 +39,7 @@ export function createMasterClient(
   replication.outbox = [];
   replication.link = 'connected';
   replication.syncedWith = processOf(world, client);
-  replication.trouble = null;
+  replication.syncProblem = null;
   replication.downUnix = 0;
   replication.masterIoUnix = server.unixtime;
   // Turn off Nagle's algorithm, because client sockets set TCP_NODELAY and the handshake connection

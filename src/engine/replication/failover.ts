@@ -129,10 +129,10 @@ function begin(
 export function updateFailoverStatus(world: World, server: ServerState): void {
   const { failover, masterReplOffset, replicas } = server.replication;
   if (failover === null || failover.state !== 'waitForSync') return;
-  const say = (text: string): void => log(world, server, 'notice', text);
+  const logNotice = (text: string): void => log(world, server, 'notice', text);
   if (failover.endMs > 0 && failover.endMs <= server.commandMs) {
     if (!failover.isForced) return abortFailover(world, server, 'timeout');
-    say(`FAILOVER to ${failover.host}:${failover.port} time out exceeded, failing over.`);
+    logNotice(`FAILOVER to ${failover.host}:${failover.port} time out exceeded, failing over.`);
     return follow(world, server, failover);
   }
   const hasAll = (client: Client): boolean => replicaOf(client).ackOffset === masterReplOffset;
@@ -144,7 +144,7 @@ export function updateFailoverStatus(world: World, server: ServerState): void {
   }
   const target = findReplica(world, server, failover);
   if (target === undefined || !hasAll(target)) return;
-  say(`Failover target ${failover.host}:${failover.port} is synced, failing over.`);
+  logNotice(`Failover target ${failover.host}:${failover.port} is synced, failing over.`);
   follow(world, server, failover);
 }
 

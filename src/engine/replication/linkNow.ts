@@ -50,7 +50,7 @@ function linkNow(world: World, server: ServerState): ReplicaLinkState {
 
 const NO_MASTER = {
   login: 'fine',
-  isTurnedAway: false,
+  isProtectedMode: false,
   isFull: false,
   isMisconfigured: false,
   isOrphan: false,
@@ -68,7 +68,7 @@ function sourceNow(
   const overflowUnix = overflows.get(server.process) ?? -Infinity;
   return {
     login: loginNow(server, master),
-    isTurnedAway: isTurnedAway(world, server, master),
+    isProtectedMode: isProtectedMode(world, server, master),
     isFull: connections >= configNumber(master, 'maxclients'),
     isMisconfigured: isMisconfigured(master),
     isOrphan: masterHost !== null && link !== 'connected',
@@ -121,7 +121,7 @@ function mayReplicate({ kind, acl }: ServerState, name: string): boolean {
   return checkAllUserCommandPerm(kind, user, psync, ['PSYNC', '?', '-1']) === null;
 }
 
-function isTurnedAway(world: World, server: ServerState, master: ServerState): boolean {
+function isProtectedMode(world: World, server: ServerState, master: ServerState): boolean {
   if (!configBool(master, 'protected-mode') || !defaultUser(master).needsNoPassword) return false;
   const [from, to] = [server, master].map(
     ({ process }) => (world.processes[process] as Process).host,

@@ -112,7 +112,7 @@ function onHandshakeReply(world: World, server: ServerState, reply: Reply): bool
   const { replication } = server;
   const problem =
     typeof reply === 'object' && reply !== null && isError(reply) ? reply.error : null;
-  const say = (text: string): void => log(world, server, 'notice', text);
+  const logNotice = (text: string): void => log(world, server, 'notice', text);
   switch (replication.link) {
     case 'receivePing':
       return onPong(world, server, problem);
@@ -131,7 +131,7 @@ function onHandshakeReply(world: World, server: ServerState, reply: Reply): bool
         receiveCapa: 'capa',
       }[replication.link];
       if (problem !== null)
-        say(`(Non critical) Master does not understand REPLCONF ${option}: -${problem}`);
+        logNotice(`(Non critical) Master does not understand REPLCONF ${option}: -${problem}`);
       break;
     }
     case 'none':

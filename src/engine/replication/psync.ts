@@ -103,7 +103,7 @@ function masterTryPartialResynchronization(
   id: string,
   offset: number,
 ): FullReason | null {
-  const refusal = judgePartial(world, server, client, id, offset);
+  const refusal = checkPartialResync(world, server, client, id, offset);
   noteVerdict(world, server, client, [id, offset], refusal);
   const { backlog, replId, masterReplOffset } = server.replication;
   if (refusal !== null || backlog === null) return refusal ?? 'noBacklog';
@@ -127,7 +127,7 @@ function masterTryPartialResynchronization(
   return null;
 }
 
-function judgePartial(
+function checkPartialResync(
   world: World,
   server: ServerState,
   client: Client,
@@ -137,16 +137,16 @@ function judgePartial(
   const { replId, replId2, secondReplOffset, backlog, masterReplOffset } = server.replication;
   const id = asked.toLowerCase();
   const name = replicaName(world, client);
-  const say = (text: string): void => log(world, server, 'notice', text);
+  const logNotice = (text: string): void => log(world, server, 'notice', text);
   if (id !== replId && (id !== replId2 || offset > secondReplOffset)) {
-    if (asked === '?') say(`Full resync requested by replica ${name}`);
+    if (asked === '?') logNotice(`Full resync requested by replica ${name}`);
     else if (id !== replId2)
-      say(
+      logNotice(
         "Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '" +
           `${asked}', my replication IDs are '${replId}' and '${replId2}')`,
       );
     else
-      say(
+      logNotice(
         'Partial resynchronization not accepted: Requested offset for second ID was ' +
           `${offset}, but I can reply up to ${secondReplOffset}`,
       );
@@ -154,11 +154,11 @@ function judgePartial(
   }
   const first = backlog?.firstByteOffset ?? 0;
   if (backlog !== null && offset >= first && offset <= first + backlog.histlen) return null;
-  say(
+  logNotice(
     `Unable to partial resync with replica ${name} for lack of backlog (Replica request was: ${offset}).`,
   );
   if (offset > masterReplOffset)
-    say(
+    logNotice(
       `Warning: replica ${name} tried to PSYNC with an offset that is greater than the master replication offset.`,
     );
   if (backlog === null) return 'noBacklog';

@@ -38,7 +38,7 @@ export function replicationSetMaster(
   replication.masterHost = host;
   replication.masterPort = port;
   replication.refusals = 0;
-  replication.trouble = null;
+  replication.syncProblem = null;
   replication.syncedWith = -1;
   server.config.set('replicaof', `${host} ${port}`);
   server.isReplica = true;
@@ -68,7 +68,7 @@ export function replicationUnsetMaster(world: World, server: ServerState): void 
   shiftReplicationId(world, server);
   disconnectReplicas(world, server);
   replication.link = 'none';
-  replication.trouble = null;
+  replication.syncProblem = null;
   replication.selectedDb = -1;
   replication.noReplicasUnix = server.unixtime;
   replication.downUnix = 0;

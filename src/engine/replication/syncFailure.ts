@@ -14,10 +14,10 @@ import { wasEverInSync } from './ReplicationState.ts';
 export function noteSyncFailure(world: World, server: ServerState): void {
   const { replication } = server;
   const reason = syncCause(world, server);
-  if (reason === null || reason === replication.trouble) return;
+  if (reason === null || reason === replication.syncProblem) return;
   // Do not trace the failure of a newly started replica, which may simply be up before its master.
-  if (isKnown(reason) && (replication.trouble !== null || !wasEverInSync(server))) return;
-  replication.trouble = reason;
+  if (isKnown(reason) && (replication.syncProblem !== null || !wasEverInSync(server))) return;
+  replication.syncProblem = reason;
   const facts = { master: masterProcess(world, server), reason };
   emit(world, server.process, 'repl.failed', facts, causeNow(world, replication));
 }
@@ -26,8 +26,8 @@ export function noteSyncFailure(world: World, server: ServerState): void {
  * Whether the last sync attempts failed for a persistent reason. As in Redis, such attempts may be
  * retried hundreds of times a second, so only the first is traced.
  */
-export function isStuck({ replication: { trouble } }: ServerState): boolean {
-  return trouble !== null && !isKnown(trouble);
+export function isStuck({ replication: { syncProblem } }: ServerState): boolean {
+  return syncProblem !== null && !isKnown(syncProblem);
 }
 
 /**

@@ -77,7 +77,7 @@ export interface ScriptRun {
   targets: number;
   hasWritten: boolean;
   /** Whether a trace event has reported that the script is blocking the server. */
-  isTold: boolean;
+  isReported: boolean;
   /** Whether the script has exceeded busy-reply-threshold. */
   isTimedOut: boolean;
   isKilled: boolean;

@@ -58,15 +58,15 @@ function shownName({ commandName, record: { name, isEval } }: ScriptRun): string
  * finished yet.
  */
 export function noteScriptSlow(world: World, server: ServerState, run: ScriptRun): void {
-  if (run.isTold || world.nowUs - run.record.startUs < BUSY_US) return;
-  run.isTold = true;
+  if (run.isReported || world.nowUs - run.record.startUs < BUSY_US) return;
+  run.isReported = true;
   emit(world, server.process, 'node.busy', { command: shownName(run), lastsUs: UNTIL_FREE_US });
 }
 
 /** Emits a trace event for the end of a slow script, when it finishes or its process exits. */
 export function noteScriptOver(world: World, { process, scripting }: ServerState): void {
   const run = scripting.running;
-  if (run?.isTold !== true) return;
+  if (run?.isReported !== true) return;
   const lastsUs = world.nowUs - run.record.startUs;
   emit(world, process, 'node.free', { command: shownName(run), lastsUs });
 }

@@ -32,7 +32,7 @@ export interface Link {
   pubsub: number;
   commandsSinceMs: number;
   pubsubSinceMs: number;
-  pubsubHeardMs: number;
+  pubsubReceivedMs: number;
   lastReconnectMs: number;
   /** Send time of the oldest unanswered PING, or 0 if all are answered. */
   actPingMs: number;

@@ -34,19 +34,19 @@ export function resolve({ world, server, state }: Sentinel, name: string): strin
 /**
  * Creates an address by resolving a host name. Source: sentinel.c, createSentinelAddr.
  *
- * @param mayBeLost whether to accept a name that does not resolve
+ * @param allowsUnresolved whether to accept a name that does not resolve
  * @returns null if the address is invalid
  */
 export function createAddress(
   me: Sentinel,
   hostname: string,
   port: number,
-  mayBeLost: boolean,
+  allowsUnresolved: boolean,
 ): Address | null {
   const ip = resolve(me, hostname);
   if (ip !== null) return { hostname, ip, port };
   log(me.world, me.server, 'warning', `Failed to resolve hostname '${hostname}'`);
-  return mayBeLost && me.state.resolveHostnames ? { hostname, ip: '', port } : null;
+  return allowsUnresolved && me.state.resolveHostnames ? { hostname, ip: '', port } : null;
 }
 
 /**

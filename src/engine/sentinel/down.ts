@@ -31,7 +31,7 @@ import {
 export function checkSubjectivelyDown(me: Sentinel, instance: Monitored, now: number): void {
   const silentMs = silenceOf(instance, now);
   closeStalledConnections(me, instance, now);
-  const isDown = silentMs > instance.downAfterMs || isUnfit(me, instance, now);
+  const isDown = silentMs > instance.downAfterMs || isDownDespiteReplies(me, instance, now);
   if (isDown === has(instance, Flag.sDown)) return;
   if (!isDown) {
     sentinelEvent(me, '-sdown', instance);
@@ -60,7 +60,7 @@ export function silenceOf({ link }: Monitored, now: number): number {
  * Whether a master counts as down even though it replies. That is the case if it has reported the
  * replica role for too long, or has not become ready since its reboot.
  */
-function isUnfit({ state }: Sentinel, instance: Monitored, now: number): boolean {
+function isDownDespiteReplies({ state }: Sentinel, instance: Monitored, now: number): boolean {
   if (instance.kind !== 'master') return false;
   const { roleReported, roleReportedMs, downAfterMs, rebootSinceMs, rebootDownAfterMs } = instance;
   return (
@@ -86,7 +86,7 @@ function closeStalledConnections(
   if (isCommandStuck) closeCommands(me, link);
   const isSilent =
     now - link.pubsubSinceMs > minLinkReconnectPeriod &&
-    now - link.pubsubHeardMs > publishPeriod * 3;
+    now - link.pubsubReceivedMs > publishPeriod * 3;
   if (isSilent) closePubsub(me, link);
 }
 

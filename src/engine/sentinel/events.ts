@@ -47,8 +47,8 @@ export function sentinelEvent(
   const master = about === null ? null : masterOf(about);
   const subject = about === null ? -1 : nodeAt(world, about);
   const { cause = master?.eventSeq ?? -1, ...others } = facts;
-  const told = { event, text, subject, master: master?.name ?? '', ...others };
-  const seq = emit(world, server.process, 'sentinel.event', told, Number(cause));
+  const fields = { event, text, subject, master: master?.name ?? '', ...others };
+  const seq = emit(world, server.process, 'sentinel.event', fields, Number(cause));
   if (COMMAND_EVENTS.has(event)) world.orderSeq[subject] = seq;
   if (master === null) return;
   master.eventSeq = seq;

@@ -83,8 +83,8 @@ function failoverWaitStart(me: Sentinel, master: Master): void {
   const { state } = me;
   const isLeader = getLeader(me, master, master.failoverEpoch) === state.id;
   if (!isLeader && !has(master, Flag.forceFailover)) {
-    const patienceMs = electionTimeoutMs(me, master);
-    if (nowMs(me) - master.failoverStartMs <= patienceMs) return;
+    const timeoutMs = electionTimeoutMs(me, master);
+    if (nowMs(me) - master.failoverStartMs <= timeoutMs) return;
     sentinelEvent(me, '-failover-abort-not-elected', master);
     return abortFailover(me, master);
   }

@@ -48,7 +48,7 @@ export function createInstanceLink(me: Sentinel): Link {
     pubsub: -1,
     commandsSinceMs: 0,
     pubsubSinceMs: 0,
-    pubsubHeardMs: 0,
+    pubsubReceivedMs: 0,
     lastReconnectMs: 0,
     actPingMs: now,
     lastPingMs: 0,

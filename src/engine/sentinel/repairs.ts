@@ -41,13 +41,12 @@ function onOtherMaster(me: Sentinel, replica: Replica): void {
   // Before converting this node back to a replica, wait for hello messages, because other Sentinels
   // may have a newer configuration in which it is the master.
   const waitMs = me.state.periods.publishPeriod * 4;
-  const isStanding =
+  const isStable =
     !has(replica, Flag.promoted) &&
     masterLooksSane(me, master) &&
     noDownFor(me, replica, waitMs) &&
     nowMs(me) - replica.roleReportedMs > waitMs;
-  if (isStanding && sendSlaveOf(me, replica, master))
-    sentinelEvent(me, '+convert-to-slave', replica);
+  if (isStable && sendSlaveOf(me, replica, master)) sentinelEvent(me, '+convert-to-slave', replica);
 }
 
 /**
@@ -69,12 +68,11 @@ function onPromoted(me: Sentinel, replica: Replica): void {
 function repairMaster(me: Sentinel, replica: Replica): void {
   const { master } = replica;
   const waitMs = master.failoverTimeoutMs;
-  const isStanding =
+  const isStable =
     masterLooksSane(me, master) &&
     noDownFor(me, replica, waitMs) &&
     nowMs(me) - replica.slaveConfChangeMs > waitMs;
-  if (isStanding && sendSlaveOf(me, replica, master))
-    sentinelEvent(me, '+fix-slave-config', replica);
+  if (isStable && sendSlaveOf(me, replica, master)) sentinelEvent(me, '+fix-slave-config', replica);
 }
 
 /**

@@ -36,7 +36,7 @@ function onReply(world: World, conn: Connection, tag: number, reply: Reply): voi
   if (link === undefined) return;
   const { what, id } = readTag(tag);
   if (what === Tag.hello) {
-    link.pubsubHeardMs = nowMs(me);
+    link.pubsubReceivedMs = nowMs(me);
     return;
   }
   link.pendingCommands--;
@@ -99,7 +99,7 @@ function onMessage(world: World, conn: Connection, message: Reply): void {
   const me = ownerOf(world, conn);
   const link = me.state.links.get(conn.owner);
   if (link === undefined) return;
-  link.pubsubHeardMs = nowMs(me);
+  link.pubsubReceivedMs = nowMs(me);
   if (typeof message !== 'object' || message === null || !('push' in message)) return;
   const [kind, channel, text] = message.push;
   const isHello = kind === 'message' && channel === HELLO_CHANNEL && typeof text === 'string';

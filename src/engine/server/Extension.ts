@@ -123,7 +123,7 @@ export interface OrderedStep {
    * Whether simple key-value commands create work for this task. If so, it runs before the event
    * loop sleeps even when those commands took the fast path.
    */
-  readonly mindsCommands?: true;
+  readonly dependsOnCommands?: true;
 }
 
 export interface CronStep extends OrderedStep {
@@ -176,7 +176,7 @@ export interface ServerExtension {
    * Handles a heartbeat from an idle bus link whose sockets are not simulated (see
    * `SOCKETLESS_MESSAGE`).
    */
-  readonly onParcel?: (world: World, server: ServerState, parcel: number) => void;
+  readonly onSocketlessHeartbeat?: (world: World, server: ServerState, parcel: number) => void;
   /** Called when a connection is accepted on `port`. Returns true if this extension takes it. */
   readonly onAccept?: (world: World, server: ServerState, socket: number, port: number) => boolean;
   /**

@@ -3,7 +3,7 @@ import { isOutside } from '../../protocol/deployment.ts';
 import { processAt } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
-import { createReplyRoom, type ReplyBufferUsage } from './clientBuffers.ts';
+import { createReplyUsage, type ReplyBufferUsage } from './clientBuffers.ts';
 import { createWire, type Wire } from './encodeReply.ts';
 import { createQueryBuffer, type QueryBuffer } from './QueryBuffer.ts';
 
@@ -33,7 +33,7 @@ export function createExternalBuffers(world: World, socket: number): ExternalBuf
   return {
     query: createQueryBuffer(),
     wire: createWire(),
-    replies: createReplyRoom(),
+    replies: createReplyUsage(),
     sentBytes: 0,
   };
 }

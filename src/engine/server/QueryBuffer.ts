@@ -7,7 +7,7 @@
  * processMultibulkBuffer (multibulklen, bulklen).
  */
 import { ownCopy } from '../../base/ownCopy.ts';
-import { createQueryRoom, type QueryBufferUsage } from './clientBuffers.ts';
+import { createQueryUsage, type QueryBufferUsage } from './clientBuffers.ts';
 
 export interface QueryBuffer {
   /** The bytes that have been received but not yet parsed start at index `at` of `text`. */
@@ -21,11 +21,11 @@ export interface QueryBuffer {
   /** Number of bytes of the current command that have been parsed so far. */
   commandBytes: number;
   /**
-   * A long argument that is still arriving. It consists of `pieces` followed by `crumbs`, which are
+   * A long argument that is still arriving. It consists of `pieces` followed by `fragments`, which are
    * small fragments that have not been joined into a piece yet.
    */
   pieces: string[];
-  crumbs: string[];
+  fragments: string[];
   gatheredBytes: number;
   /** The memory that this query buffer would take in a real server. */
   room: QueryBufferUsage;
@@ -49,9 +49,9 @@ export function createQueryBuffer(): QueryBuffer {
     wordBytes: -1,
     commandBytes: 0,
     pieces: [],
-    crumbs: [],
+    fragments: [],
     gatheredBytes: 0,
-    room: createQueryRoom(),
+    room: createQueryUsage(),
   };
 }
 
@@ -62,7 +62,7 @@ export function unparsedBytes(query: QueryBuffer): number {
 
 /** The first `count` bytes that have not been parsed yet. */
 export function firstBytes(query: QueryBuffer, count: number): string {
-  const gathered = [...query.pieces.slice(0, 1), ...query.crumbs].join('');
+  const gathered = [...query.pieces.slice(0, 1), ...query.fragments].join('');
   return (gathered + query.text.slice(query.at, query.at + count)).slice(0, count);
 }
 
@@ -88,13 +88,13 @@ function gather(query: QueryBuffer, bytes: string): void {
   if (bytes.length > FRAGMENT_BYTES_MAX) {
     sweepCrumbs(query);
     query.pieces.push(bytes);
-  } else if (query.crumbs.push(bytes) === FRAGMENTS_MAX) sweepCrumbs(query);
+  } else if (query.fragments.push(bytes) === FRAGMENTS_MAX) sweepCrumbs(query);
 }
 
 function sweepCrumbs(query: QueryBuffer): void {
-  if (query.crumbs.length === 0) return;
-  query.pieces.push(query.crumbs.join(''));
-  query.crumbs = [];
+  if (query.fragments.length === 0) return;
+  query.pieces.push(query.fragments.join(''));
+  query.fragments = [];
 }
 
 /**

@@ -28,7 +28,7 @@ export interface QueryBufferUsage {
    * Whether the big argument that is being read will be the query buffer's only content, in which
    * case Redis reuses the buffer for the argument.
    */
-  isWordAlone: boolean;
+  isArgumentAlone: boolean;
 }
 
 export interface ReplyBufferUsage {
@@ -75,7 +75,7 @@ export function listedReplies(bytes: number): { nodes: number; bytes: number } {
   return { nodes, bytes: nodes * (NODE_BYTES + NODE_RECORD_BYTES) };
 }
 
-export function createQueryRoom(): QueryBufferUsage {
+export function createQueryUsage(): QueryBufferUsage {
   return {
     length: 0,
     room: 4,
@@ -83,11 +83,11 @@ export function createQueryRoom(): QueryBufferUsage {
     header: 3,
     counted: EMPTY_QUERY_BYTES,
     peak: 0,
-    isWordAlone: false,
+    isArgumentAlone: false,
   };
 }
 
-export function createReplyRoom(): ReplyBufferUsage {
+export function createReplyUsage(): ReplyBufferUsage {
   return { room: REPLY_BYTES, peak: REPLY_BYTES, peakMs: 0 };
 }
 
@@ -139,8 +139,8 @@ export function noteArgumentLength(
   wordBytes: number,
   unparsed: number,
 ): void {
-  query.isWordAlone = wordBytes >= BIG_ARGUMENT_BYTES && unparsed <= wordBytes + 2;
-  if (!query.isWordAlone) return;
+  query.isArgumentAlone = wordBytes >= BIG_ARGUMENT_BYTES && unparsed <= wordBytes + 2;
+  if (!query.isArgumentAlone) return;
   query.length = unparsed;
   ensureCapacity(query, wordBytes + 2 - unparsed, false);
 }
@@ -150,8 +150,8 @@ export function noteArgumentLength(
  * the buffer, and a new buffer of the same size is allocated.
  */
 export function noteArgument(query: QueryBufferUsage, wordBytes: number, unparsed: number): void {
-  if (!query.isWordAlone) return;
-  query.isWordAlone = false;
+  if (!query.isArgumentAlone) return;
+  query.isArgumentAlone = false;
   query.length = unparsed;
   allocate(query, wordBytes + 2, headerBytes(wordBytes + 2));
 }

@@ -53,7 +53,7 @@ export function clientMemory(
   argv: readonly string[] = pendingArguments(client),
 ): Readonly<Record<string, number>> {
   const query = queryMemory(server, client, argv);
-  const replies = replyRoom(server, client);
+  const replies = replyBufferUsage(server, client);
   const multi = client.multi?.commands.reduce((sum, each) => sum + argvMemory(each.argv), 0) ?? 0;
   const waiting = Math.max(0, client.outputBytes - replies.room);
   const listed = listedReplies(waiting);
@@ -107,7 +107,7 @@ function queryMemory(server: ServerState, client: Client, argv: readonly string[
   return { length, free, allocated: Math.max(QUERY_BYTES, length) };
 }
 
-function replyRoom(
+function replyBufferUsage(
   server: ServerState,
   client: Client,
 ): { readonly room: number; readonly peak: number } {

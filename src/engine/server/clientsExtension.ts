@@ -37,13 +37,13 @@ export const clientsExtension: ServerExtension = {
       at: SleepOrder.writeReplies,
       step: writePending,
       isIdle: ({ pendingWrites }) => pendingWrites.length === 0,
-      mindsCommands: true,
+      dependsOnCommands: true,
     },
     {
       at: SleepOrder.closeAsap,
       step: closeOverdue,
       isIdle: ({ closingClients }) => closingClients.length === 0,
-      mindsCommands: true,
+      dependsOnCommands: true,
     },
   ],
   cron: [

@@ -31,10 +31,10 @@ export function countError(server: ServerState, client: Client, reply: ErrorRepl
   const space = error.indexOf(' ');
   const code = space < 0 ? error : error.slice(0, space);
   stats.errors.set(code, (stats.errors.get(code) ?? 0) + 1);
-  if (client.kind !== 'normal') tellOfDisagreement(server, client, reply);
+  if (client.kind !== 'normal') traceDisagreement(server, client, reply);
 }
 
-function tellOfDisagreement(server: ServerState, client: Client, reply: ErrorReply): void {
+function traceDisagreement(server: ServerState, client: Client, reply: ErrorReply): void {
   const [from, to] = endsOf(client);
   const { error } = reply;
   const isPlain = error.startsWith('ERR ') && !PREDEFINED_ERRORS.has(reply);

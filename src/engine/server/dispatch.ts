@@ -119,19 +119,19 @@ function processCommand(world: World, server: ServerState, client: Client, comma
   const { argv } = command;
   const call: Call = { world, server, client, command, argv };
   if (client.replies !== 'on') client.replies = nextSilence(client.replies);
-  const kitHere = kitOf(server);
-  const found = server.renamed === null ? findCommand(argv, kitHere) : commandOf(server, argv);
+  const ownKit = kitOf(server);
+  const found = server.renamed === null ? findCommand(argv, ownKit) : commandOf(server, argv);
   client.lastCommand = 'error' in found ? NO_COMMAND : found.name;
   if ('error' in found) return rejectCommand(call, found);
   if (!arityFits(found, argv.length)) return rejectCommand(call, wrongArity(found.name), found);
-  const judged = found.rowFor?.(call) ?? found;
-  const refusal = passGates(kitHere.gateRow, call, judged);
+  const effective = found.rowFor?.(call) ?? found;
+  const refusal = passGates(ownKit.gateRow, call, effective);
   if (refusal !== null) {
     if ('error' in refusal) rejectCommand(call, refusal, found);
     return;
   }
   if (client.multi !== null && !NOT_QUEUED.has(found.name)) {
-    queueMultiCommand(client, judged, command);
+    queueMultiCommand(client, effective, command);
     return addReply(server, client, QUEUED);
   }
   execute(call, found, startCpuUs);
@@ -208,7 +208,7 @@ function rejectCommand(call: Call, refusal: ErrorReply, spec?: CommandSpec): voi
   } else if (client.multi !== null) client.multi.isDirty = true;
   addReply(server, client, reply);
   countError(server, client, reply);
-  for (const hear of kitOf(server).onRefusal) hear(call, reply.error);
+  for (const listener of kitOf(server).onRefusal) listener(call, reply.error);
 }
 
 /**

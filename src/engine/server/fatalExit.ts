@@ -6,8 +6,8 @@ import { killServer } from './process.ts';
 import { log, type ServerState } from './ServerState.ts';
 
 /** Logs a line and calls `exit(1)`. */
-export function exitFatally(world: World, server: ServerState, lastWords: string): void {
-  log(world, server, 'warning', lastWords);
+export function exitFatally(world: World, server: ServerState, message: string): void {
+  log(world, server, 'warning', message);
   world.cause = emit(world, server.process, 'node.exited');
   killServer(world, world.processes[server.process] as Process, false);
 }

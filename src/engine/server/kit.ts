@@ -106,7 +106,7 @@ export interface ServerKit {
   afterReply: ServerStep[];
   /** The event handler for each socket role. */
   onSocket: ServerExtension['onSocket'][];
-  onParcel: ServerExtension['onParcel'];
+  onSocketlessHeartbeat: ServerExtension['onSocketlessHeartbeat'];
   dataListener: DataListener;
 }
 
@@ -147,7 +147,7 @@ function emptyKit(): ServerKit {
     onPlainCommand: [],
     afterReply: [],
     onSocket: [],
-    onParcel: undefined,
+    onSocketlessHeartbeat: undefined,
     dataListener: NO_DATA_LISTENER,
   };
 }
@@ -184,13 +184,13 @@ export function assembleServer(
  */
 function sortSkippable(kit: ServerKit): void {
   const { gates, beforeSleep } = kit;
-  const steps = beforeSleep.placed.filter((step) => step.mindsCommands !== true);
+  const steps = beforeSleep.placed.filter((step) => step.dependsOnCommands !== true);
   kit.constantGates = fewGates(
     gates.filter(({ isIdle }) => isIdle === undefined).map(({ gate }) => gate),
   );
   kit.skipTests = [...gates, ...steps].flatMap(({ isIdle }) => isIdle ?? []);
-  const isMinding = ({ isIdle, mindsCommands }: OrderedStep): boolean =>
-    isIdle === undefined || mindsCommands === true;
+  const isMinding = ({ isIdle, dependsOnCommands }: OrderedStep): boolean =>
+    isIdle === undefined || dependsOnCommands === true;
   kit.constantSteps = fewSteps(beforeSleep.placed.filter(isMinding).map(({ step }) => step));
 }
 
@@ -232,7 +232,7 @@ function addExtension(kit: ServerKit, extension: ServerExtension): void {
   if (extension.onCall !== undefined) kit.onCall.push(extension.onCall);
   if (extension.onPlainCommand !== undefined) kit.onPlainCommand.push(extension.onPlainCommand);
   if (extension.afterReply !== undefined) kit.afterReply.push(extension.afterReply);
-  kit.onParcel ??= extension.onParcel;
+  kit.onSocketlessHeartbeat ??= extension.onSocketlessHeartbeat;
   kit.dataListener = extension.dataListener ?? kit.dataListener;
   for (const role of extension.roles ?? []) kit.onSocket[role] = extension.onSocket;
 }

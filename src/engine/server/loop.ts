@@ -189,7 +189,7 @@ function chargeWake(world: World, server: ServerState, profile: MachineProfile):
 
 export function handleIfOurs(world: World, server: ServerState, socket: number): void {
   if (socket >= SOCKETLESS_MESSAGE)
-    return kit.onParcel?.(world, server, socket - SOCKETLESS_MESSAGE);
+    return kit.onSocketlessHeartbeat?.(world, server, socket - SOCKETLESS_MESSAGE);
   if (serveRequest(world, server, socket)) return;
   const { net } = world;
   const owner = net.words[socket * SOCKET_FIELDS + SocketField.process];

@@ -60,8 +60,8 @@ function generateIds(world: World, processes: readonly ProcessSetup[]): readonly
  * own address, as with cluster-announce-ip.
  */
 function savedAlone(world: World, column: number): SavedNode {
-  const isTold = world.shared.setup.live !== undefined;
-  return { ...EMPTY_NODE, column, address: isTold ? ownAddress(world, column) : NO_ADDRESS };
+  const isLive = world.shared.setup.live !== undefined;
+  return { ...EMPTY_NODE, column, address: isLive ? ownAddress(world, column) : NO_ADDRESS };
 }
 
 function ownAddress(world: World, column: number): number {
@@ -94,7 +94,7 @@ const EMPTY_NODE: SavedNode = {
   address: NO_ADDRESS,
   epoch: 0,
   slotSet: EMPTY_SET,
-  wasHeard: false,
+  hasPong: false,
   wasPinged: false,
 };
 

@@ -137,9 +137,9 @@ function answerOf(call: Call, command: Command): Reply | NoReply {
   client.held = sent;
   const reply = runQueued(call, command);
   client.held = null;
-  const isHeard = reply !== NO_REPLY && !isSilent(client.replies) && !isOver;
-  if (sent.length === 0) return isHeard ? reply : NO_REPLY;
-  const answer = isHeard ? [reply as Reply] : [];
+  const hasReply = reply !== NO_REPLY && !isSilent(client.replies) && !isOver;
+  if (sent.length === 0) return hasReply ? reply : NO_REPLY;
+  const answer = hasReply ? [reply as Reply] : [];
   // Messages come before the reply, and MONITOR's line for the command comes after it.
   const isMessage = (each: Reply): boolean =>
     typeof each === 'object' && each !== null && 'push' in each;

@@ -160,7 +160,7 @@ function readWorld(value: unknown, place: string): LessonWorld {
   const world = part(value, place, 'world');
   for (const [name, settings] of Object.entries(SETTINGS))
     if (world[name] !== undefined) {
-      const unknown = strangerIn(record(world[name], `${place}, ${name}`), settings);
+      const unknown = unknownKeyIn(record(world[name], `${place}, ${name}`), settings);
       if (unknown !== undefined)
         throw new LessonError(
           `${place}, ${name}: ${unknownWordError('setting', unknown, settings)}`,
@@ -190,7 +190,7 @@ function readStep(
   if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
     throw new LessonError(`${place}, waitsS must be a number of seconds`);
   if (step['again'] !== undefined) readLines(step['again'], `${place}, again`, here, 'timed');
-  const bet = step['bet'] === undefined ? undefined : readBet(step['bet'], place, allNames);
+  const bet = step['bet'] === undefined ? undefined : readPrediction(step['bet'], place, allNames);
   const acts = list(step['acts'] ?? [], `${place}, acts`).map((one, at) =>
     readAct(one, `${place}, act ${at + 1}`, here),
   );
@@ -218,7 +218,7 @@ function isTyped(acts: readonly RawObject[]): boolean {
   return acts.length === 1 && splitCommandLine(String(line)) !== null;
 }
 
-function readBet(value: unknown, place: string, allNames: Names) {
+function readPrediction(value: unknown, place: string, allNames: Names) {
   const bet = part(value, `${place}, prediction`, 'bet');
   const options = list(bet['options'], `${place}, options`).map((one, at) => {
     const name = `${place}, option ${at + 1}`;
@@ -279,7 +279,7 @@ function part(value: unknown, place: string, kind: keyof typeof FIELDS): RawObje
   const given = record(value, place);
   const fields = FIELDS[kind].split(' ');
   const originals = fields.map((name) => LESSON_ALIASES.original(name));
-  const unknown = strangerIn(given, [...fields, ...originals]);
+  const unknown = unknownKeyIn(given, [...fields, ...originals]);
   const error =
     unknown === undefined
       ? LESSON_ALIASES.conflictIn(given)
@@ -288,7 +288,7 @@ function part(value: unknown, place: string, kind: keyof typeof FIELDS): RawObje
   return LESSON_ALIASES.resolve(given);
 }
 
-function strangerIn(given: RawObject, known: readonly string[]): string | undefined {
+function unknownKeyIn(given: RawObject, known: readonly string[]): string | undefined {
   return Object.keys(given).find((name) => !known.includes(name) && !/^(?:[_$]|\/\/)/.test(name));
 }
 

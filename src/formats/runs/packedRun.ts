@@ -65,10 +65,10 @@ export interface PackedRun {
 
 export function packRun(run: SharedRun & { readonly outcome: RunOutcome }): PackedRun {
   const { engineVersion, setup, atUs, hash, outcome } = run;
-  let formerUs = 0;
+  let previousUs = 0;
   const inputs = run.inputs.map((timed) => {
-    const waitUs = timed.atUs - formerUs;
-    formerUs = timed.atUs;
+    const waitUs = timed.atUs - previousUs;
+    previousUs = timed.atUs;
     return [waitUs, timed.input] as const;
   });
   const packed = { v: engineVersion, s: packSetup(setup), i: inputs, t: atUs, h: hash };

@@ -50,7 +50,7 @@ const PARTS = ['topology', 'network', 'workload'] as const;
 
 export function packSetup(setup: RunSetup): Fields {
   const counted = countSetup(setup);
-  const { engineVersion: _told, ...whole } = isMadeOf(setup, expandSetup(counted))
+  const { engineVersion: _version, ...whole } = isMadeOf(setup, expandSetup(counted))
     ? counted
     : setup;
   const parts = PARTS.flatMap((name) => {

@@ -32,8 +32,8 @@ export function directiveOf([first = '', ...args]: readonly string[]): Directive
  * Combines a directive's current value with the value from another line. `save ""` discards the
  * earlier lines.
  */
-export function accumulateValue(name: string, former: string, value: string): string {
-  return ADDING.has(name) && former !== '' && value !== '' ? `${former} ${value}` : value;
+export function accumulateValue(name: string, previous: string, value: string): string {
+  return ADDING.has(name) && previous !== '' && value !== '' ? `${previous} ${value}` : value;
 }
 
 /**

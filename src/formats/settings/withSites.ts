@@ -29,12 +29,14 @@ export function isPlacementSetting({ name, text }: Setting): boolean {
  *   nodes has changed
  */
 export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Setting[]): RunSetup {
-  const { sites: former, ...network } = setup.network;
+  const { sites: previous, ...network } = setup.network;
   const [counted, distance] = ['sites', 'site-latency'].map((name) => findSetting(settings, name));
   const count = counted ? integerOf(counted, 1, SITES_MAX) : Math.max(1, nodesBySite(base).length);
-  const latencyUs = distance ? oneWayUs(distance) : (former?.latencyUs ?? DEFAULT_SITE_LATENCY_US);
-  const isKept = former !== undefined && counted === undefined && setup.hosts === base.hosts;
-  const ofHost = [...(isKept ? former : spreadOverSites(setup, count, latencyUs)).ofHost];
+  const latencyUs = distance
+    ? oneWayUs(distance)
+    : (previous?.latencyUs ?? DEFAULT_SITE_LATENCY_US);
+  const isKept = previous !== undefined && counted === undefined && setup.hosts === base.hosts;
+  const ofHost = [...(isKept ? previous : spreadOverSites(setup, count, latencyUs)).ofHost];
   const directory = new NodeDirectory(setup);
   for (const { text } of settings.filter(isPlacementSetting)) {
     const [, who, value = ''] = PLACING.exec(text) ?? [];

@@ -35,24 +35,24 @@ export function withTopology(base: RunSetup, settings: readonly Setting[]): RunS
   };
   const sentinels = count('sentinels', 1, SENTINELS_MAX);
   if (sentinels !== undefined && hasSlots(counted)) throw noSentinels('sentinels');
-  const { topology: former } = counted;
+  const { topology: previous } = counted;
   const topology = {
-    ...former,
+    ...previous,
     masters:
-      count('masters', 1, hasSlots(counted) ? MASTERS_MAX : COLD_MASTERS_MAX) ?? former.masters,
-    replicasPerMaster: count('replicas', 0, REPLICAS_MAX) ?? former.replicasPerMaster,
+      count('masters', 1, hasSlots(counted) ? MASTERS_MAX : COLD_MASTERS_MAX) ?? previous.masters,
+    replicasPerMaster: count('replicas', 0, REPLICAS_MAX) ?? previous.replicasPerMaster,
     ...(sentinels !== undefined && {
-      sentinels: { ...(former.sentinels ?? SENTINELS), count: sentinels },
+      sentinels: { ...(previous.sentinels ?? SENTINELS), count: sentinels },
     }),
   };
   const isSame = JSON.stringify(topology) === JSON.stringify(own.topology);
   const built = isSame ? base : expandSetup({ ...counted, topology });
-  const isGrown = topology.masters > Math.max(COLD_MASTERS_MAX, former.masters);
+  const isGrown = topology.masters > Math.max(COLD_MASTERS_MAX, previous.masters);
   return withStart(built, findSetting(settings, 'start'), isGrown || base.settled === true);
 }
 
 function withStart(
-  { settled: _former, ...setup }: RunSetup,
+  { settled: _previous, ...setup }: RunSetup,
   setting: Setting | undefined,
   isUsuallySettled: boolean,
 ): RunSetup {

@@ -22,7 +22,7 @@ export interface Gathered {
   readonly counts: Counts | null;
   /** Text to be replayed as commands. It may still turn out to be invalid. */
   readonly traffic: { readonly source: string; readonly text: string } | null;
-  readonly sayings: readonly TextFeedback[];
+  readonly feedback: readonly TextFeedback[];
 }
 
 export interface NamedConf {
@@ -46,20 +46,20 @@ export const NOTHING: Gathered = {
   stream: null,
   counts: null,
   traffic: null,
-  sayings: [],
+  feedback: [],
 };
 
 /**
  * Adds a text, replacing any earlier text from the same source. Unchanged parts of the result keep
  * their object identity.
  */
-export function gather(before: Gathered, source: string, told: TextReading): Gathered {
-  const { kind, confs = [], nodes, counts, facts = [], traffic } = told;
+export function gather(before: Gathered, source: string, reading: TextReading): Gathered {
+  const { kind, confs = [], nodes, counts, facts = [], traffic } = reading;
   const watched = confs.find(({ sentinels }) => sentinels !== null);
   const settings = confs.filter(({ sentinels }) => sentinels === null);
   const isEmpty = nodes === undefined && traffic === undefined && confs.length === 0;
-  const sayings = before.sayings.filter((one) => one.kind !== kind && one.kind !== 'unknown');
-  const saying = facts.length > 0 || (isEmpty && counts === undefined) ? [{ kind, facts }] : [];
+  const feedback = before.feedback.filter((one) => one.kind !== kind && one.kind !== 'unknown');
+  const added = facts.length > 0 || (isEmpty && counts === undefined) ? [{ kind, facts }] : [];
   return {
     settings:
       settings.length === 0
@@ -69,11 +69,11 @@ export function gather(before: Gathered, source: string, told: TextReading): Gat
             ...settings.map((conf) => ({ source, conf })),
           ],
     watched: watched === undefined ? before.watched : { source, conf: watched },
-    nodes: nodesAfter(before, told),
-    stream: told.stream ?? before.stream,
+    nodes: nodesAfter(before, reading),
+    stream: reading.stream ?? before.stream,
     counts: counts ?? before.counts,
     traffic: traffic === undefined ? before.traffic : { source, text: traffic },
-    sayings: [...sayings, ...saying],
+    feedback: [...feedback, ...added],
   };
 }
 

@@ -92,7 +92,7 @@ export const KINDS: readonly TextKind[] = [
   },
   {
     name: 'deployment',
-    isLike: ({ lines }) => YAML_LINE.test(lines.find(isSaying) ?? ''),
+    isLike: ({ lines }) => YAML_LINE.test(lines.find(hasContent) ?? ''),
     read: async (text, knowledge) =>
       (await import('./deployment/readYaml.ts')).readYaml(text, knowledge),
   },
@@ -109,9 +109,9 @@ function hasList(text: InputText): boolean {
 }
 
 function isAnswering(line: string): boolean {
-  return isSaying(line) && !isPromptLine(line);
+  return hasContent(line) && !isPromptLine(line);
 }
 
-function isSaying(line: string): boolean {
+function hasContent(line: string): boolean {
   return !/^\s*(?:#|---|$)/.test(line);
 }

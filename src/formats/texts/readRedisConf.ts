@@ -62,8 +62,8 @@ function joinLines(source: readonly SourceLine[]): readonly ConfLine[] {
       words === null
         ? { name: (trimmed.split(/\s/)[0] ?? '').toLowerCase(), value: null }
         : directiveOf(words);
-    const former = found.get(name)?.value ?? '';
-    found.set(name, { line, name, value: value && accumulateValue(name, former, value) });
+    const previous = found.get(name)?.value ?? '';
+    found.set(name, { line, name, value: value && accumulateValue(name, previous, value) });
   }
   return [...found.values()];
 }

@@ -19,12 +19,12 @@ export async function readTexts(
   knowledge: ServerKnowledge,
 ): Promise<readonly TextReading[]> {
   const texts = textsIn(given);
-  const told: TextReading[] = [];
+  const readings: TextReading[] = [];
   for (const text of texts) {
     const found = await readText(text, knowledge);
-    if (found !== null) told.push(found);
+    if (found !== null) readings.push(found);
   }
-  return told;
+  return readings;
 }
 
 /** Reads an unrecognized text as commands to replay. */
@@ -48,8 +48,8 @@ export async function readUnmarked(
   given: string,
   knowledge: ServerKnowledge,
 ): Promise<TextReading> {
-  const told = readCommands(given);
-  return (await isTraffic(told.traffic ?? '', knowledge)) ? told : { kind: 'unknown' };
+  const reading = readCommands(given);
+  return (await isTraffic(reading.traffic ?? '', knowledge)) ? reading : { kind: 'unknown' };
 }
 
 /**

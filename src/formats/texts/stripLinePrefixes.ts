@@ -60,17 +60,17 @@ const NUMBERED = /^\s*(\d+)(?:[:.|] ?|\t| {1,2})(?!\))/;
 
 /** Strips line numbers, which must be consecutive. `nl` does not number blank lines. */
 function withoutNumbers(lines: readonly string[]): readonly string[] {
-  let former: { readonly number: number; readonly index: number } | null = null;
+  let previous: { readonly number: number; readonly index: number } | null = null;
   let count = 0;
   for (const [index, line] of lines.entries()) {
     if (line.trim() === '') continue;
     const number = Number(NUMBERED.exec(line)?.[1] ?? Number.NaN);
     const isNext =
-      former === null ||
-      number === former.number + 1 ||
-      number - former.number === index - former.index;
+      previous === null ||
+      number === previous.number + 1 ||
+      number - previous.number === index - previous.index;
     if (Number.isNaN(number) || !isNext) return lines;
-    former = { number, index };
+    previous = { number, index };
     count++;
   }
   return count < 2 ? lines : lines.map((line) => line.replace(NUMBERED, ''));

@@ -29,16 +29,16 @@ export function checkInputs(
 ): Result<readonly TimedInput[], RequestError> {
   const check = new Checker();
   const checked: TimedInput[] = [];
-  let formerUs = 0;
+  let previousUs = 0;
   let nodes = nodeCount;
   keepWithin(check, 'tooManyActions', 'inputs', inputs);
   for (const one of check.list(inputs, 'inputs', 0, INPUTS_MAX)) {
     const given = check.record(one, 'inputs');
-    formerUs = check.whole(given['atUs'], 'inputs.atUs', formerUs, RUN_US_MAX);
+    previousUs = check.whole(given['atUs'], 'inputs.atUs', previousUs, RUN_US_MAX);
     const input =
       readOutsideInput(check, given['input'], nodes) ?? readInput(check, given['input'], nodes);
     if (check.error !== null) return fail(check.error);
-    checked.push({ atUs: formerUs, input });
+    checked.push({ atUs: previousUs, input });
     if (input.type === 'process.add') nodes++;
   }
   return check.error === null ? ok(checked) : fail(check.error);

@@ -168,13 +168,13 @@ const DATABASE_MAX = 2 ** 31 - 2;
 
 function checkReplay(check: Checker, replay: unknown): readonly ReplayCommand[] {
   const checked: ReplayCommand[] = [];
-  let formerUs = 0;
+  let previousUs = 0;
   for (const one of check.list(replay, 'replay', 1, REPLAY_COMMANDS_MAX)) {
     const given = check.record(one, 'replay');
-    formerUs = check.whole(given['atUs'], 'replay.atUs', formerUs, RUN_US_MAX);
+    previousUs = check.whole(given['atUs'], 'replay.atUs', previousUs, RUN_US_MAX);
     const { db } = given;
     checked.push({
-      atUs: formerUs,
+      atUs: previousUs,
       client: check.whole(given['client'], 'replay.client', 0, 100_000),
       ...(db !== undefined && { db: check.whole(db, 'replay.db', 0, DATABASE_MAX) }),
       argv: checkArgv(check, given['argv']),

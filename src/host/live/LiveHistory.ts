@@ -144,7 +144,7 @@ export class LiveHistory {
    * Returns a snapshot of the retained history, from which a page that has rewound can replay.
    * Later history is not added to the snapshot.
    */
-  stretch(world: EngineWorld): HistorySection {
+  snapshot(world: EngineWorld): HistorySection {
     const { forgotten } = this;
     const checkpoints = this.checkpoints.map((one) => ({
       ...one,

@@ -60,7 +60,7 @@ export class LiveViewer implements PublishedRun, Viewer {
   readonly pool = new FramePool();
   private readonly port: ViewerPort;
   private readonly history: LiveHistory;
-  private readonly desk: DiagnosisRunner;
+  private readonly runner: DiagnosisRunner;
   /** The replayed run while the page is rewound, or null while it follows the live simulation. */
   private past: Run | null = null;
   private job: Job | null = null;
@@ -75,7 +75,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     this.port = port;
     this.live = live;
     this.history = live.history;
-    this.desk = new DiagnosisRunner(live.engine, port, WHAT_IF_SLICE_MS);
+    this.runner = new DiagnosisRunner(live.engine, port, WHAT_IF_SLICE_MS);
     this.repliesShown = live.world.replySeq;
     this.publisher = new Publisher(port, live.engine, this, this.pool);
   }
@@ -100,12 +100,12 @@ export class LiveViewer implements PublishedRun, Viewer {
   beginTrials(name: DiagnosisRequest, reply: (answer: Answer<null>) => void): void {
     const { setup, nowUs } = this.live;
     const { world, inputs } = this.history.replayable(nowUs);
-    this.desk.begin(name, { setup, inputs, since: { world, setup } }, nowUs, reply);
+    this.runner.begin(name, { setup, inputs, since: { world, setup } }, nowUs, reply);
   }
 
   /** Called when the page disconnects. */
   close(): void {
-    this.desk.close();
+    this.runner.close();
   }
 
   /**
@@ -254,7 +254,7 @@ export class LiveViewer implements PublishedRun, Viewer {
   private lookBack(atUs: number): Run {
     const { past, live } = this;
     if (past !== null && past.branch.head.nowUs >= atUs && this.reaches(past, atUs)) return past;
-    const run = new Run(live.engine, live.setup, [], this.history.stretch(live.world));
+    const run = new Run(live.engine, live.setup, [], this.history.snapshot(live.world));
     this.past = run;
     return run;
   }

@@ -69,7 +69,7 @@ export function crashLive(
   const failure = engine.failureIn(failed, thrown);
   if (failure === null) throw thrown;
   takeBack(sink, mark);
-  const { branch, sink: pastSink } = history.stretch(failed);
+  const { branch, sink: pastSink } = history.snapshot(failed);
   const { events, inputs } = branch.head;
   const handled = failure.handled ?? 0;
   if (isCrashedAgain(branch.inputs[inputs - 1], failure, events + handled)) throw thrown;

@@ -49,7 +49,7 @@ const NO_PACE: RequestError = {
   text: 'Real clients are connected, so the simulation cannot be paused, slowed down or sped up.',
 };
 
-const NO_FORESIGHT: RequestError = {
+const NO_DRY_RUN: RequestError = {
   code: 'liveNoForesight',
   text: 'Real clients are connected, so the simulation cannot predict what happens next.',
 };
@@ -64,7 +64,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'run.measure': refuse(NO_OPEN),
   'run.diagnose': (viewer, _payload, reply) => viewer.beginTrials('run.diagnose', reply),
   'run.survey': (viewer, _payload, reply) => viewer.beginTrials('run.survey', reply),
-  'operator.foresee': refuse(NO_FORESIGHT),
+  'operator.foresee': refuse(NO_DRY_RUN),
   'run.openLink': refuse(NO_OPEN),
   'run.openFile': refuse(NO_OPEN),
   'run.link': refuse(NO_OPEN),

@@ -66,7 +66,7 @@ function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
 
 /** @returns the group that now contains the event */
 function join({ open, heldBy }: Thread, event: TraceEvent): EventGroup {
-  const place = open.findIndex(({ first }) => isAlike(first, event));
+  const place = open.findIndex(({ first }) => isEquivalent(first, event));
   let fold = open[place];
   // A failure report does not change any node's flags, so it may be reordered when events are
   // grouped.
@@ -79,7 +79,7 @@ function join({ open, heldBy }: Thread, event: TraceEvent): EventGroup {
   return fold;
 }
 
-function isAlike(a: TraceEvent, b: TraceEvent): boolean {
+function isEquivalent(a: TraceEvent, b: TraceEvent): boolean {
   if (a.kind !== b.kind) return false;
   for (const name of GROUPED_BY[a.kind] ?? [])
     if (factOf(a, name) !== factOf(b, name)) return false;

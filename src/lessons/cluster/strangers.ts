@@ -12,7 +12,7 @@ const MET: Claim = {
   ],
 };
 
-export const STRANGERS: Lesson = {
+export const FORMING_A_CLUSTER: Lesson = {
   name: 'strangers',
   title: { en: 'How do six nodes form a cluster?', zh: '六个节点怎样组成集群？' },
   world: { strangers: true, workload: { clients: 0 } },

@@ -80,7 +80,7 @@ function stepsOf({ world, script, says, kill, does, after }: Case): readonly Ste
   ];
 }
 
-export const ANYBODY: Lesson = {
+export const REPLICA_TAKEOVER: Lesson = {
   name: 'anybody',
   title: { en: 'Will a replica take over?', zh: '会有副本接替吗？' },
   world: FIRST_WORLD,

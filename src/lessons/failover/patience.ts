@@ -21,7 +21,7 @@ const BOTH: Claim = {
   ],
 };
 
-export const PATIENCE: Lesson = {
+export const NODE_TIMEOUT: Lesson = {
   name: 'patience',
   title: { en: 'How long should the timeout be?', zh: '超时该设多长？' },
   world: { config: SHORT_TIMEOUT },

@@ -3,7 +3,7 @@ import type { Lesson, LessonWorld, LocalizedText, Step } from '../../formats/les
 
 /** A common assumption about Redis, and the run that tests whether it is true. */
 interface Myth {
-  readonly said: LocalizedText;
+  readonly claim: LocalizedText;
   readonly world?: LessonWorld;
   /** Faults that occur automatically, with their times in seconds. */
   readonly script?: readonly string[];
@@ -21,7 +21,7 @@ interface Myth {
 
 const MYTHS: readonly Myth[] = [
   {
-    said: {
+    claim: {
       en: '“Nodes forward requests to the key’s owner.”',
       zh: '“节点会把请求转发给键所在的节点。”',
     },
@@ -36,7 +36,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: { en: '“A node has about 800 slots.”', zh: '“每个节点大约有 800 个槽。”' },
+    claim: { en: '“A node has about 800 slots.”', zh: '“每个节点大约有 800 个槽。”' },
     waits: { figure: 'share', atLeast: 1 },
     waitsS: 1,
     isTrue: { figure: 'share', atLeast: 700, atMost: 900 },
@@ -47,7 +47,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: {
+    claim: {
       en: '“A replica accepts writes when its master cannot.”',
       zh: '“主节点不可用时，副本会接受写入。”',
     },
@@ -63,7 +63,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: {
+    claim: {
       en: '“Plain replication elects a new master.”',
       zh: '“普通的主从复制会选出新的主节点。”',
     },
@@ -78,7 +78,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: { en: '“Replicas run a full sync periodically.”', zh: '“副本会定期全量同步。”' },
+    claim: { en: '“Replicas run a full sync periodically.”', zh: '“副本会定期全量同步。”' },
     world: { kind: 'plain' },
     waits: { event: 'repl.fullresync' },
     waitsS: 40,
@@ -90,7 +90,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: { en: '“Cluster elects by priority.”', zh: '“集群按优先级选举主节点。”' },
+    claim: { en: '“Cluster elects by priority.”', zh: '“集群按优先级选举主节点。”' },
     world: { replicas: 2 },
     script: ['7 A/2> CONFIG SET replica-priority 1', '8 cut A from A/2', '9.5 kill A'],
     waits: { event: 'failover.won' },
@@ -102,7 +102,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: { en: '“One Sentinel is enough for a failover.”', zh: '“一个哨兵就能完成故障转移。”' },
+    claim: { en: '“One Sentinel is enough for a failover.”', zh: '“一个哨兵就能完成故障转移。”' },
     world: { kind: 'watched' },
     does: ['cut S1 from A'],
     waits: { event: 'sentinel.event', facts: { event: '+switch-master' } },
@@ -115,7 +115,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: {
+    claim: {
       en: '“Sentinels run Raft: a majority approves every decision.”',
       zh: '“哨兵使用 Raft：每个决定都经多数同意。”',
     },
@@ -144,7 +144,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: { en: '“With a replica, no write is ever lost.”', zh: '“有副本就不会丢写入。”' },
+    claim: { en: '“With a replica, no write is ever lost.”', zh: '“有副本就不会丢写入。”' },
     world: { replicas: 1 },
     script: ['7 lose 60 % from A to A/1'],
     does: ['kill A'],
@@ -157,7 +157,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: {
+    claim: {
       en: '“A master that restarts too soon can wipe its replica.”',
       zh: '“主节点重启太快，会清空副本。”',
     },
@@ -171,7 +171,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: {
+    claim: {
       en: '“Redis may reject writes when memory is full.”',
       zh: '“内存满了，Redis 可能拒绝写入。”',
     },
@@ -190,7 +190,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
-    said: { en: '“A client may ask any node.”', zh: '“客户端可以访问任意节点。”' },
+    claim: { en: '“A client may ask any node.”', zh: '“客户端可以访问任意节点。”' },
     does: ['A> -c SET user:1 x'],
     waits: { reply: '*', like: 'OK' },
     waitsS: 1,
@@ -204,7 +204,7 @@ const MYTHS: readonly Myth[] = [
 ];
 
 function stepsOf({
-  said,
+  claim,
   world = {},
   script = [],
   does,
@@ -222,7 +222,7 @@ function stepsOf({
   const acts = does && [{ says: { en: 'Try it', zh: '试一试' }, does, solves: true as const }];
   const asks = { en: 'Is this true?', zh: '是这样吗？' };
   return [
-    { again: script, world, says: said, bet: { asks, options }, ...(acts && { acts }) },
+    { again: script, world, says: claim, bet: { asks, options }, ...(acts && { acts }) },
     ...(first ? [first] : []),
     { waits, waitsS, reveals: true, says: after, ...(look && { look }) },
   ];

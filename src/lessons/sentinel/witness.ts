@@ -1,6 +1,6 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-export const WITNESS: Lesson = {
+export const WHO_DECIDES: Lesson = {
   name: 'witness',
   title: { en: 'Who decides that a master is down?', zh: '谁来判定主节点下线？' },
   world: { kind: 'watched' },

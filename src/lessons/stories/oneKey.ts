@@ -1,6 +1,6 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-const CROWD = {
+const LARGE_CLUSTER = {
   clients: 200,
   ratePerSecond: 0,
   readPercent: 90,
@@ -10,7 +10,7 @@ const CROWD = {
 export const ONE_KEY: Lesson = {
   name: 'one-key',
   title: { en: 'What helps with a hot key?', zh: '遇到热点键怎么办？' },
-  world: { replicas: 2, workload: CROWD },
+  world: { replicas: 2, workload: LARGE_CLUSTER },
   opensAtS: 4,
   steps: [
     {
@@ -50,15 +50,19 @@ export const ONE_KEY: Lesson = {
       acts: [
         {
           says: { en: 'twice as many clients', zh: '客户端加倍' },
-          world: { masters: 3, replicas: 2, workload: { ...CROWD, clients: 400 } },
+          world: { masters: 3, replicas: 2, workload: { ...LARGE_CLUSTER, clients: 400 } },
         },
         {
           says: { en: 'read from replicas too', zh: '也从副本读取' },
-          world: { masters: 3, replicas: 2, workload: { ...CROWD, readFromReplicas: true } },
+          world: {
+            masters: 3,
+            replicas: 2,
+            workload: { ...LARGE_CLUSTER, readFromReplicas: true },
+          },
         },
         {
           says: { en: 'pipeline ten commands', zh: '管道批量发十条' },
-          world: { masters: 3, replicas: 2, workload: { ...CROWD, pipeline: 10 } },
+          world: { masters: 3, replicas: 2, workload: { ...LARGE_CLUSTER, pipeline: 10 } },
           solves: true,
         },
       ],

@@ -22,7 +22,7 @@ export interface ReplicaLinkState {
    */
   readonly login: 'fine' | 'missing' | 'wrong' | 'needless' | 'powerless';
   /** The master accepts only local connections (protected-mode). */
-  readonly isTurnedAway: boolean;
+  readonly isProtectedMode: boolean;
   /** The master has as many connections as maxclients allows. */
   readonly isFull: boolean;
   /** The master answers PING and writes with MISCONF. */
@@ -56,7 +56,7 @@ export interface MasterState {
    * The server restarted without its nodes.conf. Other nodes still assign slots to its old ID, so
    * no node serves those slots.
    */
-  readonly isForgetful: boolean;
+  readonly hasLostNodesConf: boolean;
   readonly isOutOfMemory: boolean;
   readonly isMisconfigured: boolean;
   /** Writes to the append-only file are failing. */

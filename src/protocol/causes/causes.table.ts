@@ -54,7 +54,7 @@ const CAUSES = {
   turnedAway: {
     stops: 'sync',
     // Source: networking.c, clientAcceptHandler: DENIED Redis is running in protected mode
-    holds: ({ isTurnedAway }) => isTurnedAway,
+    holds: ({ isProtectedMode }) => isProtectedMode,
   },
   masterMisconfigured: {
     stops: 'sync',
@@ -132,7 +132,7 @@ const CAUSES = {
   filesGone: {
     stops: 'write',
     // Source: cluster.c, clusterLoadConfig: No cluster configuration found; getNodeByQuery: Hash slot not served
-    holds: ({ isForgetful }) => isForgetful,
+    holds: ({ hasLostNodesConf }) => hasLostNodesConf,
     error: 'CLUSTERDOWN',
   },
   ownersForgotten: {

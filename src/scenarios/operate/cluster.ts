@@ -83,14 +83,14 @@ export function slotOf(tag: string): number {
   return crc16(tag) % SLOT_COUNT;
 }
 
-type Typed = Extract<WorldInput, { type: 'console.command' }>;
+type ConsoleCommand = Extract<WorldInput, { type: 'console.command' }>;
 
 /** A console command sent to a node. An argument may be empty. */
 export function consoleCommand(
   node: number,
   words: string | readonly string[],
   console = 0,
-): Typed {
+): ConsoleCommand {
   const argv = typeof words === 'string' ? words.split(' ') : words;
   return { type: 'console.command', console, node, argv, follow: false };
 }

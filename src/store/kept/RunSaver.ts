@@ -44,20 +44,20 @@ export class RunSaver {
   /** @param newName the name that the user is giving the run now, if any */
   async keep({ line, text, ...facts }: RunSnapshot, newName?: string): Promise<void> {
     const key = keyOfFile(text);
-    const formerKey = this.keys.get(line);
-    if (newName === undefined && formerKey === key && this.deleted.has(key)) return;
+    const previousKey = this.keys.get(line);
+    if (newName === undefined && previousKey === key && this.deleted.has(key)) return;
     if (newName !== undefined) this.named.add(line);
     if (newName) this.storage.requestPersistence();
     const all = await this.storage.list();
     const isFree = (run: SavedRun): boolean => run.name === '' || this.named.has(line);
     const same = all.find((run) => run.key === key);
-    const former = all.find((run) => run.key === formerKey && run !== same && isFree(run));
-    const name = newName ?? (same?.name || (former?.name ?? ''));
+    const previous = all.find((run) => run.key === previousKey && run !== same && isFree(run));
+    const name = newName ?? (same?.name || (previous?.name ?? ''));
     // Rewinding must not move a saved run's position backwards.
     const stays = same !== undefined && (!isFree(same) || same.atUs > facts.atUs);
-    const unnamed = all.filter((run) => run.name === '' && run !== same && run !== former);
+    const unnamed = all.filter((run) => run.name === '' && run !== same && run !== previous);
     const dropped = newestFirst(unnamed).slice(UNNAMED_MAX - (name === '' ? 1 : 0));
-    const remove = [...dropped, ...(former ? [former] : [])].map((run) => run.key);
+    const remove = [...dropped, ...(previous ? [previous] : [])].map((run) => run.key);
     await this.storage.change(
       stays ? { put: { ...same, name }, remove } : { put: { ...facts, key, name }, text, remove },
     );

@@ -14,13 +14,17 @@ export interface SavedRuns {
    * Why the last change could not be saved: the browser's storage is full or disabled. Null if it
    * succeeded.
    */
-  readonly trouble: 'full' | 'forbidden' | null;
+  readonly storageError: 'full' | 'forbidden' | null;
   /** The most recently deleted run. It can be restored until the page is closed. */
   readonly deleted: { readonly run: SavedRun; readonly undo: () => Promise<void> } | null;
 }
 
-const savedRunsStore = createStore<SavedRuns>()(() => ({ runs: [], trouble: null, deleted: null }));
-export const keeper = new RunSaver(browserStorage);
+const savedRunsStore = createStore<SavedRuns>()(() => ({
+  runs: [],
+  storageError: null,
+  deleted: null,
+}));
+export const saver = new RunSaver(browserStorage);
 const inTurn = oneAtATime();
 
 export function useKept<T>(select: (kept: SavedRuns) => T): T {
@@ -34,7 +38,7 @@ const CHANNEL = 'slotscope.savedRuns';
  * Why the last change to the saved runs failed. Reading the list successfully does not clear this
  * error.
  */
-let changeTrouble: SavedRuns['trouble'] = null;
+let lastStorageError: SavedRuns['storageError'] = null;
 
 /**
  * @param change the change to apply to the saved runs; if absent, the list is only reloaded, since
@@ -42,19 +46,19 @@ let changeTrouble: SavedRuns['trouble'] = null;
  */
 export function changeSavedRuns(change?: () => Promise<void>): Promise<void> {
   return inTurn(async () => {
-    if (change !== undefined) changeTrouble = await applyChange(change);
+    if (change !== undefined) lastStorageError = await applyChange(change);
     try {
       savedRunsStore.setState({
         runs: newestFirst(await browserStorage.list()),
-        trouble: changeTrouble,
+        storageError: lastStorageError,
       });
     } catch {
-      savedRunsStore.setState({ trouble: changeTrouble ?? 'forbidden' });
+      savedRunsStore.setState({ storageError: lastStorageError ?? 'forbidden' });
     }
   });
 }
 
-async function applyChange(change: () => Promise<void>): Promise<SavedRuns['trouble']> {
+async function applyChange(change: () => Promise<void>): Promise<SavedRuns['storageError']> {
   try {
     await change();
     const channel = new BroadcastChannel(CHANNEL);
@@ -65,7 +69,7 @@ async function applyChange(change: () => Promise<void>): Promise<SavedRuns['trou
     const isFull = thrown instanceof Error && thrown.name === 'QuotaExceededError';
     // Warn only when the storage quota is exceeded. A user who disabled storage does not expect
     // runs to be saved.
-    if (isFull && changeTrouble === null) notify('storageFull', 'bad');
+    if (isFull && lastStorageError === null) notify('storageFull', 'bad');
     return isFull ? 'full' : 'forbidden';
   }
 }
@@ -90,12 +94,12 @@ export function followOtherTabs(): () => void {
 }
 
 export function renameKept({ key }: SavedRun, name: string): Promise<void> {
-  return changeSavedRuns(() => keeper.rename(key, name));
+  return changeSavedRuns(() => saver.rename(key, name));
 }
 
 export function deleteKept(run: SavedRun): Promise<void> {
   return changeSavedRuns(async () => {
-    const bringBack = await keeper.delete(run);
+    const bringBack = await saver.delete(run);
     const undo = (): Promise<void> =>
       changeSavedRuns(async () => {
         await bringBack();

@@ -18,7 +18,7 @@ export interface OpenLesson {
   /** The lesson that the user last left, with its position and the data needed to resume it. */
   readonly left: SuspendedLesson | null;
   /** Whether the user supplied this lesson. Such a lesson has no URL. */
-  readonly isBrought: boolean;
+  readonly isUserSupplied: boolean;
   /** Whether a lesson is being opened. */
   readonly isComing: boolean;
   /** The lesson and step being opened, once known. All earlier steps are simulated first. */
@@ -27,9 +27,9 @@ export interface OpenLesson {
    * The faults and commands that the user entered manually during the current lesson step, oldest
    * first.
    */
-  readonly deeds: readonly WorldInput[];
+  readonly actions: readonly WorldInput[];
   /**
-   * How the user's actions (`deeds`) are interpreted. `try` is the user's own attempt at the step's
+   * How the user's actions (`actions`) are interpreted. `try` is the user's own attempt at the step's
    * task. `aside` means unrelated actions, which pause the lesson until the user returns to it.
    */
   readonly own: 'try' | 'aside' | null;
@@ -40,10 +40,10 @@ export interface OpenLesson {
 export const lessonStore = createStore<OpenLesson>()(() => ({
   state: null,
   left: null,
-  isBrought: false,
+  isUserSupplied: false,
   isComing: false,
   coming: null,
-  deeds: [],
+  actions: [],
   own: null,
   isDark: false,
 }));
@@ -61,5 +61,5 @@ export function isLessonOpen({ state, isComing }: OpenLesson): boolean {
  */
 export function recordUserAction(input: WorldInput): void {
   if (lessonStore.getState().state === null) return;
-  lessonStore.setState(({ deeds }) => ({ deeds: [...deeds, input] }));
+  lessonStore.setState(({ actions }) => ({ actions: [...actions, input] }));
 }

@@ -55,9 +55,11 @@ function closePools(): void {
   pools = [];
 }
 
-lessonStore.subscribe(({ state }, { state: former }) => {
+lessonStore.subscribe(({ state }, { state: previous }) => {
   const isSame =
-    state?.lesson === former?.lesson && state?.at === former?.at && state?.seed === former?.seed;
+    state?.lesson === previous?.lesson &&
+    state?.at === previous?.at &&
+    state?.seed === previous?.seed;
   if (isSame) return;
   closePools();
   otherRunsStore.setState({ runs: null, error: null });

@@ -15,7 +15,7 @@ import {
   isAsked,
   isAtEnd,
   needsPrediction,
-  puzzleOf,
+  retryStepOf,
   type LessonState,
 } from '../../lessons/LessonState.ts';
 import { numberOfStep, indexOfStep } from '../../lessons/stepNumbers.ts';
@@ -40,15 +40,15 @@ import { workingStore } from './working.ts';
 interface LessonSession {
   readonly player: LessonPlayer;
   /** Lesson steps before this index are simulated without being shown. */
-  toldFrom: number;
+  shownFrom: number;
   isOver: boolean;
   /** Number of player operations in progress. */
   acting: number;
   /** Called with true when a step is shown, or with false when the lesson ends. */
-  onTold: (isTold: boolean) => void;
+  onShown: (isShown: boolean) => void;
 }
 
-let visit: LessonSession | null = null;
+let session: LessonSession | null = null;
 /**
  * Whether the lesson itself is currently opening a run, in which case that run must not close the
  * lesson.
@@ -123,9 +123,9 @@ export async function openLesson(name: string): Promise<boolean> {
 }
 
 export function playLesson(lesson: Lesson, at = 0, seed = LESSON_SEED): Promise<boolean> {
-  const toldFrom = Math.min(at, lesson.steps.length - 1);
-  const coming = { lesson, at: toldFrom };
-  return begin(coming, toldFrom, (player) => player.open(lesson, at, seed));
+  const shownFrom = Math.min(at, lesson.steps.length - 1);
+  const coming = { lesson, at: shownFrom };
+  return begin(coming, shownFrom, (player) => player.open(lesson, at, seed));
 }
 
 /** Resumes the lesson at the step where the user left it, with the earlier answers and actions. */
@@ -136,7 +136,7 @@ export async function returnToLesson(): Promise<boolean> {
 
 function begin(
   { lesson, at }: Pick<LessonState, 'lesson' | 'at'>,
-  toldFrom: number,
+  shownFrom: number,
   work: (player: LessonPlayer) => Promise<void>,
 ): Promise<boolean> {
   end();
@@ -146,14 +146,14 @@ function begin(
       (state) => show(mine, state),
     );
     const player = new LessonPlayer(host);
-    const mine: LessonSession = { player, toldFrom, isOver: false, acting: 0, onTold: resolve };
-    visit = mine;
+    const mine: LessonSession = { player, shownFrom, isOver: false, acting: 0, onShown: resolve };
+    session = mine;
     lessonStore.setState({ isComing: true, coming: { lesson, at } });
     void busy(work).then(() => {
-      if (visit !== mine || !lessonStore.getState().isComing) return;
+      if (session !== mine || !lessonStore.getState().isComing) return;
       // The requested lesson step was not reached, because an expected event did not occur or the
       // run could not be opened. Show the last step that was reached, if any.
-      mine.toldFrom = 0;
+      mine.shownFrom = 0;
       if (player.state === null) close();
       else show(mine, player.state);
     });
@@ -162,12 +162,12 @@ function begin(
 
 /** Ends the current lesson session and cancels its pending steps. */
 function end(): ReturnType<LessonPlayer['close']> {
-  if (visit === null) return null;
-  const { player, onTold } = visit;
-  visit.isOver = true;
-  visit = null;
+  if (session === null) return null;
+  const { player, onShown } = session;
+  session.isOver = true;
+  session = null;
   endSegmentPlayback();
-  onTold(false);
+  onShown(false);
   return player.close();
 }
 
@@ -178,12 +178,12 @@ function close(): void {
     state: null,
     isComing: false,
     coming: null,
-    deeds: [],
+    actions: [],
     own: null,
     isDark: false,
   };
   lessonStore.setState({ ...closed, left });
-  slowMotionStore.setState({ beats: [], stills: [] });
+  slowMotionStore.setState({ segments: [], stills: [] });
 }
 
 /**
@@ -197,8 +197,8 @@ export function leaveLesson(): void {
 }
 
 /** Closes the lesson when another run is opened. */
-runStore.subscribe(({ generation }, former) => {
-  if (generation !== former.generation && !isOpening && visit !== null) close();
+runStore.subscribe(({ generation }, previous) => {
+  if (generation !== previous.generation && !isOpening && session !== null) close();
 });
 
 /**
@@ -215,7 +215,7 @@ export async function goOn(): Promise<void> {
   // In presentation mode the audience votes at this point, so the question stays on screen until
   // the next key press.
   if (needsPrediction(state))
-    return busy((player) => player.bet(-1, !layoutStore.getState().isPresenting));
+    return busy((player) => player.predict(-1, !layoutStore.getState().isPresenting));
   if (!isAsked(state)) return busy((player) => player.next());
   if (own === 'try') return busy((player) => player.goOwnWay());
   const acts = state.lesson.steps[state.at]?.acts ?? [];
@@ -228,7 +228,7 @@ export async function goOn(): Promise<void> {
  * can try again.
  */
 async function endLesson(state: LessonState): Promise<void> {
-  if (hasFailed(state)) return goToStep(puzzleOf(state.lesson));
+  if (hasFailed(state)) return goToStep(retryStepOf(state.lesson));
   const next = lessonAfter(state.lesson.name);
   if (next !== null) await openLesson(next.lesson.name);
 }
@@ -248,7 +248,7 @@ export async function goBack(): Promise<void> {
  * Repeats the step with other seeds: shows one run, and simulates twenty more in the background.
  */
 export async function repeatStep(seed?: number): Promise<void> {
-  const { state = null, places = [] } = visit?.player ?? {};
+  const { state = null, places = [] } = session?.player ?? {};
   if (state !== null && canRepeat(state)) void playOtherRuns({ state, places: [...places] });
   endSegmentPlayback();
   await busy((player) => player.repeat(seed));
@@ -273,7 +273,7 @@ export async function goToStep(at: number): Promise<void> {
 }
 
 export async function chooseOption(option: number): Promise<void> {
-  if (!isActing()) await busy((player) => player.bet(option));
+  if (!isActing()) await busy((player) => player.predict(option));
 }
 
 export async function performLessonAction(act: LessonAction): Promise<void> {
@@ -288,7 +288,7 @@ export async function performLessonAction(act: LessonAction): Promise<void> {
 }
 
 function isActing(): boolean {
-  return visit !== null && visit.acting > 0;
+  return session !== null && session.acting > 0;
 }
 
 /**
@@ -296,7 +296,7 @@ function isActing(): boolean {
  * Continue button returns to the current step.
  */
 async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void> {
-  const mine = visit;
+  const mine = session;
   if (mine === null) return;
   mine.acting++;
   workingStore.setState({ isWorking: true });
@@ -313,7 +313,7 @@ async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void
 }
 
 function show(mine: LessonSession, state: LessonState): void {
-  if (state.at < mine.toldFrom) return;
+  if (state.at < mine.shownFrom) return;
   // If the lesson step shows a side panel, make sure that a node is selected, because the panel
   // describes the selected node.
   const { look } = state.lesson.steps[state.at] ?? {};
@@ -323,13 +323,13 @@ function show(mine: LessonSession, state: LessonState): void {
   // After a replay at real speed, keep the failover's phases on screen so that the user can compare
   // their durations.
   const isMeasured = isSameStep && isReplaying(slowMotionStore.getState());
-  const isBrought = !LESSONS.includes(state.lesson);
-  lessonStore.setState({ state, isBrought, deeds: [], own: null, isComing: false });
-  mine.onTold(true);
+  const isUserSupplied = !LESSONS.includes(state.lesson);
+  lessonStore.setState({ state, isUserSupplied, actions: [], own: null, isComing: false });
+  mine.onShown(true);
   if (state.phase === 'told' && !isMeasured)
-    slowMotionStore.setState({ beats: [IDLE_SEGMENT], stills: [] });
+    slowMotionStore.setState({ segments: [IDLE_SEGMENT], stills: [] });
   if (isAtEnd(state) && !hasFailed(state)) markDone(state.lesson.name);
-  else if (!isBrought) markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
+  else if (!isUserSupplied) markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
 }
 
 /**
@@ -338,13 +338,13 @@ function show(mine: LessonSession, state: LessonState): void {
  */
 const IDLE_SEGMENT: SlowSegment = { name: 'pass', untilUs: 0, seconds: 0 };
 
-lessonStore.subscribe(({ deeds, state, own }, former) => {
-  if (deeds.length <= former.deeds.length || state === null || own === 'aside') return;
+lessonStore.subscribe(({ actions, state, own }, previous) => {
+  if (actions.length <= previous.actions.length || state === null || own === 'aside') return;
   const acts = isAsked(state) ? (state.lesson.steps[state.at]?.acts ?? []) : [];
-  const isTyped = deeds.every(({ type }) => type === 'console.command');
+  const isTyped = actions.every(({ type }) => type === 'console.command');
   if (acts.length > 0 && isTyped && state.lesson.steps[state.at]?.task !== undefined)
     return void (isActing() || busy((player) => player.tryTyped()));
-  const done = doneByHand(acts, deeds, state.facts.setup, state.facts.summary.nodes);
+  const done = doneByHand(acts, actions, state.facts.setup, state.facts.summary.nodes);
   if (done !== null && done !== 'begun') void busy((player) => player.actDone(done));
   else if (done === 'begun' || acts.length > 1) lessonStore.setState({ own: 'try' });
   else pauseForExperiment();
@@ -355,10 +355,10 @@ lessonStore.subscribe(({ deeds, state, own }, former) => {
  * inputs.
  */
 function pauseForExperiment(): void {
-  visit?.player.stray();
+  session?.player.cancelPendingStep();
   endSegmentPlayback();
   lessonStore.setState({ own: 'aside' });
-  slowMotionStore.setState({ beats: [], stills: [] });
+  slowMotionStore.setState({ segments: [], stills: [] });
   void askHost('run.free', null);
   void askHost('transport.glide', { legs: [], stops: false });
 }

@@ -18,10 +18,10 @@ export class FrameBuffer {
   }
 
   receive(buffer: ArrayBuffer): void {
-    const former = this.latest;
+    const previous = this.latest;
     this.latest = readFrame(buffer);
     this.serial += 1;
-    if (former) this.#giveBack(former.buffer);
+    if (previous) this.#giveBack(previous.buffer);
   }
 
   clear(): void {

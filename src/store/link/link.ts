@@ -56,11 +56,11 @@ const SINK: EventSink = {
   'host.ready': () => {},
   'transport.state': applyTransport,
   frame: ({ buffer }) => frames.receive(buffer),
-  summary: (told) => {
-    const summary = withCards(told);
-    const former = runStore.getState().summary;
+  summary: (update) => {
+    const summary = withCards(update);
+    const previous = runStore.getState().summary;
     readNodeFacts(frames.latest, frames.serial);
-    runStore.setState({ summary: former ? shareUnchanged(former, summary) : summary });
+    runStore.setState({ summary: previous ? shareUnchanged(previous, summary) : summary });
     keepSelected(summary.nodes.length);
   },
   trace: ({ events, reset, droppedBefore, causes }) =>

@@ -15,23 +15,23 @@ const REQUESTS = { diagnosis: 'run.diagnose', survey: 'run.survey' } as const;
 /**
  * Whether the open run is small enough for what-if simulations.
  *
- * @param isTold whether to show a notice if the run is too large
+ * @param showsReason whether to show a notice if the run is too large
  */
-export function canRunWhatIfs(isTold = false): boolean {
+export function canRunWhatIfs(showsReason = false): boolean {
   const refusal = tooLargeToTry(runStore.getState().setup?.processes.length ?? 0);
-  if (refusal !== null && isTold)
+  if (refusal !== null && showsReason)
     notify('error.tooLargeToTry', 'calm', refusal.params, refusal.text);
   return refusal === null;
 }
 
-/** @param hear receives partial results as they arrive */
+/** @param listener receives partial results as they arrive */
 export function requestWhatIfs<K extends Finding>(
   finding: K,
-  hear: FindingListeners[K],
+  listener: FindingListeners[K],
 ): Promise<Answer<null>> {
   const { setup, isLive, transport } = runStore.getState();
   const name: (typeof REQUESTS)[Finding] = REQUESTS[finding];
-  findingListeners[finding] = hear;
+  findingListeners[finding] = listener;
   if (isLive || setup === null) return askHost(name, null);
   return askInBackground(name, {
     setup,

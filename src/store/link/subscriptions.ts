@@ -44,6 +44,6 @@ export function mergeSubscriptions(
   };
 }
 
-layoutStore.subscribe((state, former) => {
-  if (state.seenBy !== former.seenBy) sendSubscription();
+layoutStore.subscribe((state, previous) => {
+  if (state.seenBy !== previous.seenBy) sendSubscription();
 });

@@ -8,8 +8,10 @@ let last: RunSummary | null = null;
  * Completes a summary from the host. Summaries of large runs omit the node and shard lists if they
  * have not changed.
  */
-export function withCards({ hasSameCards, ...told }: HostEvents['summary']): RunSummary {
+export function withCards({ hasSameCards, ...update }: HostEvents['summary']): RunSummary {
   last =
-    hasSameCards && last ? { ...told, nodes: last.nodes, shards: last.shards } : isolateNames(told);
+    hasSameCards && last
+      ? { ...update, nodes: last.nodes, shards: last.shards }
+      : isolateNames(update);
   return last;
 }

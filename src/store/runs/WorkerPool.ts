@@ -29,7 +29,7 @@ export class WorkerPool implements Workers {
     name: K,
     payload: Requests[K][0],
   ): Promise<Answer<Requests[K][1]>> {
-    const host = this.#isClosed ? null : this.#freest();
+    const host = this.#isClosed ? null : this.#handlePosition();
     if (host === null) return { ok: false, error: this.#isClosed ? STOPPED : NO_WORKER };
     this.#count(host, 1);
     const answer = await host.ask(name, payload);
@@ -44,7 +44,7 @@ export class WorkerPool implements Workers {
     this.#hosts.clear();
   }
 
-  #freest(): WorkerLink | null {
+  #handlePosition(): WorkerLink | null {
     const [host = null, open] = [...this.#hosts].toSorted((a, b) => a[1] - b[1])[0] ?? [];
     if (open === 0 || this.#hosts.size >= this.count) return host;
     const started: WorkerLink | null = newBackgroundLink(

@@ -36,7 +36,7 @@ export interface ManyRunsState {
    */
   readonly fullSeeds: number;
   /** The experiment that was started last. The form may have changed since. */
-  readonly inquiry: Experiment | null;
+  readonly experiment: Experiment | null;
   /** Incremented whenever the experiment has new results. */
   readonly version: number;
   readonly isPlaying: boolean;
@@ -65,7 +65,7 @@ export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   isUntouched: false,
   ownSeeds: {},
   fullSeeds: 0,
-  inquiry: null,
+  experiment: null,
   version: 0,
   isPlaying: false,
   elapsedMs: 0,
@@ -85,8 +85,8 @@ export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
  * rebuilt from the open run.
  */
 export function prepareQuestion(): void {
-  const { question, topic, isUntouched, inquiry } = manyRunsStore.getState();
-  if (question === null || (isUntouched && inquiry === null)) chooseTopic(topic ?? 'timeout');
+  const { question, topic, isUntouched, experiment } = manyRunsStore.getState();
+  if (question === null || (isUntouched && experiment === null)) chooseTopic(topic ?? 'timeout');
 }
 
 /**
@@ -95,9 +95,9 @@ export function prepareQuestion(): void {
  */
 export function chooseTopic(topic: Topic): void {
   const { setup: open, generation } = runStore.getState();
-  const { question: former, openedGeneration, ownSeeds } = manyRunsStore.getState();
+  const { question: previous, openedGeneration, ownSeeds } = manyRunsStore.getState();
   const isOfAnswer = generation === openedGeneration && topic !== 'incident';
-  const setup = isOfAnswer ? (former?.setup ?? open) : open;
+  const setup = isOfAnswer ? (previous?.setup ?? open) : open;
   if (setup === null) return;
   const full = builtInQuestion(topic, setup, inputsOfBranch());
   const question = { ...full, seeds: Math.min(FIRST_SEEDS, full.seeds), ...ownSeeds };
@@ -136,15 +136,15 @@ export function openQuestion(question: Question): void {
  */
 export async function playQuestion(): Promise<void> {
   stopPlaying();
-  const { question, inquiry: former, elapsedMs } = manyRunsStore.getState();
+  const { question, experiment: previous, elapsedMs } = manyRunsStore.getState();
   if (question === null) return;
-  const isResumed = former?.many.question === question;
-  const read = isResumed ? ({ ok: true, value: former } as const) : planExperiment(question);
+  const isResumed = previous?.many.question === question;
+  const read = isResumed ? ({ ok: true, value: previous } as const) : planExperiment(question);
   if (!read.ok) return manyRunsStore.setState({ error: read.error });
   const own = (pool = new WorkerPool());
   const beganMs = performance.now() - (isResumed ? elapsedMs : 0);
   let drawnMs = 0;
-  const tell = (more: Partial<ManyRunsState>): void => {
+  const publish = (more: Partial<ManyRunsState>): void => {
     drawnMs = performance.now();
     manyRunsStore.setState(({ version }) => ({
       version: version + 1,
@@ -152,13 +152,13 @@ export async function playQuestion(): Promise<void> {
       ...more,
     }));
   };
-  tell({ inquiry: read.value, isPlaying: true, error: null });
+  publish({ experiment: read.value, isPlaying: true, error: null });
   const failure = await playExperiment(read.value, own, () => {
-    if (performance.now() - drawnMs >= REDRAW_MS) tell({});
+    if (performance.now() - drawnMs >= REDRAW_MS) publish({});
   });
   if (pool !== own) return;
   stopPlaying();
-  tell({ error: failure === STOPPED ? null : failure });
+  publish({ error: failure === STOPPED ? null : failure });
 }
 
 /** Stops the experiment and keeps the results so far. */

@@ -79,7 +79,7 @@ export interface Comparison {
  * Runs are compared this long after the last input. By then, a restarted old master has synced from
  * the new master.
  */
-const JUDGED_US = 20_000_000;
+const OBSERVED_US = 20_000_000;
 
 export const comparisonStore = createStore<{ readonly comparison: Comparison | null }>()(() => ({
   comparison: null,
@@ -128,7 +128,7 @@ export async function runAgain(wanted: RunSetup | CountedSetup): Promise<boolean
 export async function reopen(comparison: Comparison, setup: RunSetup): Promise<boolean> {
   if (!(await openRun(setup, inputsFor(comparison, setup), comparison.atUs))) return false;
   const { generation } = runStore.getState();
-  update((former) => ({ ...former, generation, branch: 0 }));
+  update((previous) => ({ ...previous, generation, branch: 0 }));
   return true;
 }
 
@@ -138,19 +138,19 @@ export async function reopen(comparison: Comparison, setup: RunSetup): Promise<b
  */
 function inputsFor({ inputs, tried }: Comparison, setup: RunSetup): readonly TimedInput[] {
   const { workload } = setup;
-  const told = sentinelOptions(setup);
-  const formerlyTold = sentinelOptions(tried[0]?.setup ?? setup);
-  const isToldOtherwise = JSON.stringify(told) !== JSON.stringify(formerlyTold);
-  const former: Readonly<Record<string, unknown>> = {
+  const options = sentinelOptions(setup);
+  const previousOptions = sentinelOptions(tried[0]?.setup ?? setup);
+  const haveOptionsChanged = JSON.stringify(options) !== JSON.stringify(previousOptions);
+  const previous: Readonly<Record<string, unknown>> = {
     ...(tried[0]?.setup.workload ?? workload),
   };
   const changes = Object.fromEntries(
-    Object.entries(workload).filter(([name, value]) => value !== former[name]),
+    Object.entries(workload).filter(([name, value]) => value !== previous[name]),
   );
-  const gone = Object.keys(former).filter((name) => !(name in workload));
+  const gone = Object.keys(previous).filter((name) => !(name in workload));
   return inputs.map(({ atUs, input }) => {
-    if (input.type === 'process.add' && told !== null && isToldOtherwise) {
-      const [process = input.process] = withSentinelOptions([input.process], told);
+    if (input.type === 'process.add' && options !== null && haveOptionsChanged) {
+      const [process = input.process] = withSentinelOptions([input.process], options);
       return { atUs, input: { ...input, process } };
     }
     if (input.type !== 'workload.set') return { atUs, input };
@@ -183,7 +183,7 @@ function baseline(): Comparison | null {
   if (isOfOpenRun(comparison) || setup === null) return comparison;
   const inputs = inputsOfBranch();
   const atUs = transport.nowUs;
-  const untilUs = Math.max(atUs, (inputs.at(-1)?.atUs ?? 0) + JUDGED_US);
+  const untilUs = Math.max(atUs, (inputs.at(-1)?.atUs ?? 0) + OBSERVED_US);
   const next = { inputs, atUs, untilUs, tried: [], generation, branch: transport.branch };
   comparisonStore.setState({ comparison: next });
   void compute(setup);

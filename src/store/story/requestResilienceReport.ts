@@ -7,13 +7,13 @@ import { notify } from '../notices.ts';
 import { historyKeyOf, runStore } from '../run.ts';
 
 export async function requestResilienceReport(): Promise<void> {
-  const deeds = historyKeyOf(runStore.getState());
-  const isCurrent = (): boolean => historyKeyOf(runStore.getState()) === deeds;
-  runStore.setState({ survey: 'asked' });
-  const answer = await requestWhatIfs('survey', (survey) => {
-    if (isCurrent()) runStore.setState({ survey });
+  const historyKey = historyKeyOf(runStore.getState());
+  const isCurrent = (): boolean => historyKeyOf(runStore.getState()) === historyKey;
+  runStore.setState({ resilience: 'asked' });
+  const answer = await requestWhatIfs('survey', (report) => {
+    if (isCurrent()) runStore.setState({ resilience: report });
   });
   if (answer.ok || answer.error.code === 'replaced' || !isCurrent()) return;
-  runStore.setState({ survey: null });
+  runStore.setState({ resilience: null });
   notify('problem', 'bad', { text: answer.error.text }, answer.error.text);
 }

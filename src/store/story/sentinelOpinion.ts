@@ -6,16 +6,16 @@ import type { RunState } from '../run.ts';
  * The worst state (SDOWN or ODOWN) that a Sentinel reports for any master that it monitors, and the
  * name of that master.
  */
-export interface SentinelOpinion {
+export interface SentinelState {
   readonly verdict: 'up' | 'sdown' | 'odown';
   readonly master: string;
 }
 
 /** @returns null if the node is not a Sentinel, is not running, or does not monitor a master yet */
-export function opinionOf(
+export function sentinelStateOf(
   { summary }: Pick<RunState, 'summary'>,
   node: number,
-): SentinelOpinion | null {
+): SentinelState | null {
   const views = summary?.sentinels.filter((view) => view.node === node) ?? [];
   const worst =
     views.find(({ isOdown }) => isOdown) ?? views.find(({ isSdown }) => isSdown) ?? views[0];
@@ -23,7 +23,7 @@ export function opinionOf(
   return { verdict: verdictOf(worst), master: nameAt(summary?.nodes, worst.master) };
 }
 
-function verdictOf({ isOdown, isSdown }: SentinelView): SentinelOpinion['verdict'] {
+function verdictOf({ isOdown, isSdown }: SentinelView): SentinelState['verdict'] {
   if (isOdown) return 'odown';
   return isSdown ? 'sdown' : 'up';
 }

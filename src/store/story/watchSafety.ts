@@ -10,15 +10,16 @@ import { requestResilienceReport } from './requestResilienceReport.ts';
 
 /** @returns a function that stops watching */
 export function watchSafety(): () => void {
-  let lookedAt = -1;
-  const look = (run: RunState, former: RunState): void => {
-    if (run.survey !== null && historyKeyOf(run) !== historyKeyOf(former))
-      runStore.setState({ survey: null });
-    if (run.generation === lookedAt || run.setup === null || run.branches.length === 0) return;
-    lookedAt = run.generation;
+  let checkedAt = -1;
+  const look = (run: RunState, previous: RunState): void => {
+    if (run.resilience !== null && historyKeyOf(run) !== historyKeyOf(previous))
+      runStore.setState({ resilience: null });
+    if (run.generation === checkedAt || run.setup === null || run.branches.length === 0) return;
+    checkedAt = run.generation;
     const isFree =
       !run.isLive && !isLessonOpen(lessonStore.getState()) && inputsOfBranch().length === 0;
-    if (isFree && canRunWhatIfs() && isWorthAsking(run.setup)) void requestResilienceReport();
+    if (isFree && canRunWhatIfs() && mayHaveSinglePointOfFailure(run.setup))
+      void requestResilienceReport();
   };
   look(runStore.getState(), runStore.getState());
   return runStore.subscribe(look);
@@ -28,7 +29,7 @@ export function watchSafety(): () => void {
  * Whether the deployment may have a hidden single point of failure, because processes share a
  * machine or a site, or because it is an imported real cluster.
  */
-function isWorthAsking({ processes, network }: RunSetup): boolean {
+function mayHaveSinglePointOfFailure({ processes, network }: RunSetup): boolean {
   const isOwn = processes.some(
     ({ files }) => typeof files?.nodesConf === 'object' && 'id' in files.nodesConf,
   );

@@ -34,7 +34,7 @@ const RECENT_US = 30_000_000;
 const ERRORS_MAX = 0.05;
 
 interface Asked {
-  readonly deeds: string;
+  readonly historyKey: string;
   readonly atUs: number;
 }
 
@@ -46,20 +46,20 @@ interface DiagnosisRequest extends Asked {
 
 let asked: DiagnosisRequest | null = null;
 /** The start of the current uninterrupted period of symptoms, or null if there are none. */
-let suffering: Asked | null = null;
+let symptomPeriod: Asked | null = null;
 
 /** @returns a function that stops watching */
 export function watchSymptoms(): () => void {
-  return runStore.subscribe((run, former) => {
-    if (run.summary !== former.summary || run.transport !== former.transport) consider(run);
+  return runStore.subscribe((run, previous) => {
+    if (run.summary !== previous.summary || run.transport !== previous.transport) consider(run);
   });
 }
 
 function consider(run: RunState): void {
   const { summary, setup, diagnosis, transport } = run;
-  const deeds = historyKeyOf(run);
+  const historyKey = historyKeyOf(run);
   const { nowUs } = transport;
-  const isOfNow = asked?.deeds === deeds && nowUs >= asked.atUs && !isOutdated(run);
+  const isOfNow = asked?.historyKey === historyKey && nowUs >= asked.atUs && !isOutdated(run);
   if (!isOfNow) {
     asked = null;
     if (diagnosis !== null) runStore.setState({ diagnosis: null });
@@ -70,33 +70,36 @@ function consider(run: RunState): void {
   // rewound.
   if (run.isLive && !transport.playing) return;
   const signs = symptomsKeyOf(summary);
-  if (isOfNow && asked?.signs === signs && isNothingToSay(diagnosis)) return;
+  if (isOfNow && asked?.signs === signs && hasNoFindings(diagnosis)) return;
   const inputs = inputsOfBranch();
   const lastUs = inputs.at(-1)?.atUs ?? 0;
   // Wait until all inputs scheduled by a script or link have taken effect, so that the diagnosis
   // does not reveal them in advance.
   if (lastUs + SETTLED_US > nowUs || transport.seeking) return;
   if (!hasSymptoms(summary)) {
-    suffering = null;
+    symptomPeriod = null;
     if (diagnosis !== null) runStore.setState({ diagnosis: null });
     return;
   }
   // Require the symptoms to persist, because a newly opened run has not served any requests yet.
-  if (suffering?.deeds !== deeds || suffering.atUs > nowUs) suffering = { deeds, atUs: nowUs };
-  if (nowUs - suffering.atUs < LASTING_US) return;
+  if (symptomPeriod?.historyKey !== historyKey || symptomPeriod.atUs > nowUs)
+    symptomPeriod = { historyKey, atUs: nowUs };
+  if (nowUs - symptomPeriod.atUs < LASTING_US) return;
   const causes = new Set([...(asked?.causes ?? []), ...summary.causes.map(({ id }) => id)]);
-  asked = { deeds, atUs: nowUs, signs, causes };
+  asked = { historyKey, atUs: nowUs, signs, causes };
   if (!canRunWhatIfs()) return;
   const own = asked;
-  const hear = (known: Diagnosis): void => {
+  const onDiagnosis = (known: Diagnosis): void => {
     // Show partial diagnosis results as they arrive, unless the diagnosis on screen is already more
     // complete.
-    const former = runStore.getState().diagnosis;
+    const previous = runStore.getState().diagnosis;
     const isWorse =
-      former !== null && !known.isComplete && (former.isComplete || former.toTry > known.toTry);
+      previous !== null &&
+      !known.isComplete &&
+      (previous.isComplete || previous.toTry > known.toTry);
     if (asked === own && !isWorse) runStore.setState({ diagnosis: known });
   };
-  void requestWhatIfs('diagnosis', hear);
+  void requestWhatIfs('diagnosis', onDiagnosis);
 }
 
 /**
@@ -131,9 +134,9 @@ function symptomsKeyOf({ causes, ledger, clients, failovers }: RunSummary): stri
   return [...ids, ledger.lost, clients.errors, failovers.length].join();
 }
 
-function isNothingToSay(diagnosis: Diagnosis | null): boolean {
+function hasNoFindings(diagnosis: Diagnosis | null): boolean {
   return (
-    diagnosis?.isComplete === true && diagnosis.harm === null && diagnosis.repairs.length === 0
+    diagnosis?.isComplete === true && diagnosis.symptom === null && diagnosis.repairs.length === 0
   );
 }
 

@@ -26,11 +26,11 @@ let show: Show | null = null;
  */
 export async function playSegments(beats: readonly SlowSegment[]): Promise<void> {
   endSegmentPlayback();
-  const isStill = isMotionReduced() && !isReplaying({ beats });
+  const isStill = isMotionReduced() && !isReplaying({ segments: beats });
   const mine: Show = { isStill, isOver: false, wake: () => {} };
   show = mine;
   const fromUs = runStore.getState().transport.nowUs;
-  slowMotionStore.setState({ beats, stills: [] });
+  slowMotionStore.setState({ segments: beats, stills: [] });
   await (isStill ? showStills(mine, fromUs, beats) : showMoving(mine, beats));
   if (show === mine) show = null;
 }

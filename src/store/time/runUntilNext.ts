@@ -27,8 +27,8 @@ const REDIS_TIMEOUT_MS = 15_000;
 export async function runUntilNext(kind: TraceKind): Promise<void> {
   const { setup, transport, generation } = runStore.getState();
   const timeoutMs = Number(setup?.config['cluster-node-timeout'] ?? REDIS_TIMEOUT_MS);
-  const patienceUs = LEAST_US + TIMEOUTS * timeoutMs * 1_000;
-  const atMostUs = Math.min(transport.nowUs + patienceUs, RUN_US_MAX);
+  const limitUs = LEAST_US + TIMEOUTS * timeoutMs * 1_000;
+  const atMostUs = Math.min(transport.nowUs + limitUs, RUN_US_MAX);
   const until = { kind: 'traceEvent', eventKinds: [kind], atMostUs } as const;
   if (!(await requestOrNotify('transport.runUntil', until)).ok) return;
   let hasBegun = false;
@@ -38,6 +38,6 @@ export async function runUntilNext(kind: TraceKind): Promise<void> {
     if (run.generation === generation && (playing || !hasBegun)) return;
     stop();
     if (run.generation === generation && nowUs >= atMostUs)
-      notify('untilNone', 'calm', { seconds: Math.round(patienceUs / 1_000_000) });
+      notify('untilNone', 'calm', { seconds: Math.round(limitUs / 1_000_000) });
   });
 }

@@ -25,7 +25,7 @@ export interface SlowMotionState {
    * The slow-motion segments that are being played or shown as still frames. Empty during normal
    * playback.
    */
-  readonly beats: readonly SlowSegment[];
+  readonly segments: readonly SlowSegment[];
   /** The times of the remaining still frames, in reduced-motion mode. */
   readonly stills: readonly number[];
 }
@@ -33,7 +33,7 @@ export interface SlowMotionState {
 export const slowMotionStore = createStore<SlowMotionState>()(() => ({
   slows: recallOneOf('slowMotion', SLOWING, 'first'),
   wasShown: false,
-  beats: [],
+  segments: [],
   stills: [],
 }));
 
@@ -87,13 +87,13 @@ let isPassing = false;
 
 /** Seeks to `atUs` and plays the given slow-motion segments from there. */
 export async function playFrom(atUs: number, legs: readonly SlowSegment[]): Promise<void> {
-  slowMotionStore.setState({ beats: legs, stills: [] });
+  slowMotionStore.setState({ segments: legs, stills: [] });
   const wasSteered = watchPlaybackControl();
   plannedAt = branchKeyOf(runStore.getState());
   isPassing = true;
   try {
     await askHost('transport.seek', { atUs });
-    if (wasSteered()) slowMotionStore.setState({ beats: [] });
+    if (wasSteered()) slowMotionStore.setState({ segments: [] });
     else await askHost('transport.glide', { legs, stops: false });
   } finally {
     isPassing = false;
@@ -154,19 +154,19 @@ async function slowDown(): Promise<void> {
   const { events } = ahead.value;
   const beats = planSlowSegments({ fromUs: nowUs, untilUs: endUs, events, latencyUs }, REST_S);
   if (isMotionReduced()) return showStills(nowUs, beats);
-  slowMotionStore.setState({ beats, stills: [] });
+  slowMotionStore.setState({ segments: beats, stills: [] });
   await askHost('transport.glide', { legs: beats, stops: false });
 }
 
 async function showStills(fromUs: number, beats: readonly SlowSegment[]): Promise<void> {
   const stills = beats.map((beat, at) => stillOf(beats[at - 1]?.untilUs ?? fromUs, beat));
-  slowMotionStore.setState({ beats, stills });
+  slowMotionStore.setState({ segments: beats, stills });
   await nextSegment();
 }
 
 /** Skips the rest of the current slow-motion segment, or advances to the next still frame. */
 export async function nextSegment(): Promise<void> {
-  const { beats, stills } = slowMotionStore.getState();
+  const { segments, stills } = slowMotionStore.getState();
   const [still, ...later] = stills;
   if (still !== undefined) {
     slowMotionStore.setState({ stills: later });
@@ -174,7 +174,7 @@ export async function nextSegment(): Promise<void> {
     return;
   }
   const current = currentSegment(slowMotionStore.getState(), runStore.getState());
-  const rest = beats.slice(beats.findIndex((beat) => beat === current) + 1);
+  const rest = segments.slice(segments.findIndex((beat) => beat === current) + 1);
   if (isMotionReduced() || current === null || rest.length === 0) return endSlowMotion();
   await playFrom(current.untilUs, rest);
 }
@@ -182,41 +182,41 @@ export async function nextSegment(): Promise<void> {
 /** Ends slow motion and returns to normal playback. */
 export async function endSlowMotion(): Promise<void> {
   const isReal = isReplaying(slowMotionStore.getState());
-  if (slowMotionStore.getState().beats.length === 0) return;
-  slowMotionStore.setState({ beats: [], stills: [], wasShown: true });
+  if (slowMotionStore.getState().segments.length === 0) return;
+  slowMotionStore.setState({ segments: [], stills: [], wasShown: true });
   if (isReal) await resumeFromNow();
   else await askHost('transport.glide', { legs: [], stops: false });
 }
 
 /** Whether a failover is being replayed at real speed. */
-export function isReplaying({ beats }: Pick<SlowMotionState, 'beats'>): boolean {
-  return beats[0]?.name === 'real';
+export function isReplaying({ segments }: Pick<SlowMotionState, 'segments'>): boolean {
+  return segments[0]?.name === 'real';
 }
 
 /**
  * Returns the slow-motion segment that contains the run's current time, or null if there is none.
  */
 export function currentSegment(
-  { beats }: Pick<SlowMotionState, 'beats'>,
+  { segments }: Pick<SlowMotionState, 'segments'>,
   { transport }: Pick<RunState, 'transport'>,
 ): SlowSegment | null {
-  return beats.find(({ untilUs }) => transport.nowUs < untilUs) ?? beats.at(-1) ?? null;
+  return segments.find(({ untilUs }) => transport.nowUs < untilUs) ?? segments.at(-1) ?? null;
 }
 
 /**
  * Ends slow motion when the host has played the last segment, or when the user takes over playback.
  */
-function follow(run: RunState, former: RunState): void {
-  const { beats, stills } = slowMotionStore.getState();
-  if (beats.length === 0) return;
+function follow(run: RunState, previous: RunState): void {
+  const { segments, stills } = slowMotionStore.getState();
+  if (segments.length === 0) return;
   const isOther = branchKeyOf(run) !== plannedAt;
-  const isPlayed = former.transport.legsLeft > 0 && run.transport.legsLeft === 0;
-  const isSkipping = isPassing || run.transport.seeking || former.transport.seeking;
-  const isReal = isReplaying({ beats });
+  const isPlayed = previous.transport.legsLeft > 0 && run.transport.legsLeft === 0;
+  const isSkipping = isPassing || run.transport.seeking || previous.transport.seeking;
+  const isReal = isReplaying({ segments });
   const isLeft = isMotionReduced() && !isReal && stills.length === 0 && run.transport.playing;
   if (!isOther && !isLeft && (!isPlayed || isSkipping)) return;
   if (isReal && !isOther) return void endSlowMotion();
-  slowMotionStore.setState({ beats: [], stills: [], wasShown: true });
+  slowMotionStore.setState({ segments: [], stills: [], wasShown: true });
 }
 
 /** Returns a key that identifies the run and the branch. */

@@ -34,8 +34,8 @@ export function useIsStepping(): boolean {
   return useStore(unitStore, ({ isStepping }) => isStepping);
 }
 
-runStore.subscribe(({ transport }, former) => {
-  if (transport.playing && !former.transport.playing) unitStore.setState({ isStepping: false });
+runStore.subscribe(({ transport }, previous) => {
+  if (transport.playing && !previous.transport.playing) unitStore.setState({ isStepping: false });
 });
 
 export function stepBy(unit: StepUnit): void {

@@ -40,12 +40,12 @@ function copyOf(node: Node, place: Attributes = {}): string {
 }
 
 function lookOf(style: CSSStyleDeclaration): Attributes {
-  const said = Object.entries(PROPERTIES).map(([name, usual]) => {
+  const declarations = Object.entries(PROPERTIES).map(([name, typical]) => {
     const value = style.getPropertyValue(name);
-    return [name, value === usual ? undefined : value] as const;
+    return [name, value === typical ? undefined : value] as const;
   });
   return {
-    ...Object.fromEntries(said),
+    ...Object.fromEntries(declarations),
     ...inkOf('fill', style.fill, style.fillOpacity),
     ...inkOf('stroke', style.stroke, style.strokeOpacity),
   };

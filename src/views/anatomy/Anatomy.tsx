@@ -22,14 +22,14 @@ import { phaseRows } from './phaseRows.ts';
 import { Sentence } from './Sentence.tsx';
 import { ActiveCauses } from './ActiveCauses.tsx';
 
-const CrowdAnatomy = lazyComponent(() =>
-  import('./CrowdAnatomy.tsx').then((part) => part.CrowdAnatomy),
+const LargeFailovers = lazyComponent(() =>
+  import('./CrowdAnatomy.tsx').then((part) => part.LargeFailovers),
 );
 
 export function Anatomy() {
-  const [isCrowd, isCluster] = [useIsLargeCluster(), useRun(isClusterRun)];
-  if (!isCrowd || !isCluster) return <OneFailover among={[]} />;
-  return <CrowdAnatomy renderOne={(among) => <OneFailover among={among} />} />;
+  const [isLarge, isCluster] = [useIsLargeCluster(), useRun(isClusterRun)];
+  if (!isLarge || !isCluster) return <OneFailover among={[]} />;
+  return <LargeFailovers renderOne={(among) => <OneFailover among={among} />} />;
 }
 
 /**

@@ -36,7 +36,7 @@ export function AnatomyTable({ failover }: { readonly failover: FailoverPhases }
       hasBar={summed.includes(phase)}
     />
   );
-  const [promisedMinUs, promisedMaxUs] = expectedTotalUs(failover);
+  const [expectedMinUs, expectedMaxUs] = expectedTotalUs(failover);
   return (
     <table className={styles.table}>
       <thead>
@@ -74,7 +74,7 @@ export function AnatomyTable({ failover }: { readonly failover: FailoverPhases }
             <LiveText subscribe={onTick} read={() => totalText(id) ?? t('anatomy.notYet')} />
           </td>
           <td className={styles.promise} colSpan={2}>
-            {formatRange(promisedMinUs, promisedMaxUs)}
+            {formatRange(expectedMinUs, expectedMaxUs)}
           </td>
         </tr>
         <NoteRow text={timeoutText(failover, t)} />

@@ -93,8 +93,8 @@ const VERDICTS = {
 
 function promiseText(phase: FailoverPhase, t: ReturnType<typeof useT>): string {
   if (phase.verdict === 'free') return '';
-  if (phase.promisedMaxUs === Infinity) return t('anatomy.onceHealed');
-  return formatRange(phase.promisedMinUs, phase.promisedMaxUs);
+  if (phase.expectedMaxUs === Infinity) return t('anatomy.onceHealed');
+  return formatRange(phase.expectedMinUs, phase.expectedMaxUs);
 }
 
 function onTick(draw: (timeMs: number) => void): () => void {

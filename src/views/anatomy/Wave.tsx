@@ -12,14 +12,14 @@ import { retryWords, stayWords, waveRows } from './waveWords.ts';
 
 interface WaveProps {
   readonly wave: WaveStats;
-  readonly standing: ClusterStatus;
+  readonly status: ClusterStatus;
 }
 
 /**
  * Summarizes many simultaneous failovers: how many have completed each phase, the fastest and
  * slowest times, and which masters have not been replaced.
  */
-export function Wave({ wave, standing }: WaveProps) {
+export function Wave({ wave, status }: WaveProps) {
   const t = useT();
   const nameOf = useNameOf();
   const timeoutMs = useRun(
@@ -28,7 +28,7 @@ export function Wave({ wave, standing }: WaveProps) {
   const retry = useRun(({ summary }) =>
     retryWords(summary?.failovers ?? [], summary?.nowUs ?? 0, t),
   );
-  const waiting = mastersThat('waits', standing.shards);
+  const waiting = mastersThat('waits', status.shards);
   const stuck = wave.open.filter((master) => !waiting.includes(master)).length;
   const parts = {
     done: wave.replace.count + wave.returned,
@@ -56,7 +56,7 @@ export function Wave({ wave, standing }: WaveProps) {
         </div>
         <table className={styles.table}>
           <tbody>
-            {waveRows(wave, { standing, timeoutMs, waiting: parts.waiting }, t).map((row) => (
+            {waveRows(wave, { status, timeoutMs, waiting: parts.waiting }, t).map((row) => (
               <tr key={row.name} className={own.row} title={row.hint}>
                 <th scope="row">{row.name}</th>
                 <td className={styles.number}>{row.figure}</td>
@@ -65,7 +65,7 @@ export function Wave({ wave, standing }: WaveProps) {
             ))}
           </tbody>
         </table>
-        {stayWords(standing, nameOf, t).map(({ names, why }) => (
+        {stayWords(status, nameOf, t).map(({ names, why }) => (
           <p key={why} className={styles.sentence}>
             <strong className={own.stays}>{names}</strong> {why}
           </p>

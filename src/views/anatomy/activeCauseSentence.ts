@@ -25,15 +25,15 @@ export function activeCauseSentence(
   t: T,
 ): string {
   const { id, stops, nodes } = cause;
-  const say: TranslateCause = (key, params) => t(key, params);
+  const translate: TranslateCause = (key, params) => t(key, params);
   const others = nodes.slice(1);
   const about = factsOfCause(cause, nameOf);
-  const told = t(KEYS[stops], { ...about, reason: describeCause(say, id, about) });
+  const opening = t(KEYS[stops], { ...about, reason: describeCause(translate, id, about) });
   const names = others.slice(0, NAMED_MAX).map(nameOf).join(', ');
   const more = others.length > NAMED_MAX ? `${names}, …` : names;
   const sentence =
     others.length === 0 || stops === 'trust'
-      ? told
-      : t('anatomy.causeMore', { sentence: told, names: more });
-  return [sentence, adviceFor(say, id, about)].join(' ').trim();
+      ? opening
+      : t('anatomy.causeMore', { sentence: opening, names: more });
+  return [sentence, adviceFor(translate, id, about)].join(' ').trim();
 }

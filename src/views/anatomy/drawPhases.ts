@@ -24,8 +24,8 @@ export function drawPhase(surface: Surface, phase: FailoverPhase, axis: PhaseAxi
   if (phase.state === 'waiting' || phase.state === 'never') return;
   drawExpectedRange(
     surface,
-    px(phase.startUs + phase.promisedMinUs),
-    px(phase.startUs + phase.promisedMaxUs),
+    px(phase.startUs + phase.expectedMinUs),
+    px(phase.startUs + phase.expectedMaxUs),
   );
   const x = Math.max(0, px(phase.startUs));
   const w = Math.max(2, px(phase.endUs) - px(phase.startUs));

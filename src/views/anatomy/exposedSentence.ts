@@ -17,7 +17,7 @@ export function exposedSentence(
   nameOf: (node: number) => string,
   t: T,
 ): string {
-  const say: TranslateCause = (key, params) => t(key, params);
+  const translate: TranslateCause = (key, params) => t(key, params);
   const [first = -1, ...others] = masters;
   const age = formatDuration(Math.max(0, ageUs));
   const about = {
@@ -30,10 +30,10 @@ export function exposedSentence(
   const { stops } = CAUSE_ROWS[id];
   const isReplicas = stops === 'election' || stops === 'promotion';
   const key = isReplicas ? 'anatomy.exposedReplica' : 'anatomy.exposed';
-  const told = t(key, { ...about, reason: describeCause(say, id, about) });
+  const opening = t(key, { ...about, reason: describeCause(translate, id, about) });
   const names = others.slice(0, NAMED_MAX).map(nameOf).join(', ');
   const more = others.length > NAMED_MAX ? `${names}, …` : names;
   const sentence =
-    others.length === 0 ? told : t('anatomy.causeMore', { sentence: told, names: more });
-  return [sentence, preventionFor(say, id, about)].join(' ').trim();
+    others.length === 0 ? opening : t('anatomy.causeMore', { sentence: opening, names: more });
+  return [sentence, preventionFor(translate, id, about)].join(' ').trim();
 }

@@ -8,9 +8,9 @@ import { adviceFor } from '../causeAdvice.ts';
 import { describeCause, type CauseFacts } from '../describeCause.ts';
 import {
   faultKey,
-  say,
+  translateKey,
   describeFault,
-  sayWith,
+  causeTranslator,
   type Params,
   type SentenceFacts,
 } from './sentenceWords.ts';
@@ -30,19 +30,19 @@ function clusterSentence(facts: Facts, t: T): string {
   const { failover } = facts;
   const params = sharedParams(facts, t);
   if (failover.outcome === 'won') return wonSentence(facts, params, t);
-  if (failover.outcome === 'returned') return say(t, 'whyReturned', params);
+  if (failover.outcome === 'returned') return translateKey(t, 'whyReturned', params);
   if (failover.waitingFor !== null) return waitSentence(failover.waitingFor, facts, params, t);
-  return say(t, 'whyNone', params);
+  return translateKey(t, 'whyNone', params);
 }
 
 function wonSentence({ failover, hasClients }: Facts, params: Params, t: T): string {
-  if (failover.isForced) return say(t, 'whyWonOrdered', params);
+  if (failover.isForced) return translateKey(t, 'whyWonOrdered', params);
   const outage = recoveryUs(failover);
-  if (outage === null) return say(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
+  if (outage === null) return translateKey(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
   // A partition gets its own sentence, because the old master may have kept serving clients for a
   // while.
   const key = faultKey(failover.faultKind) === 'faultCut' ? 'whyWonCut' : 'whyWon';
-  return say(t, key, { ...params, outage: formatDuration(outage) });
+  return translateKey(t, key, { ...params, outage: formatDuration(outage) });
 }
 
 function waitSentence(wait: FailoverWait, facts: Facts, shared: Params, t: T): string {
@@ -51,27 +51,31 @@ function waitSentence(wait: FailoverWait, facts: Facts, shared: Params, t: T): s
   const params = { ...shared, have: wait.have, need: wait.need, left };
   switch (wait.kind) {
     case 'pfail':
-      return say(t, wait.untilUs >= 0 && leftUs > 0 ? 'waitPfail' : 'waitPfailAny', params);
+      return translateKey(
+        t,
+        wait.untilUs >= 0 && leftUs > 0 ? 'waitPfail' : 'waitPfailAny',
+        params,
+      );
     case 'agreement':
-      return say(t, 'waitAgreement', params);
+      return translateKey(t, 'waitAgreement', params);
     case 'noMajority':
-      return say(t, 'waitNoMajority', {
+      return translateKey(t, 'waitNoMajority', {
         ...params,
         reason: majorityMissing('tooFewMasters', wait, facts, t),
       });
     case 'apart':
-      return say(t, 'waitApart', {
+      return translateKey(t, 'waitApart', {
         ...params,
         reason: majorityMissing('mastersApart', wait, facts, t),
       });
     case 'alone':
-      return say(t, 'waitAlone', params);
+      return translateKey(t, 'waitAlone', params);
     case 'noReplica':
-      return say(t, 'waitNoReplica', params);
+      return translateKey(t, 'waitNoReplica', params);
     case 'schedule':
-      return say(t, 'waitSchedule', params);
+      return translateKey(t, 'waitSchedule', params);
     case 'delay':
-      return say(t, leftUs > 0 ? 'waitDelay' : 'waitTick', params);
+      return translateKey(t, leftUs > 0 ? 'waitDelay' : 'waitTick', params);
     case 'votes':
       return votesSentence(wait, facts, params, t);
     case 'blocked':
@@ -80,7 +84,7 @@ function waitSentence(wait: FailoverWait, facts: Facts, shared: Params, t: T): s
 }
 
 function majorityMissing(id: CauseId, wait: FailoverWait, facts: Facts, t: T): string {
-  return describeCause(sayWith(t), id, {
+  return describeCause(causeTranslator(t), id, {
     ...causeFacts(wait, facts),
     have: wait.have,
     need: wait.need,
@@ -88,9 +92,9 @@ function majorityMissing(id: CauseId, wait: FailoverWait, facts: Facts, t: T): s
 }
 
 function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
-  if (wait.denial === null || wait.have >= wait.need) return say(t, 'waitVotes', params);
-  const reason = describeCause(sayWith(t), wait.denial, causeFacts(wait, facts));
-  return say(t, 'waitRefused', { ...params, denier: facts.nameOf(wait.denier), reason });
+  if (wait.denial === null || wait.have >= wait.need) return translateKey(t, 'waitVotes', params);
+  const reason = describeCause(causeTranslator(t), wait.denial, causeFacts(wait, facts));
+  return translateKey(t, 'waitRefused', { ...params, denier: facts.nameOf(wait.denier), reason });
 }
 
 /**
@@ -98,16 +102,18 @@ function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): 
  * why the sync failed, which is more useful.
  */
 function blockedSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
-  if (wait.block === 'none') return say(t, 'whyNone', params);
+  if (wait.block === 'none') return translateKey(t, 'whyNone', params);
   const about = causeFacts(wait, facts);
-  const reason = describeCause(sayWith(t), wait.block, about);
-  const told = [say(t, 'waitBlocked', { ...params, reason })];
-  if (wait.trouble !== null) {
-    const trouble = describeCause(sayWith(t), wait.trouble, about);
-    told.push(say(t, 'causeSync', { ...params, node: about.node, reason: trouble }));
+  const reason = describeCause(causeTranslator(t), wait.block, about);
+  const sentences = [translateKey(t, 'waitBlocked', { ...params, reason })];
+  if (wait.syncProblem !== null) {
+    const syncProblem = describeCause(causeTranslator(t), wait.syncProblem, about);
+    sentences.push(
+      translateKey(t, 'causeSync', { ...params, node: about.node, reason: syncProblem }),
+    );
   }
-  told.push(adviceFor(sayWith(t), wait.block, about));
-  return told.join(' ').trim();
+  sentences.push(adviceFor(causeTranslator(t), wait.block, about));
+  return sentences.join(' ').trim();
 }
 
 function causeFacts(

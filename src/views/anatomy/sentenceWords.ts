@@ -19,7 +19,7 @@ export function describeFault(
   t: T,
 ) {
   const { faultKind, master, command } = failover;
-  return say(t, faultKey(faultKind), { master: nameOf(master), command });
+  return translateKey(t, faultKey(faultKind), { master: nameOf(master), command });
 }
 
 /**
@@ -27,7 +27,7 @@ export function describeFault(
  * or without the prefix.
  */
 export function faultKey(kind: string): string {
-  const deed = kind.replace(/^(fault|node|host|link)\./, '');
+  const faultName = kind.replace(/^(fault|node|host|link)\./, '');
   const known: Readonly<Record<string, string>> = {
     kill: 'faultKill',
     pause: 'faultPause',
@@ -44,13 +44,13 @@ export function faultKey(kind: string): string {
     // it.
     'sentinel.event': 'faultUnfit',
   };
-  return known[deed] ?? 'faultOther';
+  return known[faultName] ?? 'faultOther';
 }
 
-export function say(t: T, key: string, params: Params): string {
+export function translateKey(t: T, key: string, params: Params): string {
   return (t as (key: string, params: Params) => string)(`anatomy.${key}`, params);
 }
 
-export function sayWith(t: T): TranslateCause {
+export function causeTranslator(t: T): TranslateCause {
   return (key, params) => t(key, params);
 }

@@ -8,7 +8,13 @@ import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
 import { adviceFor } from '../causeAdvice.ts';
 import { describeCause } from '../describeCause.ts';
 import { factsOfNeedlessFailover, factsOfWait } from '../factsOfWait.ts';
-import { say, describeFault, sayWith, type Params, type SentenceFacts } from './sentenceWords.ts';
+import {
+  translateKey,
+  describeFault,
+  causeTranslator,
+  type Params,
+  type SentenceFacts,
+} from './sentenceWords.ts';
 import { recoveryUs } from '../../analysis/outcome.ts';
 
 type Facts = SentenceFacts<SentinelFailover>;
@@ -17,26 +23,28 @@ export function sentinelSentence(facts: Facts, t: T): string {
   const { failover } = facts;
   const params = sharedParams(facts, t);
   if (failover.outcome === 'won') return wonSentence(facts, params, t);
-  if (failover.outcome === 'returned') return say(t, 'whyReturned', params);
-  if (failover.waitingFor === null) return say(t, 'whyNone', params);
+  if (failover.outcome === 'returned') return translateKey(t, 'whyReturned', params);
+  if (failover.waitingFor === null) return translateKey(t, 'whyNone', params);
   return waitSentence(failover.waitingFor, facts, params, t);
 }
 
 function wonSentence({ failover, hasClients, nameOf }: Facts, params: Params, t: T): string {
-  const { isForced, reconfiguredAtUs, told, writeOkAtUs, unrest } = failover;
-  const parts = [say(t, isForced ? 'sentinelOrdered' : 'sentinelWon', params)];
-  if (unrest !== null) {
+  const { isForced, reconfiguredAtUs, instructed, writeOkAtUs, needlessCause } = failover;
+  const parts = [translateKey(t, isForced ? 'sentinelOrdered' : 'sentinelWon', params)];
+  if (needlessCause !== null) {
     const about = factsOfNeedlessFailover(failover, nameOf);
-    const reason = describeCause(sayWith(t), unrest, about);
+    const reason = describeCause(causeTranslator(t), needlessCause, about);
     parts.push(
-      say(t, 'sentinelUnrest', { ...params, reason }),
-      adviceFor(sayWith(t), unrest, about),
+      translateKey(t, 'sentinelUnrest', { ...params, reason }),
+      adviceFor(causeTranslator(t), needlessCause, about),
     );
   }
   const isCut = failover.faultKind === 'fault.cut';
-  if (writeOkAtUs >= 0) parts.push(say(t, isCut ? 'sentinelFirst' : 'sentinelWrites', params));
-  else if (hasClients) parts.push(say(t, 'sentinelNoWrites', params));
-  if (reconfiguredAtUs < 0 && told > 0) parts.push(say(t, 'sentinelFollowing', params));
+  if (writeOkAtUs >= 0)
+    parts.push(translateKey(t, isCut ? 'sentinelFirst' : 'sentinelWrites', params));
+  else if (hasClients) parts.push(translateKey(t, 'sentinelNoWrites', params));
+  if (reconfiguredAtUs < 0 && instructed > 0)
+    parts.push(translateKey(t, 'sentinelFollowing', params));
   return parts.join(' ');
 }
 
@@ -45,15 +53,15 @@ function waitSentence(wait: SentinelWait, facts: Facts, shared: Params, t: T): s
   const params = { ...shared, left: formatDuration(Math.max(0, leftUs)) };
   switch (wait.kind) {
     case 'sdown':
-      return say(t, leftUs > 0 ? 'waitSdown' : 'waitSdownAny', params);
+      return translateKey(t, leftUs > 0 ? 'waitSdown' : 'waitSdownAny', params);
     case 'odown':
-      return say(t, 'waitOdown', params);
+      return translateKey(t, 'waitOdown', params);
     case 'votes':
-      return say(t, 'waitSentinelVotes', params);
+      return translateKey(t, 'waitSentinelVotes', params);
     case 'choice':
-      return say(t, 'waitChoice', params);
+      return translateKey(t, 'waitChoice', params);
     case 'promotion':
-      return say(t, 'waitPromotion', params);
+      return translateKey(t, 'waitPromotion', params);
     case 'retry':
     case 'blocked':
       return blockedSentence(wait, facts, params, t);
@@ -67,19 +75,22 @@ function waitSentence(wait: SentinelWait, facts: Facts, shared: Params, t: T): s
 function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T): string {
   const { block, unfit, untilUs, kind } = wait;
   const { failover, nameOf, nowUs } = facts;
-  if (block === 'none') return say(t, 'whyNone', params);
-  const words = sayWith(t);
+  if (block === 'none') return translateKey(t, 'whyNone', params);
+  const words = causeTranslator(t);
   const about = factsOfWait(wait, failover, nameOf);
   const key = kind === 'retry' ? 'waitRetry' : 'waitBarred';
-  const parts = [say(t, key, { ...params, reason: describeCause(words, block, about) })];
+  const parts = [translateKey(t, key, { ...params, reason: describeCause(words, block, about) })];
   for (const { node, reason } of unfit) {
     const own = { ...about, node: nameOf(node) };
-    const told = describeCause(words, reason, own);
-    parts.push(say(t, 'unfit', { node: own.node, reason: told }), adviceFor(words, reason, own));
+    const reasonText = describeCause(words, reason, own);
+    parts.push(
+      translateKey(t, 'unfit', { node: own.node, reason: reasonText }),
+      adviceFor(words, reason, own),
+    );
   }
   parts.push(adviceFor(words, block, about));
   const isLater = block === 'noGoodReplica' && untilUs > nowUs;
-  if (isLater) parts.push(say(t, 'nextTry', params));
+  if (isLater) parts.push(translateKey(t, 'nextTry', params));
   return parts.filter((part) => part !== '').join(' ');
 }
 
@@ -98,13 +109,13 @@ function sharedParams({ failover, nameOf }: Facts, t: T): Params {
     quorum: failover.quorum,
     votes: failover.votes,
     votesNeeded: failover.votesNeeded,
-    told: failover.told,
+    told: failover.instructed,
     following: failover.following,
     parallel: failover.parallelSyncs,
     odown: formatDuration(Math.max(0, odownAtUs - faultAtUs)),
     outage: formatDuration(recoveryUs(failover) ?? 0),
     downAfter: `${failover.downAfterMs} ms`,
-    abort: lastAbort === null ? '' : say(t, ABORTS[lastAbort], {}),
+    abort: lastAbort === null ? '' : translateKey(t, ABORTS[lastAbort], {}),
   };
 }
 

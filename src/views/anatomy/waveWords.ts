@@ -19,7 +19,7 @@ export interface WaveRow {
 }
 
 interface WaveFacts {
-  readonly standing: Pick<ClusterStatus, 'shards' | 'votersNeeded'>;
+  readonly status: Pick<ClusterStatus, 'shards' | 'votersNeeded'>;
   /** cluster-node-timeout, or 0 if unknown. */
   readonly timeoutMs: number;
   /**
@@ -30,7 +30,7 @@ interface WaveFacts {
 }
 
 export function waveRows(wave: WaveStats, facts: WaveFacts, t: T): readonly WaveRow[] {
-  const { standing, timeoutMs, waiting } = facts;
+  const { status, timeoutMs, waiting } = facts;
   const all = wave.masters.length;
   const counted = ({ count }: Step): string => t('anatomy.waveCount', { count, all });
   const isOver = waiting === 0;
@@ -46,7 +46,7 @@ export function waveRows(wave: WaveStats, facts: WaveFacts, t: T): readonly Wave
     {
       name: t(PHASE_WORDS.agree),
       figure: figureOf(wave.agree),
-      note: t('anatomy.waveMajority', { need: standing.votersNeeded, all: standing.shards.length }),
+      note: t('anatomy.waveMajority', { need: status.votersNeeded, all: status.shards.length }),
       hint: t('anatomy.waveAgreeHint'),
     },
     {

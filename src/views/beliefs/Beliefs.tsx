@@ -11,16 +11,16 @@ import { BeliefMatrix } from './BeliefMatrix.tsx';
 import { beliefRows } from './beliefRows.ts';
 import styles from './Beliefs.module.css';
 import { forgetBeliefs, sampleBeliefs, useBeliefTable } from './beliefTable.ts';
-import { CrowdBeliefs } from './CrowdBeliefs.tsx';
+import { LargeClusterViews } from './CrowdBeliefs.tsx';
 import { Disputes } from './Disputes.tsx';
 
 /** Shows each node's view of every other node, and where the views disagree. */
 export function Beliefs() {
   const t = useT();
   const isCluster = useRun(isClusterRun);
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   if (!isCluster) return <EmptyState>{t('inspector.noCluster')}</EmptyState>;
-  return isCrowd ? <CrowdBeliefs /> : <PairByPair />;
+  return isLarge ? <LargeClusterViews /> : <PairByPair />;
 }
 
 function PairByPair() {

@@ -8,7 +8,7 @@ import { differingRows } from './beliefRows.ts';
 import { LabelledArea } from '../crowd/beliefs/LabelledArea.tsx';
 import styles from '../crowd/beliefs/CrowdBeliefs.module.css';
 import { useDisagreement } from '../crowd/beliefs/disagreement.ts';
-import { openCamp, useOpenCamp } from '../crowd/beliefs/openCamp.ts';
+import { expandGroup, useExpandedGroup } from '../crowd/beliefs/openCamp.ts';
 import { OneNode, SingleRows } from './SingleRows.tsx';
 import { Statements } from '../crowd/beliefs/Statements.tsx';
 
@@ -16,16 +16,16 @@ import { Statements } from '../crowd/beliefs/Statements.tsx';
  * The failure detection view of a large cluster. It shows groups of nodes with the same view, then
  * the individual nodes of one group, then details for the selected node.
  */
-export function CrowdBeliefs() {
+export function LargeClusterViews() {
   const t = useT();
   const now = useDisagreement();
   const nameOf = useNameOf();
   const selected = useSelection((selection) => selection.node);
-  const open = useOpenCamp(now?.camps.length ?? 0);
+  const open = useExpandedGroup(now?.groups.length ?? 0);
   const chart = useRef<HTMLDivElement>(null);
   if (now === null) return <EmptyState>{t('beliefs.waiting')}</EmptyState>;
-  const { crowd, camps, observers, beliefs } = now;
-  const gone = crowd.cards.length - observers.length;
+  const { cluster, groups, observers, beliefs } = now;
+  const gone = cluster.cards.length - observers.length;
   return (
     <section className={styles.whole} aria-label={t('beliefs.title')}>
       <header>
@@ -34,29 +34,29 @@ export function CrowdBeliefs() {
           name="beliefs"
           title={t('beliefs.title')}
           chart={chart}
-          rows={() => differingRows(beliefs, crowd.cards.length, observers, nameOf)}
+          rows={() => differingRows(beliefs, cluster.cards.length, observers, nameOf)}
         />
       </header>
       <div ref={chart} className={styles.chart}>
         <LabelledArea now={now} />
         <div className={styles.camps}>
-          {camps.map((camp, place) => (
+          {groups.map((group, place) => (
             <Statements
-              key={camp.nodes[0]}
-              crowd={crowd}
-              camp={camp}
+              key={group.nodes[0]}
+              cluster={cluster}
+              group={group}
               isOpen={place === open}
-              onOpen={() => openCamp(place)}
+              onOpen={() => expandGroup(place)}
             />
           ))}
           {gone > 0 && <p>{t('beliefs.notRunning', { count: gone })}</p>}
           <p>{t('beliefs.areaHint')}</p>
         </div>
       </div>
-      {camps[open] !== undefined && (
+      {groups[open] !== undefined && (
         <>
-          <h3>{t('beliefs.rows', { count: camps[open].nodes.length })}</h3>
-          <SingleRows key={open} now={now} nodes={camps[open].nodes} />
+          <h3>{t('beliefs.rows', { count: groups[open].nodes.length })}</h3>
+          <SingleRows key={open} now={now} nodes={groups[open].nodes} />
         </>
       )}
       {selected !== null && <OneNode now={now} node={selected} />}

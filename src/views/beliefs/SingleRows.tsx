@@ -1,12 +1,12 @@
-import { campOf, verdictAbout, VERDICTS } from '../../charts/beliefs/campsOf.ts';
+import { observerGroupOf, verdictAbout, VERDICTS } from '../../charts/beliefs/campsOf.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import { useFirstRows } from '../useFirstRows.tsx';
-import { CampArea } from '../crowd/beliefs/CampArea.tsx';
+import { GroupArea } from '../crowd/beliefs/CampArea.tsx';
 import styles from '../crowd/beliefs/CrowdBeliefs.module.css';
-import { spoken, type Disagreement } from '../crowd/beliefs/disagreement.ts';
+import { withStatements, type Disagreement } from '../crowd/beliefs/disagreement.ts';
 import { formatStatement } from '../crowd/beliefs/formatStatement.ts';
 
 const FIRST_ROWS = 8;
@@ -41,16 +41,16 @@ function Row({ now, node }: NodeProps) {
   const t = useT();
   const nameOf = useNameOf();
   const isSelected = useSelection((selection) => selection.node === node);
-  const { crowd, beliefs } = now;
-  const row = spoken(campOf(beliefs, crowd.cards.length, [node]), crowd);
-  const said = row.statements.map((one) => formatStatement(t, crowd, one));
+  const { cluster, beliefs } = now;
+  const row = withStatements(observerGroupOf(beliefs, cluster.cards.length, [node]), cluster);
+  const sentences = row.statements.map((one) => formatStatement(t, cluster, one));
   return (
     <li>
       <button type="button" aria-pressed={isSelected} onClick={() => selectNode(node)}>
         {nameOf(node)}
       </button>
-      <CampArea now={now} row={row} className={styles.strip} />
-      <span>{said.length > 0 ? said.join(' · ') : t('beliefs.nobody')}</span>
+      <GroupArea now={now} row={row} className={styles.strip} />
+      <span>{sentences.length > 0 ? sentences.join(' · ') : t('beliefs.nobody')}</span>
     </li>
   );
 }
@@ -62,8 +62,8 @@ function Row({ now, node }: NodeProps) {
 export function OneNode({ now, node }: NodeProps) {
   const t = useT();
   const name = useNameOf()(node);
-  const { crowd, beliefs, observers } = now;
-  const { counts } = campOf(beliefs, crowd.cards.length, [node]);
+  const { cluster, beliefs, observers } = now;
+  const { counts } = observerGroupOf(beliefs, cluster.cards.length, [node]);
   const isGone = !observers.includes(node);
   return (
     <section aria-label={name}>
@@ -77,7 +77,7 @@ export function OneNode({ now, node }: NodeProps) {
         <NameList
           key={verdict}
           title={t('beliefs.holds', { name, verdict: t(`beliefs.${verdict}`) })}
-          nodes={[...crowd.cards.keys()].filter((subject) => counts[verdict][subject] === 1)}
+          nodes={[...cluster.cards.keys()].filter((subject) => counts[verdict][subject] === 1)}
         />
       ))}
       {VERDICTS.map((verdict) => (
@@ -85,7 +85,7 @@ export function OneNode({ now, node }: NodeProps) {
           key={verdict}
           title={t('beliefs.heldBy', { name, verdict: t(`beliefs.${verdict}`) })}
           nodes={observers.filter(
-            (one) => verdictAbout(beliefs, crowd.cards.length, one, node) === verdict,
+            (one) => verdictAbout(beliefs, cluster.cards.length, one, node) === verdict,
           )}
         />
       ))}

@@ -36,8 +36,8 @@ function pairText(
     return t('beliefs.cellGone', { ...names, belief: beliefWord(belief, t) });
   }
   if (belief === Belief.unknown) return t('beliefs.cellUnknown', names);
-  const thinks = t('beliefs.cellThinks', { ...names, belief: beliefWord(belief, t) });
-  return `${thinks}; ${t(isLinked ? 'beliefs.cellLinked' : 'beliefs.cellUnlinked', names)}`;
+  const viewText = t('beliefs.cellThinks', { ...names, belief: beliefWord(belief, t) });
+  return `${viewText}; ${t(isLinked ? 'beliefs.cellLinked' : 'beliefs.cellUnlinked', names)}`;
 }
 
 export function beliefWord(belief: number, t: T): string {

@@ -12,14 +12,14 @@ import { workloadWith } from '../../store/presentWorkload.ts';
  */
 export function ClientBehaviour() {
   const t = useT();
-  const conduct = useRun(({ summary }) =>
+  const behaviour = useRun(({ summary }) =>
     summary === null ? '' : behaviourTexts(t, summary.clients).join(' '),
   );
   const path = useRun(({ summary }) => (summary === null ? null : pathText(t, summary)));
   const isFixed = useRun(({ summary }) => summary?.clients.hasFixedAddress ?? false);
   return (
     <div className={styles.conduct}>
-      <p>{conduct}</p>
+      <p>{behaviour}</p>
       {path !== null && (
         <p>
           {path}{' '}

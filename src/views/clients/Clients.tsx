@@ -51,7 +51,7 @@ export function Clients() {
 /** Rates and latencies of the simulated clients. */
 function Workload({ count }: { readonly count: number }) {
   const t = useT();
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   const charts = useMemo(() => chartLines(t), [t]);
   const rate = (value: number): string => t('clients.perSecond', { value: formatCount(value) });
   return (
@@ -59,7 +59,7 @@ function Workload({ count }: { readonly count: number }) {
       <p className={styles.running}>{t('clients.running', { count })}</p>
       <ClientBehaviour />
       {/* The charts are totals over hundreds of shards, so list the failing shards first. */}
-      {isCrowd && <Counters />}
+      {isLarge && <Counters />}
       <ClientChart
         name="commands"
         title={t('clients.chartOps')}
@@ -81,7 +81,7 @@ function Workload({ count }: { readonly count: number }) {
         least={10}
         format={rate}
       />
-      {!isCrowd && <Counters />}
+      {!isLarge && <Counters />}
     </>
   );
 }

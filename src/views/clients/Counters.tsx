@@ -8,15 +8,15 @@ import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import styles from './Counters.module.css';
 
-const CrowdOutcomes = lazyComponent(() =>
-  import('./CrowdOutcomes.tsx').then((part) => part.CrowdOutcomes),
+const LargeOutcomes = lazyComponent(() =>
+  import('./CrowdOutcomes.tsx').then((part) => part.LargeOutcomes),
 );
 
 /** Shows totals since the start, and the result of each shard's last operation. */
 export function Counters() {
   const t = useT();
   const clients = useRun((run) => run.summary?.clients);
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   if (clients === undefined) return null;
   const rows = [
     [t('clients.countOk'), clients.ok],
@@ -38,7 +38,7 @@ export function Counters() {
           ))}
         </dl>
       </div>
-      {isCrowd ? <CrowdOutcomes shardOk={clients.shardOk} /> : <Shards shardOk={clients.shardOk} />}
+      {isLarge ? <LargeOutcomes shardOk={clients.shardOk} /> : <Shards shardOk={clients.shardOk} />}
     </section>
   );
 }

@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
+import { useLargeCluster, useClusterStatus } from '../crowd/crowdNow.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import { SiteTable } from '../crowd/SiteTable.tsx';
 
@@ -7,23 +7,23 @@ import { SiteTable } from '../crowd/SiteTable.tsx';
  * Shows the last operation's result for the shards of a large cluster: counts by site, and each
  * failing shard by its master's name.
  */
-export function CrowdOutcomes({ shardOk }: { readonly shardOk: readonly number[] }) {
+export function LargeOutcomes({ shardOk }: { readonly shardOk: readonly number[] }) {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useClusterStatus()];
-  if (crowd === null || standing === null) return null;
-  const masters = standing.shards.map(({ master }) => master);
+  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
+  if (cluster === null || status === null) return null;
+  const masters = status.shards.map(({ master }) => master);
   const withOutcome = (ok: number): readonly number[] =>
-    masters.filter((node) => (shardOk[crowd.cards[node]?.shard ?? -1] ?? -1) === ok);
+    masters.filter((node) => (shardOk[cluster.cards[node]?.shard ?? -1] ?? -1) === ok);
   const [served, failed, untried] = [withOutcome(1), withOutcome(0), withOutcome(-1)];
   return (
     <div>
       <SiteTable
-        crowd={crowd}
+        cluster={cluster}
         caption={t('clients.shards')}
         columns={[t('clients.shardOk'), t('clients.shardFailed'), t('clients.shardNone')]}
         cellsOf={({ index }) =>
           [served, failed, untried].map(
-            (nodes) => nodes.filter((node) => crowd.siteOf[node] === index).length,
+            (nodes) => nodes.filter((node) => cluster.siteOf[node] === index).length,
           )
         }
       />

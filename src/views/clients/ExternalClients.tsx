@@ -15,9 +15,9 @@ import styles from './Clients.module.css';
 export function ExternalClients() {
   const t = useT();
   const programs = useRun(({ summary }) => summary?.programs);
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   if (programs === undefined || programs.length === 0) return null;
-  const rows = isCrowd
+  const rows = isLarge
     ? mergeClientGroups(programs)
     : programs.map((first) => ({ first, others: [] }));
   return (
@@ -30,7 +30,7 @@ export function ExternalClients() {
             <li key={`${node} ${state} ${about}`}>
               <strong>{nameOf(node)}</strong>
               <div>
-                {sayGroup(group, t)}
+                {describeClientGroup(group, t)}
                 {(state === 'replaced' || state === 'behind') && (
                   <small>{t(`clients.change_${state}`)}</small>
                 )}
@@ -44,7 +44,10 @@ export function ExternalClients() {
   );
 }
 
-function sayGroup({ state, about, count, callers, lastedUs }: ExternalClientGroup, t: T): string {
+function describeClientGroup(
+  { state, about, count, callers, lastedUs }: ExternalClientGroup,
+  t: T,
+): string {
   const connections = t('clients.connections', { count });
   const names = [...callers, ...(count > callers.length ? ['…'] : [])].join(', ');
   const who = state === 'behind' ? connections : t('clients.callers', { connections, names });

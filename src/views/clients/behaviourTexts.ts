@@ -35,15 +35,15 @@ export function pathText(
   const isSought = ({ isSearching, node }: MasterPath): boolean => isSearching || node < 0;
   const sought = masters.filter(isSought);
   const found = masters.filter((master) => !isSought(master));
-  const told = [...new Set(found.map(({ toldBy }) => toldBy))].map((teller) => {
-    const theirs = found.filter(({ toldBy }) => toldBy === teller);
+  const sentences = [...new Set(found.map(({ reportedBy }) => reportedBy))].map((sentinel) => {
+    const theirs = found.filter(({ reportedBy }) => reportedBy === sentinel);
     const node = theirs.map((master) => nameOf(master.node)).join(', ');
     if (hasFixedAddress) return t('clients.pathFixed', { node });
-    return t('clients.pathTold', { node, sentinel: nameOf(teller) });
+    return t('clients.pathTold', { node, sentinel: nameOf(sentinel) });
   });
-  if (sought.length === 0) return told.join(' ');
+  if (sought.length === 0) return sentences.join(' ');
   const names = sought.map(({ name }) => name).join(', ');
   const seeking =
     masters.length === 1 ? t('clients.pathSearched') : t('clients.pathSought', { names });
-  return [...told, seeking].join(' ');
+  return [...sentences, seeking].join(' ');
 }

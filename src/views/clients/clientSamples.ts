@@ -36,8 +36,8 @@ export function startClientSampling(): void {
         one.latencyP99Us,
       ]);
   });
-  runStore.subscribe(({ summary }, former) => {
-    if (summary !== null && summary !== former.summary) sampleClients(summary);
+  runStore.subscribe(({ summary }, previous) => {
+    if (summary !== null && summary !== previous.summary) sampleClients(summary);
   });
 }
 

@@ -18,7 +18,7 @@ export function lossSentence(
   const accepted = describeAccepted(group, goneUs ?? Infinity, nameOf, t);
   const count = group.writes;
   if (group.reason === null)
-    return t('clients.answerAtRisk', { accepted, count, why: sayRisk(group, nameOf, t) });
+    return t('clients.answerAtRisk', { accepted, count, why: describeRisk(group, nameOf, t) });
   const why = t(`clients.because_${group.reason}`);
   return goneUs === null
     ? t('clients.answerLost', { accepted, count, why })
@@ -57,7 +57,7 @@ function describeAccepted(group: UnsafeGroup, goneUs: number, nameOf: NameOf, t:
   return t(`clients.then_${roleEnd.how}`, { accepted, at: formatClock(roleEnd.atMs * 1_000) });
 }
 
-function sayRisk({ master, holder }: UnsafeGroup, nameOf: NameOf, t: T): string {
+function describeRisk({ master, holder }: UnsafeGroup, nameOf: NameOf, t: T): string {
   const why =
     master < 0 ? t('clients.riskNoMaster') : t('clients.riskMaster', { master: nameOf(master) });
   if (holder === null) return why;

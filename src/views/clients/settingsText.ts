@@ -25,9 +25,9 @@ export function changeText(t: T, change: Change): string {
   return [...words, ...asking, ...workloadWords(t, {}, workload)].join(', ');
 }
 
-type Conduct = Partial<WorkloadSetup>;
+type ClientSettings = Partial<WorkloadSetup>;
 
-function workloadWords(t: T, from: Conduct, to: Conduct): readonly string[] {
+function workloadWords(t: T, from: ClientSettings, to: ClientSettings): readonly string[] {
   const words: string[] = [];
   if (from.library !== to.library)
     words.push(to.library === undefined ? t('clients.ownClients') : LIBRARY_NAMES[to.library]);

@@ -6,7 +6,7 @@ import styles from './Counts.module.css';
 import { siteName } from './siteName.ts';
 
 interface SiteTableProps {
-  readonly crowd: LargeCluster;
+  readonly cluster: LargeCluster;
   readonly caption: string;
   readonly columns: readonly string[];
   /** Returns the cells of a site's table row, one for each column. */
@@ -14,7 +14,7 @@ interface SiteTableProps {
 }
 
 /** A table with a row per site, used where a small run has a row per shard. */
-export function SiteTable({ crowd, caption, columns, cellsOf }: SiteTableProps) {
+export function SiteTable({ cluster, caption, columns, cellsOf }: SiteTableProps) {
   const t = useT();
   return (
     <table className={styles.sites}>
@@ -32,10 +32,10 @@ export function SiteTable({ crowd, caption, columns, cellsOf }: SiteTableProps) 
         </tr>
       </thead>
       <tbody>
-        {crowd.sites.map((site) => (
+        {cluster.sites.map((site) => (
           <tr key={site.index}>
             <th scope="row">
-              <ShardSwatch {...site.mark} /> {siteName(t, crowd, site)}
+              <ShardSwatch {...site.mark} /> {siteName(t, cluster, site)}
             </th>
             {cellsOf(site).map((cell, at) => (
               <td key={at} data-none={cell === 0 || undefined}>

@@ -8,7 +8,7 @@ import styles from './SlotLegend.module.css';
 const KINDS = ['stuck', 'unowned', 'waits', 'refused'] as const;
 
 interface SlotLegendProps {
-  readonly crowd: LargeCluster;
+  readonly cluster: LargeCluster;
   readonly shards: readonly ShardStatus[];
 }
 
@@ -16,11 +16,11 @@ interface SlotLegendProps {
  * A legend of the unserved slots by reason, each with its colour. Renders nothing while all slots
  * are served.
  */
-export function SlotLegend({ crowd, shards }: SlotLegendProps) {
+export function SlotLegend({ cluster, shards }: SlotLegendProps) {
   const t = useT();
   const shares = slotShares(shards);
   const [waiting = -1] = mastersThat('waits', shards);
-  const hue = crowd.sites[crowd.homeOf[waiting] ?? 0]?.mark.hue ?? 0;
+  const hue = cluster.sites[cluster.homeSiteOf[waiting] ?? 0]?.mark.hue ?? 0;
   return (
     <ul className={styles.legend} style={{ ['--hue' as string]: `var(--shard-${hue})` }}>
       {KINDS.filter((kind) => shares[kind] > 0).map((kind) => (

@@ -1,16 +1,16 @@
-/** The page's single `CrowdHistory`, which is fed new events from the trace list. */
-import { CrowdHistory } from '../../charts/history/CrowdHistory.ts';
+/** The page's single `LargeClusterHistory`, which is fed new events from the trace list. */
+import { LargeClusterHistory } from '../../charts/history/CrowdHistory.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { frames } from '../../store/link/link.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { traceStore } from '../../store/trace.ts';
-import { crowdNow, clusterStatusNow } from './crowdNow.ts';
+import { largeClusterNow, clusterStatusNow } from './crowdNow.ts';
 
 /** Time budget per frame for catching up on a long trace, so that no frame blocks on all of it. */
 const FEEDING_MS = 2;
 
-let history: CrowdHistory | null = null;
+let history: LargeClusterHistory | null = null;
 let builtFor = '';
 /**
  * Number of trace events fed to the history, including those that the trace list has since dropped.
@@ -21,20 +21,21 @@ let fed = 0;
  * Returns the cluster's history with no trace events applied yet, or null if the required data has
  * not arrived.
  */
-export function emptyHistory(): CrowdHistory | null {
+export function emptyHistory(): LargeClusterHistory | null {
   const { setup, summary } = runStore.getState();
-  const crowd = crowdNow();
-  if (setup === null || summary === null || crowd === null) return null;
-  if (traceStore.getState().list.droppedBefore === 0) return new CrowdHistory(setup, crowd);
+  const cluster = largeClusterNow();
+  if (setup === null || summary === null || cluster === null) return null;
+  if (traceStore.getState().list.droppedBefore === 0)
+    return new LargeClusterHistory(setup, cluster);
   const [fields, replaced] = [frames.latest?.nodes, clusterStatusNow()?.replaced];
   if (fields === undefined || replaced === undefined) return null;
-  const resumed = new CrowdHistory(setup, crowd);
+  const resumed = new LargeClusterHistory(setup, cluster);
   resumed.resume({ atUs: runClock().nowUs, fields, cuts: summary.faults, replaced });
   return resumed;
 }
 
 /** Returns the large cluster's history, or null until a run is open. */
-export function crowdHistory(): CrowdHistory | null {
+export function largeClusterHistory(): LargeClusterHistory | null {
   const run = runStore.getState();
   const { list, epoch } = traceStore.getState();
   const wanted = `${run.generation}/${epoch}/${run.summary?.nodes.length}`;
@@ -46,6 +47,6 @@ export function crowdHistory(): CrowdHistory | null {
   while (at < list.events.length && performance.now() < untilMs)
     history.take(list.events[at++] as TraceEvent);
   fed = list.dropped + at;
-  if (at === list.events.length) history.judge();
+  if (at === list.events.length) history.evaluate();
   return history;
 }

@@ -2,7 +2,7 @@
  * The open run's site grouping and status, computed once for all views and recomputed only after a
  * change.
  */
-import { groupCrowd, type LargeCluster } from '../../charts/crowd/groupCrowd.ts';
+import { groupLargeCluster, type LargeCluster } from '../../charts/crowd/groupCrowd.ts';
 import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
 import { clusterStatusOf } from '../../charts/crowd/clusterStatusOf.ts';
 import { NodeField } from '../../protocol/Frame.ts';
@@ -20,18 +20,20 @@ export function memoizeLast<T>(): (keys: readonly unknown[], make: () => T) => T
   };
 }
 
-const keepCrowd = memoizeLast<LargeCluster>();
-const keepStanding = memoizeLast<ClusterStatus>();
+const memoizeCluster = memoizeLast<LargeCluster>();
+const memoizeStatus = memoizeLast<ClusterStatus>();
 
 /** Returns the open run's nodes grouped by site, or null if no run is open. */
-export function crowdNow(): LargeCluster | null {
+export function largeClusterNow(): LargeCluster | null {
   const { setup, summary } = runStore.getState();
   if (setup === null || summary === null) return null;
-  return keepCrowd([setup, summary.nodes, summary.shards], () => groupCrowd(setup, summary));
+  return memoizeCluster([setup, summary.nodes, summary.shards], () =>
+    groupLargeCluster(setup, summary),
+  );
 }
 
-export function useCrowd(): LargeCluster | null {
-  return useRun(crowdNow);
+export function useLargeCluster(): LargeCluster | null {
+  return useRun(largeClusterNow);
 }
 
 /**
@@ -40,15 +42,15 @@ export function useCrowd(): LargeCluster | null {
  */
 export function clusterStatusNow(): ClusterStatus | null {
   const { summary } = runStore.getState();
-  const [crowd, fields] = [crowdNow(), frames.latest?.nodes];
-  if (crowd === null || summary === null || fields === undefined) return null;
-  if (fields.length < crowd.cards.length * NodeField.size) return null;
+  const [cluster, fields] = [largeClusterNow(), frames.latest?.nodes];
+  if (cluster === null || summary === null || fields === undefined) return null;
+  if (fields.length < cluster.cards.length * NodeField.size) return null;
   // An election can time out without any event, so refresh every second while a failover is in
   // progress.
   const isOpen = summary.failovers.some(({ outcome }) => outcome === 'running');
   const second = isOpen && Math.floor(summary.nowUs / 1_000_000);
-  const keys = [crowd, summary.faults, summary.failovers, factsOfNow(), second];
-  return keepStanding(keys, () => clusterStatusOf(crowd, fields, summary));
+  const keys = [cluster, summary.faults, summary.failovers, factsOfNow(), second];
+  return memoizeStatus(keys, () => clusterStatusOf(cluster, fields, summary));
 }
 
 export function useClusterStatus(): ClusterStatus | null {

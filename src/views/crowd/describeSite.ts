@@ -19,16 +19,16 @@ interface Now {
  * Describes a site's failed or partitioned nodes. Returns null if all its nodes are running and
  * reachable.
  */
-export function describeSiteTrouble(t: T, site: SiteGroup, standing: ClusterStatus): string | null {
-  const { out = 0, cutOff = 0 } = standing.sites[site.index] ?? {};
+export function describeSiteProblem(t: T, site: SiteGroup, status: ClusterStatus): string | null {
+  const { out = 0, cutOff = 0 } = status.sites[site.index] ?? {};
   if (out === site.nodes.length) return t('crowd.look_out');
   if (cutOff === site.nodes.length) return t('crowd.cutOff');
   if (out > 0) return t('crowd.someDown', { count: out });
   return cutOff > 0 ? t('crowd.someCut', { count: cutOff }) : null;
 }
 
-export function describeSite(t: T, site: SiteGroup, standing: ClusterStatus, now: Now): SiteNote {
-  const { out = 0, cutOff = 0, masters = 0, gained = 0 } = standing.sites[site.index] ?? {};
+export function describeSite(t: T, site: SiteGroup, status: ClusterStatus, now: Now): SiteNote {
+  const { out = 0, cutOff = 0, masters = 0, gained = 0 } = status.sites[site.index] ?? {};
   const { length } = site.nodes;
   if (out === length) return { text: t('crowd.look_out'), tone: 'suspect' };
   const cuts = now.faults.filter(({ kind }) => kind === 'cut');
@@ -41,8 +41,8 @@ export function describeSite(t: T, site: SiteGroup, standing: ClusterStatus, now
   }
   const all = t('crowd.masters', { count: masters });
   const text = gained === 0 ? all : t('crowd.gained', { all, own: masters - gained, gained });
-  const trouble = describeSiteTrouble(t, site, standing);
-  return { text: trouble === null ? text : `${text} · ${trouble}`, tone: 'plain' };
+  const problem = describeSiteProblem(t, site, status);
+  return { text: problem === null ? text : `${text} · ${problem}`, tone: 'plain' };
 }
 
 /** Returns the site that consists of exactly these nodes, or null. */

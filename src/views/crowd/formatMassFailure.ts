@@ -15,25 +15,29 @@ import { siteName } from './siteName.ts';
 
 export function formatMassFailure(
   t: T,
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   story: MassFailure | MassFailureAftermath,
 ): string {
   if (story.kind === 'back') {
     const count = story.unaware > 0 ? story.unaware : story.moved;
     return t(story.unaware > 0 ? 'crowd.backUnaware' : 'crowd.back', { count });
   }
-  const [who, masters] = [sayWho(t, crowd, story), describeMasters(t, story)];
+  const [who, masters] = [describeAffected(t, cluster, story), describeMasters(t, story)];
   return [
     masters === null ? t('crowd.told', { who }) : t('crowd.toldWith', { who, masters }),
     story.others > 0 ? t('crowd.others', { count: story.others }) : '',
-    sayVerdict(t, crowd, story),
-    story.isNobodyServing ? t('crowd.nobodyServes') : '',
+    describeOutcome(t, cluster, story),
+    story.areAllMastersRejecting ? t('crowd.nobodyServes') : '',
   ].join('');
 }
 
-function sayWho(t: T, crowd: LargeCluster, { kind, sites, nodes }: MassFailure): string {
-  const [first, second] = sites.map((site) => siteName(t, crowd, site));
-  if (first === undefined || sites.length > 2 || sites.length === crowd.sites.length)
+function describeAffected(
+  t: T,
+  cluster: LargeCluster,
+  { kind, sites, nodes }: MassFailure,
+): string {
+  const [first, second] = sites.map((site) => siteName(t, cluster, site));
+  if (first === undefined || sites.length > 2 || sites.length === cluster.sites.length)
     return t(`crowd.nodes_${kind}`, { count: nodes });
   return t(second === undefined ? `crowd.site_${kind}` : `crowd.sites_${kind}`, { first, second });
 }
@@ -52,7 +56,7 @@ function describeMasters(t: T, { masters, replaced, waiting, sites }: MassFailur
     : t(`crowd.${how}`, { whose, count: masters });
 }
 
-function sayVerdict(t: T, { cards }: LargeCluster, { stuck, minority }: MassFailure): string {
+function describeOutcome(t: T, { cards }: LargeCluster, { stuck, minority }: MassFailure): string {
   if (stuck.length === 0) return t('crowd.noHelp');
   const [first, second] = stuck.map((node) => nameAt(cards, node));
   const many = stuck.length > 2 ? t('crowd.masters', { count: stuck.length }) : null;
@@ -66,12 +70,12 @@ function sayVerdict(t: T, { cards }: LargeCluster, { stuck, minority }: MassFail
  */
 export function formatRecoveryAction(
   t: T,
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   { action, nodes }: RecoveryAction,
 ): string {
   if (action === 'heal') return t('story.offerHeal');
-  const site = siteOfGroup(crowd, nodes);
+  const site = siteOfGroup(cluster, nodes);
   return site === null
     ? t(`crowd.deed_${action}`, { count: nodes.length })
-    : t('crowd.deed_site', { site: siteName(t, crowd, site) });
+    : t('crowd.deed_site', { site: siteName(t, cluster, site) });
 }

@@ -16,13 +16,13 @@ export type Fill = CanvasPattern | string;
 export function statusFill(
   { context: c, palette }: Surface,
   mark: ShardMark | undefined,
-  standing: ShardStatus['standing'],
+  availability: ShardStatus['availability'],
 ): Fill {
   const { colour } = palette;
   const { hue, pattern } = mark ?? shardMark(-1);
   const own = palette.shard[hue] ?? colour.ink;
-  if (standing === 'stuck') return colour.failed;
-  if (standing === 'waits') return withAlpha(own, 0.28);
-  if (standing === 'refused') return patternFill(c, 'columns', colour.paper, own, 0.75);
+  if (availability === 'stuck') return colour.failed;
+  if (availability === 'waits') return withAlpha(own, 0.28);
+  if (availability === 'refused') return patternFill(c, 'columns', colour.paper, own, 0.75);
   return patternFill(c, pattern, own, withAlpha(colour.paper, 0.4), 0.75);
 }

@@ -36,7 +36,7 @@ export function Disk() {
   const shown = depths.some(({ node }) => node === selected) ? selected : master.node;
   return (
     <section className={styles.disk} aria-label={t('disk.title')}>
-      <p className={styles.saying}>{saying(master, nameOf(master.node), t)}</p>
+      <p className={styles.saying}>{describeDurability(master, nameOf(master.node), t)}</p>
       <header className={styles.head}>
         <h2>{t('disk.title')}</h2>
         <span>{t('disk.span', { span: spanS })}</span>
@@ -52,7 +52,7 @@ export function Disk() {
   );
 }
 
-function saying({ afterKill, afterPowerCut }: Durability, name: string, t: T): string {
+function describeDurability({ afterKill, afterPowerCut }: Durability, name: string, t: T): string {
   if (afterKill > 0) return t('disk.killTakes', { name, count: afterKill });
   return afterPowerCut > 0
     ? t('disk.cutTakes', { name, count: afterPowerCut })

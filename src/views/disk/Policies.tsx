@@ -12,14 +12,14 @@ export function Policies({ depths }: { readonly depths: readonly Durability[] })
   const t = useT();
   const [master] = depths;
   // Configure the master last, so that the console stays connected to it.
-  const tellAll = async (line: string): Promise<void> => {
+  const sendToAll = async (line: string): Promise<void> => {
     for (const { node } of depths.toReversed()) await typeAt(node, line);
   };
   if (master?.hasAof !== true)
     return (
       <span className={styles.policies}>
         {t('disk.noAof')}
-        <Button onClick={() => void tellAll('CONFIG SET appendonly yes')}>
+        <Button onClick={() => void sendToAll('CONFIG SET appendonly yes')}>
           {t('disk.turnOn')}
         </Button>
       </span>
@@ -34,7 +34,7 @@ export function Policies({ depths }: { readonly depths: readonly Durability[] })
             name="appendfsync"
             className="visually-hidden"
             checked={policy === master.policy}
-            onChange={() => void tellAll(`CONFIG SET appendfsync ${policy}`)}
+            onChange={() => void sendToAll(`CONFIG SET appendfsync ${policy}`)}
           />
           <code>{policy}</code>
         </label>

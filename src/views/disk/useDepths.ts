@@ -14,13 +14,13 @@ export function useDepths(node: number | null): readonly Durability[] {
   useEffect(() => {
     if (node === null) return;
     let isStale = false;
-    let former = '';
+    let previous = '';
     const look = async () => {
       const answer = await askHost('inspect.node', { node, topic: 'disk' });
       if (isStale || !answer.ok) return;
       const text = JSON.stringify(answer.value.rows);
-      if (text === former) return;
-      former = text;
+      if (text === previous) return;
+      previous = text;
       setSeen({ node, depths: answer.value.rows.map(readDepth) });
     };
     void look();

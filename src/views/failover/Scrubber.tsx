@@ -5,7 +5,7 @@ import { useT } from '../../i18n/useT.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { endSeek, seek } from '../../store/time/seek.ts';
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
-import { useSpokenCursor } from '../useSpokenCursor.ts';
+import { useAnnouncedCursor } from '../useSpokenCursor.ts';
 import styles from './FailoverTimeline.module.css';
 import { viewAt, type TimelineData } from './readTimeline.ts';
 import { chooseTimeline } from './timelineChoice.ts';
@@ -23,7 +23,7 @@ const KEY_STEPS: Readonly<Record<string, number>> = { ArrowLeft: -0.02, ArrowRig
 export function Scrubber({ data }: { readonly data: TimelineData }) {
   const t = useT();
   const slider = useRef<HTMLInputElement>(null);
-  useSpokenCursor(slider);
+  useAnnouncedCursor(slider);
   const view = (): TimeView => viewAt(data, runClock().cursorUs, knownUs());
   const goTo = (atUs: number): void => {
     const { mode, framed, newestUs } = data;

@@ -3,7 +3,7 @@ import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { PHASE_WORDS } from '../phaseWords.ts';
-import { describeObstacle, sayTimeout } from '../failoverWords.ts';
+import { describeObstacle, formatTimeout } from '../failoverWords.ts';
 
 type NameOf = (node: number) => string;
 
@@ -26,8 +26,8 @@ export function phaseName(t: T, { name }: EpisodePhase, { source }: Episode): st
 
 export function timeoutOf(failover: FailoverPhases) {
   const { by } = failover;
-  const timeout = sayTimeout(by === 'cluster' ? failover.nodeTimeoutMs : failover.downAfterMs);
-  return { setting: SETTINGS[by], timeout, usual: sayTimeout(DEFAULT_TIMEOUTS_MS[by]) };
+  const timeout = formatTimeout(by === 'cluster' ? failover.nodeTimeoutMs : failover.downAfterMs);
+  return { setting: SETTINGS[by], timeout, usual: formatTimeout(DEFAULT_TIMEOUTS_MS[by]) };
 }
 
 /**
@@ -51,7 +51,8 @@ export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf
     return t(isReplaced ? `failover.write_${tense(phase)}` : 'failover.reconnect', names);
   if (source.kind !== 'automatic') return t(`failover.manual_${name as 'vote'}`, names);
   const { failover } = source;
-  if (state === 'blocked') return t('failover.blocked', { reason: sayBlock(t, failover, nameOf) });
+  if (state === 'blocked')
+    return t('failover.blocked', { reason: describeBlocker(t, failover, nameOf) });
   const about = { ...names, ...timeoutOf(failover) };
   return failover.by === 'cluster'
     ? explainCluster(t, phase, failover, about)
@@ -123,7 +124,7 @@ function explainSentinels(
   }
 }
 
-function sayBlock(t: T, failover: FailoverPhases, nameOf: NameOf): string {
+function describeBlocker(t: T, failover: FailoverPhases, nameOf: NameOf): string {
   const { waitingFor } = failover;
   const about = { master: nameOf(failover.master), have: waitingFor?.have, need: waitingFor?.need };
   const kind = waitingFor?.kind;

@@ -52,16 +52,16 @@ export interface TimelineOptions {
 const MARKS_MAX = 12;
 const followed = new FollowedModel();
 
-export function readTimeline(summary: RunSummary, wishes: TimelineOptions): TimelineData | null {
-  const { t, isNarrow, cursorUs } = wishes;
+export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
+  const { t, isNarrow, cursorUs } = options;
   const episodes = listEpisodes({
     summary,
     lanes: () => (isLargeCluster(summary.nodes.length) ? [] : (followed.read(0)?.lanes ?? [])),
     eventAt: (seq) => traceStore.getState().list.bySeq(seq),
   });
   const newestUs = episodes.at(-1)?.startUs ?? -1;
-  const isOutdated = wishes.choice.mode !== 'whole' && newestUs > wishes.choice.newestUs;
-  const choice = isOutdated ? AUTOMATIC : wishes.choice;
+  const isOutdated = options.choice.mode !== 'whole' && newestUs > options.choice.newestUs;
+  const choice = isOutdated ? AUTOMATIC : options.choice;
   const leading = leadingEpisode(episodes, cursorUs);
   const chosen = episodes.find((one) => episodeKey(one) === choice.episode) ?? leading;
   const episode = (choice.mode === 'failover' ? chosen : undefined) ?? null;
@@ -95,13 +95,13 @@ export function viewAt(
   knownUs: number,
 ): TimeView {
   if (framed !== null) return framed.view;
-  const usual = { fromUs: 0, toUs: FOLLOWED_SPAN_US };
-  if (mode === 'whole') return { fromUs: 0, toUs: Math.max(usual.toUs, knownUs * 1.04) };
+  const typical = { fromUs: 0, toUs: FOLLOWED_SPAN_US };
+  if (mode === 'whole') return { fromUs: 0, toUs: Math.max(typical.toUs, knownUs * 1.04) };
   // Keep the visible range fixed while the cursor is dragged back within it.
-  const newest = followView(usual, knownUs, { startUs: 0, headUs: knownUs });
+  const newest = followView(typical, knownUs, { startUs: 0, headUs: knownUs });
   return cursorUs >= newest.fromUs
     ? newest
-    : followView(usual, cursorUs, { startUs: 0, headUs: knownUs });
+    : followView(typical, cursorUs, { startUs: 0, headUs: knownUs });
 }
 
 /**

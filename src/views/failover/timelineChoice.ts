@@ -20,8 +20,8 @@ export const AUTOMATIC: TimelineChoice = { mode: 'failover', episode: null, newe
 
 const choiceStore = createStore<TimelineChoice>()(() => AUTOMATIC);
 
-runStore.subscribe(({ generation }, former) => {
-  if (generation !== former.generation) choiceStore.setState(AUTOMATIC);
+runStore.subscribe(({ generation }, previous) => {
+  if (generation !== previous.generation) choiceStore.setState(AUTOMATIC);
 });
 
 export function useTimelineChoice(): TimelineChoice {

@@ -30,8 +30,8 @@ export function useTimeline(isInLesson: boolean): TimelineData | null {
   return useSummarized(
     useCallback(
       (summary: RunSummary) => {
-        const wishes = { t, choice, isNarrow, cursorUs: summary.nowUs };
-        return readTimeline(latestSummary(summary, isInLesson), wishes);
+        const options = { t, choice, isNarrow, cursorUs: summary.nowUs };
+        return readTimeline(latestSummary(summary, isInLesson), options);
       },
       [t, choice, isNarrow, isInLesson],
     ),

@@ -7,7 +7,7 @@ import { resolveNodeList } from '../../charts/crowd/findNodes.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { selectionStore } from '../../store/selection.ts';
-import { crowdNow, useCrowd } from '../crowd/crowdNow.ts';
+import { largeClusterNow, useLargeCluster } from '../crowd/crowdNow.ts';
 import { siteOfGroup } from '../crowd/describeSite.ts';
 import { siteName } from '../crowd/siteName.ts';
 import styles from './PartitionDialog.module.css';
@@ -24,19 +24,19 @@ interface Choice {
  * @param onChange receives an empty set while any name is unknown, so that a typo cannot create the
  *   wrong partition
  */
-export function CrowdSide({ onChange }: { readonly onChange: (side: Set<number>) => void }) {
+export function PartitionSide({ onChange }: { readonly onChange: (side: Set<number>) => void }) {
   const t = useT();
-  const crowd = useCrowd();
+  const cluster = useLargeCluster();
   const [group] = useState(() => selectionStore.getState().group);
   const [choice, setChoice] = useState<Choice>({ ticked: [0], names: '' });
-  if (crowd === null) return null;
-  const sites = crowd.by === 'none' ? [] : crowd.sites;
+  if (cluster === null) return null;
+  const sites = cluster.by === 'none' ? [] : cluster.sites;
   const parts = [
     { name: t('crowd.theSelection', { names: describeSide(t, group) }), nodes: group },
-    ...sites.map((site) => ({ name: siteName(t, crowd, site), nodes: site.nodes })),
+    ...sites.map((site) => ({ name: siteName(t, cluster, site), nodes: site.nodes })),
   ];
   const read = ({ ticked, names }: Choice) => {
-    const { nodes, unknown } = resolveNodeList(crowd.cards, names);
+    const { nodes, unknown } = resolveNodeList(cluster.cards, names);
     return {
       unknown,
       side: new Set([...ticked.flatMap((at) => parts[at]?.nodes ?? []), ...nodes]),
@@ -77,7 +77,7 @@ export function CrowdSide({ onChange }: { readonly onChange: (side: Set<number>)
       </label>
       <output className={styles.names}>
         {unknown === null
-          ? t('crowd.partitionCount', { count: side.size, all: crowd.cards.length })
+          ? t('crowd.partitionCount', { count: side.size, all: cluster.cards.length })
           : t('crowd.partitionUnknown', { name: unknown })}
       </output>
     </div>
@@ -86,9 +86,9 @@ export function CrowdSide({ onChange }: { readonly onChange: (side: Set<number>)
 
 /** Describes a group of nodes in a large cluster by its site, a few names or a count. */
 export function describeSide(t: T, group: readonly number[]): string {
-  const crowd = crowdNow();
-  const site = crowd && siteOfGroup(crowd, group);
-  if (crowd !== null && site !== null) return siteName(t, crowd, site);
+  const cluster = largeClusterNow();
+  const site = cluster && siteOfGroup(cluster, group);
+  if (cluster !== null && site !== null) return siteName(t, cluster, site);
   if (group.length > NAMES_MAX) return t('story.nodes', { count: group.length });
   return group.map(nameOf).join(', ');
 }

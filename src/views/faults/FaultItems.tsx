@@ -45,7 +45,7 @@ export function KillItems() {
   return (
     <>
       {(group.length > 1 || listed.length === 0) && (
-        <FaultItem action="kill" title={t('faults.killNamed', { name: sayGroup(t, group) })} />
+        <FaultItem action="kill" title={t('faults.killNamed', { name: describeNodes(t, group) })} />
       )}
       {listed.map((node) => (
         <DropItem
@@ -76,7 +76,10 @@ export function PartitionItems() {
   };
   return (
     <>
-      <FaultItem action="isolate" title={t('faults.isolateNamed', { name: sayGroup(t, group) })} />
+      <FaultItem
+        action="isolate"
+        title={t('faults.isolateNamed', { name: describeNodes(t, group) })}
+      />
       <DropItem keys="D" leadsTo="main" onSelect={draw}>
         {t('faults.wall')}
       </DropItem>
@@ -100,7 +103,7 @@ export function MoreItems() {
   return (
     <>
       {hasSites && <SiteItems />}
-      <DropHead>{t('faults.on', { name: sayGroup(t, group) })}</DropHead>
+      <DropHead>{t('faults.on', { name: describeNodes(t, group) })}</DropHead>
       {FAULT_ACTIONS.filter(
         (action) => !OWN_MENUS.has(action) && isWorthShowing(action, context),
       ).map((action) => (
@@ -110,7 +113,7 @@ export function MoreItems() {
   );
 }
 
-function sayGroup(t: T, group: readonly number[]): string {
+function describeNodes(t: T, group: readonly number[]): string {
   const [only] = group;
   if (only === undefined) return t('faults.selection');
   return group.length === 1 ? nameOf(only) : t('stage.manyNodes', { count: group.length });

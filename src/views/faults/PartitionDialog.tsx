@@ -9,7 +9,7 @@ import { selectionStore } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
-import { CrowdSide, describeSide } from './CrowdSide.tsx';
+import { PartitionSide, describeSide } from './CrowdSide.tsx';
 import styles from './PartitionDialog.module.css';
 
 /**
@@ -40,7 +40,7 @@ function PartitionForm() {
   const [isOneWay, setOneWay] = useState(false);
   const [hasClients, setClients] = useState(false);
   const canCut = side.size > 0 && side.size < cards.length;
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
 
   function toggle(node: number): void {
     const next = new Set(side);
@@ -65,8 +65,8 @@ function PartitionForm() {
     <>
       <fieldset className={styles.side}>
         <legend>{t('faults.sideA')}</legend>
-        {isCrowd && <CrowdSide onChange={setSide} />}
-        {byShard(isCrowd ? [] : cards).map((card) => (
+        {isLarge && <PartitionSide onChange={setSide} />}
+        {byShard(isLarge ? [] : cards).map((card) => (
           <label key={card.index} className={styles.node}>
             <input
               type="checkbox"
@@ -122,10 +122,10 @@ function FaultList() {
 function FaultRow({ fault }: { readonly fault: LinkFault }) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
-  const isCrowd = useIsLargeCluster();
-  const say = (group: readonly number[]) =>
-    isCrowd ? describeSide(t, group) : group.map((node) => cards[node]?.name).join(', ');
-  const sides = { from: say(fault.from), to: say(fault.to) };
+  const isLarge = useIsLargeCluster();
+  const describe = (group: readonly number[]) =>
+    isLarge ? describeSide(t, group) : group.map((node) => cards[node]?.name).join(', ');
+  const sides = { from: describe(fault.from), to: describe(fault.to) };
   const word =
     fault.kind === 'slow'
       ? t('stage.wall_slow', { amount: fault.amount / 1_000 })

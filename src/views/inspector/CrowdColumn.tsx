@@ -10,7 +10,7 @@ import { onFrame } from '../../store/link/frameLoop.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import { WhoSuspectsWhom } from '../crowd/beliefs/WhoSuspectsWhom.tsx';
-import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
+import { useLargeCluster, useClusterStatus } from '../crowd/crowdNow.ts';
 import { SlotLegend } from '../crowd/SlotLegend.tsx';
 import styles from './CrowdColumn.module.css';
 import { drawShares, sharesBySite } from './drawShares.ts';
@@ -22,12 +22,12 @@ import { useInspect } from './useInspect.ts';
  * An overview of a large Cluster, shown while no node is selected: slot availability, disagreement
  * and the key settings.
  */
-export function CrowdColumn() {
+export function LargeColumn() {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useClusterStatus()];
-  if (crowd === null || standing === null || !crowd.isCluster)
+  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
+  if (cluster === null || status === null || !cluster.isCluster)
     return <EmptyState>{t('inspector.empty')}</EmptyState>;
-  const asked = standing.marks.findIndex((mark) => RUNNING.includes(mark));
+  const asked = status.marks.findIndex((mark) => RUNNING.includes(mark));
   return (
     <section className={styles.column} aria-label={t('inspector.whole')}>
       <header className={head.head}>
@@ -37,9 +37,9 @@ export function CrowdColumn() {
       {/* This element is focusable so that keyboard users can scroll it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.body} tabIndex={0}>
-        <Shares crowd={crowd} standing={standing} />
+        <Shares cluster={cluster} status={status} />
         <WhoSuspectsWhom />
-        {asked >= 0 && <Settings node={asked} name={crowd.cards[asked]?.name ?? ''} />}
+        {asked >= 0 && <Settings node={asked} name={cluster.cards[asked]?.name ?? ''} />}
       </div>
     </section>
   );
@@ -48,15 +48,15 @@ export function CrowdColumn() {
 const RUNNING: readonly number[] = [NodeMark.serves, NodeMark.refuses, NodeMark.copy];
 
 function Shares({
-  crowd,
-  standing,
+  cluster,
+  status,
 }: {
-  readonly crowd: LargeCluster;
-  readonly standing: ClusterStatus;
+  readonly cluster: LargeCluster;
+  readonly status: ClusterStatus;
 }) {
   const t = useT();
-  const shares = slotShares(standing.shards);
-  const runs = useMemo(() => sharesBySite(crowd, standing.shards), [crowd, standing]);
+  const shares = slotShares(status.shards);
+  const runs = useMemo(() => sharesBySite(cluster, status.shards), [cluster, status]);
   const stamp = useMemo(() => JSON.stringify(runs), [runs]);
   const figures = { slots: formatInteger(shares.served), all: formatInteger(SLOT_COUNT) };
   return (
@@ -68,9 +68,9 @@ function Shares({
         className={styles.shares}
         subscribe={onFrame}
         stamp={() => stamp}
-        draw={(surface) => drawShares(surface, crowd, runs)}
+        draw={(surface) => drawShares(surface, cluster, runs)}
       />
-      <SlotLegend crowd={crowd} shards={standing.shards} />
+      <SlotLegend cluster={cluster} shards={status.shards} />
     </>
   );
 }

@@ -25,7 +25,7 @@ export function InspectorHead({
   const card = useRun((run) => run.summary?.nodes[node]);
   const isCluster = useRun(isClusterRun);
   const facts = useFactsOf(node);
-  const isEye = useLayout((layout) => layout.seenBy === node);
+  const isNodeView = useLayout((layout) => layout.seenBy === node);
   if (!card) return null;
   const mark = markOf(card.shard);
   return (
@@ -52,10 +52,10 @@ export function InspectorHead({
       />
       {isCluster && holdsData(card) && (
         <IconButton
-          label={t(isEye ? 'inspector.lookNormally' : 'inspector.lookThrough')}
-          icon={isEye ? <EyeOff size={16} /> : <Eye size={16} />}
-          pressed={isEye}
-          onClick={() => showViewOf(isEye ? ACTUAL_STATE : node)}
+          label={t(isNodeView ? 'inspector.lookNormally' : 'inspector.lookThrough')}
+          icon={isNodeView ? <EyeOff size={16} /> : <Eye size={16} />}
+          pressed={isNodeView}
+          onClick={() => showViewOf(isNodeView ? ACTUAL_STATE : node)}
         />
       )}
     </header>

@@ -23,8 +23,8 @@ import { SentinelBeliefs } from './SentinelBeliefs.tsx';
 import { StreamsTab } from './streams/StreamsTab.tsx';
 import { TextTab } from './TextTab.tsx';
 
-const CrowdColumn = lazyComponent(() =>
-  import('./CrowdColumn.tsx').then((part) => part.CrowdColumn),
+const LargeColumn = lazyComponent(() =>
+  import('./CrowdColumn.tsx').then((part) => part.LargeColumn),
 );
 
 /**
@@ -39,9 +39,9 @@ export function InspectorView() {
   const isWatcher = useRun((run) => isSentinel(run.summary?.nodes[node ?? -1]));
   const groupSize = useSelection((selection) => selection.group.length);
   const exists = useRun((run) => node !== null && run.summary?.nodes[node] !== undefined);
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   if (node === null || !exists)
-    return isCrowd ? <CrowdColumn /> : <EmptyState>{t('inspector.empty')}</EmptyState>;
+    return isLarge ? <LargeColumn /> : <EmptyState>{t('inspector.empty')}</EmptyState>;
   const tabs = INSPECTOR_TABS.filter((name) => {
     // There is no space for more tabs, so the Keys and Streams tabs are opened from the overview
     // tab.

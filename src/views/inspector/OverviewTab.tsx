@@ -96,14 +96,14 @@ function Running({ node }: { readonly node: number }) {
         node={node}
         name={t('inspector.ops')}
         field={NodeField.opsPerSecond}
-        say={(ops) => t('inspector.perSecond', { count: Math.round(ops) })}
+        format={(ops) => t('inspector.perSecond', { count: Math.round(ops) })}
       />
       <Live
         node={node}
         name={t('inspector.cpu')}
         hint={t('inspector.hintCpu')}
         field={NodeField.cpu}
-        say={(share) => `${(share * 100).toFixed(1)} %`}
+        format={(share) => `${(share * 100).toFixed(1)} %`}
       />
     </>
   );
@@ -120,7 +120,7 @@ function Data({ node }: { readonly node: number }) {
         name={t('inspector.offset')}
         hint={t('inspector.hintOffset')}
         field={NodeField.replOffset}
-        say={formatInteger}
+        format={formatInteger}
       />
       {!isMaster && <Lag node={node} />}
       <Keys node={node} />
@@ -128,7 +128,7 @@ function Data({ node }: { readonly node: number }) {
         node={node}
         name={t('inspector.memory')}
         field={NodeField.usedMemory}
-        say={formatBytes}
+        format={formatBytes}
       />
     </>
   );
@@ -231,13 +231,13 @@ interface LiveProps {
   readonly name: string;
   readonly hint?: string;
   readonly field: number;
-  readonly say: (value: number) => string;
+  readonly format: (value: number) => string;
 }
 
-function Live({ node, name, hint, field, say }: LiveProps) {
+function Live({ node, name, hint, field, format }: LiveProps) {
   return (
     <FactRow name={name} hint={hint}>
-      <LiveText subscribe={onTick} everyMs={200} read={() => say(read(node, field))} />
+      <LiveText subscribe={onTick} everyMs={200} read={() => format(read(node, field))} />
     </FactRow>
   );
 }

@@ -9,8 +9,8 @@ import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { statusFill } from '../crowd/statusFill.ts';
 
 export interface ShareRun {
-  readonly home: number;
-  readonly standing: ShardStatus['standing'];
+  readonly homeSite: number;
+  readonly availability: ShardStatus['availability'];
   slots: number;
 }
 
@@ -25,21 +25,27 @@ const LINES = 32;
  * and adjacent shards that look the same are merged.
  */
 export function sharesBySite(
-  { cards, homeOf }: LargeCluster,
+  { cards, homeSiteOf }: LargeCluster,
   shards: readonly ShardStatus[],
 ): readonly ShareRun[] {
   const placeOf = ({ master }: ShardStatus): number =>
-    (homeOf[master] ?? 0) * cards.length + (cards[master]?.shard ?? 0);
+    (homeSiteOf[master] ?? 0) * cards.length + (cards[master]?.shard ?? 0);
   const runs: ShareRun[] = [];
-  for (const { master, standing, slots } of shards.toSorted((a, b) => placeOf(a) - placeOf(b))) {
-    const [last, home] = [runs.at(-1), homeOf[master] ?? 0];
-    if (last?.home === home && last.standing === standing) last.slots += slots;
-    else runs.push({ home, standing, slots });
+  for (const { master, availability, slots } of shards.toSorted(
+    (a, b) => placeOf(a) - placeOf(b),
+  )) {
+    const [last, home] = [runs.at(-1), homeSiteOf[master] ?? 0];
+    if (last?.homeSite === home && last.availability === availability) last.slots += slots;
+    else runs.push({ homeSite: home, availability, slots });
   }
   return runs;
 }
 
-export function drawShares(surface: Surface, crowd: LargeCluster, runs: readonly ShareRun[]): void {
+export function drawShares(
+  surface: Surface,
+  cluster: LargeCluster,
+  runs: readonly ShareRun[],
+): void {
   const { context: c, palette, width, height } = surface;
   const perLine = SLOT_COUNT / LINES;
   const xOf = (slot: number): number => Math.round((slot / perLine) * width);
@@ -47,8 +53,8 @@ export function drawShares(surface: Surface, crowd: LargeCluster, runs: readonly
   c.fillStyle = palette.colour['paper-2'];
   c.fillRect(0, 0, width, height);
   let from = 0;
-  for (const { home, standing, slots } of runs) {
-    c.fillStyle = statusFill(surface, crowd.sites[home]?.mark, standing);
+  for (const { homeSite, availability, slots } of runs) {
+    c.fillStyle = statusFill(surface, cluster.sites[homeSite]?.mark, availability);
     for (const end = from + slots; from < end;) {
       const [line, column] = [Math.floor(from / perLine), from % perLine];
       const count = Math.min(end - from, perLine - column);

@@ -31,7 +31,7 @@ export function useInspect(node: number, topic: InspectTopic): Inspected {
       const inspected = answer.ok
         ? { answer: answer.value, error: null }
         : { answer: null, error: answer.error };
-      setState((former) => keepEqual(former, { key, inspected }));
+      setState((previous) => keepEqual(previous, { key, inspected }));
       const keys = inspected.answer?.topKeys?.count ?? inspected.answer?.streams?.keyCount ?? 0;
       timer = setTimeout(() => void look(), PERIOD_MS * (1 + keys / KEYS_PER_PERIOD));
     };
@@ -45,6 +45,6 @@ export function useInspect(node: number, topic: InspectTopic): Inspected {
   return state.key === key ? state.inspected : NOTHING;
 }
 
-function keepEqual<T>(former: T, next: T): T {
-  return JSON.stringify(former) === JSON.stringify(next) ? former : next;
+function keepEqual<T>(previous: T, next: T): T {
+  return JSON.stringify(previous) === JSON.stringify(next) ? previous : next;
 }

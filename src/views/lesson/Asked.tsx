@@ -23,7 +23,7 @@ import { useLocalized } from '../useLocalized.ts';
 export function Asked({ state }: { readonly state: LessonState }) {
   const { lesson, at } = state;
   const step = lesson.steps[at];
-  if (step?.bet !== undefined && isQuestionOpen(state)) return <Question bet={step.bet} />;
+  if (step?.bet !== undefined && isQuestionOpen(state)) return <Question prediction={step.bet} />;
   if (isAsked(state) && offersChoice(step)) return <Choice acts={step?.acts ?? []} />;
   if (isAsked(state) && step?.task !== undefined)
     return <Task key={at} state={state} goal={step.task} />;
@@ -36,14 +36,14 @@ export function Asked({ state }: { readonly state: LessonState }) {
   );
 }
 
-function Question({ bet }: { readonly bet: Prediction }) {
-  const say = useLocalized();
+function Question({ prediction }: { readonly prediction: Prediction }) {
+  const localize = useLocalized();
   return (
     <fieldset className={styles.asked}>
-      <legend className={styles.question}>{say(bet.asks)}</legend>
-      {bet.options.map(({ says }, option) => (
+      <legend className={styles.question}>{localize(prediction.asks)}</legend>
+      {prediction.options.map(({ says }, option) => (
         <Button key={says.en} className={styles.option} onClick={() => void chooseOption(option)}>
-          {say(says)}
+          {localize(says)}
         </Button>
       ))}
     </fieldset>
@@ -51,7 +51,7 @@ function Question({ bet }: { readonly bet: Prediction }) {
 }
 
 function Choice({ acts }: { readonly acts: readonly LessonAction[] }) {
-  const say = useLocalized();
+  const localize = useLocalized();
   return (
     <div className={styles.asked}>
       {acts.map((act) => (
@@ -60,7 +60,7 @@ function Choice({ acts }: { readonly acts: readonly LessonAction[] }) {
           className={styles.option}
           onClick={() => void performLessonAction(act)}
         >
-          {say(act.says)}
+          {localize(act.says)}
         </Button>
       ))}
     </div>
@@ -73,21 +73,21 @@ function Choice({ acts }: { readonly acts: readonly LessonAction[] }) {
  */
 function Remembered({ state }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const { tries, lesson, at } = state;
   const asked = predictionBefore(lesson, at);
   const isUndecided = !lesson.steps.slice(asked, at).some(({ reveals }) => reveals === true);
   const own = ownAnswer(state);
   if (own !== undefined && isUndecided)
-    return <p className={styles.quiet}>{t('lesson.expected', { said: say(own.says) })}</p>;
+    return <p className={styles.quiet}>{t('lesson.expected', { said: localize(own.says) })}</p>;
   if (tries.length === 0) return null;
-  const told = tries.map(({ says, isSolved }) => {
+  const results = tries.map(({ says, isSolved }) => {
     const verdict = isSolved ? 'lesson.solved' : 'lesson.unsolved';
-    return `${say(says)}: ${t(isSolved === null ? 'lesson.trying' : verdict)}`;
+    return `${localize(says)}: ${t(isSolved === null ? 'lesson.trying' : verdict)}`;
   });
   return (
     <p className={styles.quiet}>
-      {t('lesson.tries')}: {told.join(' · ')}
+      {t('lesson.tries')}: {results.join(' · ')}
     </p>
   );
 }

@@ -8,7 +8,7 @@ import styles from './SideCard.module.css';
 /** The end-of-lesson card: the learner's predictions next to the results, and the takeaway. */
 export function EndCard() {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const state = useLesson(({ state: now, own }) => (own === null ? now : null));
   // Hide the card after a failed attempt, because the takeaway would give away the solution.
   if (state === null || !isAtEnd(state) || hasFailed(state)) return null;
@@ -19,14 +19,15 @@ export function EndCard() {
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
     <aside className={styles.card} aria-label={t('lesson.nowYouKnow')} tabIndex={0}>
       {answers.length > 0 && <h2>{t('lesson.beforeYouSaid')}</h2>}
-      {answers.map(({ place, about, said, truth }) => (
+      {answers.map(({ place, about, predicted, correct }) => (
         <p key={place} className={styles.answer}>
-          {say(about)}{' '}
-          {said === truth ? (
-            <b>{say(said.says)} ✓</b>
+          {localize(about)}{' '}
+          {predicted === correct ? (
+            <b>{localize(predicted.says)} ✓</b>
           ) : (
             <>
-              <s>{say(said.says)}</s> <b>{t('lesson.itWas', { truth: say(truth.says) })}</b>
+              <s>{localize(predicted.says)}</s>{' '}
+              <b>{t('lesson.itWas', { truth: localize(correct.says) })}</b>
             </>
           )}
         </p>
@@ -34,7 +35,7 @@ export function EndCard() {
       {knows !== undefined && (
         <>
           <h2>{t('lesson.nowYouKnow')}</h2>
-          <p className={styles.knows}>{say(knows)}</p>
+          <p className={styles.knows}>{localize(knows)}</p>
         </>
       )}
     </aside>

@@ -12,11 +12,11 @@ import { QrCode } from './QrCode.tsx';
  */
 export function Invitation() {
   const t = useT();
-  const isRoom = useLayout((layout) => layout.isPresenting);
-  const isBrought = useLesson((lesson) => lesson.isBrought);
+  const isPresenting = useLayout((layout) => layout.isPresenting);
+  const isUserSupplied = useLesson((lesson) => lesson.isUserSupplied);
   const link = useLesson(({ state }) => (state === null ? null : writeLessonAddress(state)));
-  if (!isRoom || link === null) return null;
-  if (isBrought) return <p className={styles.invitation}>{t('lesson.qrBrought')}</p>;
+  if (!isPresenting || link === null) return null;
+  if (isUserSupplied) return <p className={styles.invitation}>{t('lesson.qrBrought')}</p>;
   if (isLoopbackHost(location.hostname))
     return <p className={styles.invitation}>{t('lesson.qrOnlyHere')}</p>;
   const address = `${location.origin}${location.pathname}#${link}`;

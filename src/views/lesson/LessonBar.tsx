@@ -20,7 +20,7 @@ import { Asked } from './Asked.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
-import { sayFigure, useLanguage, useLocalized } from '../useLocalized.ts';
+import { formatMetric, useLanguage, useLocalized } from '../useLocalized.ts';
 
 /**
  * The lesson bar. It shows the step's text, what the learner is asked to do, and one button that
@@ -57,14 +57,14 @@ export function LessonBar({ story }: { readonly story: ReactNode }) {
  */
 function Coming() {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const coming = useLesson((lesson) => lesson.coming);
   return (
     <section className={styles.bar} aria-busy aria-label={t('lesson.label')}>
       {coming !== null && (
         <>
           <header className={styles.head}>
-            <h1 className={styles.title}>{say(coming.lesson.title)}</h1>
+            <h1 className={styles.title}>{localize(coming.lesson.title)}</h1>
           </header>
           <p className={styles.sentence}>
             {t('lesson.coming', { at: coming.at + 1, of: coming.lesson.steps.length })}
@@ -77,7 +77,7 @@ function Coming() {
 
 function Head({ state }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const { lesson, at } = state;
   const place = coursePositionOf(lesson);
@@ -86,13 +86,13 @@ function Head({ state }: { readonly state: LessonState }) {
       {place !== null && (
         <span className={styles.course}>
           {t('lesson.place', {
-            title: say(place.course.title),
+            title: localize(place.course.title),
             at: place.at,
             of: place.course.lessons.length,
           })}
         </span>
       )}
-      <h1 className={styles.title}>{say(lesson.title)}</h1>
+      <h1 className={styles.title}>{localize(lesson.title)}</h1>
       <Steps state={state} />
       <span className={styles.space} />
       {at > 0 && (
@@ -169,7 +169,7 @@ function Sentence({ state }: { readonly state: LessonState }) {
   const t = useT();
   const language = useLanguage();
   const isOwnWay = useLesson((lesson) => lesson.own === 'try');
-  const text = isOwnWay ? t('lesson.ownWay') : (noteOf(state, t) ?? told(state, language));
+  const text = isOwnWay ? t('lesson.ownWay') : (noteOf(state, t) ?? stepText(state, language));
   return (
     <p className={styles.sentence} aria-live="polite">
       <Phrases text={text} language={language} />
@@ -177,10 +177,13 @@ function Sentence({ state }: { readonly state: LessonState }) {
   );
 }
 
-function told({ lesson, at, facts, isElse }: LessonState, language: keyof LocalizedText): string {
+function stepText(
+  { lesson, at, facts, isElse }: LessonState,
+  language: keyof LocalizedText,
+): string {
   const step = lesson.steps[at];
-  const said = isElse ? (step?.orElse ?? step?.says) : step?.says;
-  return said === undefined ? '' : formatStep(said, language, facts, sayFigure);
+  const text = isElse ? (step?.orElse ?? step?.says) : step?.says;
+  return text === undefined ? '' : formatStep(text, language, facts, formatMetric);
 }
 
 /**

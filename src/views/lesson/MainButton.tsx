@@ -6,7 +6,7 @@ import {
   isAsked,
   isAtEnd,
   needsPrediction,
-  puzzleOf,
+  retryStepOf,
   type LessonState,
 } from '../../lessons/LessonState.ts';
 import { canAskAgain, hasPuzzle } from '../../lessons/secondRound.ts';
@@ -44,7 +44,7 @@ interface OnwardsProps {
 
 function Onwards({ state, isWorking }: OnwardsProps) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const isTouched = useLesson(({ own }) => own !== null);
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const { acts = [], task } = state.lesson.steps[state.at] ?? {};
@@ -58,7 +58,7 @@ function Onwards({ state, isWorking }: OnwardsProps) {
     : isToAct
       ? isToFind
         ? t('lesson.showMe')
-        : say(act.says)
+        : localize(act.says)
       : t(state.phase === 'moving' ? 'lesson.skip' : onwards);
   const isQuiet = needsPrediction(state) || state.phase === 'moving' || (isToAct && isToFind);
   return (
@@ -90,20 +90,20 @@ function ToLesson({ at }: { readonly at: number }) {
  */
 function AtTheEnd({ state }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const { lesson } = state;
   const isFailed = hasFailed(state);
   const asks = canAskAgain(state);
   const next = lessonAfter(lesson.name);
   const onwards = next?.begins
-    ? t('lesson.nextCourse', { title: say(next.begins.title) })
+    ? t('lesson.nextCourse', { title: localize(next.begins.title) })
     : t('lesson.nextLesson');
   return (
     <>
       <Button
         look={isFailed ? 'strong' : 'plain'}
         className={styles.button}
-        onClick={() => void (asks ? askMissed() : goToStep(puzzleOf(lesson)))}
+        onClick={() => void (asks ? askMissed() : goToStep(retryStepOf(lesson)))}
       >
         {t(asks ? 'lesson.askAgain' : hasPuzzle(lesson) ? 'lesson.again' : 'lesson.restart')}
         {isFailed && <Kbd keys="PgDn" />}
@@ -112,7 +112,7 @@ function AtTheEnd({ state }: { readonly state: LessonState }) {
         <Button
           look={isFailed ? 'plain' : 'strong'}
           className={styles.button}
-          title={say(next.lesson.title)}
+          title={localize(next.lesson.title)}
           onClick={() => void openLesson(next.lesson.name)}
         >
           {onwards}

@@ -6,7 +6,7 @@ import { spreadIn } from '../../lessons/formatStep.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { useOtherRuns } from '../../store/lesson/otherRuns.ts';
 import { repeatStep } from '../../store/lesson/playLesson.ts';
-import { sayFigure, useLocalized } from '../useLocalized.ts';
+import { formatMetric, useLocalized } from '../useLocalized.ts';
 import styles from './OtherRuns.module.css';
 
 /**
@@ -15,18 +15,18 @@ import styles from './OtherRuns.module.css';
  */
 export function OtherRuns() {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const state = useLesson((lesson) => lesson.state);
   const { runs, error } = useOtherRuns();
   if (state === null || runs === null) return null;
-  const usual = correctOptionOf(state, state.first ?? state.facts);
-  const truthIn = ({ facts }: OtherRun): Option | undefined =>
+  const typical = correctOptionOf(state, state.first ?? state.facts);
+  const correctIn = ({ facts }: OtherRun): Option | undefined =>
     facts ? correctOptionOf(state, facts) : undefined;
-  const wordsFor = (truth: Option | undefined): string =>
-    truth ? say(truth.says) : t('lesson.otherwise');
-  const counts = [...new Set([usual, ...runs.map(truthIn)])].map((truth) => {
-    const count = runs.filter((run) => truthIn(run) === truth).length;
-    return t('lesson.inSoMany', { truth: wordsFor(truth), count, of: runs.length });
+  const wordsFor = (correct: Option | undefined): string =>
+    correct ? localize(correct.says) : t('lesson.otherwise');
+  const counts = [...new Set([typical, ...runs.map(correctIn)])].map((correct) => {
+    const count = runs.filter((run) => correctIn(run) === correct).length;
+    return t('lesson.inSoMany', { truth: wordsFor(correct), count, of: runs.length });
   });
   const seeds = Array.from({ length: OTHER_SEEDS }, (_, at) => seedAfter(state.seed, at));
   return (
@@ -38,7 +38,7 @@ export function OtherRuns() {
       <div className={styles.dots}>
         {seeds.map((seed) => {
           const run = runs.find((one) => one.seed === seed);
-          const name = t('lesson.ofSeed', { seed, truth: run ? wordsFor(truthIn(run)) : '…' });
+          const name = t('lesson.ofSeed', { seed, truth: run ? wordsFor(correctIn(run)) : '…' });
           return (
             <button
               key={seed}
@@ -46,7 +46,7 @@ export function OtherRuns() {
               title={name}
               aria-label={name}
               aria-current={seed === state.facts.setup.seed || undefined}
-              data-came={run && (truthIn(run) === usual ? 'alike' : 'otherwise')}
+              data-came={run && (correctIn(run) === typical ? 'alike' : 'otherwise')}
               onClick={() => canRepeat(state) && void repeatStep(seed)}
             />
           );
@@ -72,7 +72,7 @@ function Spread({
   const spread = spreadIn(
     sentence,
     runs.flatMap(({ facts }) => facts ?? []),
-    sayFigure,
+    formatMetric,
   );
   if (spread === null) return null;
   const { least, most, isElapsed } = spread;

@@ -4,7 +4,7 @@ import { ownAnswer, correctOptionOf, type LessonState } from '../../lessons/Less
 import { formatStep } from '../../lessons/formatStep.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import styles from './LessonBar.module.css';
-import { sayFigure, useLocalized } from '../useLocalized.ts';
+import { formatMetric, useLocalized } from '../useLocalized.ts';
 import { placeholdersIn, REPLY } from '../../formats/lessons/placeholders.ts';
 
 /**
@@ -13,22 +13,24 @@ import { placeholdersIn, REPLY } from '../../formats/lessons/placeholders.ts';
  */
 export function PredictionResult({ state }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const { lesson, at, facts, first, others } = state;
   if (first !== null) return <Compared state={state} first={first} />;
   const own = ownAnswer(state);
   const option = correctOptionOf(state, facts);
   if (option === undefined) return null;
-  const truth = say(option.says);
+  const correct = localize(option.says);
   const key = own === option ? 'lesson.youWereRight' : 'lesson.youSaid';
-  const told = differingMetric(lesson.steps[at], facts, others);
+  const metric = differingMetric(lesson.steps[at], facts, others);
   return (
     <p className={styles.quiet}>
-      {own === undefined ? t('lesson.itWas', { truth }) : t(key, { said: say(own.says), truth })}{' '}
-      {told !== null &&
-        t(told.isTime ? 'lesson.elsewhereTook' : 'lesson.elsewhere', {
-          here: told.here,
-          others: told.others,
+      {own === undefined
+        ? t('lesson.itWas', { truth: correct })
+        : t(key, { said: localize(own.says), truth: correct })}{' '}
+      {metric !== null &&
+        t(metric.isTime ? 'lesson.elsewhereTook' : 'lesson.elsewhere', {
+          here: metric.here,
+          others: metric.others,
         })}
     </p>
   );
@@ -37,19 +39,21 @@ export function PredictionResult({ state }: { readonly state: LessonState }) {
 /** Shows the outcome with another seed next to the outcome with the lesson's original seed. */
 function Compared({ state, first }: { readonly state: LessonState; readonly first: RunFacts }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const { lesson, at, phase, facts } = state;
   if (phase !== 'told') return null;
   const option = correctOptionOf(state, facts);
-  const truth = option === undefined ? '–' : say(option.says);
-  const told = differingMetric(lesson.steps[at], facts, [first]);
+  const correct = option === undefined ? '–' : localize(option.says);
+  const metric = differingMetric(lesson.steps[at], facts, [first]);
   return (
     <p className={styles.quiet}>
-      {t(option === correctOptionOf(state, first) ? 'lesson.soAgain' : 'lesson.soNow', { truth })}{' '}
-      {told !== null &&
-        t(told.isTime ? 'lesson.otherTook' : 'lesson.other', {
-          here: told.here,
-          first: told.others,
+      {t(option === correctOptionOf(state, first) ? 'lesson.soAgain' : 'lesson.soNow', {
+        truth: correct,
+      })}{' '}
+      {metric !== null &&
+        t(metric.isTime ? 'lesson.otherTook' : 'lesson.other', {
+          here: metric.here,
+          first: metric.others,
         })}
     </p>
   );
@@ -74,7 +78,7 @@ function differingMetric(
   const names = inSentence.includes(REPLY) ? inSentence : ['elapsed', ...inSentence];
   for (const name of names.toReversed()) {
     const figure = { en: `{${name}}`, zh: `{${name}}` };
-    const read = (run: RunFacts): string => formatStep(figure, 'en', run, sayFigure);
+    const read = (run: RunFacts): string => formatStep(figure, 'en', run, formatMetric);
     const here = read(facts);
     const texts = others.map(read);
     if (texts.some((text) => text !== here))

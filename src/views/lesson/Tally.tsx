@@ -10,7 +10,7 @@ import { useLocalized } from '../useLocalized.ts';
  */
 export function Tally() {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const state = useLesson((lesson) => lesson.state);
   const verdicts = useVerdicts();
   const claims = state === null ? [] : claimsOf(state.lesson);
@@ -19,7 +19,7 @@ export function Tally() {
     <ol className={styles.tally} aria-label={t('lesson.tally')}>
       {claims.map((place) => {
         const verdict = verdicts[place];
-        const text = say(state.lesson.steps[place]?.says ?? { en: '', zh: '' });
+        const text = localize(state.lesson.steps[place]?.says ?? { en: '', zh: '' });
         return (
           <li key={place}>
             <button

@@ -35,7 +35,7 @@ export function Task({
   readonly goal: LocalizedText;
 }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const [line, setLine] = useState('');
   const [hasTried, setTried] = useState(false);
   const [intended, setIntended] = useState<string | null>(null);
@@ -60,7 +60,7 @@ export function Task({
       <Reached state={state} />
       <span className={styles.goal}>
         <Square size={16} aria-hidden />
-        {t('lesson.goal', { goal: say(goal) })}
+        {t('lesson.goal', { goal: localize(goal) })}
       </span>
       <label className={styles.typed}>
         <span className={styles.typeLabel}>{t('lesson.typeLabel')}</span>
@@ -98,13 +98,13 @@ function takeKeys(field: HTMLInputElement | null): void {
 /** Shows the previous step's goal with a check mark. */
 export function Reached({ state: { lesson, at, isElse } }: { readonly state: LessonState }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const goal = lesson.steps[at - 1]?.task;
   if (goal === undefined || isElse) return null;
   return (
     <span className={styles.goal} data-reached>
       <SquareCheck size={16} aria-hidden />
-      <span className="visually-hidden">{t('lesson.reached')}</span> {say(goal)}
+      <span className="visually-hidden">{t('lesson.reached')}</span> {localize(goal)}
     </span>
   );
 }

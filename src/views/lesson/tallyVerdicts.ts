@@ -34,9 +34,9 @@ export function withVerdict(known: Verdicts, state: LessonState): Verdicts {
   const { lesson, at, facts, phase, first } = state;
   if (phase !== 'told' || first !== null || lesson.steps[at]?.reveals !== true) return known;
   const place = predictionBefore(lesson, at);
-  const truth = correctOptionOf(state, facts);
-  if (truth === undefined || !claimsOf(lesson).includes(place)) return known;
-  const isTrue = truth === lesson.steps[place]?.bet?.options[0];
+  const correct = correctOptionOf(state, facts);
+  if (correct === undefined || !claimsOf(lesson).includes(place)) return known;
+  const isTrue = correct === lesson.steps[place]?.bet?.options[0];
   return { ...known, [place]: isTrue ? 'true' : 'false' };
 }
 

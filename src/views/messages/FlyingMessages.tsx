@@ -16,17 +16,17 @@ const SHOWN_MAX = 100;
 export function FlyingMessages({ words }: { readonly words: MessageWords }) {
   const t = useT();
   const filter = useMessageFilter();
-  const flying = useFlying();
+  const inFlight = useFlying();
   useEffect(() => onFrame(sampleFlying), []);
   const isLive = useRun((run) => run.isLive);
-  const messages = flying.messages.filter((message) => isListed(message, filter));
+  const messages = inFlight.messages.filter((message) => isListed(message, filter));
   const more = messages.length - SHOWN_MAX;
   return (
     <div className={styles.flying}>
       <h2 className={styles.title}>{t('messages.flying')}</h2>
       {messages.length === 0 && (
         <p className={styles.note}>
-          {flying.isTooFast
+          {inFlight.isTooFast
             ? t(isLive ? 'messages.tooFastLive' : 'messages.tooFast')
             : t('messages.noneFlying')}
         </p>
@@ -37,7 +37,7 @@ export function FlyingMessages({ words }: { readonly words: MessageWords }) {
             key={at}
             message={message}
             words={words}
-            isNext={flying.hasNext && message === flying.messages[0]}
+            isNext={inFlight.hasNext && message === inFlight.messages[0]}
             isReachable={at === 0}
           />
         ))}

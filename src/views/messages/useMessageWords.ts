@@ -23,13 +23,13 @@ export function useMessageWords(): MessageWords {
     return {
       nameOf,
       kindOf: ({ kind, about, event }) => {
-        const doubted = about < 0 ? null : nameOf(about);
+        const suspect = about < 0 ? null : nameOf(about);
         // Name both message types, because the trace event does not record whether the heartbeat
         // was a PING or a PONG.
-        const isEither = event !== null && kind === PacketKind.ping && doubted !== null;
+        const isEither = event !== null && kind === PacketKind.ping && suspect !== null;
         return isEither
-          ? t('stage.packetDoubts', { name: 'PING / PONG', about: doubted })
-          : packetName(t, kind, doubted);
+          ? t('stage.packetDoubts', { name: 'PING / PONG', about: suspect })
+          : packetName(t, kind, suspect);
       },
       saysOf: ({ says, event }) => {
         const [sentence, count] = [wordSays(t, says), event?.alike?.length ?? 0];

@@ -23,9 +23,9 @@ export function CurrentMaster() {
   const hasMaster = (shard: number | undefined): boolean =>
     nodes.some((one, node) => isMasterUp(one) && cards[node]?.shard === shard);
   const failed = nodes.findIndex((one, node) => one.isMaster && !hasMaster(cards[node]?.shard));
-  const heir = failed < 0 ? -1 : syncedReplicaOf(nodes, failed);
+  const successor = failed < 0 ? -1 : syncedReplicaOf(nodes, failed);
   const urgency = (node: number): number =>
-    node === failed ? 3 : node === heir ? 2 : Number(nodes[node]?.isMaster);
+    node === failed ? 3 : node === successor ? 2 : Number(nodes[node]?.isMaster);
   const shown = [...nodes.keys()]
     .toSorted((a, b) => urgency(b) - urgency(a))
     .slice(0, CARDS_MAX)
@@ -39,11 +39,11 @@ export function CurrentMaster() {
     >
       <RoleCards cards={shown.map((node) => cardOf(t, node, nodes[node] as NodeFacts, nameOf))} />
       <p className={styles.promote}>
-        {heir < 0 ? (
+        {successor < 0 ? (
           t('overview.howToPromote', { command: PROMOTE })
         ) : (
-          <Button onClick={() => void typeAt(heir, PROMOTE)}>
-            {t('overview.promote', { name: nameOf(heir), command: PROMOTE })}
+          <Button onClick={() => void typeAt(successor, PROMOTE)}>
+            {t('overview.promote', { name: nameOf(successor), command: PROMOTE })}
           </Button>
         )}
       </p>

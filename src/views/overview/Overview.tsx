@@ -11,16 +11,16 @@ import styles from './Overview.module.css';
  * replication lag charts.
  */
 export function Overview() {
-  const [isNarrow, isCrowd] = [useIsNarrow(), useIsLargeCluster()];
+  const [isNarrow, isLarge] = [useIsNarrow(), useIsLargeCluster()];
   return (
     <div className={styles.overview}>
       <div className={styles.left}>
-        <div className={styles.topology} data-crowd={isCrowd || undefined}>
+        <div className={styles.topology} data-crowd={isLarge || undefined}>
           <Topology />
         </div>
         <div className={styles.foot}>
           {!isNarrow && <FaultPalette />}
-          {!isCrowd && <TopologyKey />}
+          {!isLarge && <TopologyKey />}
         </div>
       </div>
       <div className={styles.charts}>

@@ -57,7 +57,7 @@ export function ReplicationLag() {
               ))}
             </svg>
             <span className={styles.value} data-state={row.state}>
-              <LiveText subscribe={onTick} everyMs={0} read={() => sayLag(t, row)} />
+              <LiveText subscribe={onTick} everyMs={0} read={() => describeLag(t, row)} />
             </span>
           </Fragment>
         ))}
@@ -76,7 +76,7 @@ function secondsAgo(t: T) {
   return { domain: [-all, 0] as const, ticks };
 }
 
-function sayLag(t: T, { state, replica }: ShownRow): string {
+function describeLag(t: T, { state, replica }: ShownRow): string {
   if (state === 'connected') return describeBytes(t, shownLag(replica));
   if (state !== 'fullSync') return t(`overview.link_${state}`);
   const followers = runStore.getState().summary?.streams.flatMap(({ replicas }) => replicas);

@@ -2,12 +2,12 @@ import { useT, type T } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useSummarized } from '../useSummarized.ts';
 import { Chart } from '../Chart.tsx';
-import { readOpinions, type SentinelReport, type OpinionState } from './readOpinions.ts';
+import { readSentinelReports, type SentinelReport, type ReportedState } from './readOpinions.ts';
 import { RoleCards, type RoleCard } from './RoleCards.tsx';
 
 type NameOf = (node: number) => string;
 
-const LOOKS: Readonly<Record<OpinionState, RoleCard['look']>> = {
+const LOOKS: Readonly<Record<ReportedState, RoleCard['look']>> = {
   absent: 'empty',
   up: 'master',
   reconfiguring: 'master',
@@ -28,7 +28,7 @@ const NOTES = ['overview.noneNamed', 'overview.agreed'] as const;
 /** Shows which node each Sentinel considers the master. */
 export function SentinelMasters() {
   const [t, nameOf] = [useT(), useNameOf()];
-  const opinions = useSummarized(readOpinions);
+  const opinions = useSummarized(readSentinelReports);
   const all = opinions?.all ?? [];
   const named = [...new Set(all.flatMap(({ master }) => (master < 0 ? [] : master)))];
   const about = { name: opinions?.name, master: nameOf(named[0] ?? -1) };
@@ -44,7 +44,7 @@ export function SentinelMasters() {
   );
 }
 
-function titleOf(count: number, state: OpinionState) {
+function titleOf(count: number, state: ReportedState) {
   if (count > 1) return 'overview.manySay';
   if (state === 'electing') return 'overview.candidateSays';
   return state === 'promoting' || state === 'reconfiguring'

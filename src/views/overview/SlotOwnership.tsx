@@ -181,13 +181,14 @@ function paled(ranges: readonly SlotRange[]): readonly BarSegment[] {
 function emphasized(segments: readonly SlotSegment[]): readonly BarSegment[] {
   // If no slots are served, the whole cluster is down and every master rejects writes, so treat
   // `rejected` as the normal state and do not highlight it.
-  const usual = segments.some(({ state }) => state === 'served') ? 'served' : 'rejected';
-  const isUsual = ({ state, previous }: SlotSegment): boolean => state === usual && previous < 0;
+  const typical = segments.some(({ state }) => state === 'served') ? 'served' : 'rejected';
+  const isDefault = ({ state, previous }: SlotSegment): boolean =>
+    state === typical && previous < 0;
   if (segments.length > NAMED_SEGMENTS_MAX)
     return joinRanges(
-      segments.map((one): BarSegment => ({ ...one, look: isUsual(one) ? 'healthy' : one.state })),
+      segments.map((one): BarSegment => ({ ...one, look: isDefault(one) ? 'healthy' : one.state })),
       (a, b) => a.look === 'healthy' && b.look === 'healthy',
     );
-  const recedes = segments.length > BOLD_SEGMENTS_MAX && !segments.every(isUsual);
-  return segments.map((one) => ({ ...one, look: recedes && isUsual(one) ? 'pale' : one.state }));
+  const recedes = segments.length > BOLD_SEGMENTS_MAX && !segments.every(isDefault);
+  return segments.map((one) => ({ ...one, look: recedes && isDefault(one) ? 'pale' : one.state }));
 }

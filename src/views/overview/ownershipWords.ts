@@ -43,11 +43,11 @@ export function findingsOf(
     const about = { slots: describeSlots(t, group), names: firstNames(t, [...nodes], nameOf) };
     return [{ tone, text: t(`overview.finding_${tone}`, about) }];
   });
-  const found = [...troubles, ...sayMoved(t, segments, nameOf)];
-  return found.length > 0 ? found : [sayShares(t, segments)];
+  const found = [...troubles, ...describeMoved(t, segments, nameOf)];
+  return found.length > 0 ? found : [describeShares(t, segments)];
 }
 
-function sayMoved(t: T, segments: readonly SlotSegment[], nameOf: NameOf): readonly Finding[] {
+function describeMoved(t: T, segments: readonly SlotSegment[], nameOf: NameOf): readonly Finding[] {
   const moved = segments.filter(({ previous, owner }) => previous >= 0 && owner >= 0);
   if (moved.length === 0) return [];
   const namesOf = (side: 'previous' | 'owner'): string =>
@@ -56,7 +56,7 @@ function sayMoved(t: T, segments: readonly SlotSegment[], nameOf: NameOf): reado
   return [{ tone: 'moved', text: t('overview.finding_moved', about) }];
 }
 
-function sayShares(t: T, segments: readonly SlotSegment[]): Finding {
+function describeShares(t: T, segments: readonly SlotSegment[]): Finding {
   const shares = new Map<number, number>();
   for (const one of segments)
     shares.set(one.owner, (shares.get(one.owner) ?? 0) + countSlots([one]));

@@ -23,7 +23,7 @@ const STATES = [
   'electing',
   'promoting',
 ] as const;
-export type OpinionState = (typeof STATES)[number];
+export type ReportedState = (typeof STATES)[number];
 
 export interface SentinelReport {
   /**
@@ -33,20 +33,23 @@ export interface SentinelReport {
   readonly sentinels: readonly number[];
   /** The node to which these Sentinels direct clients, or -1 if there is none. */
   readonly master: number;
-  readonly state: OpinionState;
+  readonly state: ReportedState;
   /** Whether another Sentinel has a newer configuration with a different master. */
   readonly isOutdated: boolean;
 }
 
-export interface Opinions {
+export interface SentinelReports {
   /** The Sentinels' name for the master. */
   readonly name: string;
   readonly all: readonly SentinelReport[];
 }
 
-const SINGLE_OPINIONS_MAX = 4;
+const SINGLE_REPORTS_MAX = 4;
 
-export function readOpinions(summary: RunSummary, nodes: readonly NodeFacts[]): Opinions {
+export function readSentinelReports(
+  summary: RunSummary,
+  nodes: readonly NodeFacts[],
+): SentinelReports {
   const running = summary.sentinels.filter(({ node }) => !isOut(nodes[node]?.state ?? 0));
   const urgency = (view: SentinelView): number => STATES.indexOf(stateOf(view, nodes));
   const [worst] = running.toSorted(
@@ -65,11 +68,11 @@ export function readOpinions(summary: RunSummary, nodes: readonly NodeFacts[]): 
   });
   return {
     name: worst?.name ?? '',
-    all: single.length > SINGLE_OPINIONS_MAX ? grouped(single) : single,
+    all: single.length > SINGLE_REPORTS_MAX ? grouped(single) : single,
   };
 }
 
-function stateOf(view: SentinelView, nodes: readonly NodeFacts[]): OpinionState {
+function stateOf(view: SentinelView, nodes: readonly NodeFacts[]): ReportedState {
   const { step, address } = view;
   if (view.tiltUntilUs >= 0) return 'tilt';
   if (step === 'reconf_slaves' || step === 'update_config') return 'reconfiguring';

@@ -41,7 +41,7 @@ export function ClientFixes({
       <ul>
         {asked.map((one, at) => (
           <li key={`${one.node} ${one.follows}`} className={styles.asked}>
-            <strong>{sayWay(one, at === 0, t)}</strong>
+            <strong>{describeClientMode(one, at === 0, t)}</strong>
             <div className={styles.share} aria-hidden>
               <i style={{ width: `${(one.answered / one.sent) * 100}%` }} />
             </div>
@@ -54,7 +54,7 @@ export function ClientFixes({
   );
 }
 
-function sayWay({ node, follows }: ClientProbeResult, isAsNow: boolean, t: T): string {
+function describeClientMode({ node, follows }: ClientProbeResult, isAsNow: boolean, t: T): string {
   if (follows) return t('proof.askFollowing');
   return t(isAsNow ? 'proof.askAsNow' : 'proof.askOther', { node: nameOf(node) });
 }

@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import type { Cause } from '../../protocol/Diagnosis.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
-import { describeDiagnosis, sayElement } from '../diagnosisWords.ts';
+import { describeDiagnosis, describeFactor } from '../diagnosisWords.ts';
 import { WhatIfColumn, TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
 import { TimeoutComparison } from './TimeoutComparison.tsx';
 import { ClientFixes } from './ClientFixes.tsx';
@@ -15,14 +15,16 @@ import { SearchProgress } from './SearchProgress.tsx';
 export function DiagnosisView() {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
-  if (diagnosis === null || diagnosis.harm === null) return null;
-  const { harm, cause, asked } = diagnosis;
+  if (diagnosis === null || diagnosis.symptom === null) return null;
+  const { symptom, cause, asked } = diagnosis;
   const [named] = cause?.named ?? [];
   return (
     <WhatIfColumn title={t('proof.tab')} sentence={describeDiagnosis(diagnosis, nameOf, t)}>
-      {harm.kind === 'unserved' && (
+      {symptom.kind === 'unserved' && (
         <TriedNote>
-          {harm.answer === '' ? t('proof.silence') : t('proof.answer', { answer: harm.answer })}
+          {symptom.answer === ''
+            ? t('proof.silence')
+            : t('proof.answer', { answer: symptom.answer })}
         </TriedNote>
       )}
       {named?.kind === 'impatience' && <TimeoutComparison {...named} />}
@@ -51,7 +53,7 @@ function Chain({ cause }: { readonly cause: Cause }) {
         {cause.chain.map((element) => (
           <li key={JSON.stringify(element)}>
             <time>{'atUs' in element ? formatClock(element.atUs) : ''}</time>
-            {sayElement(element, nameOf, t)}
+            {describeFactor(element, nameOf, t)}
           </li>
         ))}
       </ol>

@@ -1,7 +1,7 @@
 import { useT, type T } from '../../i18n/useT.ts';
 import { OBSERVATION_US, type Diagnosis, type RemedyResult } from '../../protocol/Diagnosis.ts';
 import { nameOf } from '../../store/nodeNames.ts';
-import { describeOutcome, sayRemedy } from '../diagnosisWords.ts';
+import { describeOutcome, describeRemedy } from '../diagnosisWords.ts';
 import { RemedyButton } from '../RemedyButton.tsx';
 import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
 
@@ -24,7 +24,7 @@ export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
 function helpfulRow(trial: RemedyResult, t: T): WhatIfRow {
   const { remedy, costs, atRisk } = trial;
   return {
-    name: sayRemedy(remedy, nameOf, t),
+    name: describeRemedy(remedy, nameOf, t),
     future: trial,
     outcome: describeOutcome(trial, t),
     isBad: costs + atRisk > 0,
@@ -39,15 +39,15 @@ function helpfulRow(trial: RemedyResult, t: T): WhatIfRow {
 function uselessRow(trial: RemedyResult, t: T): WhatIfRow {
   const { remedy, costs, endangers, servedAfterUs, refusal } = trial;
   const left = t(servedAfterUs < 0 ? 'proof.notServed' : 'proof.noHelp');
-  const harms = [
+  const losses = [
     ...(costs > 0 ? [t('proof.lostCount', { count: costs })] : []),
     ...(endangers > 0 ? [t('proof.atRiskCount', { count: endangers })] : []),
   ];
   return {
-    name: sayRemedy(remedy, nameOf, t),
+    name: describeRemedy(remedy, nameOf, t),
     future: trial,
-    outcome: harms.join(' · ') || left,
-    isBad: harms.length > 0,
+    outcome: losses.join(' · ') || left,
+    isBad: losses.length > 0,
     hint: refusal && t('proof.refusal', { text: refusal }),
   };
 }

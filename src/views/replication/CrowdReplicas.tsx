@@ -1,4 +1,4 @@
-import { CrowdNodes } from '../../charts/crowd/CrowdNodes.ts';
+import { NodeFields } from '../../charts/crowd/CrowdNodes.ts';
 import {
   BEHIND_US,
   REPLICA_STATES,
@@ -9,7 +9,7 @@ import { useT } from '../../i18n/useT.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import { frames } from '../../store/link/link.ts';
 import { useRun } from '../../store/run.ts';
-import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
+import { useLargeCluster, useClusterStatus } from '../crowd/crowdNow.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import { SiteTable } from '../crowd/SiteTable.tsx';
 
@@ -25,25 +25,25 @@ const AGAIN_US = 250_000;
  * Counts a large cluster's replicas by site, and lists each replica that is out of sync and each
  * master without a replica.
  */
-export function CrowdReplicas() {
+export function LargeReplicas() {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useClusterStatus()];
+  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
   useRun(({ transport }) => Math.floor(transport.nowUs / AGAIN_US));
   const fields = frames.latest?.nodes;
-  if (crowd === null || standing === null || fields === undefined) return null;
-  const nodes = new CrowdNodes(fields, crowd.cards.length);
-  const { replicas, alone } = groupReplicas(nodes, standing);
+  if (cluster === null || status === null || fields === undefined) return null;
+  const nodes = new NodeFields(fields, cluster.cards.length);
+  const { replicas, alone } = groupReplicas(nodes, status);
   const lagOf = (node: number): string => formatDuration(nodes.read(node, NodeField.lagUs));
   const seconds = BEHIND_US / 1_000_000;
   return (
     <div>
       <SiteTable
-        crowd={crowd}
+        cluster={cluster}
         caption={t('replication.bySite')}
         columns={REPLICA_STATES.map((state) => t(`replication.copy_${state}`, { seconds }))}
         cellsOf={({ index }) =>
           REPLICA_STATES.map(
-            (state) => replicas[state].filter((node) => crowd.siteOf[node] === index).length,
+            (state) => replicas[state].filter((node) => cluster.siteOf[node] === index).length,
           )
         }
       />

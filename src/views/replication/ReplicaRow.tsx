@@ -37,7 +37,7 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
   const isDead = facts.state !== ProcessState.up;
   const read = (field: number): number => frames.latest?.nodes[node * NodeField.size + field] ?? 0;
   // Show a dash for an exited process, which has no offset. A lag of 0 would look healthy.
-  const say = (field: number, format: (value: number) => string): string =>
+  const formatField = (field: number, format: (value: number) => string): string =>
     ENDED.includes(facts.state) ? '–' : format(read(field));
   const chart = <LagChart node={node} hue={hue} isDead={isDead} />;
   return (
@@ -50,10 +50,10 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
           </button>
         </th>
         <td className={styles.number}>
-          <LiveText subscribe={onTick} read={() => say(NodeField.lagBytes, formatBytes)} />
+          <LiveText subscribe={onTick} read={() => formatField(NodeField.lagBytes, formatBytes)} />
         </td>
         <td className={styles.number}>
-          <LiveText subscribe={onTick} read={() => say(NodeField.lagUs, formatDuration)} />
+          <LiveText subscribe={onTick} read={() => formatField(NodeField.lagUs, formatDuration)} />
         </td>
         <td>
           <LinkState link={facts.replLink} isDead={isDead} />
@@ -62,7 +62,10 @@ export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
           <>
             <td>{master ?? '–'}</td>
             <td className={styles.number}>
-              <LiveText subscribe={onTick} read={() => say(NodeField.replOffset, formatInteger)} />
+              <LiveText
+                subscribe={onTick}
+                read={() => formatField(NodeField.replOffset, formatInteger)}
+              />
             </td>
             <td className={styles.chart}>{chart}</td>
           </>

@@ -23,8 +23,8 @@ import { ReplicaRow } from './ReplicaRow.tsx';
 import styles from './Replication.module.css';
 import { StreamSection } from './StreamSection.tsx';
 
-const CrowdReplicas = lazyComponent(() =>
-  import('./CrowdReplicas.tsx').then((part) => part.CrowdReplicas),
+const LargeReplicas = lazyComponent(() =>
+  import('./CrowdReplicas.tsx').then((part) => part.LargeReplicas),
 );
 
 /**
@@ -38,21 +38,21 @@ export function Replication() {
   const shards = useRun((run) => run.summary?.shards) ?? [];
   const selected = useSelection((selection) => selection.node ?? -1);
   const isCluster = useRun(isClusterRun);
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   const hasReplicas = facts.some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
   if (facts.length === 0) return <EmptyState>{t('replication.waiting')}</EmptyState>;
   if (!hasReplicas) return <EmptyState>{t('replication.empty')}</EmptyState>;
-  const shown = isCrowd ? shards.filter(({ nodes }) => nodes.includes(selected)) : shards;
+  const shown = isLarge ? shards.filter(({ nodes }) => nodes.includes(selected)) : shards;
   return (
     <section className={styles.replication} aria-label={t('replication.title')}>
-      {isCrowd && <CrowdReplicas />}
+      {isLarge && <LargeReplicas />}
       {shown.length === 0 ? (
         <p className={styles.hint}>{t('replication.chooseShard')}</p>
       ) : (
         <ShardTable groups={shown.map((shard) => groupReplicas(shard, facts, isCluster))} />
       )}
-      {!isCrowd && <StreamSection />}
-      {isCrowd && shown[0] !== undefined && <StreamSection shard={shown[0]} />}
+      {!isLarge && <StreamSection />}
+      {isLarge && shown[0] !== undefined && <StreamSection shard={shown[0]} />}
     </section>
   );
 }

@@ -34,7 +34,7 @@ export function StreamSection({ shard }: StreamSectionProps) {
   const stream = chooseStream(offered, selected);
   if (stream === undefined) return null;
   const master = nameOf(stream.master);
-  const judged = stream.replicas.filter(({ verdict }) => verdict !== null);
+  const evaluated = stream.replicas.filter(({ verdict }) => verdict !== null);
   const isNone = stream.secondOffset < 0;
   return (
     <section
@@ -58,13 +58,13 @@ export function StreamSection({ shard }: StreamSectionProps) {
           )}
         </p>
         <ul className={styles.verdicts}>
-          {judged.map(({ node, verdict, sync }) => (
+          {evaluated.map(({ node, verdict, sync }) => (
             <li key={node} data-running={(sync !== null && sync.onlineAtUs < 0) || undefined}>
               {verdict !== null && verdictWords(verdict, nameOf(node), master, t)}
             </li>
           ))}
         </ul>
-        {judged.map((follower) => (
+        {evaluated.map((follower) => (
           <LargerBacklog key={follower.node} follower={follower} name={nameOf(follower.node)} />
         ))}
         <OriginalBacklog />

@@ -18,13 +18,13 @@ import { WorstList } from './WorstList.tsx';
  * Shows an experiment's results: the summary, a chart for each relevant metric, and the worst-case
  * findings. It updates as runs finish.
  */
-export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
+export function Answer({ experiment }: { readonly experiment: Experiment }) {
   const t = useT();
   useManyRuns((state) => state.version);
-  const isChanged = useManyRuns(({ question }) => question !== inquiry.many.question);
+  const isChanged = useManyRuns(({ question }) => question !== experiment.many.question);
   const isPlaying = useManyRuns((state) => state.isPlaying);
-  const { many, search } = inquiry;
-  const [verdict, ...reasons] = describeAnswer(t, inquiry);
+  const { many, search } = experiment;
+  const [verdict, ...reasons] = describeAnswer(t, experiment);
   const runs = runCount(many.question);
   const caption = captionOf(t, many.question);
   const charts = chartsOf(many);
@@ -36,7 +36,7 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
           className={styles.sentence}
           aria-live="polite"
           data-testid="verdict"
-          aria-busy={!isAnswered(inquiry)}
+          aria-busy={!isAnswered(experiment)}
         >
           {verdict !== undefined && many.done < runs && (
             <span className={styles.soFar}>
@@ -52,7 +52,7 @@ export function Answer({ inquiry }: { readonly inquiry: Experiment }) {
       {verdict === undefined && !isPlaying && runs > 0 && (
         <p className={styles.sentence}>{t('runs.stoppedEarly')}</p>
       )}
-      <MoreSeeds inquiry={inquiry} />
+      <MoreSeeds experiment={experiment} />
       <p className={styles.basis} data-testid="basis">
         {describeBasis(t, many.question).join(' ')}
       </p>

@@ -55,8 +55,8 @@ export function MetricChart({ many, inCase, figure, caption }: ChartProps) {
     top: axisTop(all),
     hasBeyond: all.includes(Infinity),
   };
-  const said = describeCase(t, question.cases[inCase], question);
-  const title = t('runs.chartTitle', { figure: t(`runs.figure_${figure}`), case: said });
+  const caseText = describeCase(t, question.cases[inCase], question);
+  const title = t('runs.chartTitle', { figure: t(`runs.figure_${figure}`), case: caseText });
   const whole = (choice: number, { seed }: PlayedRun): WholeRun | null =>
     many.runOf(choice, inCase, seed);
   return (

@@ -13,10 +13,10 @@ const SECONDS_MAX = 90;
  * Offers to rerun a built-in experiment with its full number of seeds, with a time estimate based
  * on the runs just finished.
  */
-export function MoreSeeds({ inquiry }: { readonly inquiry: Experiment }) {
+export function MoreSeeds({ experiment }: { readonly experiment: Experiment }) {
   const t = useT();
   const { question, fullSeeds, elapsedMs } = useManyRuns((state) => state);
-  if (question !== inquiry.many.question || !isAnswered(inquiry)) return null;
+  if (question !== experiment.many.question || !isAnswered(experiment)) return null;
   const runs = runCount({ ...question, seeds: fullSeeds });
   if (runs <= runCount(question)) return null;
   const seconds = Math.ceil((elapsedMs * fullSeeds) / question.seeds / 1_000);

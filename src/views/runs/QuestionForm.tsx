@@ -22,10 +22,10 @@ import { ChoiceFields } from './ChoiceFields.tsx';
 import { RequirementFields } from './RequirementFields.tsx';
 import { NumberInput, Part, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
-import { sayError } from './describeRun.ts';
+import { describeError } from './describeRun.ts';
 import { SiteFields } from './SiteFields.tsx';
 
-const USUAL_SEEDS = [20, 100, 1_000];
+const DEFAULT_SEEDS = [20, 100, 1_000];
 
 /** The form that defines an experiment. On a phone, it is collapsed above the results. */
 export function QuestionForm({ question }: FieldsProps) {
@@ -103,7 +103,7 @@ function SeedFields({ question }: FieldsProps) {
   return (
     <Part title={t('runs.often')}>
       <div className={styles.line}>
-        {USUAL_SEEDS.map((seeds) => (
+        {DEFAULT_SEEDS.map((seeds) => (
           <button
             key={seeds}
             type="button"
@@ -140,22 +140,26 @@ function SeedFields({ question }: FieldsProps) {
 
 function RunButton({ question }: FieldsProps) {
   const t = useT();
-  const { inquiry, isPlaying, error } = useManyRuns((state) => state);
+  const { experiment, isPlaying, error } = useManyRuns((state) => state);
   const refusal = useMemo(() => refusalOf(question), [question]);
   const runs = runCount(question);
-  const isAsked = inquiry?.many.question === question;
-  const isOver = isAsked && isAnswered(inquiry);
+  const isAsked = experiment?.many.question === question;
+  const isOver = isAsked && isAnswered(experiment);
   const problem = refusal ?? error;
   const isEmpty = runs === 0 && question.worst === 0;
-  const whyNot = refusal ? sayError(refusal, question) : isEmpty ? t('runs.nothingHappens') : null;
+  const whyNot = refusal
+    ? describeError(refusal, question)
+    : isEmpty
+      ? t('runs.nothingHappens')
+      : null;
   const begin = runs === 0 ? t('runs.runSearch') : t('runs.run', { runs: formatInteger(runs) });
-  const all = inquiry === null ? 0 : runCount(inquiry.many.question);
-  const done = inquiry?.many.done ?? 0;
+  const all = experiment === null ? 0 : runCount(experiment.many.question);
+  const done = experiment?.many.done ?? 0;
   return (
     <div className={styles.go}>
       {(problem ?? whyNot) !== null && (
         <p role="alert" className={styles.wrong}>
-          {problem ? sayError(problem, question) : whyNot}
+          {problem ? describeError(problem, question) : whyNot}
         </p>
       )}
       {isPlaying && isAsked ? (

@@ -14,9 +14,9 @@ import styles from './Runs.module.css';
 export function RunsButton() {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
-  const percent = useManyRuns(({ inquiry, isPlaying }) => {
-    const runs = isPlaying && inquiry !== null ? runCount(inquiry.many.question) : 0;
-    return runs === 0 ? null : Math.floor((100 * (inquiry?.many.done ?? 0)) / runs);
+  const percent = useManyRuns(({ experiment, isPlaying }) => {
+    const runs = isPlaying && experiment !== null ? runCount(experiment.many.question) : 0;
+    return runs === 0 ? null : Math.floor((100 * (experiment?.many.done ?? 0)) / runs);
   });
   if (isLive) return null;
   return (

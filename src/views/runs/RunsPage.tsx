@@ -32,7 +32,7 @@ export function RunsPage() {
 
 function OpenPage({ question }: { readonly question: Question }) {
   const t = useT();
-  const inquiry = useManyRuns((state) => state.inquiry);
+  const experiment = useManyRuns((state) => state.experiment);
   const answer = useRef<HTMLDivElement>(null);
   usePausedRun();
   const bar = (
@@ -44,13 +44,13 @@ function OpenPage({ question }: { readonly question: Question }) {
       </Button>
       <Button onClick={() => saveQuestionFile(question)}>{t('runs.saveFile')}</Button>
       <Button onClick={chooseRunFile}>{t('runs.openFile')}</Button>
-      {inquiry && (
+      {experiment && (
         <SaveChart
           name="many-runs"
           title={t('runs.answer')}
           chart={answer}
-          rows={() => experimentRows(inquiry)}
-          caption={captionOf(t, inquiry.many.question)}
+          rows={() => experimentRows(experiment)}
+          caption={captionOf(t, experiment.many.question)}
         />
       )}
     </>
@@ -65,7 +65,9 @@ function OpenPage({ question }: { readonly question: Question }) {
       <div className={styles.both}>
         <QuestionForm question={question} />
         <section className={styles.right} aria-label={t('runs.answer')}>
-          <div ref={answer}>{inquiry === null ? <Topics /> : <Answer inquiry={inquiry} />}</div>
+          <div ref={answer}>
+            {experiment === null ? <Topics /> : <Answer experiment={experiment} />}
+          </div>
         </section>
       </div>
     </WholePage>
@@ -94,7 +96,7 @@ function usePausedRun(): void {
 
 function Played() {
   const t = useT();
-  const runs = useManyRuns(({ inquiry }) => (inquiry === null ? 0 : runsPlayed(inquiry)));
+  const runs = useManyRuns(({ experiment }) => (experiment === null ? 0 : runsPlayed(experiment)));
   const seconds = useManyRuns(({ elapsedMs }) => Math.round(elapsedMs / 1_000));
   return (
     runs > 0 && (

@@ -15,8 +15,8 @@ import { SaveChart } from '../SaveChart.tsx';
 import styles from './Answer.module.css';
 import {
   captionOf,
-  sayChoice,
-  sayRow,
+  describeChoice,
+  describeSequence,
   formatDistribution,
   formatDistributionInline,
 } from './describeQuestion.ts';
@@ -60,7 +60,7 @@ export function WorstList({ search, question }: WorstListProps) {
       </figcaption>
       <ol>
         {findings.map((finding, index) => {
-          const row = sayRow(t, finding.row);
+          const row = describeSequence(t, finding.row);
           return (
             <li key={index}>
               <Loss name={row} losses={finding} top={top} />
@@ -82,9 +82,9 @@ export function WorstList({ search, question }: WorstListProps) {
       </ol>
       <h3>{t('runs.cures')}</h3>
       <ul>
-        {cures.map((cure) => (
-          <li key={cure.settings}>
-            <Loss name={sayChoice(t, cure.settings)} losses={cure} top={top} />
+        {cures.map((mitigation) => (
+          <li key={mitigation.settings}>
+            <Loss name={describeChoice(t, mitigation.settings)} losses={mitigation} top={top} />
           </li>
         ))}
       </ul>

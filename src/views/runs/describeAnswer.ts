@@ -14,7 +14,12 @@ import {
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import { SEARCH_SEEDS, type WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
 import { describeProblems } from './describeProblems.ts';
-import { describeCase, sayChoice, sayRow, sayWithUnit } from './describeQuestion.ts';
+import {
+  describeCase,
+  describeChoice,
+  describeSequence,
+  formatWithUnit,
+} from './describeQuestion.ts';
 
 interface ReportedMetric {
   readonly inCase: number;
@@ -65,14 +70,19 @@ function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const isLed = must.length === 0 || figure === 'moving';
   return [
     ...(isLed ? [describeMedians(t, many, { inCase: 0, figure, runs }, valid)] : []),
-    ...(must.length > 0 ? sayVerdict(t, many, verdict, runs) : []),
+    ...(must.length > 0 ? describeRequirements(t, many, verdict, runs) : []),
   ];
 }
 
-function sayVerdict(t: T, many: ManyRuns, verdict: Verdict, runs: number): readonly string[] {
+function describeRequirements(
+  t: T,
+  many: ManyRuns,
+  verdict: Verdict,
+  runs: number,
+): readonly string[] {
   const { question } = many;
   const { judged, holding, invalid } = verdict;
-  const names = question.choices.map((choice) => sayChoice(t, choice));
+  const names = question.choices.map((choice) => describeChoice(t, choice));
   const choices = holding.map((choice) => names[choice]).join(t('runs.or'));
   const isAlone = names.length === 1;
   const head =
@@ -89,7 +99,7 @@ function sayVerdict(t: T, many: ManyRuns, verdict: Verdict, runs: number): reado
     const { spread, within } = broken;
     return t(isAlone ? 'runs.brokenAlone' : 'runs.broken', {
       choice: names[choice],
-      what: sayBroken(t, broken),
+      what: describeViolation(t, broken),
       over: spread.runs - within,
       runs: spread.runs,
       count: spread.runs,
@@ -114,11 +124,11 @@ function describeMedian(
 ): string {
   if (METRICS[figure].unit === 'runs' || median <= atMost) return '';
   if (median === Infinity) return t('runs.brokenNever', { count: runs });
-  return t('runs.brokenMedian', { median: sayWithUnit(t, figure, median), count: runs });
+  return t('runs.brokenMedian', { median: formatWithUnit(t, figure, median), count: runs });
 }
 
-function sayBroken(t: T, judged: RequirementResult): string {
-  const { figure, atMost: bound, atRiskRuns, spread, within } = judged;
+function describeViolation(t: T, result: RequirementResult): string {
+  const { figure, atMost: bound, atRiskRuns, spread, within } = result;
   if (atRiskRuns === spread.runs - within || (figure === 'atRisk' && bound < 1))
     return t('runs.broken_atRisk');
   if (atRiskRuns > 0)
@@ -142,8 +152,8 @@ function describeMedians(
   const medians = choices.map((index) => {
     const spread = distributionOf(many.values(index, inCase, figure));
     const value = isByRuns ? spread.some : spread.median;
-    const median = value === Infinity ? t('runs.toldNever') : sayWithUnit(t, figure, value);
-    const choice = sayChoice(t, question.choices[index] ?? '');
+    const median = value === Infinity ? t('runs.toldNever') : formatWithUnit(t, figure, value);
+    const choice = describeChoice(t, question.choices[index] ?? '');
     if (choices.length === 1 && (figure === 'unwritten' || question.choices.length === 1))
       return median;
     return t(choice === t('runs.asItIs') ? 'runs.toldAsItIs' : 'runs.toldChoice', {
@@ -172,7 +182,7 @@ function describeWorst(t: T, { findings, tried }: WorstSearch): string {
   const worst = findings?.[0];
   if (worst === undefined) return t('runs.worstNone', { tried });
   return t('runs.worstIs', {
-    row: sayRow(t, worst.row),
+    row: describeSequence(t, worst.row),
     lost: formatInteger(worst.lost.median),
     atRisk: formatInteger(worst.atRisk.median),
     seeds: SEARCH_SEEDS,

@@ -19,11 +19,11 @@ export function describeBasis(t: T, question: Question): readonly string[] {
     t('runs.basis', { deployment: describeDeployment(t, question) }),
     directives === '' ? t('runs.basisDefaults') : t('runs.basisDirectives', { directives }),
     ...(mbit > 0 ? [t('runs.basisBandwidth', { mbit })] : []),
-    ...sayLoad(t, question),
+    ...describeLoad(t, question),
   ];
 }
 
-function sayLoad(t: T, question: Question): readonly string[] {
+function describeLoad(t: T, question: Question): readonly string[] {
   const { clients, readPercent, valueBytes, keySpace, waitMs, replay } =
     deployedBy(question).workload;
   if (clients === 0) return [];

@@ -8,7 +8,7 @@ import type { Question } from '../../formats/questions/Question.ts';
 import { passwordsOf } from '../../formats/questions/redactQuestion.ts';
 import { redact } from '../../formats/redact.ts';
 import type { T } from '../../i18n/translate.ts';
-import { describeCase, sayChoice } from './describeQuestion.ts';
+import { describeCase, describeChoice } from './describeQuestion.ts';
 
 const LINE_CHARS = 70;
 
@@ -26,12 +26,12 @@ export function describeProblems(
     if (first !== undefined && group.length === question.choices.length) {
       const sum = (key: 'runs' | 'ofRuns'): number =>
         group.reduce((total, one) => total + one[key], 0);
-      return sayProblem(t, question, { ...first, runs: sum('runs'), ofRuns: sum('ofRuns') });
+      return describeProblem(t, question, { ...first, runs: sum('runs'), ofRuns: sum('ofRuns') });
     }
     return group.map((problem) =>
       t('runs.problemOfChoice', {
-        choice: sayChoice(t, question.choices[problem.choice] ?? ''),
-        problem: sayProblem(t, question, problem),
+        choice: describeChoice(t, question.choices[problem.choice] ?? ''),
+        problem: describeProblem(t, question, problem),
       }),
     );
   });
@@ -49,10 +49,10 @@ function groupsOf(problems: readonly Problem[]): readonly (readonly Problem[])[]
   return [...groups.values()];
 }
 
-function sayProblem(t: T, question: Question, problem: Problem): string {
+function describeProblem(t: T, question: Question, problem: Problem): string {
   const passwords = passwordsOf(question);
   const { kind, runs, ofRuns } = problem;
-  const said = t(`runs.problem_${kind}`, {
+  const sentence = t(`runs.problem_${kind}`, {
     line: shorten(redact(redact(problem.line), passwords), LINE_CHARS),
     why: redact(problem.text, passwords).replace(/\.$/, ''),
     runs: t('runs.problemRuns', { runs, count: ofRuns }),
@@ -61,7 +61,7 @@ function sayProblem(t: T, question: Question, problem: Problem): string {
   // An unnamed scenario is labelled with its fault lines, so labelling a one-line scenario would
   // repeat that line.
   const isNamed = one !== undefined && (one.name !== '' || one.faults.length > 1);
-  if (problem.line === '' || question.cases.length === 1 || !isNamed) return said;
+  if (problem.line === '' || question.cases.length === 1 || !isNamed) return sentence;
   const name = describeCase(t, one, question);
-  return t('runs.problemInCase', { problem: said, case: name });
+  return t('runs.problemInCase', { problem: sentence, case: name });
 }

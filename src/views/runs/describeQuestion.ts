@@ -40,7 +40,7 @@ export function describeDeployment(t: T, question: Question): string {
   return t('runs.deployedLoad', { deployment, rate });
 }
 
-export function sayChoice(t: T, choice: string): string {
+export function describeChoice(t: T, choice: string): string {
   return (
     shorten(
       splitSettings(redact(choice))
@@ -63,7 +63,7 @@ export function describeChoices(
   const first = settings[0]?.[0];
   const isOne =
     choices.length > 1 && settings.every((all) => all.length === 1 && all[0]?.name === first?.name);
-  if (!isOne) return [choices.map((choice) => sayChoice(t, choice)), ''];
+  if (!isOne) return [choices.map((choice) => describeChoice(t, choice)), ''];
   return [
     settings.map(([one]) => shorten(one?.value ?? '', LABEL_CHARS)),
     first?.text.split(' ')[0] ?? '',
@@ -82,10 +82,10 @@ export function describeCase(
   const faults = (shown?.faults ?? [])
     .map((line) => line.trim())
     .filter((line) => /^[^#]/.test(line));
-  const usual = kindOf(faults, deployed);
+  const typical = kindOf(faults, deployed);
   if (name !== '' || faults.length === 0) return name || t('runs.caseCalm');
-  return usual
-    ? t(`runs.case_${usual.kind}`, usual)
+  return typical
+    ? t(`runs.case_${typical.kind}`, typical)
     : `“${shorten(faults.join(', '), LABEL_CHARS)}”`;
 }
 
@@ -97,7 +97,7 @@ function formatValue(t: T, figure: MetricName, value: number): string {
   return value.toFixed(value < 1 ? 2 : 1);
 }
 
-export function sayWithUnit(t: T, figure: MetricName, value: number): string {
+export function formatWithUnit(t: T, figure: MetricName, value: number): string {
   const { unit } = METRICS[figure];
   const hasUnit = Number.isFinite(value) && (unit === 's' || unit === 'ms');
   return hasUnit ? `${formatValue(t, figure, value)} ${unit}` : formatValue(t, figure, value);
@@ -115,12 +115,12 @@ export function formatDistribution(
   const { runs, some, low, median, high, most } = spread;
   if (runs === 0) return ['', ''];
   if (METRICS[figure].unit === 'runs') return [formatInteger(some), t('runs.ofRuns', { runs })];
-  const say = (value: number): string => formatValue(t, figure, value);
+  const format = (value: number): string => formatValue(t, figure, value);
   // If the event is too rare to appear in the percentile range, mention it explicitly. Otherwise it
   // would seem that it never happened.
   if (high === 0 && most > 0)
-    return [say(median), t('runs.rarely', { some, runs, most: say(most) })];
-  return [say(median), say(low) === say(high) ? '' : `${say(low)}–${say(high)}`];
+    return [format(median), t('runs.rarely', { some, runs, most: format(most) })];
+  return [format(median), format(low) === format(high) ? '' : `${format(low)}–${format(high)}`];
 }
 
 /** Formats the median with its range in parentheses. */
@@ -132,14 +132,14 @@ export function withRange([median, range]: readonly [string, string]): string {
   return range === '' ? median : `${median} (${range})`;
 }
 
-export function sayRow(t: T, row: FaultSequence): string {
-  return row.reduce((said, { act, who, second }, at) => {
+export function describeSequence(t: T, row: FaultSequence): string {
+  return row.reduce((text, { act, who, second }, at) => {
     const [, site] = /^site (\d)$/.exec(who) ?? [];
     const fault = t(`runs.act_${act}`, {
       who: site === undefined ? who : t('runs.site', { site }),
     });
     const seconds = second - (row[at - 1]?.second ?? 0);
-    return at === 0 ? fault : t('runs.later', { row: said, seconds, act: fault });
+    return at === 0 ? fault : t('runs.later', { row: text, seconds, act: fault });
   }, '');
 }
 

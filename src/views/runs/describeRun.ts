@@ -33,7 +33,10 @@ export function describeLossReason({ reason }: RunMetrics): string {
   );
 }
 
-export function sayError({ code, params = {}, text }: RequestError, question: Question): string {
+export function describeError(
+  { code, params = {}, text }: RequestError,
+  question: Question,
+): string {
   const cause = translateCode(
     `runs.error_${code}`,
     params,
@@ -41,9 +44,9 @@ export function sayError({ code, params = {}, text }: RequestError, question: Qu
   );
   const line = params['inLine'];
   // The English text, which is used when there is no translation, already includes the input line.
-  const said =
+  const sentence =
     line === undefined || cause === text
       ? cause
       : translateCode('runs.errorInLine', { line, cause }, cause);
-  return redact(said, passwordsOf(question));
+  return redact(sentence, passwordsOf(question));
 }

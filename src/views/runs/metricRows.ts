@@ -6,7 +6,7 @@ import type { T } from '../../i18n/translate.ts';
 import { METRIC_NAMES, distributionOf, type MetricName } from '../../formats/questions/metrics.ts';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
-import { describeCase, sayChoice, formatDistribution } from './describeQuestion.ts';
+import { describeCase, describeChoice, formatDistribution } from './describeQuestion.ts';
 
 export interface MetricRows {
   readonly figures: readonly MetricName[];
@@ -35,7 +35,7 @@ export function metricRows(t: T, many: ManyRuns): MetricRows {
   const cases = question.cases.map((one, inCase) => ({
     name: describeCase(t, one, question, deployed),
     choices: question.choices.map((choice, index) => ({
-      name: sayChoice(t, choice),
+      name: describeChoice(t, choice),
       cells: figures.map((figure) =>
         formatDistribution(t, figure, distributionOf(many.values(index, inCase, figure))),
       ),

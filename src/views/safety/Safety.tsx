@@ -4,26 +4,26 @@ import { giveTogether } from '../../store/actions.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { sayRisk, describeRow, describeVerdict } from '../surveyWords.ts';
+import { describeRisk, describeRow, describeVerdict } from '../surveyWords.ts';
 import { WhatIfColumn, TriedNote } from '../WhatIfColumn.tsx';
 import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
 
 /** Shows the effect of losing each node, machine and site, worst first. */
 export function Safety() {
   const t = useT();
-  const survey = useRun((run) => run.survey);
-  if (survey === null) return null;
-  const sentence = survey === 'asked' ? t('safety.trying') : describeVerdict(survey, nameOf, t);
+  const report = useRun((run) => run.resilience);
+  if (report === null) return null;
+  const sentence = report === 'asked' ? t('safety.trying') : describeVerdict(report, nameOf, t);
   return (
     <WhatIfColumn title={t('safety.tab')} sentence={sentence}>
-      {survey !== 'asked' && survey.isServed && <Losses survey={survey} />}
+      {report !== 'asked' && report.isServed && <Losses report={report} />}
     </WhatIfColumn>
   );
 }
 
-function Losses({ survey }: { readonly survey: ResilienceReport }) {
+function Losses({ report }: { readonly report: ResilienceReport }) {
   const t = useT();
-  const { risks, watchedUs } = survey;
+  const { risks, watchedUs } = report;
   return (
     <>
       <TriedNote>{t('safety.once')}</TriedNote>
@@ -32,7 +32,7 @@ function Losses({ survey }: { readonly survey: ResilienceReport }) {
         rest={risks.filter((risk) => !isFelt(risk)).map((risk) => harmlessRow(risk, t))}
         restTitle={t('safety.harmless')}
         watchedUs={watchedUs}
-        progress={survey}
+        progress={report}
       />
     </>
   );
@@ -50,7 +50,7 @@ function feltRow(risk: DomainFailureResult, t: T): WhatIfRow {
   return {
     name: describeRow(risk.place, nameOf, t),
     future: risk,
-    outcome: sayRisk(risk, t),
+    outcome: describeRisk(risk, t),
     isBad: risk.unserved > 0,
     action: <Button onClick={() => void giveTogether(risk.inputs)}>{t('proof.doIt')}</Button>,
   };

@@ -8,7 +8,7 @@ export const panel: Panel = {
   name: 'safety',
   tab: 'Resilience check',
   place: { at: 'cover' },
-  isFor: ({ survey }) => survey !== null,
+  isFor: ({ resilience }) => resilience !== null,
   hasControls: true,
   render: () => <Safety />,
   commands: (t) => [

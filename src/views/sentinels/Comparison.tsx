@@ -8,7 +8,7 @@ import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import styles from './Comparison.module.css';
 
 const NONE: readonly SentinelView[] = [];
-const CROWD_ROWS = 10;
+const LARGE_ROWS = 10;
 
 /**
  * Shows all Sentinels' views side by side. They differ across a partition and during a failover.
@@ -17,19 +17,19 @@ export function Comparison() {
   const t = useT();
   const nameOf = useNameOf();
   const all = useRun((run) => run.summary?.sentinels) ?? NONE;
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   const selected = useSelection((selection) => selection.node ?? -1);
   const cards = useRun((run) => run.summary?.nodes);
   const isChosen = ({ master }: SentinelView): boolean =>
     cards?.[master]?.shard === cards?.[selected]?.shard;
-  const listed = isCrowd
+  const listed = isLarge
     ? [...all.filter(isChosen), ...all.filter((one) => !isChosen(one) && one.isSdown)]
     : all;
-  const { shown: views, more } = useFirstRows(listed, isCrowd ? CROWD_ROWS : Infinity);
+  const { shown: views, more } = useFirstRows(listed, isLarge ? LARGE_ROWS : Infinity);
   if (all.length === 0) return null;
   return (
     <table className={styles.comparison}>
-      {isCrowd && (
+      {isLarge && (
         <caption>
           {t('sentinels.ofCrowd')} {more}
         </caption>

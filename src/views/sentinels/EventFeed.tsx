@@ -27,8 +27,8 @@ const EVENTS_MAX = 1_000;
 export function EventFeed({ sentinel }: { readonly sentinel: number | null }) {
   const t = useT();
   const nameOf = useNameOf();
-  const told = usePicked(useMemo(() => toldBy(sentinel), [sentinel]));
-  const events = useMemo(() => told.slice(-EVENTS_MAX), [told]);
+  const published = usePicked(useMemo(() => publishedBy(sentinel), [sentinel]));
+  const events = useMemo(() => published.slice(-EVENTS_MAX), [published]);
   const newestAt = useRun(({ transport }) => eventAtTime(events, transport.nowUs));
   const chosen = useSelection((selection) => selection.event);
   const now = useRef<HTMLLIElement>(null);
@@ -57,7 +57,7 @@ export function EventFeed({ sentinel }: { readonly sentinel: number | null }) {
   );
 }
 
-function toldBy(sentinel: number | null): (event: TraceEvent) => TraceEvent | null {
+function publishedBy(sentinel: number | null): (event: TraceEvent) => TraceEvent | null {
   return (event) => {
     const isMeant = sentinel === null || event.node === sentinel;
     return event.kind === 'sentinel.event' && isMeant ? event : null;

@@ -36,8 +36,8 @@ export function SetupFoot(props: FootProps) {
   const isInRange = findProblems(form).length === 0;
   const isRight = isInRange && !isReplayWrong;
   const wrong = isInRange ? t('setup.replayWrong') : <FirstProblem form={form} />;
-  const deeds = inputsOfBranch().length;
-  const total = isRight ? sayTotal(form, t) : '';
+  const inputCount = inputsOfBranch().length;
+  const total = isRight ? describeTotal(form, t) : '';
   return (
     <footer className={styles.foot}>
       <Warnings {...{ form, isRight, onChange }} />
@@ -49,10 +49,10 @@ export function SetupFoot(props: FootProps) {
           {t('setup.applyWorkload')}
         </Button>
       )}
-      {isRight && deeds > 0 && (
+      {isRight && inputCount > 0 && (
         <Button
           whyNot={hasSameNodes(form, setup) ? null : t('setup.repeatWhyNot')}
-          title={t('setup.repeatWhy', { count: deeds })}
+          title={t('setup.repeatWhy', { count: inputCount })}
           onClick={onRepeat}
         >
           {t('setup.repeat')}
@@ -101,7 +101,7 @@ function Warnings({
   );
 }
 
-function sayTotal(form: SetupForm, t: T): string {
+function describeTotal(form: SetupForm, t: T): string {
   const { count, sentinels } = countNodes(runInOnePlace(form));
   if (form.mode === 'cluster') return t('setup.total', { count });
   const servers = t('setup.servers', { count });

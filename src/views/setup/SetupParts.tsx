@@ -42,7 +42,7 @@ export function SetupParts(props: SetupPartsProps) {
   const setConfig = (config: SetupForm['config']) => onChange({ config });
   return (
     <>
-      <TextFeedbackList sayings={gathered.sayings} />
+      <TextFeedbackList feedback={gathered.feedback} />
       <ModeChoice form={form} onChange={(chosen) => onChange({ mode: chosen })} />
       {gathered.watched && (mode === 'sentinel' || form.file === null) && (
         <SentinelConfSummary
@@ -131,13 +131,13 @@ function workloadNote({ numbers }: SetupForm, t: T): string {
 }
 
 function startNote(form: SetupForm, t: T): string {
-  const { mode, numbers, isStrangers, isCold } = form;
+  const { mode, numbers, startsUnjoined, isCold } = form;
   return [
     t('setup.noteSeed', { seed: numbers.seed }),
     ...(numbers.emptyNodes === '0'
       ? []
       : [t('setup.noteEmpty', { count: Number(numbers.emptyNodes) })]),
-    ...(isStrangers && mode === 'cluster' ? [t('setup.noteStrangers')] : []),
+    ...(startsUnjoined && mode === 'cluster' ? [t('setup.noteStrangers')] : []),
     ...(canSettle(form) ? [t(isCold ? 'setup.noteCold' : 'setup.noteSettled')] : []),
   ].join(', ');
 }
@@ -151,8 +151,8 @@ function Start({ form, onChange }: PartProps) {
       {form.mode === 'cluster' && (
         <Check
           label={t('setup.strangers')}
-          checked={form.isStrangers}
-          onChange={(isStrangers) => onChange({ isStrangers })}
+          checked={form.startsUnjoined}
+          onChange={(startsUnjoined) => onChange({ startsUnjoined })}
         />
       )}
       {canSettle(form) && (

@@ -6,10 +6,10 @@ import styles from './SetupDialog.module.css';
  * Feedback on imported texts that are not settings: what each is, what it shows, and what to paste
  * instead.
  */
-export function TextFeedbackList({ sayings }: { readonly sayings: readonly TextFeedback[] }) {
+export function TextFeedbackList({ feedback }: { readonly feedback: readonly TextFeedback[] }) {
   // Re-render when the language changes.
   useT();
-  return sayings.map(({ kind, facts }) => (
+  return feedback.map(({ kind, facts }) => (
     <section key={kind} className={styles.file} aria-label={kind}>
       <strong>{translateCode(`texts.is_${kind}`, {}, kind)}</strong>
       {facts.map(({ code, params }) => (

@@ -21,7 +21,7 @@ export function SentinelConfSummary({ form, conf, onRemove }: WatchedFileProps) 
   const t = useT();
   const { file } = form;
   const places = new Map(file === null ? [] : runOfFile(setupOf(form), file).places);
-  const sayPlace = (address: string): string => {
+  const describeAddress = (address: string): string => {
     const shown = address.replace(' ', ':');
     return t('setup.filePlace', { address: shown, node: places.get(shown) ?? '' });
   };
@@ -36,7 +36,7 @@ export function SentinelConfSummary({ form, conf, onRemove }: WatchedFileProps) 
       {file?.masters.map(({ name, quorum, address, replicas }) => (
         <p key={name}>
           <strong>{name}</strong> (quorum {quorum}):{' '}
-          {[address, ...replicas].map(sayPlace).join(', ')}
+          {[address, ...replicas].map(describeAddress).join(', ')}
         </p>
       ))}
       {file !== null && hasNames(file) && <p>{t('setup.fileNames')}</p>}

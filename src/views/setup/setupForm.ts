@@ -35,7 +35,7 @@ export interface SetupForm {
   readonly sites: SitesSetup | null;
   readonly numbers: Readonly<Record<NumberName, string>>;
   readonly config: Readonly<Record<string, string>>;
-  readonly isStrangers: boolean;
+  readonly startsUnjoined: boolean;
   /** Whether all nodes of a formed cluster boot at once, instead of starting in a steady state. */
   readonly isCold: boolean;
   readonly machine: MachineName;
@@ -93,7 +93,7 @@ export function formOf(setup: CountedSetup): SetupForm {
       wait: String(workload.waitMs ?? 0),
     },
     config: { ...REDIS_DEFAULTS, ...(mode === 'cluster' ? {} : DEFAULT_TIMEOUT), ...setup.config },
-    isStrangers: topology.start === 'strangers',
+    startsUnjoined: topology.start === 'strangers',
     isCold: setup.settled === undefined,
     machine: setup.machine,
     readFromReplicas: workload.readFromReplicas,
@@ -152,17 +152,17 @@ export function setupOf(form: SetupForm): CountedSetup {
  * cluster.
  */
 export function canSettle(form: SetupForm): boolean {
-  return form.mode === 'cluster' && (!form.isStrangers || form.nodes !== null);
+  return form.mode === 'cluster' && (!form.startsUnjoined || form.nodes !== null);
 }
 
 function topologyOf(form: SetupForm): TopologySetup {
-  const { mode, hasShards, numbers, isStrangers } = form;
+  const { mode, hasShards, numbers, startsUnjoined } = form;
   const isCluster = mode === 'cluster';
   return {
     masters: isCluster || hasShards ? Number(numbers.masters) : 1,
     replicasPerMaster: Number(isCluster ? numbers.replicas : numbers.copies),
     emptyNodes: Number(numbers.emptyNodes),
-    start: isCluster && isStrangers ? 'strangers' : 'formed',
+    start: isCluster && startsUnjoined ? 'strangers' : 'formed',
     ...(isCluster ? {} : { mode: 'standalone' }),
     ...(mode === 'sentinel' ? { sentinels: sentinelsOf(form) } : {}),
   };

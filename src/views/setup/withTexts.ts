@@ -22,9 +22,10 @@ export function withTexts(form: SetupForm, now: Gathered, before: Gathered): Set
  * started with it. Cluster mode is unchanged unless the file sets it.
  */
 export function withSettings(form: SetupForm, config: SetupForm['config']): SetupForm {
-  const said = config['cluster-enabled'];
+  const clusterEnabled = config['cluster-enabled'];
   const alone = form.mode === 'cluster' ? 'replication' : form.mode;
-  const mode = said === undefined ? form.mode : said === 'yes' ? 'cluster' : alone;
+  const mode =
+    clusterEnabled === undefined ? form.mode : clusterEnabled === 'yes' ? 'cluster' : alone;
   return { ...form, mode, config: { ...REDIS_DEFAULTS, ...config } };
 }
 

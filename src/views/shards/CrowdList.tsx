@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { SENTINELS_MAX } from '../../protocol/limits.ts';
-import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
+import { useLargeCluster, useClusterStatus } from '../crowd/crowdNow.ts';
 import styles from './CrowdList.module.css';
 import {
   Candidates,
@@ -17,13 +17,13 @@ import { AddServer, ClusterLine, Sentinels } from './ShardsView.tsx';
 import list from './ShardsView.module.css';
 
 /** The node list of a large run: a search field, and a few rows of each kind of abnormal node. */
-export function CrowdList() {
+export function LargeNodeList() {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useClusterStatus()];
+  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
   const [text, setText] = useState('');
-  if (crowd === null || standing === null) return null;
-  const sentinels = crowd.cards.filter(isSentinel).map(({ index }) => index);
-  const now = { crowd, standing };
+  if (cluster === null || status === null) return null;
+  const sentinels = cluster.cards.filter(isSentinel).map(({ index }) => index);
+  const now = { cluster, status };
   return (
     <div className={list.shards} data-list>
       <ClusterLine />
@@ -32,7 +32,7 @@ export function CrowdList() {
         className={styles.search}
         value={text}
         aria-label={t('crowd.search')}
-        placeholder={t(crowd.isCluster ? 'crowd.searchHint' : 'crowd.searchHintPlain')}
+        placeholder={t(cluster.isCluster ? 'crowd.searchHint' : 'crowd.searchHintPlain')}
         spellCheck={false}
         onChange={(event) => setText(event.target.value)}
         onKeyDown={({ key, currentTarget }) => {
@@ -44,9 +44,9 @@ export function CrowdList() {
           if (key === 'Enter' || key === 'ArrowDown') first?.focus();
         }}
       />
-      {text.trim() !== '' && <Found crowd={crowd} text={text} />}
+      {text.trim() !== '' && <Found cluster={cluster} text={text} />}
       <NeedsAttention {...now} />
-      {crowd.by !== 'none' && <Sites {...now} />}
+      {cluster.by !== 'none' && <Sites {...now} />}
       <Candidates {...now} />
       <LastReplaced {...now} />
       <Out {...now} />

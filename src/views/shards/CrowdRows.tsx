@@ -33,7 +33,7 @@ export function Section({ title, count = 0, tone, children }: SectionProps) {
 }
 
 interface NodesProps {
-  readonly crowd: LargeCluster;
+  readonly cluster: LargeCluster;
   readonly nodes: readonly number[];
   readonly noteOf: (node: number) => ReactNode;
   readonly tone?: Tone;
@@ -41,13 +41,13 @@ interface NodesProps {
 }
 
 /** Shows the first few nodes, with an option to select them all. */
-export function NodeRows({ crowd, nodes, noteOf, tone, rowsMax = ROWS_MAX }: NodesProps) {
+export function NodeRows({ cluster, nodes, noteOf, tone, rowsMax = ROWS_MAX }: NodesProps) {
   const t = useT();
   return (
     <>
       <ul className={tone === 'failed' ? undefined : styles.calm}>
         {nodes.slice(0, rowsMax).map((node) => (
-          <Row key={node} crowd={crowd} node={node}>
+          <Row key={node} cluster={cluster} node={node}>
             <span className={styles.note} data-tone={tone}>
               {noteOf(node)}
             </span>
@@ -64,12 +64,12 @@ export function NodeRows({ crowd, nodes, noteOf, tone, rowsMax = ROWS_MAX }: Nod
 }
 
 interface RowProps {
-  readonly crowd: LargeCluster;
+  readonly cluster: LargeCluster;
   readonly node: number;
   readonly children: ReactNode;
 }
 
-function Row({ crowd, node, children }: RowProps) {
+function Row({ cluster, node, children }: RowProps) {
   const facts = useFactsOf(node);
   const isSelected = useSelection((selection) => selection.group.includes(node));
   return (
@@ -83,11 +83,11 @@ function Row({ crowd, node, children }: RowProps) {
         onPointerLeave={() => hoverNode(null)}
       >
         <ShardSwatch
-          {...shardMark(tintOf(crowd, node))}
+          {...shardMark(tintOf(cluster, node))}
           shape={shapeOf(facts)}
-          isSquare={isSentinel(crowd.cards[node])}
+          isSquare={isSentinel(cluster.cards[node])}
         />
-        <span className={list.name}>{nameAt(crowd.cards, node)}</span> {children}
+        <span className={list.name}>{nameAt(cluster.cards, node)}</span> {children}
       </button>
     </li>
   );

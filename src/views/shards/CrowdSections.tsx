@@ -12,7 +12,7 @@ import { runStore, useRun } from '../../store/run.ts';
 import { selectGroup, useSelection } from '../../store/selection.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { describeSiteTrouble, siteOfGroup } from '../crowd/describeSite.ts';
+import { describeSiteProblem, siteOfGroup } from '../crowd/describeSite.ts';
 import { siteName } from '../crowd/siteName.ts';
 import { usePicked } from '../usePicked.ts';
 import styles from './CrowdList.module.css';
@@ -21,32 +21,32 @@ import { liveFact, stateText } from './ShardsView.tsx';
 import list from './ShardsView.module.css';
 
 interface Now {
-  readonly crowd: LargeCluster;
-  readonly standing: ClusterStatus;
+  readonly cluster: LargeCluster;
+  readonly status: ClusterStatus;
 }
 
 /**
  * Lists the nodes that need manual action. The section is shown even when empty, because it is
  * useful to know that nothing needs attention.
  */
-export function NeedsAttention({ crowd, standing }: Now) {
+export function NeedsAttention({ cluster, status }: Now) {
   const t = useT();
   const reasons = new Map(
-    standing.shards.flatMap(({ master, reason }) => (reason === null ? [] : [[master, reason]])),
+    status.shards.flatMap(({ master, reason }) => (reason === null ? [] : [[master, reason]])),
   );
   const noteOf = (node: number): string => t(`crowd.short_${reasons.get(node) ?? 'noReplica'}`);
   return (
     <Section title={t('crowd.needsYou')} count={reasons.size} tone="failed">
       {reasons.size === 0 && <p className={styles.none}>{t('crowd.needsNobody')}</p>}
-      <NodeRows crowd={crowd} nodes={[...reasons.keys()]} noteOf={noteOf} tone="failed" />
+      <NodeRows cluster={cluster} nodes={[...reasons.keys()]} noteOf={noteOf} tone="failed" />
     </Section>
   );
 }
 
-export function Candidates({ crowd, standing }: Now) {
+export function Candidates({ cluster, status }: Now) {
   const t = useT();
   const facts = useNodeFacts();
-  const nodes = nodesMarked(standing, NodeMark.candidate).toSorted(
+  const nodes = nodesMarked(status, NodeMark.candidate).toSorted(
     (a, b) => (facts[b]?.votes ?? 0) - (facts[a]?.votes ?? 0),
   );
   if (nodes.length === 0) return null;
@@ -56,19 +56,19 @@ export function Candidates({ crowd, standing }: Now) {
   };
   return (
     <Section title={t('crowd.votesNow')} count={nodes.length}>
-      <NodeRows crowd={crowd} nodes={nodes} noteOf={noteOf} tone="vote" rowsMax={3} />
+      <NodeRows cluster={cluster} nodes={nodes} noteOf={noteOf} tone="vote" rowsMax={3} />
     </Section>
   );
 }
 
-export function Sites({ crowd, standing }: Now) {
+export function Sites({ cluster, status }: Now) {
   const t = useT();
-  const chosen = useSelection(({ group }) => siteOfGroup(crowd, group));
+  const chosen = useSelection(({ group }) => siteOfGroup(cluster, group));
   return (
-    <Section title={t(crowd.by === 'site' ? 'crowd.sites' : 'crowd.subnets')}>
+    <Section title={t(cluster.by === 'site' ? 'crowd.sites' : 'crowd.subnets')}>
       <ul>
-        {crowd.sites.map((site) => {
-          const trouble = describeSiteTrouble(t, site, standing);
+        {cluster.sites.map((site) => {
+          const problem = describeSiteProblem(t, site, status);
           return (
             <li key={site.index}>
               <button
@@ -79,9 +79,9 @@ export function Sites({ crowd, standing }: Now) {
                 onClick={() => selectGroup(site.nodes)}
               >
                 <ShardSwatch {...site.mark} />
-                <span className={list.name}>{siteName(t, crowd, site)}</span>{' '}
-                <span className={styles.note} data-tone={trouble === null ? undefined : 'suspect'}>
-                  {trouble ?? t('shards.wide', { count: site.nodes.length })}
+                <span className={list.name}>{siteName(t, cluster, site)}</span>{' '}
+                <span className={styles.note} data-tone={problem === null ? undefined : 'suspect'}>
+                  {problem ?? t('shards.wide', { count: site.nodes.length })}
                 </span>
               </button>
             </li>
@@ -97,7 +97,7 @@ function promotionIn(event: TraceEvent): TraceEvent | null {
 }
 
 /** Lists the promoted replicas, latest first. */
-export function LastReplaced({ crowd }: Now) {
+export function LastReplaced({ cluster }: Now) {
   const t = useT();
   const all = usePicked(promotionIn);
   // After a rewind, hide promotions that are still in the future.
@@ -114,7 +114,7 @@ export function LastReplaced({ crowd }: Now) {
   return (
     <Section title={t('crowd.lastReplaced')} count={nodes.length}>
       <NodeRows
-        crowd={crowd}
+        cluster={cluster}
         nodes={nodes}
         noteOf={(node) => <LiveText subscribe={onTick} everyMs={250} read={() => ago(node)} />}
       />
@@ -125,30 +125,30 @@ export function LastReplaced({ crowd }: Now) {
 /**
  * Lists the nodes that are down, excluding sites that failed entirely, which have their own row.
  */
-export function Out({ crowd, standing }: Now) {
+export function Out({ cluster, status }: Now) {
   const t = useT();
   const facts = useNodeFacts();
-  const isSiteLost = crowd.sites.map(({ index, nodes }) => {
-    const { out, cutOff } = standing.sites[index] ?? {};
-    return crowd.by !== 'none' && (out === nodes.length || cutOff === nodes.length);
+  const isSiteLost = cluster.sites.map(({ index, nodes }) => {
+    const { out, cutOff } = status.sites[index] ?? {};
+    return cluster.by !== 'none' && (out === nodes.length || cutOff === nodes.length);
   });
   const nodes = [NodeMark.waits, NodeMark.replaced, NodeMark.out]
-    .flatMap((mark) => nodesMarked(standing, mark))
-    .filter((node) => isSiteLost[crowd.siteOf[node] ?? 0] !== true);
+    .flatMap((mark) => nodesMarked(status, mark))
+    .filter((node) => isSiteLost[cluster.siteOf[node] ?? 0] !== true);
   if (nodes.length === 0) return null;
   const noteOf = (node: number): string => {
     const state = facts[node]?.state ?? ProcessState.up;
     if (state !== ProcessState.up) return stateText(t, state);
-    return t(standing.cutOff[node] === 1 ? 'crowd.cutOff' : 'crowd.look_replaced');
+    return t(status.cutOff[node] === 1 ? 'crowd.cutOff' : 'crowd.look_replaced');
   };
   return (
     <Section title={t('crowd.out')} count={nodes.length}>
-      <NodeRows crowd={crowd} nodes={nodes} noteOf={noteOf} tone="suspect" />
+      <NodeRows cluster={cluster} nodes={nodes} noteOf={noteOf} tone="suspect" />
     </Section>
   );
 }
 
-export function SelectedShard({ crowd, standing }: Now) {
+export function SelectedShard({ cluster, status }: Now) {
   const t = useT();
   const facts = useNodeFacts();
   const selected = useSelection(({ node, group }) => (group.length === 1 ? node : null));
@@ -164,7 +164,7 @@ export function SelectedShard({ crowd, standing }: Now) {
   };
   return (
     <Section title={t('crowd.selected')}>
-      <NodeRows crowd={crowd} nodes={membersOf(crowd, standing, selected)} noteOf={noteOf} />
+      <NodeRows cluster={cluster} nodes={membersOf(cluster, status, selected)} noteOf={noteOf} />
     </Section>
   );
 }

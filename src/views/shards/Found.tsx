@@ -10,20 +10,26 @@ import { NodeRows, Section } from './CrowdRows.tsx';
 const ROWS_MAX = 8;
 
 /** Lists the nodes that match a search. */
-export function Found({ crowd, text }: { readonly crowd: LargeCluster; readonly text: string }) {
+export function Found({
+  cluster,
+  text,
+}: {
+  readonly cluster: LargeCluster;
+  readonly text: string;
+}) {
   const t = useT();
-  const slot = crowd.isCluster ? slotIn(text) : -1;
+  const slot = cluster.isCluster ? slotIn(text) : -1;
   const owner = useOwner(slot);
-  const nodes = findNodes(crowd.cards, text, { length: slot + 1, [slot]: owner });
+  const nodes = findNodes(cluster.cards, text, { length: slot + 1, [slot]: owner });
   const noteOf = (node: number): string => {
-    const { ip, port } = crowd.cards[node] ?? {};
+    const { ip, port } = cluster.cards[node] ?? {};
     return node === owner ? t('crowd.ownsSlot', { slot }) : `${ip}:${port}`;
   };
   return (
     <div data-found>
       <Section title={t('crowd.found')} count={nodes.length}>
         {nodes.length === 0 && <p className={styles.none}>{t('crowd.notFound')}</p>}
-        <NodeRows crowd={crowd} nodes={nodes} noteOf={noteOf} rowsMax={ROWS_MAX} />
+        <NodeRows cluster={cluster} nodes={nodes} noteOf={noteOf} rowsMax={ROWS_MAX} />
       </Section>
     </div>
   );

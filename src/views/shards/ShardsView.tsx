@@ -17,7 +17,7 @@ import {
   useNodeFacts,
 } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import { opinionOf } from '../../store/story/sentinelOpinion.ts';
+import { sentinelStateOf } from '../../store/story/sentinelOpinion.ts';
 import { hoverNode, selectGroup, selectNode, useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
@@ -237,7 +237,7 @@ function NodeRow({ node }: { readonly node: number }) {
         {facts && facts.state !== ProcessState.up ? (
           <span className={styles.bad}>{stateText(t, facts.state)}</span>
         ) : isSentinel(card) ? (
-          <Opinion sentinel={node} />
+          <SentinelVerdict sentinel={node} />
         ) : (
           <LiveText
             className={styles.live}
@@ -252,10 +252,10 @@ function NodeRow({ node }: { readonly node: number }) {
 }
 
 /** Shows a Sentinel's view of its master, in Redis's terms, which are short enough for the list. */
-function Opinion({ sentinel }: { readonly sentinel: number }) {
+function SentinelVerdict({ sentinel }: { readonly sentinel: number }) {
   const t = useT();
-  const name = useRun((run) => opinionOf(run, sentinel)?.master) ?? '';
-  const verdict = useRun((run) => opinionOf(run, sentinel)?.verdict);
+  const name = useRun((run) => sentinelStateOf(run, sentinel)?.master) ?? '';
+  const verdict = useRun((run) => sentinelStateOf(run, sentinel)?.verdict);
   if (verdict === undefined) return null;
   return (
     <span className={styles.opinion} data-verdict={verdict}>

@@ -3,11 +3,13 @@ import { lazyComponent } from '../../ui/lazy.tsx';
 import { BySize } from '../BySize.tsx';
 import { ShardsView } from './ShardsView.tsx';
 
-const CrowdList = lazyComponent(() => import('./CrowdList.tsx').then((part) => part.CrowdList));
+const LargeNodeList = lazyComponent(() =>
+  import('./CrowdList.tsx').then((part) => part.LargeNodeList),
+);
 
 export const panel: Panel = {
   name: 'shards',
   tab: 'Nodes',
   place: { at: 'left' },
-  render: () => <BySize few={<ShardsView />} crowd={<CrowdList />} />,
+  render: () => <BySize few={<ShardsView />} cluster={<LargeNodeList />} />,
 };

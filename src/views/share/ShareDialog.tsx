@@ -45,9 +45,9 @@ function ShareBody() {
   const [title, setTitle] = useState('');
   const [nowUs, setNowUs] = useState(0);
   useEffect(() => {
-    void pauseForSharing().then((standsUs) => {
-      setNowUs(standsUs);
-      setStart(startTimeOf('fault', standsUs) === null ? 'now' : 'fault');
+    void pauseForSharing().then((pausedAtUs) => {
+      setNowUs(pausedAtUs);
+      setStart(startTimeOf('fault', pausedAtUs) === null ? 'now' : 'fault');
     });
     return resumeAfterSharing;
   }, []);

@@ -2,7 +2,7 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { mastersThat, slotShares, unevenShards } from '../../charts/crowd/slotShares.ts';
 import { formatPercent, formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
-import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
+import { useLargeCluster, useClusterStatus } from '../crowd/crowdNow.ts';
 import { NameList } from '../crowd/NameList.tsx';
 import { SiteTable } from '../crowd/SiteTable.tsx';
 import { SlotLegend } from '../crowd/SlotLegend.tsx';
@@ -11,29 +11,29 @@ import { SlotLegend } from '../crowd/SlotLegend.tsx';
  * The legend of a large cluster's slot map: the slots that each site serves, and the abnormal
  * masters by name.
  */
-export function CrowdOwners() {
+export function LargeOwners() {
   const t = useT();
-  const [crowd, standing] = [useCrowd(), useClusterStatus()];
-  if (crowd === null || standing === null) return null;
-  const { shards } = standing;
+  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
+  if (cluster === null || status === null) return null;
+  const { shards } = status;
   const { usual, uneven } = unevenShards(shards);
   const slotsOf = (node: number): string =>
     formatInteger(shards.find(({ master }) => master === node)?.slots ?? 0);
   return (
     <>
       <SiteTable
-        crowd={crowd}
+        cluster={cluster}
         caption={t('slots.servedBySite')}
         columns={[t('slots.columnMasters'), t('slots.columnSlots'), t('slots.columnShare')]}
         cellsOf={({ index }) => {
-          const here = shards.filter(({ master }) => crowd.siteOf[master] === index);
+          const here = shards.filter(({ master }) => cluster.siteOf[master] === index);
           const { served } = slotShares(here);
           const masters = mastersThat('served', here).length;
           return [masters, formatInteger(served), formatPercent(served / SLOT_COUNT)];
         }}
       />
       <p>{t('slots.stripes')}</p>
-      <SlotLegend crowd={crowd} shards={shards} />
+      <SlotLegend cluster={cluster} shards={shards} />
       <NameList title={t('many.stuck')} nodes={mastersThat('stuck', shards)} isBad />
       <NameList title={t('many.waits')} nodes={mastersThat('waits', shards)} />
       <NameList

@@ -23,15 +23,15 @@ export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: 
   const known = nodes?.find(({ index }) => isRunningMaster(facts[index]));
   const argv = known === undefined ? [] : fixLine(known);
   const stamp = open.sides.map(({ node, keyCount }) => `${node}:${keyCount}`).join();
-  const foresight = useDryRun(argv.join(' '), `${open.slot} ${stamp}`);
+  const dryRun = useDryRun(argv.join(' '), `${open.slot} ${stamp}`);
   return (
     <>
       <Meanwhile open={open} />
       <h4 className={styles.title}>{t('slots.whatFixDoes')}</h4>
-      {foresight === null && <p className={styles.trying}>{t('slots.trying')}</p>}
-      {foresight === 'unknown' && <p className={styles.trying}>{t('slots.unforeseen')}</p>}
-      {foresight !== null && foresight !== 'unknown' && (
-        <Outcome open={open} fix={fixSteps(open, foresight)} />
+      {dryRun === null && <p className={styles.trying}>{t('slots.trying')}</p>}
+      {dryRun === 'unknown' && <p className={styles.trying}>{t('slots.unforeseen')}</p>}
+      {dryRun !== null && dryRun !== 'unknown' && (
+        <Outcome open={open} fix={fixSteps(open, dryRun)} />
       )}
       <div className={styles.actions}>
         <Button look="strong" onClick={() => void startJob(0, argv)}>
@@ -56,17 +56,17 @@ function Outcome({
   return (
     <>
       <KeyRow title={t('slots.now')} sides={open.sides} />
-      <KeyRow title={t('slots.after')} sides={fix.after} former={open.sides} />
+      <KeyRow title={t('slots.after')} sides={fix.after} previous={open.sides} />
       <ol className={styles.steps}>
         {fix.steps.map((step, at) => (
-          <li key={at}>{sayStep(t, step, open.slot, nameOf)}</li>
+          <li key={at}>{describeStep(t, step, open.slot, nameOf)}</li>
         ))}
       </ol>
     </>
   );
 }
 
-function sayStep(t: T, step: FixStep, slot: number, nameOf: (node: number) => string): string {
+function describeStep(t: T, step: FixStep, slot: number, nameOf: (node: number) => string): string {
   switch (step.kind) {
     case 'elects':
       return t('slots.fixElects', { owner: nameOf(step.owner) });

@@ -14,16 +14,16 @@ interface KeyRowProps {
    * The slot's keys per node in an earlier state. Nodes that had keys then keep their position in
    * the row even if they are now empty.
    */
-  readonly former?: readonly SlotSide[];
+  readonly previous?: readonly SlotSide[];
 }
 
 /** Draws a square for each key, grouped by node. */
-export function KeyRow({ title, sides, former = sides }: KeyRowProps) {
+export function KeyRow({ title, sides, previous = sides }: KeyRowProps) {
   const cards = useRun((run) => run.summary?.nodes);
   return (
     <p className={styles.row}>
       <span className={styles.title}>{title}</span>
-      {former.map(({ node }) => {
+      {previous.map(({ node }) => {
         const keyCount = sides.find((side) => side.node === node)?.keyCount ?? 0;
         const mark = markOf(cards?.[node]?.shard ?? -1);
         return (

@@ -59,16 +59,16 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
  * Shows the migration's cost as measured in a dry run, which is exact as long as nothing else
  * changes.
  */
-function MigrationCost({ plan: { foresight, count } }: { readonly plan: Plan }) {
+function MigrationCost({ plan: { dryRun, count } }: { readonly plan: Plan }) {
   const t = useT();
-  if (count === 0 && foresight !== null) return null;
-  if (foresight === null) return <p className={styles.trying}>{t('slots.trying')}</p>;
-  if (foresight === 'unknown') return <p className={styles.trying}>{t('slots.unforeseen')}</p>;
-  const { keys, bytes, lastsUs, isOver, answers, transfers } = foresight;
+  if (count === 0 && dryRun !== null) return null;
+  if (dryRun === null) return <p className={styles.trying}>{t('slots.trying')}</p>;
+  if (dryRun === 'unknown') return <p className={styles.trying}>{t('slots.unforeseen')}</p>;
+  const { keys, bytes, lastsUs, isOver, answers, transfers } = dryRun;
   // If the redis-cli job would migrate nothing, show the last line of its output, which gives the
   // reason.
   if (transfers.length === 0)
-    return <p className={styles.refused}>{foresight.text.trimEnd().split('\n').at(-1)}</p>;
+    return <p className={styles.refused}>{dryRun.text.trimEnd().split('\n').at(-1)}</p>;
   const lasts = formatDuration(lastsUs);
   return (
     <dl className={styles.price}>

@@ -16,7 +16,7 @@ import type { Plan } from './usePlan.ts';
 
 /** Number of ranges to list before the rest are only counted. */
 const RANGES_MAX = 4;
-const CROWD_ROWS = 8;
+const LARGE_ROWS = 8;
 
 /**
  * The slot map's legend: each owner with its slot count and, if a migration is planned, its slot
@@ -31,17 +31,17 @@ export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
   const newcomers = [...(changes?.keys() ?? [])]
     .filter((node) => !owners.some(({ owner }) => owner === node))
     .map((owner) => ({ owner, count: 0, runs: [] }));
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   const chosen = useSelection(({ node }) => nodes?.[node ?? -1]?.shard);
   // In a large cluster, list only the owners that the planned migration affects or, if none is
   // planned, the owners in the selected shard.
   const isListed = (one: SlotOwner): boolean =>
-    !isCrowd || (changes?.has(one.owner) ?? shardOf(one) === chosen);
+    !isLarge || (changes?.has(one.owner) ?? shardOf(one) === chosen);
   const inOrder = [...owners, ...newcomers]
     .filter(isListed)
     .toSorted((a, b) => shardOf(a) - shardOf(b) || a.owner - b.owner);
-  const { shown, more } = useFirstRows(inOrder, isCrowd ? CROWD_ROWS : Infinity);
-  if (isCrowd && inOrder.length === 0) return null;
+  const { shown, more } = useFirstRows(inOrder, isLarge ? LARGE_ROWS : Infinity);
+  if (isLarge && inOrder.length === 0) return null;
   return (
     <table className={styles.table}>
       <caption className={styles.caption}>{t('slots.owners')}</caption>

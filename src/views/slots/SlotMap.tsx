@@ -12,15 +12,15 @@ import { selectionStore, selectSlot, useSelection } from '../../store/selection.
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { crowdNow, memoizeLast, clusterStatusNow } from '../crowd/crowdNow.ts';
+import { largeClusterNow, memoizeLast, clusterStatusNow } from '../crowd/crowdNow.ts';
 import { carryOut } from './carryOut.ts';
-import { crowdPaint, outlinedOwners } from './crowdPaint.ts';
+import { largeSlotPaint, outlinedOwners } from './crowdPaint.ts';
 import { drawMoves, type MoveMarks } from './drawMoves.ts';
 import { drawCells, drawSlots } from './drawSlots.ts';
 import { beginSpan, extendSpan, forgetChoice, useSlotChoice } from './slotChoice.ts';
 import styles from './SlotMap.module.css';
 import { slotTableStore, useSlotTables } from './slotTable.ts';
-import { useFormerOwners } from './useFormerOwners.ts';
+import { usePreviousOwners } from './useFormerOwners.ts';
 import { useMarks } from './useMarks.ts';
 import type { Moves } from './useMoves.ts';
 import { useOwnerWords } from './useOwnerWords.ts';
@@ -72,7 +72,7 @@ export function SlotMap({ plan, moves }: SlotMapProps) {
           <LiveCanvas
             className={styles.layer}
             subscribe={onFrame}
-            stamp={() => `${version}/${crowdStamp()}/${nameOf(-1)}`}
+            stamp={() => `${version}/${clusterStamp()}/${nameOf(-1)}`}
             draw={(surface) => drawTable(surface, nameOf)}
           />
           <LiveCanvas
@@ -109,8 +109,8 @@ function Readout({ slot }: { readonly slot: number | null }) {
   const spans = useSlotChoice((choice) => choice.spans);
   const [span] = spans;
   const isRange = span !== undefined && (spans.length > 1 || span.from < span.to);
-  const former = useFormerOwners(slot);
-  const text = slot === null ? t('slots.cellHint') : cellText(slot) + former;
+  const previous = usePreviousOwners(slot);
+  const text = slot === null ? t('slots.cellHint') : cellText(slot) + previous;
   return (
     <p className={styles.readout}>
       {isRange && <strong>{spans.map((one) => rangeText({ ...one, owner: -1 })).join(' ')}</strong>}
@@ -143,15 +143,17 @@ function drawTable(surface: Surface, nameOf: (owner: number) => string): void {
   const nodes = runStore.getState().summary?.nodes ?? [];
   const shardOf = (node: number): number => nodes[node]?.shard ?? -1;
   if (now === null) return;
-  const [crowd, standing] = isLargeCluster(nodes.length) ? [crowdNow(), clusterStatusNow()] : [];
-  const chosen = crowd?.shards[shardOf(selectionStore.getState().node ?? -1)];
+  const [cluster, status] = isLargeCluster(nodes.length)
+    ? [largeClusterNow(), clusterStatusNow()]
+    : [];
+  const chosen = cluster?.shards[shardOf(selectionStore.getState().node ?? -1)];
   drawSlots(surface, {
     runs: now.runs,
     differences,
     shardOf,
     nameOf,
-    paintOf: crowd && standing ? crowdPaint(surface, crowd, standing) : undefined,
-    marked: chosen?.nodes ?? (standing ? outlinedOwners(standing) : []),
+    paintOf: cluster && status ? largeSlotPaint(surface, cluster, status) : undefined,
+    marked: chosen?.nodes ?? (status ? outlinedOwners(status) : []),
   });
 }
 
@@ -161,11 +163,11 @@ const keepMarks = memoizeLast<string>();
  * Returns an extra part of the slot map's redraw key for a large cluster, where the map also
  * depends on the owners' status and the selected shard.
  */
-function crowdStamp(): string {
-  const standing = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0)
+function clusterStamp(): string {
+  const status = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0)
     ? clusterStatusNow()
     : null;
-  if (standing === null) return '';
-  const marks = keepMarks([standing], () => standing.shards.map((shard) => shard.standing).join());
+  if (status === null) return '';
+  const marks = keepMarks([status], () => status.shards.map((shard) => shard.availability).join());
   return `${selectionStore.getState().node}/${marks}`;
 }

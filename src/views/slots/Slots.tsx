@@ -17,8 +17,8 @@ import { forgetTables, sampleSlots, useSlotTables } from './slotTable.ts';
 import { useMoves } from './useMoves.ts';
 import { usePlan } from './usePlan.ts';
 
-const CrowdOwners = lazyComponent(() =>
-  import('./CrowdOwners.tsx').then((part) => part.CrowdOwners),
+const LargeOwners = lazyComponent(() =>
+  import('./CrowdOwners.tsx').then((part) => part.LargeOwners),
 );
 
 /**
@@ -50,7 +50,7 @@ function Body() {
   const plan = usePlan();
   const moves = useMoves();
   const chart = useRef<HTMLDivElement>(null);
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   const { shown } = moves;
   return (
     <div ref={chart} className={styles.body}>
@@ -61,7 +61,7 @@ function Body() {
         {plan === null && shown !== null && <OpenSlotView moves={moves} open={shown} />}
         {plan === null && shown === null && <KeyCalculator />}
         <OwnerTable plan={plan} />
-        {isCrowd && <CrowdOwners />}
+        {isLarge && <LargeOwners />}
       </aside>
     </div>
   );

@@ -62,13 +62,13 @@ const RECENT_US = 20_000_000;
 /** Reports a migration that was started but not finished. */
 function Left({ moves: { open, operator } }: { readonly moves: Moves }) {
   const t = useT();
-  const isNews = useRun(
+  const isRecent = useRun(
     ({ summary }) => (summary?.nowUs ?? 0) - (operator?.endedAtUs ?? 0) < RECENT_US,
   );
   const total = countTransfers(operator?.transfers ?? []);
   const way = useWay(operator);
   const isUnfinished = operator !== null && operator.done < total;
-  if (open.length === 0 && !(isUnfinished && isNews)) return null;
+  if (open.length === 0 && !(isUnfinished && isRecent)) return null;
   return (
     <span className={styles.left}>
       {open.length > 0 && (

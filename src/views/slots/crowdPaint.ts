@@ -14,7 +14,7 @@ import { GRID_SIDE } from '../../charts/slots/slotGrid.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { statusFill, type Fill } from '../crowd/statusFill.ts';
 
-const STANDINGS: Readonly<Record<number, ShardStatus['standing']>> = {
+const AVAILABILITY_OF_MARK: Readonly<Record<number, ShardStatus['availability']>> = {
   [NodeMark.serves]: 'served',
   [NodeMark.refuses]: 'refused',
   [NodeMark.stuck]: 'stuck',
@@ -35,20 +35,24 @@ const OUTLINED_MAX = 12;
  * Returns the fill for each slot owner. In one node's view, an owner may be a replaced master,
  * which is also drawn faded.
  */
-export function crowdPaint(
+export function largeSlotPaint(
   surface: Surface,
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   { marks, shards }: ClusterStatus,
 ): (owner: number) => Fill {
   return (owner) => {
-    const mark = shardMark(tintOf(crowd, owner));
+    const mark = shardMark(tintOf(cluster, owner));
     const pattern = shards.length > PATTERNED_MAX ? 'solid' : mark.pattern;
-    return statusFill(surface, { ...mark, pattern }, STANDINGS[marks[owner] ?? -1] ?? 'waits');
+    return statusFill(
+      surface,
+      { ...mark, pattern },
+      AVAILABILITY_OF_MARK[marks[owner] ?? -1] ?? 'waits',
+    );
   };
 }
 
 export function outlinedOwners({ shards }: ClusterStatus): readonly number[] {
   return (['stuck', 'waits'] as const)
-    .map((standing) => mastersThat(standing, shards))
+    .map((availability) => mastersThat(availability, shards))
     .flatMap((masters) => (masters.length > OUTLINED_MAX ? [] : masters));
 }

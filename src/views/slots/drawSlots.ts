@@ -53,9 +53,10 @@ export function drawSlots(surface: Surface, facts: SlotMapFacts): void {
   c.save();
   c.translate(box.xPx, box.yPx);
   const paintRun = (run: SlotRun): void => {
-    const isNobody = run.owner < 0;
-    const paint = isNobody ? undefined : facts.paintOf?.(run.owner);
-    c.fillStyle = paint ?? runFill(surface, isNobody ? -1 : facts.shardOf(run.owner), isNobody);
+    const isUnassigned = run.owner < 0;
+    const paint = isUnassigned ? undefined : facts.paintOf?.(run.owner);
+    c.fillStyle =
+      paint ?? runFill(surface, isUnassigned ? -1 : facts.shardOf(run.owner), isUnassigned);
     fillRun(c, run, box.cellPx);
   };
   const marked = facts.runs.filter(({ owner }) => facts.marked?.includes(owner));
@@ -183,10 +184,10 @@ function edge(cells: number, cellPx: number): number {
 function runFill(
   { context: c, palette }: Surface,
   shard: number,
-  isNobody: boolean,
+  isUnassigned: boolean,
 ): CanvasPattern | string {
   const { colour } = palette;
-  if (isNobody) return patternFill(c, 'grid', colour['paper-2'], colour['line-2']);
+  if (isUnassigned) return patternFill(c, 'grid', colour['paper-2'], colour['line-2']);
   const { hue, pattern } = shardMark(shard);
   return patternFill(c, pattern, palette.shard[hue] ?? colour.ink, withAlpha(colour.paper, 0.5));
 }

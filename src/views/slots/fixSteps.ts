@@ -30,20 +30,20 @@ export interface Fix {
 export function fixSteps(open: OpenSlot, { text, slots }: DryRunResult): Fix {
   const after = slots.find(({ slot }) => slot === open.slot)?.sides ?? [];
   const [, rest = ''] = text.split(`>>> Fixing open slot ${open.slot}\n`);
-  const [told = ''] = rest.split('>>> Fixing open slot ');
+  const [output = ''] = rest.split('>>> Fixing open slot ');
   const owner = after.find((side) => side.isOwner)?.node ?? -1;
-  const refusal = /^(?:\[ERR\] |\*\*\* Fixing )(.*)$/m.exec(rest === '' ? text : told);
+  const refusal = /^(?:\[ERR\] |\*\*\* Fixing )(.*)$/m.exec(rest === '' ? text : output);
   const isClosed = after.every(({ state }) => state === 'closed');
   if (owner < 0 || !isClosed || rest === '')
     return { steps: [{ kind: 'givesUp', why: refusal?.[1] ?? '' }], after };
   const steps: FixStep[] = [];
-  if (told.includes('selecting an owner by # of keys')) steps.push({ kind: 'elects', owner });
+  if (output.includes('selecting an owner by # of keys')) steps.push({ kind: 'elects', owner });
   for (const { node, keyCount } of open.sides) {
     const left = after.find((side) => side.node === node)?.keyCount ?? 0;
     if (node !== owner && keyCount > left)
       steps.push({ kind: 'carries', from: node, to: owner, keys: keyCount - left });
   }
-  const isOnlyClosed = /Case [34]: Closing/.test(told);
+  const isOnlyClosed = /Case [34]: Closing/.test(output);
   if (!isOnlyClosed) steps.push({ kind: 'tells', owner });
   for (const { node, state } of isOnlyClosed ? open.sides : [])
     if (state !== 'closed') steps.push({ kind: 'closes', at: node });

@@ -77,11 +77,11 @@ export function forgetTables(): void {
 }
 
 function setTables(change: Partial<Pick<SlotTables, 'now' | 'pinned'>>): void {
-  slotTableStore.setState((former) => {
-    const { now, pinned } = { ...former, ...change };
+  slotTableStore.setState((previous) => {
+    const { now, pinned } = { ...previous, ...change };
     const isComparing = now !== null && pinned !== null;
     const differences = isComparing ? slotDifferences(pinned.owners, now.owners) : [];
-    return { now, pinned, differences, version: former.version + 1 };
+    return { now, pinned, differences, version: previous.version + 1 };
   });
 }
 

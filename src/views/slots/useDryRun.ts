@@ -15,8 +15,8 @@ const DEBOUNCE_MS = 250;
  *   the run
  */
 export function useDryRun(line: string, stamp = ''): DryRunResult | 'unknown' | null {
-  const deeds = useRun(historyKeyOf);
-  const key = `${line}|${stamp}|${deeds}`;
+  const historyKey = useRun(historyKeyOf);
+  const key = `${line}|${stamp}|${historyKey}`;
   const [known, setKnown] = useState<{ key: string; answer: DryRunResult | 'unknown' } | null>(
     null,
   );

@@ -1,4 +1,4 @@
-import { formerOwners } from '../../charts/slots/formerOwners.ts';
+import { previousOwners } from '../../charts/slots/formerOwners.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { runClock } from '../../store/time/runClock.ts';
@@ -13,14 +13,14 @@ const OWNERS_MAX = 3;
  * Describes a slot's previous owners as of the displayed time. The text is appended to the
  * description of the current owner, and is empty if there are none.
  */
-export function useFormerOwners(slot: number | null): string {
+export function usePreviousOwners(slot: number | null): string {
   const t = useT();
   // Re-render when the trace or the slot table changes.
   useTrace((trace) => trace.version);
   useSlotTables((tables) => tables.version);
   const { nameOf } = useOwnerWords();
   if (slot === null) return '';
-  const words = formerOwners(traceStore.getState().list.events, slot, runClock().nowUs)
+  const words = previousOwners(traceStore.getState().list.events, slot, runClock().nowUs)
     .slice(0, OWNERS_MAX)
     .map(({ node, untilUs }) =>
       t('slots.formerOwner', { owner: nameOf(node), at: formatClock(untilUs) }),

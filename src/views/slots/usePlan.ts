@@ -21,7 +21,7 @@ export interface Plan {
   readonly argv: readonly string[];
   /** Whether a single `redis-cli --cluster` command performs the migration. */
   readonly isOneLine: boolean;
-  readonly foresight: DryRunResult | 'unknown' | null;
+  readonly dryRun: DryRunResult | 'unknown' | null;
 }
 
 /** Returns the migration plan for the selected slots, or null while nothing is selected. */
@@ -31,15 +31,15 @@ export function usePlan(): Plan | null {
   const cards = useRun((run) => run.summary?.nodes);
   const facts = useNodeFacts();
   const draft = cards === undefined || table === null ? null : draftOf(choice, table, cards, facts);
-  const foresight = useDryRun(draft?.argv.join(' ') ?? '');
+  const dryRun = useDryRun(draft?.argv.join(' ') ?? '');
   if (draft === null) return null;
   const { isEven } = choice;
-  const foreseen = foresight === null || foresight === 'unknown' ? [] : foresight.transfers;
-  const transfers = isEven ? foreseen : draft.transfers;
-  return { ...draft, isEven, transfers, count: countTransfers(transfers), foresight };
+  const predicted = dryRun === null || dryRun === 'unknown' ? [] : dryRun.transfers;
+  const transfers = isEven ? predicted : draft.transfers;
+  return { ...draft, isEven, transfers, count: countTransfers(transfers), dryRun };
 }
 
-type Draft = Omit<Plan, 'foresight' | 'count' | 'isEven'>;
+type Draft = Omit<Plan, 'dryRun' | 'count' | 'isEven'>;
 
 function draftOf(
   { spans, target: wanted, isEven }: SlotChoice,

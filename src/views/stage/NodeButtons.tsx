@@ -4,7 +4,7 @@ import { neighbour, type Direction } from '../../charts/stage/stagePick.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
 import { useRun } from '../../store/run.ts';
-import { opinionOf } from '../../store/story/sentinelOpinion.ts';
+import { sentinelStateOf } from '../../store/story/sentinelOpinion.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { describeNode } from './describeNode.ts';
 import styles from './NodeButtons.module.css';
@@ -64,7 +64,7 @@ export function NodeButton({ place, isCurrent, note, onKeyDown }: NodeButtonProp
   const facts = useFactsOf(index);
   // Re-render when a Sentinel's view of its master changes, because the node's description includes
   // that view.
-  useRun((run) => opinionOf(run, index)?.verdict);
+  useRun((run) => sentinelStateOf(run, index)?.verdict);
   const isSelected = useSelection((selection) => selection.group.includes(index));
   const reach = radius + ringWidth(radius) + 3;
   return (

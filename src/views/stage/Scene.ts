@@ -15,7 +15,7 @@ import type { StageWords } from './stageWords.ts';
 
 export interface DrawnPartition {
   readonly fault: LinkFault;
-  readonly wall: PartitionLine;
+  readonly line: PartitionLine;
 }
 
 /** A line of text below a node. */
@@ -48,7 +48,7 @@ export interface Scene {
    * state is shown, or until a frame with that table arrives.
    */
   readonly slotsSeen: Float64Array | null;
-  readonly walls: readonly DrawnPartition[];
+  readonly partitionLines: readonly DrawnPartition[];
   readonly hoveredFault: number | null;
   /** The partition line or selection lasso that the user is currently drawing. */
   readonly stroke: { readonly kind: 'wall' | 'lasso'; readonly points: readonly Point[] } | null;
@@ -69,7 +69,7 @@ export interface Scene {
    * The name of the slow-motion segment (such as a failover phase) that is playing, or null at
    * normal speed.
    */
-  readonly beat: SlowSegmentName | null;
+  readonly slowSegment: SlowSegmentName | null;
   readonly isMotionReduced: boolean;
   /**
    * The bounding boxes of the stationary labels drawn so far. The labels of moving messages avoid
@@ -100,7 +100,10 @@ const NODES_ALONE: ReadonlySet<SlowSegmentName | null> = new Set([
  * Returns the clients' opacity: faint when the failover phase being shown does not involve them,
  * and 0 if there are no clients.
  */
-export function clientsAlpha({ summary, beat }: Pick<Scene, 'summary' | 'beat'>): number {
+export function clientsAlpha({
+  summary,
+  slowSegment,
+}: Pick<Scene, 'summary' | 'slowSegment'>): number {
   if (summary.clients.clients === 0 && summary.externalConnections === undefined) return 0;
-  return NODES_ALONE.has(beat) ? 0.35 : 1;
+  return NODES_ALONE.has(slowSegment) ? 0.35 : 1;
 }

@@ -57,14 +57,16 @@ interface StageMenuProps extends Ends {
 export function StageMenu({ target: { fault, link }, endsOf, children }: StageMenuProps) {
   return (
     <PointMenu
-      items={fault === null ? <Items link={link} endsOf={endsOf} /> : <WallItems fault={fault} />}
+      items={
+        fault === null ? <Items link={link} endsOf={endsOf} /> : <PartitionItems fault={fault} />
+      }
     >
       {children}
     </PointMenu>
   );
 }
 
-function WallItems({ fault }: { readonly fault: number }) {
+function PartitionItems({ fault }: { readonly fault: number }) {
   const t = useT();
   return (
     <PointItem onSelect={() => void giveInput({ type: 'link.heal', fault })}>

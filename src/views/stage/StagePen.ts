@@ -5,7 +5,7 @@ import type { Scene } from './Scene.ts';
  * stroke and hover state to draw in the next scene. Every change requests a redraw, even without a
  * new frame.
  */
-export class StagePen {
+export class StageInteraction {
   scene: Scene | null = null;
   stroke: Scene['stroke'] = null;
   hoveredFault: number | null = null;

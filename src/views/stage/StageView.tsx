@@ -27,28 +27,31 @@ export function StageView() {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(frameElement);
   const shape = useRun(shapeOf);
-  const isDrawingWall = useLayout((layout) => layout.isDrawingWall);
+  const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
-  const isRoom = useLayout((state) => state.isPresenting);
+  const isPresenting = useLayout((state) => state.isPresenting);
   const isLesson = useLesson(isLessonOpen);
   const layout = useMemo(() => {
-    const usual = layoutWithSentinels(...parseShape(shape), width, height);
-    if (isRoom) return forPresentation(usual);
-    return isLesson && width > PHONE_PX ? forPresentation(usual, TEXT_SCALES.lesson) : usual;
-  }, [shape, width, height, isRoom, isLesson]);
+    const typical = layoutWithSentinels(...parseShape(shape), width, height);
+    if (isPresenting) return forPresentation(typical);
+    return isLesson && width > PHONE_PX ? forPresentation(typical, TEXT_SCALES.lesson) : typical;
+  }, [shape, width, height, isPresenting, isLesson]);
   // When one node's view is shown, subscribe to the slot table too, because the slot arcs are then
   // drawn from that node's table.
-  const isEye = useLayout((state) => state.seenBy >= 0);
-  useEffect(() => subscribeToSections({ beliefs: true, packets: true, slots: isEye }), [isEye]);
-  const pen = useStageCanvas(canvas, layout);
-  const pointer = useStagePointer(pen, layout);
+  const isNodeView = useLayout((state) => state.seenBy >= 0);
+  useEffect(
+    () => subscribeToSections({ beliefs: true, packets: true, slots: isNodeView }),
+    [isNodeView],
+  );
+  const interaction = useStageCanvas(canvas, layout);
+  const pointer = useStagePointer(interaction, layout);
 
   return (
     <StageMenu target={target}>
       <div
         ref={frameElement}
         className={styles.stage}
-        data-drawing={isDrawingWall || undefined}
+        data-drawing={isDrawingPartition || undefined}
         data-over={pointer.isOverSomething || undefined}
         onPointerDown={pointer.onDown}
         onPointerMove={pointer.onMove}

@@ -14,11 +14,11 @@ export function TopologyKey() {
   const hasSentinels = useRun(({ summary }) => summary?.nodes.some(isSentinel) ?? false);
   const hasFaults = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
   const down = nodes.flatMap(({ state }, node) => (isOut(state) ? node : []));
-  const isDoubted = nodes.some(({ pfailSeen }) => pfailSeen > 0);
+  const isFlagged = nodes.some(({ pfailSeen }) => pfailSeen > 0);
   // A Sentinel's PFAIL count covers only masters, but it also marks replicas and other Sentinels as
   // SDOWN, so the legend treats any node that is down as suspected.
-  const hasFail = isCluster ? nodes.some(({ failSeen }) => failSeen > 0) : isDoubted;
-  const hasPfail = isDoubted || (hasSentinels && down.length > 0);
+  const hasFail = isCluster ? nodes.some(({ failSeen }) => failSeen > 0) : isFlagged;
+  const hasPfail = isFlagged || (hasSentinels && down.length > 0);
   const isOne = down.length === 1 && nodes.every((one) => one.failSeen + one.pfailSeen <= 1);
   const isNamed = isOne && !hasFaults;
   const name = isNamed ? nameOf(down[0] ?? -1) : t('stage.aPeer');

@@ -3,7 +3,7 @@ import { ProcessState, ReplLink } from '../../protocol/Frame.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import { isClusterRun, runStore } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
-import { opinionOf } from '../../store/story/sentinelOpinion.ts';
+import { sentinelStateOf } from '../../store/story/sentinelOpinion.ts';
 
 /** Describes a node in one line, for screen readers and the tooltip. */
 export function describeNode(
@@ -16,7 +16,7 @@ export function describeNode(
   if (!fact) return name;
   const master = cards[fact.master]?.name;
   if (fact.isSentinel) {
-    const opinion = opinionOf(runStore.getState(), index);
+    const opinion = sentinelStateOf(runStore.getState(), index);
     const says =
       opinion === null ? [] : [t(`sentinels.${opinion.verdict}`, { name: opinion.master })];
     return [name, t('stage.sentinel'), stateWord(t, fact.state), ...says].join(', ');
@@ -32,13 +32,13 @@ export function describeNode(
     : fact.slots > 0
       ? t('stage.slots', { count: fact.slots })
       : t('stage.noSlots');
-  const accused = [
+  const flags = [
     fact.pfailSeen > 0 || fact.failSeen > 0
       ? t('stage.hover_believes', { pfail: fact.pfailSeen, fail: fact.failSeen })
       : '',
     !fact.isMaster && fact.replLink !== ReplLink.connected ? t('stage.noLink') : '',
   ];
-  const parts = [name, role, fact.isMaster ? slots : '', stateWord(t, fact.state), ...accused];
+  const parts = [name, role, fact.isMaster ? slots : '', stateWord(t, fact.state), ...flags];
   return parts.filter(Boolean).join(', ');
 }
 

@@ -43,13 +43,13 @@ export function drawMessages(scene: Scene): void {
   for (const { at, says } of speakingPackets(scene)) drawOnItsWay(scene, at, says === '');
 }
 
-export function drawBeatWords(scene: Scene): void {
-  const loud = speakingPackets(scene).filter(({ says }) => says !== '');
-  if (loud.length > LABELS_MAX) return;
-  const moving = loud.flatMap(({ at }) => markOf(scene, at) ?? []);
+export function drawMessageLabels(scene: Scene): void {
+  const labelled = speakingPackets(scene).filter(({ says }) => says !== '');
+  if (labelled.length > LABELS_MAX) return;
+  const moving = labelled.flatMap(({ at }) => markOf(scene, at) ?? []);
   // Label FAIL messages and votes first, so that they get space before the failure reports and vote
   // requests that precede them.
-  for (const one of loud.toSorted((a, b) => weightOf(scene, b) - weightOf(scene, a)))
+  for (const one of labelled.toSorted((a, b) => weightOf(scene, b) - weightOf(scene, a)))
     drawWords(scene, one, moving);
 }
 
@@ -68,13 +68,13 @@ function markOf(scene: Scene, at: number): Box | null {
 
 function speakingPackets(scene: Scene): readonly SpeakingPacket[] {
   const { packets } = scene.frame;
-  const told: SpeakingPacket[] = [];
-  if (scene.beat === null || !scene.hasSinglePackets) return told;
+  const labelled: SpeakingPacket[] = [];
+  if (scene.slowSegment === null || !scene.hasSinglePackets) return labelled;
   for (let at = 0; at + PacketField.size <= packets.length; at += PacketField.size) {
     const says = wordsOf(scene, at);
-    if (says !== null) told.push({ at, says });
+    if (says !== null) labelled.push({ at, says });
   }
-  return told;
+  return labelled;
 }
 
 /**
@@ -83,28 +83,28 @@ function speakingPackets(scene: Scene): readonly SpeakingPacket[] {
  */
 function wordsOf(scene: Scene, at: number): string | null {
   const read = (which: number): number => scene.frame.packets[at + which] ?? 0;
-  const { say } = scene.words;
+  const { translate } = scene.words;
   const kind = read(PacketField.kind);
   const name = nameAt(scene.summary.nodes, read(PacketField.about), '');
-  switch (scene.beat) {
+  switch (scene.slowSegment) {
     case 'agree':
       if (kind === PacketKind.fail)
-        return isVoter(scene, read(PacketField.to)) ? say('stage.tell_fail', { name }) : '';
+        return isVoter(scene, read(PacketField.to)) ? translate('stage.tell_fail', { name }) : '';
       return read(PacketField.flagged) === 1 && name !== ''
-        ? say('stage.tell_pfail', { name })
+        ? translate('stage.tell_pfail', { name })
         : null;
     case 'vote':
-      if (kind === PacketKind.vote) return say('stage.tell_yes');
+      if (kind === PacketKind.vote) return translate('stage.tell_yes');
       if (kind !== PacketKind.voteRequest) return null;
-      return isVoter(scene, read(PacketField.to)) ? say('stage.tell_ask') : '';
+      return isVoter(scene, read(PacketField.to)) ? translate('stage.tell_ask') : '';
     case 'elect':
-      if (kind === PacketKind.sentinelVote) return say('stage.tell_yes');
-      return kind === PacketKind.sentinelRequest ? say('stage.tell_ask') : null;
+      if (kind === PacketKind.sentinelVote) return translate('stage.tell_yes');
+      return kind === PacketKind.sentinelRequest ? translate('stage.tell_ask') : null;
     case 'spread': {
-      const isNews = kind === PacketKind.pong || kind === PacketKind.update;
+      const isPropagation = kind === PacketKind.pong || kind === PacketKind.update;
       const winner = scene.summary.failovers.at(-1)?.winner;
-      if (!isNews || read(PacketField.from) !== winner) return null;
-      return isVoter(scene, read(PacketField.to)) ? say('stage.tell_won') : '';
+      if (!isPropagation || read(PacketField.from) !== winner) return null;
+      return isVoter(scene, read(PacketField.to)) ? translate('stage.tell_won') : '';
     }
     default:
       return null;
@@ -192,8 +192,8 @@ function drawWords(scene: Scene, { at, says }: SpeakingPacket, moving: Box[]): v
   c.fillStyle = palette.colour.paper;
   c.fillRect(x - halfX, y - halfY, halfX * 2, halfY * 2);
   c.globalAlpha = 1;
-  const isNews = scene.beat === 'spread';
+  const isPropagation = scene.slowSegment === 'spread';
   const kind = frame.packets[at + PacketField.kind] ?? 0;
-  c.fillStyle = isNews ? palette.colour.ink : colourOfKind(palette, kind, true);
+  c.fillStyle = isPropagation ? palette.colour.ink : colourOfKind(palette, kind, true);
   c.fillText(says, x, y);
 }

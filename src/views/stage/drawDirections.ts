@@ -82,7 +82,10 @@ export function waysOf(
 export function drawDirectionWords(scene: Scene): void {
   const { layout, words, summary } = scene;
   if (summary.clients.clients === 0 || layout.arrangement !== 'row') return;
-  const labels: readonly Label[] = [{ text: words.clients, tone: 'ink-2' }, ...sayWay(scene)];
+  const labels: readonly Label[] = [
+    { text: words.clients, tone: 'ink-2' },
+    ...directionLabels(scene),
+  ];
   let top = layout.clients.y + 26;
   scene.context.globalAlpha = clientsAlpha(scene);
   for (const label of labels)
@@ -90,21 +93,21 @@ export function drawDirectionWords(scene: Scene): void {
   scene.context.globalAlpha = 1;
 }
 
-function sayWay(scene: Scene): readonly Label[] {
-  const { say } = scene.words;
+function directionLabels(scene: Scene): readonly Label[] {
+  const { translate } = scene.words;
   const { nodes, clients } = scene.summary;
   const { hasFixedAddress } = clients;
   const [master] = clients.masters;
   if (master?.isSearching === true)
-    return [{ text: say('sentinels.searching'), short: '→ ?', tone: 'suspect' }];
+    return [{ text: translate('sentinels.searching'), short: '→ ?', tone: 'suspect' }];
   const to = nodes[master?.node ?? watchOf(scene)?.directions[0]?.to ?? -1];
   if (to === undefined) return [];
-  const teller = nodes[master?.toldBy ?? -1]?.name;
+  const sentinel = nodes[master?.reportedBy ?? -1]?.name;
   const how = hasFixedAddress
-    ? say('sentinels.fixedAddress')
-    : teller === undefined
-      ? say('sentinels.sendAll')
-      : say('sentinels.sent', { name: teller });
+    ? translate('sentinels.fixedAddress')
+    : sentinel === undefined
+      ? translate('sentinels.sendAll')
+      : translate('sentinels.sent', { name: sentinel });
   return [
     { text: how, short: '', tone: 'ink-2' },
     { text: `${to.name} ${to.ip}:${to.port}`, short: `→ ${to.name}`, tone: 'ink', isStrong: true },

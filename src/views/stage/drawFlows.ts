@@ -39,7 +39,7 @@ export function drawFlows(scene: Scene): void {
   const isCoarse = count <= BEADS_MAX && !scene.hasSinglePackets;
   if (count <= BEADS_MAX) strokeLines(c, scene);
   else c.drawImage(freshLayer(scene), 0, 0, layout.width, layout.height);
-  if (isCoarse && scene.isPlaying && !scene.isMotionReduced) drawBeads(scene);
+  if (isCoarse && scene.isPlaying && !scene.isMotionReduced) drawMovingDots(scene);
   c.globalAlpha = 1;
 }
 
@@ -105,7 +105,7 @@ function strokeLines(c: Pen, scene: Scene): void {
  * Draws the moving dots on each flow. A higher message rate gets more dots, but all dots move at
  * the same speed.
  */
-function drawBeads(scene: Scene): void {
+function drawMovingDots(scene: Scene): void {
   const { context: c } = scene;
   const point = { x: 0, y: 0 };
   for (let at = 0; at < flowCount(scene); at++) {

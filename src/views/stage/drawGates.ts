@@ -7,9 +7,9 @@ import { layoutRoute } from '../../charts/stage/stageRoutes.ts';
 import { CLIENT_END, FlowField } from '../../protocol/Frame.ts';
 import type { Scene } from './Scene.ts';
 
-const GATE_PX = 12;
+const GAP_PX = 12;
 
-export type GateScene = Pick<Scene, 'layout' | 'frame' | 'walls'> & {
+export type GapScene = Pick<Scene, 'layout' | 'frame' | 'partitionLines'> & {
   readonly context: Pick<
     Scene['context'],
     'strokeStyle' | 'lineWidth' | 'beginPath' | 'moveTo' | 'quadraticCurveTo' | 'stroke'
@@ -21,10 +21,16 @@ export type GateScene = Pick<Scene, 'layout' | 'frame' | 'walls'> & {
  * Erases the partition lines where they cross routes on which clients currently get replies. This
  * must run right after the partition lines are drawn, or it would erase other layers too.
  */
-export function drawGates({ context: c, layout, frame, walls, palette }: GateScene): void {
-  if (walls.length === 0) return;
+export function drawPartitionGaps({
+  context: c,
+  layout,
+  frame,
+  partitionLines,
+  palette,
+}: GapScene): void {
+  if (partitionLines.length === 0) return;
   c.strokeStyle = palette.colour.paper;
-  c.lineWidth = GATE_PX;
+  c.lineWidth = GAP_PX;
   for (let at = 0; at + FlowField.size <= frame.flows.length; at += FlowField.size) {
     const from = frame.flows[at + FlowField.from] ?? 0;
     const to = frame.flows[at + FlowField.to] ?? 0;

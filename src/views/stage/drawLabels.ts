@@ -26,12 +26,12 @@ import { withRole } from './withRole.ts';
 
 export function drawLabels(scene: Scene): void {
   const { layout } = scene;
-  const told = layout.detail === 'full' ? laterMarks.now()?.labelsNow(scene) : undefined;
+  const extraLabels = layout.detail === 'full' ? laterMarks.now()?.labelsNow(scene) : undefined;
   for (const place of layout.places) {
     const isAsked = scene.selected.has(place.index) || scene.hovered === place.index;
     if (layout.detail !== 'marks' || isAsked) drawName(scene, place);
     if (layout.detail === 'full')
-      drawFacts(scene, place, told?.get(place.index) ?? [factsOf(scene, place.index)]);
+      drawFacts(scene, place, extraLabels?.get(place.index) ?? [factsOf(scene, place.index)]);
   }
   drawClientsLabel(scene);
   scene.context.globalAlpha = 1;
@@ -68,8 +68,8 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
 
 /** Returns a font size at which three characters fit inside a node's circle. */
 function namePx(radius: number, scale: number): number {
-  const usual = Math.min(radius * 0.46, 16 + Math.max(0, radius - 46) * 0.35);
-  return Math.max(9, Math.min(radius * 0.56, usual * scale));
+  const typical = Math.min(radius * 0.46, 16 + Math.max(0, radius - 46) * 0.35);
+  return Math.max(9, Math.min(radius * 0.56, typical * scale));
 }
 
 /** Process states for which no symbol is drawn inside the node's circle. */
@@ -114,7 +114,7 @@ function drawFacts(scene: Scene, place: NodePosition, labels: readonly Label[]):
 /** Returns the most relevant label for a node's current state. */
 function factsOf(scene: Scene, index: number): Label {
   const { words } = scene;
-  if (isSeenByOther(scene, index)) return believedOf(scene, index);
+  if (isSeenByOther(scene, index)) return labelAsSeen(scene, index);
   const read = (which: number) => field(scene, index, which);
   const state = read(NodeField.state);
   if (state === ProcessState.killed) return { text: words.killed, tone: 'failed' };
@@ -142,34 +142,34 @@ function factsOf(scene: Scene, index: number): Label {
     );
     const slots = read(NodeField.slots);
     const text = owned?.length
-      ? describeSlots(words.say, owned)
+      ? describeSlots(words.translate, owned)
       : slots > 0
         ? words.slots(slots)
         : words.noSlots;
     return read(NodeField.clusterOk) === 1
       ? { text, tone: 'ink-2' }
-      : { text: words.clusterDown, short: words.say('stage.rejects'), tone: 'failed' };
+      : { text: words.clusterDown, short: words.translate('stage.rejects'), tone: 'failed' };
   }
   const master = read(NodeField.master);
   if (master >= 0 && ENDED.includes(field(scene, master, NodeField.state)))
     return {
-      text: words.say('stage.masterDown'),
-      short: words.say('shards.noLink'),
+      text: words.translate('stage.masterDown'),
+      short: words.translate('shards.noLink'),
       tone: 'suspect',
     };
   const link = read(NodeField.replLink);
   if (link === ReplLink.sync) return { text: words.syncing, tone: 'suspect' };
   if (link !== ReplLink.connected)
-    return { text: words.noLink, short: words.say('shards.noLink'), tone: 'suspect' };
+    return { text: words.noLink, short: words.translate('shards.noLink'), tone: 'suspect' };
   const lag = shownLag(index);
   return {
-    text: lag === 0 ? words.upToDate : words.lag(describeBytes(words.say, lag)),
+    text: lag === 0 ? words.upToDate : words.lag(describeBytes(words.translate, lag)),
     tone: 'ink-2',
   };
 }
 
 /** Returns a node's label as another node sees it, using only that observer's knowledge. */
-function believedOf(scene: Scene, index: number): Label {
+function labelAsSeen(scene: Scene, index: number): Label {
   const { words } = scene;
   switch (beliefOf(scene, index)) {
     case Belief.fail:
@@ -179,7 +179,7 @@ function believedOf(scene: Scene, index: number): Label {
     case Belief.handshake:
       return { text: 'handshake', tone: 'vote' };
     case Belief.unknown:
-      return { text: words.stranger, tone: 'ink-2' };
+      return { text: words.unknownNode, tone: 'ink-2' };
     default: {
       const slots = scene.slotsSeen?.[index] ?? 0;
       return { text: slots > 0 ? words.slots(slots) : words.seenUp, tone: 'ink-2' };
@@ -203,7 +203,8 @@ function drawClientsLabel(scene: Scene): void {
   c.textBaseline = 'middle';
   const x = layout.clients.x + (isBelow ? 0 : 26);
   const y = layout.clients.y + (isBelow ? 30 : 0);
-  const text = scene.summary.clients.clients > 0 ? words.clients : words.say('stage.realClients');
+  const text =
+    scene.summary.clients.clients > 0 ? words.clients : words.translate('stage.realClients');
   const width = c.measureText(text).width;
   scene.written.push({ x: isBelow ? x : x + width / 2, y, halfX: width / 2, halfY: 8 });
   c.fillStyle = palette.colour.paper;

@@ -21,8 +21,8 @@ export function drawNextPacket(scene: Scene): void {
   const { context: c, palette } = scene;
   const read = (field: number) => scene.frame.packets[at + field] ?? 0;
   const [kind, progress] = [read(PacketField.kind), read(PacketField.progress)];
-  const isBadNews = read(PacketField.flagged) === 1;
-  const colour = colourOfKind(palette, kind, isBadNews);
+  const isFailureReport = read(PacketField.flagged) === 1;
+  const colour = colourOfKind(palette, kind, isFailureReport);
   const point = { x: 0, y: 0 };
   c.strokeStyle = colour;
   c.lineWidth = 2.5;
@@ -31,7 +31,7 @@ export function drawNextPacket(scene: Scene): void {
   c.translate(point.x, point.y);
   c.scale(SCALE, SCALE);
   c.beginPath();
-  tracePacket(c, kind, isBadNews, 0, 0, Math.atan2(route.y1 - route.cy, route.x1 - route.cx));
+  tracePacket(c, kind, isFailureReport, 0, 0, Math.atan2(route.y1 - route.cy, route.x1 - route.cx));
   c.fillStyle = isHollow(kind) ? palette.colour.paper : colour;
   c.lineWidth = 1.4;
   c.fill();

@@ -15,13 +15,13 @@ export function drawPackets(scene: Scene): void {
   const groups = groupByLook(scene, count);
   // In slow motion, draw all packets faint. Those that belong to the current failover phase are
   // drawn again on top.
-  c.globalAlpha = scene.beat === null ? 1 : 0.22;
+  c.globalAlpha = scene.slowSegment === null ? 1 : 0.22;
   for (const [key, members] of groups) {
     const kind = key % KINDS;
-    const isBadNews = key >= KINDS;
+    const isFailureReport = key >= KINDS;
     c.beginPath();
-    for (const at of members) traceOne(scene, at, kind, isBadNews);
-    const colour = colourOfKind(palette, kind, isBadNews);
+    for (const at of members) traceOne(scene, at, kind, isFailureReport);
+    const colour = colourOfKind(palette, kind, isFailureReport);
     c.lineWidth = 1.4;
     c.strokeStyle = isHollow(kind) ? colour : palette.colour.paper;
     c.fillStyle = isHollow(kind) ? palette.colour.paper : colour;
@@ -65,8 +65,8 @@ function groupByLook(scene: Scene, count: number): Map<number, number[]> {
   for (let packet = 0; packet < count; packet++) {
     const at = packet * PacketField.size;
     if (!isShown(scene, at)) continue;
-    const isBadNews = packets[at + PacketField.flagged] === 1;
-    const key = (packets[at + PacketField.kind] ?? 0) + (isBadNews ? KINDS : 0);
+    const isFailureReport = packets[at + PacketField.flagged] === 1;
+    const key = (packets[at + PacketField.kind] ?? 0) + (isFailureReport ? KINDS : 0);
     const members = groups.get(key);
     if (members) members.push(at);
     else groups.set(key, [at]);
@@ -77,14 +77,14 @@ function groupByLook(scene: Scene, count: number): Map<number, number[]> {
 const here = { x: 0, y: 0 };
 const ahead = { x: 0, y: 0 };
 
-function traceOne(scene: Scene, at: number, kind: number, isBadNews: boolean): void {
+function traceOne(scene: Scene, at: number, kind: number, isFailureReport: boolean): void {
   const route = routeOf(scene, at);
   if (!route) return;
   const progress = scene.frame.packets[at + PacketField.progress] ?? 0;
   pointOnRoute(route, progress, here);
   pointOnRoute(route, Math.min(1, progress + 0.02), ahead);
   const angle = Math.atan2(ahead.y - here.y, ahead.x - here.x);
-  tracePacket(scene.context, kind, isBadNews, here.x, here.y, angle);
+  tracePacket(scene.context, kind, isFailureReport, here.x, here.y, angle);
 }
 
 export function routeOf(scene: Scene, at: number): Route | null {

@@ -50,8 +50,10 @@ export function drawPartitionPreview(scene: Scene): void {
 function endsOf(stroke: Scene['stroke']): readonly [Point, Point] | null {
   const first = stroke?.points[0];
   const last = stroke?.points.at(-1);
-  const isWall = stroke?.kind === 'wall' && first !== undefined && last !== undefined;
-  return isWall && Math.hypot(last.x - first.x, last.y - first.y) > 6 ? [first, last] : null;
+  const isPartitionLine = stroke?.kind === 'wall' && first !== undefined && last !== undefined;
+  return isPartitionLine && Math.hypot(last.x - first.x, last.y - first.y) > 6
+    ? [first, last]
+    : null;
 }
 
 /** Counts the voting nodes: masters with slots. */

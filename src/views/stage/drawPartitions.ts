@@ -10,7 +10,7 @@ const THICK = 9;
 export const HANDLE_RADIUS = 10;
 
 export function drawPartitions(scene: Scene): void {
-  for (const one of scene.walls) drawPartition(scene, one);
+  for (const one of scene.partitionLines) drawPartition(scene, one);
 }
 
 /**
@@ -18,16 +18,16 @@ export function drawPartitions(scene: Scene): void {
  * user can always heal a fault.
  */
 export function drawHandles(scene: Scene): void {
-  for (const one of scene.walls) drawHandle(scene, one);
+  for (const one of scene.partitionLines) drawHandle(scene, one);
 }
 
-function drawPartition(scene: Scene, { wall, fault }: DrawnPartition): void {
+function drawPartition(scene: Scene, { line, fault }: DrawnPartition): void {
   const { context: c, palette } = scene;
-  trace(c, wall.points, wall.shape === 'fence');
+  trace(c, line.points, line.shape === 'fence');
   const isHot = scene.hoveredFault === fault.id;
   if (fault.kind === 'cut') {
     strokeCut(scene, isHot ? THICK + 3 : THICK);
-    if (fault.ways === 'one') drawOneWay(scene, wall.handle, wall.across);
+    if (fault.ways === 'one') drawOneWay(scene, line.handle, line.across);
     return;
   }
   c.lineWidth = isHot ? 4 : 2;
@@ -66,9 +66,9 @@ function drawOneWay(scene: Scene, handle: Point, across: Point): void {
   c.stroke();
 }
 
-function drawHandle(scene: Scene, { wall, fault }: DrawnPartition): void {
+function drawHandle(scene: Scene, { line, fault }: DrawnPartition): void {
   const { context: c, palette } = scene;
-  const { x, y } = wall.handle;
+  const { x, y } = line.handle;
   c.beginPath();
   c.arc(x, y, HANDLE_RADIUS, 0, Math.PI * 2);
   c.fillStyle = palette.colour.float;
@@ -94,7 +94,7 @@ function drawHandle(scene: Scene, { wall, fault }: DrawnPartition): void {
     false,
   );
   c.stroke();
-  const text = scene.words.wall(fault.kind, fault.amount);
+  const text = scene.words.partition(fault.kind, fault.amount);
   if (text === '') return;
   const size = scene.layout.labelPx;
   c.font = `${size}px ${palette.sans}`;

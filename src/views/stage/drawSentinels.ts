@@ -34,7 +34,7 @@ export function silenceOf({ frame }: Scene, { silentSinceUs }: SentinelView): nu
  */
 export function drawUnansweredPings(scene: Scene): void {
   const { context: c, palette, layout } = scene;
-  for (const view of watchOf(scene)?.worries ?? []) {
+  for (const view of watchOf(scene)?.gaugeViews ?? []) {
     const [from, to] = [positionOf(layout, view.node), positionOf(layout, view.master)];
     if (!from || !to || (!view.isSdown && silenceOf(scene, view) === 0)) continue;
     const length = Math.hypot(to.x - from.x, to.y - from.y);
@@ -60,13 +60,13 @@ export function drawSentinels(scene: Scene): void {
   const watch = watchOf(scene);
   if (watch === null) return;
   const isGone = goneIn(scene);
-  for (const view of watch.worries) {
+  for (const view of watch.gaugeViews) {
     const place = positionOf(scene.layout, view.node);
     if (!place || isGone(view.node)) continue;
     drawRing(scene, place, watch.beliefs);
     if (view.step === 'wait_start') drawMajority(scene, place, view, majorityGauge(view, isGone));
   }
-  for (const view of watch.accused) {
+  for (const view of watch.sdownViews) {
     const place = positionOf(scene.layout, view.master);
     if (place) drawQuorum(scene, place, view, quorumGauge(view, isGone));
   }
@@ -90,7 +90,7 @@ function drawMajority(
   // must not say "majority".
   const isMajority = votesNeeded === Math.floor(known / 2) + 1;
   const word = isMajority ? 'sentinels.majority' : 'sentinels.votesNeeded';
-  drawNotchWord(scene, place, gauge, scene.words.say(word, { count: votesNeeded }));
+  drawNotchWord(scene, place, gauge, scene.words.translate(word, { count: votesNeeded }));
 }
 
 function drawQuorum(
@@ -106,7 +106,7 @@ function drawQuorum(
     width: Math.max(3, radius * 0.24),
   };
   drawGauge(scene, place, gauge, 'failed');
-  drawNotchWord(scene, place, gauge, scene.words.say('sentinels.quorum', { count: quorum }));
+  drawNotchWord(scene, place, gauge, scene.words.translate('sentinels.quorum', { count: quorum }));
 }
 
 /** Labels the notch that marks the required number of votes. */

@@ -10,10 +10,10 @@ import type { SlowSegmentName } from '../../lessons/slowSegments.ts';
 import { runStore } from '../../store/run.ts';
 import { currentSegment, slowMotionStore } from '../../store/time/slowMotion.ts';
 import { suspectLabels } from './suspectLabels.ts';
-import { drawBeatWords, drawMessages } from './drawBeat.ts';
+import { drawMessageLabels, drawMessages } from './drawBeat.ts';
 import { drawDirections, drawDirectionWords, isSwinging } from './drawDirections.ts';
 import { drawElection } from './drawElection.ts';
-import { drawGates } from './drawGates.ts';
+import { drawPartitionGaps } from './drawGates.ts';
 import { drawNextPacket } from './drawNextPacket.ts';
 import { drawSentinels, drawUnansweredPings } from './drawSentinels.ts';
 import { drawHandles, drawStroke, drawPartitions, HANDLE_RADIUS } from './drawPartitions.ts';
@@ -27,11 +27,11 @@ export { drawMessages, isSwinging };
 
 export function drawBeneathAll(scene: Scene): void {
   drawPartitions(scene);
-  drawGates(scene);
+  drawPartitionGaps(scene);
 }
 
 /** Returns the name of the slow-motion segment that is playing, or null at normal speed. */
-export function beatNow(): SlowSegmentName | null {
+export function slowSegmentNow(): SlowSegmentName | null {
   const beat = currentSegment(slowMotionStore.getState(), runStore.getState());
   return beat === null || beat.name === 'real' ? null : beat.name;
 }
@@ -57,38 +57,38 @@ export function drawOnNodes(scene: Scene): void {
 export function drawAboveAll(scene: Scene): void {
   drawDirectionWords(scene);
   drawHandles(scene);
-  if (scene.beat === null) drawNextPacket(scene);
-  drawBeatWords(scene);
+  if (scene.slowSegment === null) drawNextPacket(scene);
+  drawMessageLabels(scene);
   drawStroke(scene);
   drawPartitionPreview(scene);
 }
 
-let wallsKey: readonly unknown[] = [];
-let wallsMade: readonly DrawnPartition[] = [];
+let partitionLinesKey: readonly unknown[] = [];
+let partitionsMade: readonly DrawnPartition[] = [];
 
 /**
  * Returns the partition lines. They are cached, because they change only with the faults and the
  * layout.
  */
-export function wallsOf(
+export function partitionLinesOf(
   layout: StageLayout,
   faults: readonly LinkFault[],
 ): readonly DrawnPartition[] {
-  if (wallsKey[0] === layout && wallsKey[1] === faults) return wallsMade;
-  wallsKey = [layout, faults];
-  wallsMade = faults.flatMap((fault) => {
-    const wall = layoutPartitionLine(layout, fault.from, fault.to);
-    return wall ? [{ fault, wall }] : [];
+  if (partitionLinesKey[0] === layout && partitionLinesKey[1] === faults) return partitionsMade;
+  partitionLinesKey = [layout, faults];
+  partitionsMade = faults.flatMap((fault) => {
+    const line = layoutPartitionLine(layout, fault.from, fault.to);
+    return line ? [{ fault, line }] : [];
   });
-  return wallsMade;
+  return partitionsMade;
 }
 
 /** Returns the ID of the fault whose line or handle is under a point. */
-export function faultAt(walls: readonly DrawnPartition[], at: Point): number | null {
-  const found = walls.find(
-    ({ wall }) =>
-      Math.hypot(wall.handle.x - at.x, wall.handle.y - at.y) <= HANDLE_RADIUS + 3 ||
-      distanceToPartitionLine(wall, at) < 7,
+export function faultAt(partitionLines: readonly DrawnPartition[], at: Point): number | null {
+  const found = partitionLines.find(
+    ({ line }) =>
+      Math.hypot(line.handle.x - at.x, line.handle.y - at.y) <= HANDLE_RADIUS + 3 ||
+      distanceToPartitionLine(line, at) < 7,
   );
   return found?.fault.id ?? null;
 }

@@ -5,7 +5,7 @@
 import { PacketKind } from '../../protocol/Frame.ts';
 import type { Palette } from '../../ui/palette.ts';
 
-export function colourOfKind({ colour }: Palette, kind: number, isBadNews: boolean): string {
+export function colourOfKind({ colour }: Palette, kind: number, isFailureReport: boolean): string {
   switch (kind) {
     case PacketKind.fail:
     case PacketKind.error:
@@ -23,7 +23,7 @@ export function colourOfKind({ colour }: Palette, kind: number, isBadNews: boole
     case PacketKind.publish:
       return colour.client;
     default:
-      return isBadNews ? colour['suspect-mark'] : colour.gossip;
+      return isFailureReport ? colour['suspect-mark'] : colour.gossip;
   }
 }
 
@@ -31,7 +31,7 @@ export function colourOfKind({ colour }: Palette, kind: number, isBadNews: boole
 export function tracePacket(
   c: CanvasRenderingContext2D,
   kind: number,
-  isBadNews: boolean,
+  isFailureReport: boolean,
   x: number,
   y: number,
   angle: number,
@@ -52,7 +52,7 @@ export function tracePacket(
     case PacketKind.error:
       return cross(c, x, y);
     default:
-      circle(c, x, y, isBadNews ? 4 : kind >= PacketKind.replication ? 2.6 : 2.2);
+      circle(c, x, y, isFailureReport ? 4 : kind >= PacketKind.replication ? 2.6 : 2.2);
   }
 }
 

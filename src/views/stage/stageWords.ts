@@ -4,7 +4,7 @@ import { packetName } from '../packetWords.ts';
 
 export interface StageWords {
   /** Translates any string that has no field of its own in this interface. */
-  readonly say: T;
+  readonly translate: T;
   readonly clients: string;
   readonly killed: string;
   readonly paused: string;
@@ -16,7 +16,7 @@ export interface StageWords {
   /** The label of a master that replies with CLUSTERDOWN. */
   readonly clusterDown: string;
   readonly noLink: string;
-  readonly stranger: string;
+  readonly unknownNode: string;
   readonly seenUp: string;
   readonly syncing: string;
   readonly slots: (count: number) => string;
@@ -29,12 +29,12 @@ export interface StageWords {
   /** Formats the number of masters on one side of a partition, and whether they are a majority. */
   readonly side: (masters: number, all: number, isMajority: boolean) => string;
   readonly packet: (kind: number, about: string | null) => string;
-  readonly wall: (kind: 'cut' | 'slow' | 'lossy', amount: number) => string;
+  readonly partition: (kind: 'cut' | 'slow' | 'lossy', amount: number) => string;
 }
 
 export function stageWords(t: T): StageWords {
   return {
-    say: t,
+    translate: t,
     clients: t('stage.clients'),
     killed: t('stage.state_killed'),
     paused: t('stage.state_paused'),
@@ -45,7 +45,7 @@ export function stageWords(t: T): StageWords {
     noSlots: t('stage.noSlots'),
     clusterDown: t('stage.clusterDown'),
     noLink: t('stage.noLink'),
-    stranger: t('stage.stranger'),
+    unknownNode: t('stage.stranger'),
     seenUp: t('stage.seenUp'),
     syncing: t('stage.syncing'),
     keys: memoizeByCount((count) => t('shards.keys', { count })),
@@ -58,24 +58,24 @@ export function stageWords(t: T): StageWords {
     side: (masters, all, isMajority) =>
       t(isMajority ? 'stage.sideMajority' : 'stage.side', { masters, all }),
     packet: (kind, about) => packetName(t, kind, about),
-    wall: (kind, amount) => wallWords(t, kind, amount),
+    partition: (kind, amount) => partitionTexts(t, kind, amount),
   };
 }
 
 /**
  * Memoizes a formatter, because plural rules are slow and every frame asks for the same few counts.
  */
-function memoizeByCount(say: (count: number) => string): (count: number) => string {
-  const said = new Map<number, string>();
+function memoizeByCount(format: (count: number) => string): (count: number) => string {
+  const cache = new Map<number, string>();
   return (count) => {
-    const text = said.get(count) ?? say(count);
-    if (said.size > 1_000) said.clear();
-    said.set(count, text);
+    const text = cache.get(count) ?? format(count);
+    if (cache.size > 1_000) cache.clear();
+    cache.set(count, text);
     return text;
   };
 }
 
-function wallWords(t: T, kind: 'cut' | 'slow' | 'lossy', amount: number): string {
+function partitionTexts(t: T, kind: 'cut' | 'slow' | 'lossy', amount: number): string {
   if (kind === 'cut') return t('stage.wall_cut');
   if (kind === 'slow') return t('stage.wall_slow', { amount: amount / 1_000 });
   return t('stage.wall_lossy', { amount: amount / 10 });

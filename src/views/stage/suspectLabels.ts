@@ -50,25 +50,25 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
   if (failed.length > 0)
     return [
       {
-        text: words.say('stage.saysFailed', { names: namesOf(scene, failed) }),
-        short: words.say('stage.seesFail'),
+        text: words.translate('stage.saysFailed', { names: namesOf(scene, failed) }),
+        short: words.translate('stage.seesFail'),
         tone: 'failed',
       },
     ];
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
   // If a master sees the cluster as down, show that instead of the nodes that it suspects.
   if (isMaster && field(scene, node, NodeField.clusterOk) === 0)
-    return [{ text: words.clusterDown, short: words.say('stage.rejects'), tone: 'failed' }];
+    return [{ text: words.clusterDown, short: words.translate('stage.rejects'), tone: 'failed' }];
   return [
     {
-      text: words.say('stage.suspects', { names: namesOf(scene, suspects) }),
-      short: words.say('stage.seesPfail'),
+      text: words.translate('stage.suspects', { names: namesOf(scene, suspects) }),
+      short: words.translate('stage.seesPfail'),
       tone: 'suspect',
     },
   ];
 }
 
 function namesOf({ summary, words }: Scene, nodes: readonly number[]): string {
-  if (nodes.length > NAMES_MAX) return words.say('stage.manyNodes', { count: nodes.length });
+  if (nodes.length > NAMES_MAX) return words.translate('stage.manyNodes', { count: nodes.length });
   return nodes.map((node) => nameAt(summary.nodes, node)).join(', ');
 }

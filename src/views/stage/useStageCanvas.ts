@@ -19,7 +19,7 @@ import { countSlots, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { field, type Scene } from './Scene.ts';
 import { StageMotion } from './StageMotion.ts';
-import { StagePen } from './StagePen.ts';
+import { StageInteraction } from './StagePen.ts';
 import { stageWords } from './stageWords.ts';
 
 /** A single instance, so that animation state survives while another tab hides the topology. */
@@ -28,7 +28,7 @@ const motion = new StageMotion();
 /** A custom painter that replaces the default drawing of a small cluster. */
 export interface StagePainter {
   readonly draw: (scene: Scene) => void;
-  readonly wallsOf: (faults: Scene['summary']['faults']) => Scene['walls'];
+  readonly partitionLinesOf: (faults: Scene['summary']['faults']) => Scene['partitionLines'];
 }
 
 /** Redraws the canvas for each new frame and for each change of UI state. */
@@ -36,14 +36,14 @@ export function useStageCanvas(
   canvas: RefObject<HTMLCanvasElement | null>,
   layout: StageLayout,
   painter?: StagePainter,
-): StagePen {
+): StageInteraction {
   const t = useT();
-  const [pen] = useState(() => new StagePen());
+  const [interaction] = useState(() => new StageInteraction());
   useEffect(() => {
     const words = stageWords(t);
     let lastSerial = -1;
     let lastMs = -Infinity;
-    const invalidate = () => pen.invalidate();
+    const invalidate = () => interaction.invalidate();
     invalidate();
     const stops = [
       runStore.subscribe(invalidate),
@@ -61,7 +61,7 @@ export function useStageCanvas(
         // playing flag set.
         const isPlaying = frame.header[FrameHeader.playing] === 1 && transport.playing;
         const isAnimated = frame.flows.length > 0 && isPlaying && !isMotionReduced();
-        if (!pen.isDirty && serial === lastSerial && !isAnimated) return;
+        if (!interaction.isDirty && serial === lastSerial && !isAnimated) return;
         const isMany = frame.nodes.length > MANY_NODES * NodeField.size;
         if (isMany && timeMs - lastMs < MANY_PERIOD_MS) return;
         lastSerial = serial;
@@ -69,7 +69,7 @@ export function useStageCanvas(
         const context = fitCanvas(element, layout.width, layout.height);
         if (!context) return;
         const scene: Scene = {
-          ...readState(frame, summary, layout, pen, painter),
+          ...readState(frame, summary, layout, interaction, painter),
           context,
           layout,
           words,
@@ -77,17 +77,17 @@ export function useStageCanvas(
           timeMs,
           isPlaying,
           written: [],
-          beat: laterMarks.now()?.beatNow() ?? null,
+          slowSegment: laterMarks.now()?.slowSegmentNow() ?? null,
           ...packetsOf(runStore.getState(), isPlaying),
         };
         const isMoving = ease(scene);
         drawOn(element, scene, painter?.draw);
-        pen.drawn(scene, isMoving || laterMarks.now()?.isSwinging() === true);
+        interaction.drawn(scene, isMoving || laterMarks.now()?.isSwinging() === true);
       }),
     ];
     return () => stops.forEach((stop) => stop());
-  }, [canvas, layout, painter, pen, t]);
-  return pen;
+  }, [canvas, layout, painter, interaction, t]);
+  return interaction;
 }
 
 /** @returns whether an animation is still running */
@@ -130,17 +130,17 @@ type Read = Omit<
   | 'isPlaying'
   | 'hasSinglePackets'
   | 'isSlow'
-  | 'beat'
+  | 'slowSegment'
   | 'written'
 >;
 
-const NOBODY: ReadonlySet<number> = new Set();
+const NO_NODES: ReadonlySet<number> = new Set();
 
 function readState(
   frame: FrameView,
   summary: Scene['summary'],
   layout: StageLayout,
-  { stroke, hoveredFault }: StagePen,
+  { stroke, hoveredFault }: StageInteraction,
   painter: StagePainter | undefined,
 ): Read {
   const { group, link, hoverNode } = selectionStore.getState();
@@ -157,11 +157,14 @@ function readState(
     isCluster: isClusterRun(runStore.getState()),
     selected,
     link,
-    lost: later?.nodesBeyondPartition(layout, stroke, selected) ?? NOBODY,
+    lost: later?.nodesBeyondPartition(layout, stroke, selected) ?? NO_NODES,
     hovered: hoverNode,
     seenBy,
     slotsSeen: hasView && frame.slots.length > 0 ? countSlots(frame.slots, nodeCount) : null,
-    walls: painter?.wallsOf(summary.faults) ?? later?.wallsOf(layout, summary.faults) ?? [],
+    partitionLines:
+      painter?.partitionLinesOf(summary.faults) ??
+      later?.partitionLinesOf(layout, summary.faults) ??
+      [],
     hoveredFault,
     stroke,
     isMotionReduced: isMotionReduced(),

@@ -24,7 +24,7 @@ import {
 import { pickPacket } from './drawPackets.ts';
 import { laterMarks } from './laterMarks.ts';
 import type { MenuTarget } from './StageMenu.tsx';
-import type { StagePen } from './StagePen.ts';
+import type { StageInteraction } from './StagePen.ts';
 
 export interface StageTipAt {
   readonly x: number;
@@ -50,7 +50,7 @@ export const DRAG_MIN_PX = 6;
  * selection. A drag from empty space draws a lasso or, in partition mode, a partition line. The
  * line's close button heals the partition, and its handle moves the line.
  */
-export function useStagePointer(pen: StagePen, layout: StageLayout) {
+export function useStagePointer(interaction: StageInteraction, layout: StageLayout) {
   const drag = useRef<Drag | null>(null);
   const [tip, setTip] = useState<StageTipAt | null>(null);
   const [isOverSomething, setOver] = useState(false);
@@ -58,16 +58,16 @@ export function useStagePointer(pen: StagePen, layout: StageLayout) {
   const hover = useCallback(
     (at: Point) => {
       const node = pickNode(layout.places, at);
-      const fault = node === null ? pickFault(pen, at) : null;
+      const fault = node === null ? pickFault(interaction, at) : null;
       const isFree = node === null && fault === null;
-      const packet = isFree ? packetTip(pen, at) : null;
+      const packet = isFree ? packetTip(interaction, at) : null;
       const link = isFree && packet === null ? pickLink(layout, at) : null;
       hoverNode(node);
       setOver(node !== null || fault !== null || link !== null);
-      pen.hover(fault);
-      setTip((former) => nextTip(former, { ...at, node, packet, link }));
+      interaction.hover(fault);
+      setTip((previous) => nextTip(previous, { ...at, node, packet, link }));
     },
-    [pen, layout],
+    [interaction, layout],
   );
 
   return useMemo(
@@ -82,30 +82,30 @@ export function useStagePointer(pen: StagePen, layout: StageLayout) {
         drag.current = {
           start: at,
           node,
-          fault: node === null ? pickFault(pen, at) : null,
+          fault: node === null ? pickFault(interaction, at) : null,
         };
         event.currentTarget.setPointerCapture(event.pointerId);
       },
       onMove: (event: PointerEvent<HTMLElement>) => {
         const at = pointOf(event);
         if (!drag.current) return hover(at);
-        continueDrag(pen, drag.current, at);
+        continueDrag(interaction, drag.current, at);
         return undefined;
       },
       onUp: (event: PointerEvent<HTMLElement>) => {
         const done = drag.current;
         drag.current = null;
-        if (done) endDrag(pen, layout, done, pointOf(event), event.shiftKey);
+        if (done) endDrag(interaction, layout, done, pointOf(event), event.shiftKey);
       },
       onLeave: () => {
         drag.current = null;
-        pen.draw(null);
+        interaction.draw(null);
         hoverNode(null);
         setTip(null);
       },
-      onMenu: (event: MouseEvent<HTMLElement>) => menuTarget(pen, layout, event),
+      onMenu: (event: MouseEvent<HTMLElement>) => menuTarget(interaction, layout, event),
     }),
-    [tip, isOverSomething, hover, pen, layout],
+    [tip, isOverSomething, hover, interaction, layout],
   );
 }
 
@@ -120,12 +120,12 @@ export function pointOf(event: MouseEvent<HTMLElement>): Point {
   return { x: event.clientX - box.left, y: event.clientY - box.top };
 }
 
-export function pickFault({ scene }: StagePen, at: Point): number | null {
-  return laterMarks.now()?.faultAt(scene?.walls ?? [], at) ?? null;
+export function pickFault({ scene }: StageInteraction, at: Point): number | null {
+  return laterMarks.now()?.faultAt(scene?.partitionLines ?? [], at) ?? null;
 }
 
-function packetTip(pen: StagePen, at: Point): StageTipAt['packet'] {
-  const { scene } = pen;
+function packetTip(interaction: StageInteraction, at: Point): StageTipAt['packet'] {
+  const { scene } = interaction;
   if (!scene || scene.frame.packets.length === 0) return null;
   const offset = pickPacket(scene, at.x, at.y);
   if (offset < 0) return null;
@@ -139,50 +139,50 @@ function packetTip(pen: StagePen, at: Point): StageTipAt['packet'] {
   };
 }
 
-function nextTip(former: StageTipAt | null, next: StageTipAt): StageTipAt | null {
+function nextTip(previous: StageTipAt | null, next: StageTipAt): StageTipAt | null {
   const { node, packet, link } = next;
   if (node === null && packet === null && link === null) return null;
   // While the pointer stays on one node or link, the tooltip does not move, which avoids a render.
-  const isSameLink = link !== null && former?.link?.join() === link.join();
-  return former && (isSameLink || (node !== null && former.node === node)) ? former : next;
+  const isSameLink = link !== null && previous?.link?.join() === link.join();
+  return previous && (isSameLink || (node !== null && previous.node === node)) ? previous : next;
 }
 
-export function continueDrag(pen: StagePen, drag: Drag, at: Point): void {
+export function continueDrag(interaction: StageInteraction, drag: Drag, at: Point): void {
   const isFar = Math.hypot(at.x - drag.start.x, at.y - drag.start.y) >= DRAG_MIN_PX;
-  const isDrawing = layoutStore.getState().isDrawingWall;
+  const isDrawing = layoutStore.getState().isDrawingPartition;
   if (!isFar || (drag.node !== null && !isDrawing)) return;
-  if (drag.fault !== null) return moveWall(pen, drag.fault, at);
-  const points = pen.stroke?.points ?? [drag.start];
-  pen.draw({ kind: isDrawing ? 'wall' : 'lasso', points: [...points, at] });
+  if (drag.fault !== null) return movePartitionLine(interaction, drag.fault, at);
+  const points = interaction.stroke?.points ?? [drag.start];
+  interaction.draw({ kind: isDrawing ? 'wall' : 'lasso', points: [...points, at] });
 }
 
 /**
  * Previews a partition line that is being moved. The line keeps its direction and passes through
  * the pointer.
  */
-function moveWall(pen: StagePen, fault: number, at: Point): void {
-  const drawn = pen.scene?.walls.find((one) => one.fault.id === fault);
-  if (!drawn || drawn.wall.shape !== 'line') return;
-  const run = { x: -drawn.wall.across.y * 2_000, y: drawn.wall.across.x * 2_000 };
+function movePartitionLine(interaction: StageInteraction, fault: number, at: Point): void {
+  const drawn = interaction.scene?.partitionLines.find((one) => one.fault.id === fault);
+  if (!drawn || drawn.line.shape !== 'line') return;
+  const run = { x: -drawn.line.across.y * 2_000, y: drawn.line.across.x * 2_000 };
   const points = [
     { x: at.x - run.x, y: at.y - run.y },
     { x: at.x + run.x, y: at.y + run.y },
   ];
-  pen.draw({ kind: 'wall', points });
+  interaction.draw({ kind: 'wall', points });
 }
 
 export function endDrag(
-  pen: StagePen,
+  interaction: StageInteraction,
   layout: StageLayout,
   drag: Drag,
   at: Point,
   isAdding: boolean,
 ): void {
-  const { stroke } = pen;
-  pen.draw(null);
-  if (drag.fault !== null) return endOnWall(pen, layout, drag.fault, stroke);
+  const { stroke } = interaction;
+  interaction.draw(null);
+  if (drag.fault !== null) return endOnPartitionLine(interaction, layout, drag.fault, stroke);
   if (!stroke) return click(drag.node ?? pickLink(layout, at), isAdding);
-  if (stroke.kind === 'wall') return raiseWall(layout, stroke.points);
+  if (stroke.kind === 'wall') return createPartition(layout, stroke.points);
   const inside = insideLasso(layout.places, stroke.points);
   if (inside.length > 0) selectGroup(inside);
   else notify('lassoEmpty');
@@ -202,7 +202,7 @@ function selectClicked(node: number, isAdding: boolean): void {
   selectGroup(group.includes(node) ? group.filter((one) => one !== node) : [...group, node]);
 }
 
-function raiseWall(layout: StageLayout, stroke: readonly Point[]): void {
+function createPartition(layout: StageLayout, stroke: readonly Point[]): void {
   const { left, right } = sidesOfStroke(layout.places, stroke);
   if (left.length === 0 || right.length === 0) return notify('wallSeparatesNobody');
   setDrawingPartition(false);
@@ -214,13 +214,13 @@ function raiseWall(layout: StageLayout, stroke: readonly Point[]): void {
  * A click on a partition line heals it. A drag moves it, by healing the old partition and creating
  * a new one.
  */
-function endOnWall(
-  pen: StagePen,
+function endOnPartitionLine(
+  interaction: StageInteraction,
   layout: StageLayout,
   fault: number,
-  stroke: StagePen['stroke'],
+  stroke: StageInteraction['stroke'],
 ): void {
-  const drawn = pen.scene?.walls.find((one) => one.fault.id === fault);
+  const drawn = interaction.scene?.partitionLines.find((one) => one.fault.id === fault);
   const [a, b] = stroke?.points ?? [];
   if (!stroke || !a || !b || drawn?.fault.kind !== 'cut') {
     void giveInput({ type: 'link.heal', fault });
@@ -242,7 +242,7 @@ function endOnWall(
  * @returns the link or fault under the pointer
  */
 function menuTarget(
-  pen: StagePen,
+  interaction: StageInteraction,
   layout: StageLayout,
   event: MouseEvent<HTMLElement>,
 ): MenuTarget {
@@ -251,6 +251,6 @@ function menuTarget(
   const node = button ? Number(button.getAttribute('data-node')) : pickNode(layout.places, at);
   const { group } = selectionStore.getState();
   if (node !== null && !group.includes(node)) selectNode(node);
-  const fault = node === null ? pickFault(pen, at) : null;
+  const fault = node === null ? pickFault(interaction, at) : null;
   return { fault, link: node === null && fault === null ? pickLink(layout, at) : null };
 }

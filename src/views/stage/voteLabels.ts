@@ -47,14 +47,18 @@ function isReplacedAlive(scene: Scene, candidate: number, node: number): boolean
 }
 
 function labelOf(scene: Scene, node: number, voters: ReadonlySet<number>): Label {
-  const { say } = scene.words;
+  const { translate } = scene.words;
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
   if (!isMaster || field(scene, node, NodeField.slots) === 0)
-    return { text: say('stage.vote_none'), tone: 'ink-2' };
+    return { text: translate('stage.vote_none'), tone: 'ink-2' };
   if (ENDED.includes(field(scene, node, NodeField.state)))
-    return { text: say('stage.vote_dead'), short: say('stage.state_down'), tone: 'failed' };
-  if (voters.has(node)) return { text: say('stage.vote_yes'), tone: 'vote', isStrong: true };
-  return { text: say('stage.vote_asked'), tone: 'ink' };
+    return {
+      text: translate('stage.vote_dead'),
+      short: translate('stage.state_down'),
+      tone: 'failed',
+    };
+  if (voters.has(node)) return { text: translate('stage.vote_yes'), tone: 'vote', isStrong: true };
+  return { text: translate('stage.vote_asked'), tone: 'ink' };
 }
 
 /** Returns the nodes that have voted for the candidate in the current election. */

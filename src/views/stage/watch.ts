@@ -17,12 +17,12 @@ export interface Watch {
    * For each master that is marked SDOWN, the view of one Sentinel. The quorum gauge around that
    * master shows how many Sentinels agree according to this view.
    */
-  readonly accused: readonly SentinelView[];
+  readonly sdownViews: readonly SentinelView[];
   /**
    * For each running Sentinel, its view of the one master that the Sentinel's vote gauge and label
    * describe.
    */
-  readonly worries: readonly SentinelView[];
+  readonly gaugeViews: readonly SentinelView[];
   readonly directions: readonly Direction[];
   readonly beliefs: Uint8Array;
 }
@@ -34,8 +34,8 @@ export function watchOf({ summary, nodeCount }: Scene): Watch | null {
   const { sentinels } = summary;
   if (sentinels.length === 0) return null;
   const made = known.get(summary) ?? {
-    accused: sdownViews(sentinels),
-    worries: [...new Set(sentinels.map(({ node }) => node))].flatMap(
+    sdownViews: sdownViews(sentinels),
+    gaugeViews: [...new Set(sentinels.map(({ node }) => node))].flatMap(
       (node) => mostUrgentView(sentinels, node) ?? [],
     ),
     directions: directionsOf(sentinels),

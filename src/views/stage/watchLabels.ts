@@ -20,13 +20,13 @@ export function watchLabels(scene: Scene): Labels {
   const watch = watchOf(scene);
   if (watch === null) return NONE;
   const labels = new Map<number, readonly Label[]>();
-  for (const view of watch.worries)
+  for (const view of watch.gaugeViews)
     if (field(scene, view.node, NodeField.state) === ProcessState.up)
       labels.set(view.node, [sentinelLabel(scene, view)]);
-  for (const view of watch.accused) {
+  for (const view of watch.sdownViews) {
     labels.set(view.master, verdict(scene, view));
     if (!view.isOdown || scene.layout.arrangement !== 'row') continue;
-    const leader = watch.worries.find(
+    const leader = watch.gaugeViews.find(
       ({ master, step }) => master === view.master && step !== 'none',
     );
     const { replicas, promoted } = leader ?? view;
@@ -38,36 +38,47 @@ export function watchLabels(scene: Scene): Labels {
 }
 
 function sentinelLabel(scene: Scene, view: SentinelView): Label {
-  const { say } = scene.words;
+  const { translate } = scene.words;
   const name = nameAt(scene.summary.nodes, view.master);
-  if (view.tiltUntilUs >= 0) return { text: say('sentinels.tilt'), short: 'TILT', tone: 'suspect' };
+  if (view.tiltUntilUs >= 0)
+    return { text: translate('sentinels.tilt'), short: 'TILT', tone: 'suspect' };
   if (view.step !== 'none') return failoverLabel(scene, view);
   if (view.isOdown)
-    return { text: say('sentinels.odown', { name }), short: `${name}: ODOWN`, tone: 'failed' };
+    return {
+      text: translate('sentinels.odown', { name }),
+      short: `${name}: ODOWN`,
+      tone: 'failed',
+    };
   if (view.isSdown)
-    return { text: say('sentinels.sdown', { name }), short: `${name}: SDOWN`, tone: 'suspect' };
+    return {
+      text: translate('sentinels.sdown', { name }),
+      short: `${name}: SDOWN`,
+      tone: 'suspect',
+    };
   const silentUs = silenceOf(scene, view);
-  if (silentUs === 0) return { text: say('sentinels.up', { name }), tone: 'ink-2' };
+  if (silentUs === 0) return { text: translate('sentinels.up', { name }), tone: 'ink-2' };
   const past = (silentUs / 1_000_000).toFixed(1);
   const all = view.downAfterMs / 1_000;
-  const text = say('sentinels.waits', { name, past, all });
+  const text = translate('sentinels.waits', { name, past, all });
   return { text, short: `${name}: ${past} / ${all} s`, tone: 'ink-2' };
 }
 
 function failoverLabel(scene: Scene, view: SentinelView): Label {
-  const { say, votes } = scene.words;
+  const { translate, votes } = scene.words;
   const name = nameAt(scene.summary.nodes, view.promoted);
   if (view.step === 'wait_start') {
     const [have, need] = [view.votes, view.votesNeeded];
     const canWin = canReach(majorityGauge(view, goneIn(scene)));
-    const text = say(canWin ? 'sentinels.wants' : 'sentinels.cannot', { have, need });
+    const text = translate(canWin ? 'sentinels.wants' : 'sentinels.cannot', { have, need });
     return { text, short: votes(have, need), tone: 'vote', isStrong: true };
   }
   const text =
     view.step === 'select_slave'
-      ? say('sentinels.chooses')
-      : say(view.step === 'reconf_slaves' ? 'sentinels.turns' : 'sentinels.promotes', { name });
-  return { text, short: say('sentinels.leads'), tone: 'vote', isStrong: true };
+      ? translate('sentinels.chooses')
+      : translate(view.step === 'reconf_slaves' ? 'sentinels.turns' : 'sentinels.promotes', {
+          name,
+        });
+  return { text, short: translate('sentinels.leads'), tone: 'vote', isStrong: true };
 }
 
 /**
@@ -75,7 +86,7 @@ function failoverLabel(scene: Scene, view: SentinelView): Label {
  * master is still running, the label says only that it is considered down.
  */
 function verdict(scene: Scene, view: SentinelView): readonly Label[] {
-  const { say } = scene.words;
+  const { translate } = scene.words;
   const { master, isOdown, agreed, known } = view;
   const name = nameAt(scene.summary.nodes, master);
   const isGone = goneIn(scene)(master);
@@ -88,19 +99,19 @@ function verdict(scene: Scene, view: SentinelView): readonly Label[] {
       : 'sentinels.heldSdown';
   const tone = isOdown ? 'failed' : 'suspect';
   const short = `${isOdown ? 'ODOWN' : 'SDOWN'} ${agreed} / ${known}`;
-  const head: Label = { text: say(word, { name }), short, tone, isStrong: true };
+  const head: Label = { text: translate(word, { name }), short, tone, isStrong: true };
   if (scene.layout.arrangement !== 'row') return [head];
-  return [head, { text: say('sentinels.sayDown', { agreed, known }), tone: 'ink-2' }];
+  return [head, { text: translate('sentinels.sayDown', { agreed, known }), tone: 'ink-2' }];
 }
 
 /** Labels a replica with whether it is eligible for promotion, and how it ranks. */
 function eligibilityLabel(scene: Scene, promoted: number, replica: ReplicaView): Label {
-  const { say } = scene.words;
+  const { translate } = scene.words;
   if (replica.node === promoted)
-    return { text: say('sentinels.chosen'), tone: 'vote', isStrong: true };
+    return { text: translate('sentinels.chosen'), tone: 'vote', isStrong: true };
   if (replica.unfit !== null)
-    return { text: say(`sentinels.unfit_${replica.unfit}`), tone: 'suspect' };
-  const offset = say('sentinels.byte', { offset: formatInteger(replica.offset) });
-  const priority = say('sentinels.priority', { count: replica.priority });
+    return { text: translate(`sentinels.unfit_${replica.unfit}`), tone: 'suspect' };
+  const offset = translate('sentinels.byte', { offset: formatInteger(replica.offset) });
+  const priority = translate('sentinels.priority', { count: replica.priority });
   return { text: `${offset} · ${priority}`, short: offset, tone: 'ink-2' };
 }

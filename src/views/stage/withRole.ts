@@ -20,23 +20,26 @@ export function withRole(scene: Scene, node: number, labels: readonly Label[]): 
 }
 
 function roleLabel(scene: Scene, node: number): Label {
-  const { say } = scene.words;
+  const { translate } = scene.words;
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
   if (ENDED.includes(field(scene, node, NodeField.state)))
-    return { text: say(isMaster ? 'stage.role_wasMaster' : 'stage.role_replica'), tone: 'ink' };
+    return {
+      text: translate(isMaster ? 'stage.role_wasMaster' : 'stage.role_replica'),
+      tone: 'ink',
+    };
   if (!isMaster) {
     const name = nameAt(scene.summary.nodes, field(scene, node, NodeField.master), '?');
-    const short = say('stage.role_replica');
-    return { text: say('stage.role_replicaOf', { name }), short, tone: 'ink' };
+    const short = translate('stage.role_replica');
+    return { text: translate('stage.role_replicaOf', { name }), short, tone: 'ink' };
   }
-  const short = say('stage.role_master');
+  const short = translate('stage.role_master');
   const last = scene.summary.failovers.findLast(
     ({ outcome, master, winner }) => outcome === 'won' && (master === node || winner === node),
   );
   if (last?.winner === node)
-    return { text: say('stage.role_newMaster'), short, tone: 'ink', isStrong: true };
+    return { text: translate('stage.role_newMaster'), short, tone: 'ink', isStrong: true };
   const isStale = last !== undefined && isReplaced(scene, node);
-  return { text: isStale ? say('stage.role_oldMaster') : short, short, tone: 'ink' };
+  return { text: isStale ? translate('stage.role_oldMaster') : short, short, tone: 'ink' };
 }
 
 /**

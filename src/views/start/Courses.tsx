@@ -27,7 +27,7 @@ function nextOf(lessons: readonly Lesson[], { done, begun }: LessonProgress): Le
 /** Lists each course with its progress and its lessons. */
 export function Courses() {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const progress = lessonProgress();
   const next = nextOf(LESSONS, progress);
   const done = LESSONS.filter(({ name }) => progress.done.includes(name)).length;
@@ -45,7 +45,7 @@ export function Courses() {
             onClick={() => begin(next, progress)}
           >
             <Play size={14} aria-hidden />
-            {t(isNew ? 'start.begin' : 'start.goOn', { title: say(next.title) })}
+            {t(isNew ? 'start.begin' : 'start.goOn', { title: localize(next.title) })}
           </Button>
         )}
         <a className={styles.plans} href="teaching.html" hrefLang="en" target="_blank">
@@ -68,12 +68,12 @@ interface CourseCardProps {
 
 function CourseCard({ course: { title, lessons }, progress }: CourseCardProps) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const isDone = ({ name }: Lesson): boolean => progress.done.includes(name);
   return (
     <li className={styles.course}>
       <div className={styles.courseName}>
-        <b>{say(title)}</b>
+        <b>{localize(title)}</b>
         <span className={styles.small}>
           {t('start.some', { done: lessons.filter(isDone).length, of: lessons.length })}
         </span>
@@ -95,7 +95,7 @@ function CourseCard({ course: { title, lessons }, progress }: CourseCardProps) {
           data-walk
           onClick={() => begin(lesson, progress)}
         >
-          {say(lesson.title)} {isDone(lesson) && <Done />}
+          {localize(lesson.title)} {isDone(lesson) && <Done />}
         </button>
       ))}
     </li>
@@ -123,7 +123,7 @@ interface FoundLesson {
  */
 export function FoundLessons({ found }: { readonly found: readonly FoundLesson[] }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const progress = lessonProgress();
   if (found.length === 0) return null;
   return (
@@ -140,9 +140,9 @@ export function FoundLessons({ found }: { readonly found: readonly FoundLesson[]
               data-walk
               onClick={() => begin(lesson, progress)}
             >
-              <b>{say(lesson.title)}</b>
+              <b>{localize(lesson.title)}</b>
               <span className={styles.caption}>
-                {say(course.title)} {progress.done.includes(lesson.name) && <Done />}
+                {localize(course.title)} {progress.done.includes(lesson.name) && <Done />}
               </span>
             </button>
           </li>

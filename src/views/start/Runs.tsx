@@ -57,14 +57,14 @@ export function Runs({ runs, isSearching }: RunsProps) {
  */
 function RunCard({ run, isFirst }: { readonly run: BuiltInRun; readonly isFirst: boolean }) {
   const t = useT();
-  const say = useLocalized();
+  const localize = useLocalized();
   const { title, about, picture, nodes, open } = run;
   return (
     <li>
       <button
         type="button"
         className={styles.card}
-        title={about && say(about)}
+        title={about && localize(about)}
         tabIndex={isFirst ? 0 : -1}
         data-walk
         onClick={() => void leaveFor(open)}

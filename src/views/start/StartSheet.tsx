@@ -137,8 +137,8 @@ function useVisit(): void {
   useEffect(followOtherTabs, []);
   useEffect(() => {
     void saveOpenRun().then(() => changeSavedRuns());
-    return runStore.subscribe(({ generation }, former) => {
-      if (generation !== former.generation && layoutStore.getState().dialog === 'start') close();
+    return runStore.subscribe(({ generation }, previous) => {
+      if (generation !== previous.generation && layoutStore.getState().dialog === 'start') close();
     });
   }, []);
 }
@@ -173,14 +173,14 @@ function Counts({ found }: { readonly found: ReturnType<typeof useFound> }) {
     runs: found.runs.length,
     yours: found.yours.length,
   };
-  const said = [
+  const parts = [
     Object.values(counts).some(Boolean) && t('start.found', counts),
     found.isBring && t('start.see', { part: t('start.bring') }),
     found.isDecide && t('start.see', { part: t('start.decide') }),
   ];
   return (
     <output className={styles.note}>
-      {said.filter(Boolean).join(' · ') || t('start.nothing')}
+      {parts.filter(Boolean).join(' · ') || t('start.nothing')}
     </output>
   );
 }

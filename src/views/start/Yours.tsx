@@ -52,7 +52,7 @@ interface YoursProps {
 /** Lists the open run and the runs saved in this browser. */
 export function Yours({ runs, isSearching, isWhole }: YoursProps) {
   const t = useT();
-  const trouble = useKept((kept) => kept.trouble);
+  const storageError = useKept((kept) => kept.storageError);
   const deleted = useKept((kept) => kept.deleted);
   const showsOpen = !useLesson(isLessonOpen) && !isSearching;
   const [isUnfolded, setUnfolded] = useState(false);
@@ -63,16 +63,18 @@ export function Yours({ runs, isSearching, isWhole }: YoursProps) {
     <section aria-label={t('start.yours')}>
       <header className={styles.heading}>
         <h3>{t('start.yours')}</h3>
-        {trouble === null && <span className={styles.small}>{t('start.keptHere')}</span>}
+        {storageError === null && <span className={styles.small}>{t('start.keptHere')}</span>}
       </header>
-      {trouble !== null && <p className={styles.trouble}>{t(`start.trouble_${trouble}`)}</p>}
+      {storageError !== null && (
+        <p className={styles.trouble}>{t(`start.trouble_${storageError}`)}</p>
+      )}
       <ul>
         {showsOpen && <OpenRow kept={open} />}
         {shown.map((run) => (
           <KeptRow key={run.key} run={run} />
         ))}
       </ul>
-      {runs.length === 0 && trouble === null && (
+      {runs.length === 0 && storageError === null && (
         <p className={styles.caption}>{t(isSearching ? 'start.noneFound' : 'start.noneKept')}</p>
       )}
       {deleted !== null && (

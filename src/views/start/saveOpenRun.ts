@@ -4,7 +4,7 @@
  */
 import type { Miniature } from '../../protocol/Miniature.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { changeSavedRuns, keeper } from '../../store/kept/savedRuns.ts';
+import { changeSavedRuns, saver } from '../../store/kept/savedRuns.ts';
 import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
 import { askHost } from '../../store/link/link.ts';
 import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../../store/run.ts';
@@ -44,12 +44,12 @@ export function startAutosave(offers: IsBuiltIn): () => void {
   };
   const keep = (): void => void saveOpenRun();
   const ends = [
-    runStore.subscribe((run, former) => {
-      const hasStopped = former.transport.playing && !run.transport.playing;
-      if (hasStopped || historyKeyOf(run) !== historyKeyOf(former)) keep();
+    runStore.subscribe((run, previous) => {
+      const hasStopped = previous.transport.playing && !run.transport.playing;
+      if (hasStopped || historyKeyOf(run) !== historyKeyOf(previous)) keep();
     }),
-    lessonStore.subscribe((now, former) => {
-      if (isLessonOpen(former) && !isLessonOpen(now)) keep();
+    lessonStore.subscribe((now, previous) => {
+      if (isLessonOpen(previous) && !isLessonOpen(now)) keep();
     }),
     () => document.removeEventListener('visibilitychange', keep),
     () => clearTimeout(timer),
@@ -77,7 +77,7 @@ export function nameOpenRun(name: string): Promise<void> {
 
 /** Returns the open run's storage key, or null if the run is not saved. */
 export function keyOfOpenRun(): string | null {
-  return keeper.keyOf(lineOf(runStore.getState()));
+  return saver.keyOf(lineOf(runStore.getState()));
 }
 
 export function miniatureOfOpenRun(): Miniature | null {
@@ -97,14 +97,14 @@ async function saveState(name?: string): Promise<void> {
   if (!file.ok || !isWanted || miniature === null) return;
   const atUs = run.transport.nowUs;
   const facts = { scenario: run.setup?.scenario ?? '', atUs, keptAtMs: Date.now(), miniature };
-  await keeper.keep({ ...facts, line: lineOf(run), text: file.value }, name);
+  await saver.keep({ ...facts, line: lineOf(run), text: file.value }, name);
   [savedActions, savedUs] = [historyKeyOf(asked), atUs];
 }
 
 function isOwn(): boolean {
   const { phase, isLive, setup, transport } = runStore.getState();
   if (phase !== 'running' || isLive || setup === null) return false;
-  if (isLessonOpen(lessonStore.getState()) || isOnlyLookedAt()) return false;
+  if (isLessonOpen(lessonStore.getState()) || isOnlyViewed()) return false;
   return transport.branch > 0 || !isOffered(setup, inputsOfBranch().length);
 }
 
@@ -112,7 +112,7 @@ function isOwn(): boolean {
  * Whether this is an unmodified run opened from the "Many runs" results. Such runs are not saved,
  * so that browsing twenty of them does not evict the user's own runs.
  */
-function isOnlyLookedAt(): boolean {
+function isOnlyViewed(): boolean {
   const { generation, transport } = runStore.getState();
   const { openedGeneration, openedInputs } = manyRunsStore.getState();
   return (

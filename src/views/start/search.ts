@@ -39,7 +39,7 @@ export function search<T>(
 ): readonly T[] {
   const terms = termsOf(query, all.map(read));
   if (terms.length === 0) return all;
-  const scored = all.map((one) => ({ one, ...judge(terms, read(one)) }));
+  const scored = all.map((one) => ({ one, ...score(terms, read(one)) }));
   // Keep only the items that match the most search terms, and require more than half of the terms
   // to match.
   const needed = Math.max(Math.floor(terms.length / 2) + 1, ...scored.map(({ found }) => found));
@@ -67,15 +67,15 @@ function termsOf(query: string, all: readonly Findable[]): readonly Term[] {
   const words = plain(capitals.reduce((left, word) => left.replace(word, ' '), rest))
     .split(' ')
     .flatMap((word) => (HAN.test(word) ? pairsOf(word) : word || []));
-  const telling = words.filter((word) => !FILLERS.has(word));
-  const isTold = names.length + capitals.length + telling.length > 0;
+  const significant = words.filter((word) => !FILLERS.has(word));
+  const hasTerms = names.length + capitals.length + significant.length > 0;
   return [
     ...capitals.map(
       (word): Term =>
         (text) =>
           timesIn(text, word),
     ),
-    ...[...new Set([...names, ...(isTold ? telling : words)])].map((word): Term => {
+    ...[...new Set([...names, ...(hasTerms ? significant : words)])].map((word): Term => {
       const beginning = HAN.test(word) ? word : ` ${word.replace(/(?<=\w{4})(?:ing|s)$/, '')}`;
       return (text) => timesIn(plain(text), beginning);
     }),
@@ -91,7 +91,7 @@ function pairsOf(word: string): readonly string[] {
   return Array.from({ length: count }, (_, at) => word.slice(at, at + 2));
 }
 
-function judge(terms: readonly Term[], { title, topic, text }: Findable) {
+function score(terms: readonly Term[], { title, topic, text }: Findable) {
   const weights = terms.map(
     (times) => (times(title) > 0 ? 8 : 0) + (times(topic) > 0 ? 4 : 0) + Math.min(3, times(text)),
   );

@@ -10,7 +10,7 @@ import type { Suggestion } from '../../analysis/story/suggestions.ts';
 import { hasUnservedKeys } from '../../analysis/story/service.ts';
 import type { StoryNode } from '../../analysis/story/storyNodes.ts';
 import { Button } from '../../ui/Button.tsx';
-import { useCrowd, useClusterStatus } from '../crowd/crowdNow.ts';
+import { useLargeCluster, useClusterStatus } from '../crowd/crowdNow.ts';
 import { formatRecoveryAction, formatMassFailure } from '../crowd/formatMassFailure.ts';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import { DiagnosedHeadline } from './DiagnosedHeadline.tsx';
@@ -21,17 +21,18 @@ import { Headline } from './Headline.tsx';
  * The headline for a mass failure: one sentence with counts, and one button. Smaller failures use
  * the normal headline.
  */
-export function CrowdSentence({ children }: { readonly children: ReactNode }) {
+export function LargeHeadline({ children }: { readonly children: ReactNode }) {
   const t = useT();
-  const [crowd, standing, fields] = [useCrowd(), useClusterStatus(), frames.latest?.nodes];
+  const [cluster, status, fields] = [useLargeCluster(), useClusterStatus(), frames.latest?.nodes];
   const nodes = useNodeFacts();
-  const hasOtherNews = useRun((run) => hasOngoingEvent(run, nodes));
-  const story = crowd && standing && fields ? describeMassFailure(crowd, standing, fields) : null;
-  if (crowd === null || story === null || (story.kind === 'back' && hasOtherNews)) return children;
-  const deed = story.kind === 'back' ? null : story.deed;
+  const hasOtherEvent = useRun((run) => hasOngoingEvent(run, nodes));
+  const story = cluster && status && fields ? describeMassFailure(cluster, status, fields) : null;
+  if (cluster === null || story === null || (story.kind === 'back' && hasOtherEvent))
+    return children;
+  const action = story.kind === 'back' ? null : story.action;
   return (
-    <Told
-      text={formatMassFailure(t, crowd, story)}
+    <Sentence
+      text={formatMassFailure(t, cluster, story)}
       // The counts change ten times a second, so screen readers are notified only when this key
       // changes, which happens when the failure enters a new phase.
       turn={
@@ -39,8 +40,8 @@ export function CrowdSentence({ children }: { readonly children: ReactNode }) {
           ? String(story.unaware > 0)
           : [story.nodes, story.stuck.length, story.waiting > 0].join()
       }
-      deed={deed}
-      label={deed === null ? '' : formatRecoveryAction(t, crowd, deed)}
+      action={action}
+      label={action === null ? '' : formatRecoveryAction(t, cluster, action)}
     />
   );
 }
@@ -71,51 +72,52 @@ function hasRemedy({ diagnosis }: RunState): boolean {
  * How long the screen reader text is kept, which is long enough to read it aloud. After that its
  * counts would be stale, and the visible sentence has the current counts.
  */
-const SPOKEN_MS = 3_000;
+const ANNOUNCE_INTERVAL_MS = 3_000;
 
 /**
  * Returns the text to announce to screen readers. It is the headline as of the last phase change,
  * and is cleared after a short time.
  */
-function useSpoken(text: string, turn: string): string {
-  const [spoken, setSpoken] = useState({ turn, text });
-  if (spoken.turn !== turn) setSpoken({ turn, text });
+function useAnnouncement(text: string, turn: string): string {
+  const [announced, setAnnounced] = useState({ turn, text });
+  if (announced.turn !== turn) setAnnounced({ turn, text });
   useEffect(() => {
-    const timer = setTimeout(() => setSpoken({ turn, text: '' }), SPOKEN_MS);
+    const timer = setTimeout(() => setAnnounced({ turn, text: '' }), ANNOUNCE_INTERVAL_MS);
     return () => clearTimeout(timer);
   }, [turn]);
-  return spoken.text;
+  return announced.text;
 }
 
-interface ToldProps {
+interface SentenceProps {
   readonly text: string;
   readonly turn: string;
-  readonly deed: RecoveryAction | null;
+  readonly action: RecoveryAction | null;
   readonly label: string;
 }
 
-function Told({ text, turn, deed: wanted, label }: ToldProps) {
-  const spoken = useSpoken(text, turn);
+function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
+  const announced = useAnnouncement(text, turn);
   const isCured = useRun(hasRemedy);
   // If a scenario or shared link has more inputs scheduled, suggest no action, because it could
   // interfere with them.
-  const deed = useRun((run) => faultsApplied(run).hasMore) || isCured ? null : wanted;
+  const action = useRun((run) => faultsApplied(run).hasMore) || isCured ? null : wanted;
   const offers: Suggestion[] = [];
-  const isOfMany = deed !== null && deed.nodes.length > 1;
-  if (deed !== null && !isOfMany) offers.push({ deed: deed.action, node: deed.nodes[0] ?? -1 });
+  const isOfMany = action !== null && action.nodes.length > 1;
+  if (action !== null && !isOfMany)
+    offers.push({ action: action.action, node: action.nodes[0] ?? -1 });
   useAim(offers);
-  if (isCured) return <DiagnosedHeadline told={text} offers={offers} />;
+  if (isCured) return <DiagnosedHeadline headline={text} offers={offers} />;
   return (
-    <Headline text={text} spoken={spoken}>
+    <Headline text={text} announced={announced}>
       {offers.map((offer) => (
-        <SuggestionButton key={offer.deed} offer={offer} />
+        <SuggestionButton key={offer.action} offer={offer} />
       ))}
       {isOfMany && (
         <Button
           look="strong"
           onClick={({ currentTarget }) => {
             currentTarget.closest('section')?.focus();
-            void runFault(deed.action, deed.nodes);
+            void runFault(action.action, action.nodes);
           }}
         >
           {label}

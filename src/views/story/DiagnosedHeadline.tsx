@@ -8,7 +8,7 @@ import { isLasting, trialOf } from '../../analysis/story/findings.ts';
 import type { Suggestion } from '../../analysis/story/suggestions.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
-import { describeDiagnosis, describeProgress, sayRemedy } from '../diagnosisWords.ts';
+import { describeDiagnosis, describeProgress, describeRemedy } from '../diagnosisWords.ts';
 import { RemedyButton } from '../RemedyButton.tsx';
 import styles from './StoryLine.module.css';
 import { Headline } from './Headline.tsx';
@@ -20,13 +20,13 @@ interface DiagnosedHeadlineProps {
    * The regular headline sentence if it already explains the cause, or null to use the diagnosis
    * instead.
    */
-  readonly told: string | null;
+  readonly headline: string | null;
   readonly offers: readonly Suggestion[];
   readonly children?: ReactNode;
 }
 
 /** Suggestions that undo a fault or lead to its repair. */
-const REPAIRS: ReadonlySet<Suggestion['deed']> = new Set([
+const REPAIRS: ReadonlySet<Suggestion['action']> = new Set([
   'restart',
   'resume',
   'powerOn',
@@ -39,47 +39,47 @@ const REPAIRS: ReadonlySet<Suggestion['deed']> = new Set([
  * shown next to the remedy and also while the diagnosis is still running. If a test shows that the
  * repair loses writes, its button says so and asks for confirmation.
  */
-export function DiagnosedHeadline({ told, offers, children }: DiagnosedHeadlineProps) {
+export function DiagnosedHeadline({ headline, offers, children }: DiagnosedHeadlineProps) {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
-  const repairs = offers.filter(({ deed }) => REPAIRS.has(deed));
-  const harmOf = (offer: Suggestion): RemedyResult | undefined => {
+  const repairs = offers.filter(({ action }) => REPAIRS.has(action));
+  const lossOf = (offer: Suggestion): RemedyResult | undefined => {
     const trial = diagnosis === null ? undefined : trialOf(offer, diagnosis);
     return trial !== undefined && trial.costs > 0 ? trial : undefined;
   };
-  useAim(repairs.filter((offer) => harmOf(offer) === undefined));
+  useAim(repairs.filter((offer) => lossOf(offer) === undefined));
   if (diagnosis === null) return null;
   const [best] = diagnosis.trials;
-  const isCure = diagnosis.isComplete && best?.helps === true && best.remedy.kind !== 'wait';
-  const others = repairs.filter((offer) => !isCure || trialOf(offer, diagnosis) !== best);
+  const hasRemedy = diagnosis.isComplete && best?.helps === true && best.remedy.kind !== 'wait';
+  const others = repairs.filter((offer) => !hasRemedy || trialOf(offer, diagnosis) !== best);
   const isObvious = others.length < repairs.length;
   return (
     <Headline
-      text={told ?? describeDiagnosis(diagnosis, nameOf, t)}
-      note={<span>{sayProof(diagnosis, t)}</span>}
+      text={headline ?? describeDiagnosis(diagnosis, nameOf, t)}
+      note={<span>{describeEvidence(diagnosis, t)}</span>}
     >
       {children}
-      {isCure && !isObvious && <Cure trial={best} />}
+      {hasRemedy && !isObvious && <BestRemedy trial={best} />}
       <Button onClick={() => coverSide('proof')}>{t('proof.why')}</Button>
       {others.map((offer) => {
-        const [key, harm] = [`${offer.deed}/${offer.node}`, harmOf(offer)];
-        return harm === undefined ? (
-          <SuggestionButton key={key} offer={offer} isSecondary={isCure} />
+        const [key, loss] = [`${offer.action}/${offer.node}`, lossOf(offer)];
+        return loss === undefined ? (
+          <SuggestionButton key={key} offer={offer} isSecondary={hasRemedy} />
         ) : (
-          <RemedyButton key={key} trial={harm}>
+          <RemedyButton key={key} trial={loss}>
             {t('proof.andLose', {
               remedy: formatSuggestion(offer, 0, { nameOf }, t),
-              count: harm.costs,
+              count: loss.costs,
             })}
           </RemedyButton>
         );
       })}
-      {isCure && isObvious && <Cure trial={best} />}
+      {hasRemedy && isObvious && <BestRemedy trial={best} />}
     </Headline>
   );
 }
 
-function Cure({ trial }: { readonly trial: RemedyResult }) {
+function BestRemedy({ trial }: { readonly trial: RemedyResult }) {
   const t = useT();
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -94,7 +94,7 @@ function Cure({ trial }: { readonly trial: RemedyResult }) {
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);
   }, []);
-  const remedy = sayRemedy(trial.remedy, nameOf, t);
+  const remedy = describeRemedy(trial.remedy, nameOf, t);
   return (
     <RemedyButton ref={button} look="strong" trial={trial}>
       {trial.costs > 0 ? t('proof.andLose', { remedy, count: trial.costs }) : remedy}
@@ -125,7 +125,7 @@ export function SuggestionWarning({ offers }: { readonly offers: readonly Sugges
   const diagnosis = useRun((run) => run.diagnosis);
   const offer = offers.at(-1);
   const trial = offer && diagnosis && trialOf(offer, diagnosis);
-  const result = trial && sayPrice(trial, t);
+  const result = trial && describeCost(trial, t);
   if (!result) return null;
   return (
     <span className={styles.proof} data-lost={trial.costs + trial.atRisk > 0 || undefined}>
@@ -134,18 +134,18 @@ export function SuggestionWarning({ offers }: { readonly offers: readonly Sugges
   );
 }
 
-function sayPrice({ costs, atRisk, servedAfterUs }: RemedyResult, t: T): string | null {
+function describeCost({ costs, atRisk, servedAfterUs }: RemedyResult, t: T): string | null {
   if (costs > 0) return t('proof.provenCosts', { count: costs });
   if (servedAfterUs < 0) return t('proof.provenUseless');
   return atRisk > 0 ? t('proof.provenAtRisk', { count: atRisk }) : null;
 }
 
-function sayProof({ isComplete, trials, toTry, harm }: Diagnosis, t: T): string {
+function describeEvidence({ isComplete, trials, toTry, symptom }: Diagnosis, t: T): string {
   if (!isComplete) return describeProgress(trials.length, toTry, t);
   const [best] = trials;
   if (best?.helps !== true) return t('proof.nothingHelps');
   const seconds = best.servedAfterUs / 1_000_000;
   if (best.remedy.kind === 'wait') return t('proof.passes', { seconds });
-  if (harm?.kind !== 'unserved') return t('proof.provenKeeps');
+  if (symptom?.kind !== 'unserved') return t('proof.provenKeeps');
   return seconds === 0 ? t('proof.provenAtOnce') : t('proof.provenAfter', { seconds });
 }

@@ -12,7 +12,7 @@ export const ActionsSlot = createContext<HTMLElement | null>(null);
 interface HeadlineProps {
   readonly text: string;
   /** The text for screen readers, if it differs from the visible text. */
-  readonly spoken?: string;
+  readonly announced?: string;
   /** The result of a what-if simulation, beside the status. */
   readonly note?: ReactNode;
   /**
@@ -32,7 +32,7 @@ const VERY_LONG_EM = 90;
  * The headline: the outcome in bold and its details, with data loss and risk below and the
  * suggested actions beside it.
  */
-export function Headline({ text, spoken, note, children }: HeadlineProps) {
+export function Headline({ text, announced, note, children }: HeadlineProps) {
   const slot = useContext(ActionsSlot);
   const [, lead = text, rest = ''] = /^(.*?(?:\. |。))(.+)$/s.exec(text) ?? [];
   const widthEm = textEm(text);
@@ -43,15 +43,15 @@ export function Headline({ text, spoken, note, children }: HeadlineProps) {
       <div className={styles.words}>
         <p
           className={styles.text}
-          aria-live={spoken === undefined ? 'polite' : undefined}
+          aria-live={announced === undefined ? 'polite' : undefined}
           data-length={length}
         >
           <b>{lead}</b>
           {rest}
         </p>
-        {spoken !== undefined && (
+        {announced !== undefined && (
           <p className="visually-hidden" aria-live="polite">
-            {spoken}
+            {announced}
           </p>
         )}
         <RunStatus>{note}</RunStatus>

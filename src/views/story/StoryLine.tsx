@@ -31,8 +31,8 @@ const SuggestionWarning = lazyComponent(() =>
   import('./DiagnosedHeadline.tsx').then((part) => part.SuggestionWarning),
 );
 const Warning = lazyComponent(() => import('./Warning.tsx').then((part) => part.Warning));
-const CrowdSentence = lazyComponent(() =>
-  import('./CrowdSentence.tsx').then((part) => part.CrowdSentence),
+const LargeHeadline = lazyComponent(() =>
+  import('./CrowdSentence.tsx').then((part) => part.LargeHeadline),
 );
 const SlowMotion = lazyComponent(() => import('./SlowMotion.tsx').then((part) => part.SlowMotion));
 const SlowMotionWatch = lazyComponent(() =>
@@ -46,7 +46,7 @@ const SlowMotionWatch = lazyComponent(() =>
 export function StoryLine() {
   const t = useT();
   const isTouched = useMedia('(pointer: coarse)');
-  const isDrawingWall = useLayout((layout) => layout.isDrawingWall);
+  const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
   const seenBy = useLayout((layout) => layout.seenBy);
   return (
     <section
@@ -55,19 +55,19 @@ export function StoryLine() {
       tabIndex={-1}
       data-testid="headline"
     >
-      {isDrawingWall && (
+      {isDrawingPartition && (
         <Headline text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
           <Button onClick={() => setDrawingPartition(false)}>{t('story.cancel')}</Button>
         </Headline>
       )}
-      {!isDrawingWall && seenBy !== ACTUAL_STATE && <Eyes node={seenBy} />}
-      {!isDrawingWall && seenBy === ACTUAL_STATE && (
+      {!isDrawingPartition && seenBy !== ACTUAL_STATE && <Eyes node={seenBy} />}
+      {!isDrawingPartition && seenBy === ACTUAL_STATE && (
         <BySize
           few={<StorySentence />}
-          crowd={
-            <CrowdSentence>
+          cluster={
+            <LargeHeadline>
               <StorySentence />
-            </CrowdSentence>
+            </LargeHeadline>
           }
         />
       )}
@@ -88,21 +88,21 @@ function Eyes({ node }: { readonly node: number }) {
 
 function StorySentence() {
   const story = useStory();
-  const isSlow = useSlowMotion(({ beats }) => beats.length > 0);
+  const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
   const isFirst =
     useRun((run) => run.setup?.scenario === 'three') && story.isUntouched && story.code === null;
   const isLeft = useLeftLesson();
   const intro = useIntro(story);
   const text = intro ?? formatStory(story, CAST);
-  const offers = isSlow ? [] : story.offers.filter(({ deed }) => deed !== 'why');
+  const offers = isSlow ? [] : story.offers.filter(({ action }) => action !== 'why');
   const isProven = useRun(({ diagnosis }) => isHeadlineFromDiagnosis(diagnosis, story.code));
   const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
-  const isWarned = useRun(({ survey }) => warningOf(survey) !== null) && intro !== null;
+  const isWarned = useRun(({ resilience }) => warningOf(resilience) !== null) && intro !== null;
   useAim(isWarned || isAcute ? [] : offers);
   if (isWarned) return <Warning />;
   if (isAcute)
     return (
-      <DiagnosedHeadline told={isProven ? null : text} offers={offers}>
+      <DiagnosedHeadline headline={isProven ? null : text} offers={offers}>
         {isLeft && <LearnOffer />}
       </DiagnosedHeadline>
     );
@@ -112,7 +112,7 @@ function StorySentence() {
       {(isFirst || isLeft) && <LearnOffer />}
       {!isSlow && story.failover?.outcome === 'won' && <Replay failover={story.failover} />}
       {offers.map((offer) => (
-        <SuggestionButton key={`${offer.deed}/${offer.node}`} offer={offer} />
+        <SuggestionButton key={`${offer.action}/${offer.node}`} offer={offer} />
       ))}
       {offers.length === 0 && !isSlow && <ContinueButton />}
       {isSlow && <SlowMotion />}

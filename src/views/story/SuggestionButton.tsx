@@ -19,20 +19,20 @@ import { nameOf } from '../../store/nodeNames.ts';
  * suggests. The first suggestion that has a shortcut is used.
  */
 export function useAim(offers: readonly Suggestion[]): void {
-  const aimed = offers.find(({ deed, node }) => node >= 0 && KEYS[deed] !== undefined);
+  const aimed = offers.find(({ action, node }) => node >= 0 && KEYS[action] !== undefined);
   const node = aimed?.node ?? -1;
-  const keys = (aimed && KEYS[aimed.deed]) ?? '';
+  const keys = (aimed && KEYS[aimed.action]) ?? '';
   useEffect(() => {
     suggestFaultOn(node, keys);
     return () => suggestFaultOn(-1, '');
   }, [node, keys]);
 }
 
-function isFormStep(deed: Suggestion['deed']): deed is FormStep {
-  return FORM_STEPS.some((step) => step === deed);
+function isFormStep(action: Suggestion['action']): action is FormStep {
+  return FORM_STEPS.some((step) => step === action);
 }
 
-const KEYS: Partial<Record<Suggestion['deed'], string>> = { kill: 'K', restart: 'R', heal: 'H' };
+const KEYS: Partial<Record<Suggestion['action'], string>> = { kill: 'K', restart: 'R', heal: 'H' };
 
 interface SuggestionProps {
   readonly offer: Suggestion;
@@ -42,25 +42,25 @@ interface SuggestionProps {
 
 export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps) {
   const t = useT();
-  const { deed, node } = offer;
+  const { action, node } = offer;
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
-  const own = KEYS[deed] ?? '';
+  const own = KEYS[action] ?? '';
   // The keyboard shortcut acts on the selected nodes, so show it only when it would do the same as
   // this button.
   const isAimed = useSelection((selection) => {
     const [first, ...others] = targetsOf(selection, own);
     return node < 0 || (first === node && others.length === 0);
   });
-  const keys = isAimed ? KEYS[deed] : undefined;
+  const keys = isAimed ? KEYS[action] : undefined;
   const act = (): void => {
-    if (deed === 'why') showLoss();
-    else if (deed === 'openSlot') showCentreTab('slots');
-    else if (isFormStep(deed)) void formCluster(deed);
-    else void runFault(deed, node < 0 ? undefined : [node]);
+    if (action === 'why') showLoss();
+    else if (action === 'openSlot') showCentreTab('slots');
+    else if (isFormStep(action)) void formCluster(action);
+    else void runFault(action, node < 0 ? undefined : [node]);
   };
   return (
     <Button
-      look={deed === 'kill' ? 'danger' : isSecondary ? 'plain' : 'strong'}
+      look={action === 'kill' ? 'danger' : isSecondary ? 'plain' : 'strong'}
       onClick={({ currentTarget }) => {
         // This button may disappear after the click, so move the focus to the enclosing section,
         // where a keyboard user can continue.

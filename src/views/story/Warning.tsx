@@ -14,11 +14,11 @@ import { Headline } from './Headline.tsx';
  */
 export function Warning() {
   const t = useT();
-  const survey = useRun((run) => run.survey);
-  const risk = warningOf(survey);
-  if (risk === null || survey === null || survey === 'asked') return null;
+  const report = useRun((run) => run.resilience);
+  const risk = warningOf(report);
+  if (risk === null || report === null || report === 'asked') return null;
   return (
-    <Headline text={describeWarning(risk, survey.masters, nameOf, t)}>
+    <Headline text={describeWarning(risk, report.masters, nameOf, t)}>
       <Button onClick={() => coverSide('safety')}>{t('safety.all')}</Button>
       <Button look="danger" onClick={() => void giveTogether(risk.inputs)}>
         {describeLoss(risk.place, nameOf, t)}

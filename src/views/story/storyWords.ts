@@ -28,15 +28,18 @@ export interface Cast {
 const UNREPLACED: ReadonlySet<Story['code']> = new Set(['serverDown', 'copiedDown', 'emptyHeir']);
 
 export function formatStory(story: Story, cast: Cast): string {
-  const told = formatTopic(story, cast);
-  if (story.isNobodyServing) return told + translateCode('story.meanwhile', {}, '');
-  return story.isPartlyUnserved ? told + translateCode('story.meanwhileUnserved', {}, '') : told;
+  const sentence = formatTopic(story, cast);
+  if (story.areAllMastersRejecting) return sentence + translateCode('story.meanwhile', {}, '');
+  return story.isPartlyUnserved
+    ? sentence + translateCode('story.meanwhileUnserved', {}, '')
+    : sentence;
 }
 
 function formatTopic(story: Story, { nameOf, slotsOf, successorOf, isReadOnly }: Cast): string {
   const { code, failover, node, fault, cause, move, merger } = story;
   if (code === null) return '';
-  if (cause !== null && failover === null) return sayStanding(cause, nameOf, `story.${code}`);
+  if (cause !== null && failover === null)
+    return describeActiveCause(cause, nameOf, `story.${code}`);
   if (move !== null) {
     const ends = { source: nameOf(move.source), target: nameOf(move.target) };
     return translateCode(`story.${code}`, { ...ends, slot: move.slot }, '');
@@ -68,7 +71,7 @@ function formatTopic(story: Story, { nameOf, slotsOf, successorOf, isReadOnly }:
     ...(failover.by === 'cluster' ? clusterWords(failover, nameOf) : watchWords(failover, nameOf)),
     ...(cause === null
       ? {}
-      : { reason: describeCause(say, cause.id, factsOfCause(cause, nameOf)) }),
+      : { reason: describeCause(translate, cause.id, factsOfCause(cause, nameOf)) }),
   };
   const slots = slotsOf?.(winner) ?? [];
   const key = variantOf(story, slots.length > 0, isReadOnly?.() === true) ?? code;
@@ -91,11 +94,11 @@ function variantOf(
   return hasSlots ? 'replacedSlots' : null;
 }
 
-const say: TranslateCause = (key, params) => translateCode(key, params, '');
+const translate: TranslateCause = (key, params) => translateCode(key, params, '');
 
-function sayStanding(cause: ActiveCause, nameOf: Cast['nameOf'], key: string): string {
+function describeActiveCause(cause: ActiveCause, nameOf: Cast['nameOf'], key: string): string {
   const about = factsOfCause(cause, nameOf);
-  const reason = describeCause(say, cause.id, about);
+  const reason = describeCause(translate, cause.id, about);
   return translateCode(key, { ...about, count: cause.nodes.length, reason }, '');
 }
 
@@ -120,10 +123,10 @@ const OFFERS = {
 } as const;
 
 export function formatSuggestion(
-  { deed, node }: Suggestion,
+  { action, node }: Suggestion,
   lost: number,
   cast: Cast,
   t: T,
 ): string {
-  return t(OFFERS[deed], { name: cast.nameOf(node), count: lost });
+  return t(OFFERS[action], { name: cast.nameOf(node), count: lost });
 }

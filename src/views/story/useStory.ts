@@ -10,7 +10,7 @@ import { useSelection } from '../../store/selection.ts';
 import { areClientsFailing } from '../../analysis/story/service.ts';
 import { NO_STORY, chooseStory, type Story } from '../../analysis/story/story.ts';
 import type { StoryFacts } from '../../analysis/story/StoryFacts.ts';
-import { isBreaking, troubleIn } from '../../analysis/story/troubleIn.ts';
+import { isBreaking, faultKindIn } from '../../analysis/story/troubleIn.ts';
 import { firstWriteAtUs, outageDuringUs } from '../../analysis/outcome.ts';
 
 export interface PageStory extends Story {
@@ -25,18 +25,23 @@ export function useStory(): PageStory {
   const stage = useRun(stageOf);
   return useMemo(() => {
     const run = runStore.getState();
-    if (stage === '' || run.summary === null) return NOTHING_TOLD;
+    if (stage === '' || run.summary === null) return EMPTY_STORY;
     const { summary } = run;
     const { given, hasMore } = faultsApplied(run);
-    const trouble = troubleIn(given, summary);
+    const faultKind = faultKindIn(given, summary);
     const facts = { summary, nodes, selected, isCluster: isClusterRun(run) };
     const strangers = formingStateOf(run);
-    const story = chooseStory({ ...facts, strangers, isScripted: hasMore, ...trouble });
-    return { ...story, isUntouched: !trouble.wasBroken };
+    const story = chooseStory({
+      ...facts,
+      formation: strangers,
+      isScripted: hasMore,
+      ...faultKind,
+    });
+    return { ...story, isUntouched: !faultKind.wasBroken };
   }, [nodes, selected, stage]);
 }
 
-const NOTHING_TOLD: PageStory = { ...NO_STORY, isUntouched: false };
+const EMPTY_STORY: PageStory = { ...NO_STORY, isUntouched: false };
 
 /**
  * Caches each setup's node counts, because counting a thousand nodes on every summary is too slow.
@@ -47,7 +52,7 @@ const topologies = new WeakMap<object, ReturnType<typeof topologyOf>>();
  * Returns the progress of forming a cluster. It is null in a live simulation, where the external
  * clients join the nodes themselves.
  */
-function formingStateOf({ setup, isLive, branches, transport }: RunState): StoryFacts['strangers'] {
+function formingStateOf({ setup, isLive, branches, transport }: RunState): StoryFacts['formation'] {
   if (isLive || setup === null) return null;
   const topology = topologies.get(setup) ?? topologyOf(setup);
   topologies.set(setup, topology);

@@ -15,7 +15,7 @@ import { centreOn, currentView } from './camera.ts';
 import { drawMinimap } from './drawMinimap.ts';
 import { pointedUs, steppedUs } from './overviewTime.ts';
 import styles from './TimelineMinimap.module.css';
-import { useSpokenCursor } from '../useSpokenCursor.ts';
+import { useAnnouncedCursor } from '../useSpokenCursor.ts';
 
 /**
  * A thin strip that shows the whole run: where events happened, and which part the timeline shows.
@@ -24,7 +24,7 @@ import { useSpokenCursor } from '../useSpokenCursor.ts';
 export function TimelineMinimap() {
   const t = useT();
   const slider = useRef<HTMLInputElement>(null);
-  useSpokenCursor(slider);
+  useAnnouncedCursor(slider);
   const onPointer = (event: PointerEvent<HTMLDivElement>): void => {
     if (event.buttons !== 1) return;
     event.currentTarget.setPointerCapture(event.pointerId);

@@ -13,7 +13,7 @@ import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { cameraStore, clampScroll, currentView, revealChain } from './camera.ts';
-import { crowdPart, fetchCrowdPart } from './crowdPart.ts';
+import { largePart, fetchLargePart } from './crowdPart.ts';
 import { drawCursor } from './drawCursor.ts';
 import { drawTimeline } from './drawTimeline.ts';
 import styles from './TimelinePlot.module.css';
@@ -21,7 +21,7 @@ import { TimelineTip } from './TimelineTip.tsx';
 import { gutterPx, timelineRows } from './timelineSpace.ts';
 import { onTimelineKey } from './timelineKeys.ts';
 import { traceModel, traceStamp } from './traceModel.ts';
-import { useSpokenCursor } from '../useSpokenCursor.ts';
+import { useAnnouncedCursor } from '../useSpokenCursor.ts';
 import { plotPoint, useTimelineGestures } from './useTimelineGestures.ts';
 import type { RunWords } from './useRunWords.ts';
 import { LanesAxis } from './LanesAxis.tsx';
@@ -39,12 +39,12 @@ export function TimelinePlot({ words, box }: PlotProps) {
   const t = useT();
   const slider = useRef<HTMLInputElement>(null);
   const gestures = useTimelineGestures(box);
-  useSpokenCursor(slider);
+  useAnnouncedCursor(slider);
   useRevealedEvent();
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   useEffect(() => {
-    if (isCrowd) void fetchCrowdPart();
-  }, [isCrowd]);
+    if (isLarge) void fetchLargePart();
+  }, [isLarge]);
   useRevealedLane(box);
   const { width } = useSize(box);
   return (
@@ -122,7 +122,7 @@ function pointAt(box: HTMLElement, clientX: number, clientY: number): void {
 
 function bandsStamp(): number | undefined {
   const model = traceModel();
-  return model === null ? undefined : crowdPart(model)?.stamp();
+  return model === null ? undefined : largePart(model)?.stamp();
 }
 
 function baseStamp(): string {
@@ -167,13 +167,13 @@ function drawOverlay(surface: Surface, t: T): void {
     isPast: cursorUs < headUs,
     chain: chosenChain().map(({ atUs, node }) => {
       const lane = model.laneOfNode[node];
-      const row = lane === undefined ? crowdPart(model)?.bandOf(rows, node) : laneRow(rows, lane);
+      const row = lane === undefined ? largePart(model)?.bandOf(rows, node) : laneRow(rows, lane);
       const inFaults = rows.faults.yPx + rows.faults.heightPx - 4;
       return { atUs, y: row === undefined ? inFaults : row.yPx + row.heightPx / 2 };
     }),
   });
   // Draw a large cluster's row labels last, above the overlay that dims the time after the cursor.
-  crowdPart(model)?.drawWords(plot, { view, rows, headUs }, cursorUs, t);
+  largePart(model)?.drawWords(plot, { view, rows, headUs }, cursorUs, t);
   c.restore();
 }
 
@@ -181,8 +181,8 @@ function drawOverlay(surface: Surface, t: T): void {
 function useRevealedEvent(): void {
   useEffect(
     () =>
-      selectionStore.subscribe(({ event }, former) => {
-        if (event === null || event === former.event) return;
+      selectionStore.subscribe(({ event }, previous) => {
+        if (event === null || event === previous.event) return;
         const found = traceStore.getState().list.bySeq(event);
         if (found !== undefined) revealChain(chosenChain()[0]?.atUs ?? found.atUs, found.atUs);
       }),

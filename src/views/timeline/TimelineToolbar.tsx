@@ -17,7 +17,7 @@ import { traceStore } from '../../store/trace.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { SaveChart } from '../SaveChart.tsx';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
-import { showStretch, zoomAtCursor } from './camera.ts';
+import { showInterval, zoomAtCursor } from './camera.ts';
 import { eventRows } from './eventRows.ts';
 import { fitLastFailover } from './fitFailover.ts';
 import { FollowButton } from './FollowButton.tsx';
@@ -36,7 +36,7 @@ interface ToolbarProps {
 
 export function TimelineToolbar({ words, isListing, onList, chart }: ToolbarProps) {
   const t = useT();
-  const isCrowd = useIsLargeCluster();
+  const isLarge = useIsLargeCluster();
   const hasFailover = useRun((run) => (run.summary?.failovers.length ?? 0) > 0);
   const chosen = useSelection((selection) => selection.event);
   const { events } = traceStore.getState().list;
@@ -48,7 +48,7 @@ export function TimelineToolbar({ words, isListing, onList, chart }: ToolbarProp
       <h2 className={styles.title}>{t('timeline.title')}</h2>
       <span className={styles.origin}>
         {fault === null
-          ? t(isCrowd ? 'timeline.bySite' : 'timeline.clockTime')
+          ? t(isLarge ? 'timeline.bySite' : 'timeline.clockTime')
           : t('timeline.since', { fault: words.drawn.faultLabel(fault.seq) })}
       </span>
       <PastNote />
@@ -83,7 +83,7 @@ export function TimelineToolbar({ words, isListing, onList, chart }: ToolbarProp
       <IconButton
         icon={<Maximize2 size={16} />}
         label={t('timeline.fitRun')}
-        onClick={() => showStretch(0, runClock().headUs)}
+        onClick={() => showInterval(0, runClock().headUs)}
       />
       <IconButton
         icon={<ScanSearch size={16} />}

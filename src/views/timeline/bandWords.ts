@@ -3,7 +3,7 @@
  * master) at a given time.
  */
 import { formatInteger } from '../../charts/formatQuantity.ts';
-import { countAt, stuckAt, type CrowdHistory } from '../../charts/history/CrowdHistory.ts';
+import { countAt, stuckAt, type LargeClusterHistory } from '../../charts/history/CrowdHistory.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
@@ -11,7 +11,7 @@ import { firstNames, NAMES_MAX } from '../crowd/firstNames.ts';
 import { siteName } from '../crowd/siteName.ts';
 
 export interface BandMoment {
-  readonly history: CrowdHistory;
+  readonly history: LargeClusterHistory;
   readonly atUs: number;
   readonly t: T;
 }
@@ -24,9 +24,9 @@ function sumAt(tracks: readonly SpanTrack[], atUs: number): number {
  * @param band the index of a summary row (band): a site's index or, after the last site, the row of
  *   shards without a master
  */
-export function bandName({ history: { crowd }, t }: BandMoment, band: number): string {
-  const site = crowd.sites[band];
-  return site === undefined ? t('timeline.noMaster') : siteName(t, crowd, site);
+export function bandName({ history: { cluster }, t }: BandMoment, band: number): string {
+  const site = cluster.sites[band];
+  return site === undefined ? t('timeline.noMaster') : siteName(t, cluster, site);
 }
 
 /**
@@ -43,7 +43,7 @@ export function bandCount({ history, atUs }: BandMoment, band: number): number {
  */
 export function bandAnomalies(moment: BandMoment, band: number): readonly string[] {
   const { history, atUs, t } = moment;
-  const said = (key: Parameters<T>[0], count: number, site = ''): readonly string[] =>
+  const phrase = (key: Parameters<T>[0], count: number, site = ''): readonly string[] =>
     count === 0 ? [] : [t(key, { count, site })];
   const tracks = history.sites[band];
   if (tracks === undefined) return waitingWords(moment);
@@ -51,12 +51,12 @@ export function bandAnomalies(moment: BandMoment, band: number): readonly string
     ...tracks.served.flatMap((track, home) =>
       home === band
         ? []
-        : said('timeline.bandGained', countAt(track, atUs), bandName(moment, home)),
+        : phrase('timeline.bandGained', countAt(track, atUs), bandName(moment, home)),
     ),
-    ...said('timeline.bandRefuse', countAt(tracks.refusing, atUs)),
-    ...said('timeline.bandUnaware', countAt(tracks.unaware, atUs)),
-    ...said('timeline.bandMinority', countAt(tracks.minority, atUs)),
-    ...said('timeline.bandOut', countAt(tracks.out, atUs)),
+    ...phrase('timeline.bandRefuse', countAt(tracks.refusing, atUs)),
+    ...phrase('timeline.bandUnaware', countAt(tracks.unaware, atUs)),
+    ...phrase('timeline.bandMinority', countAt(tracks.minority, atUs)),
+    ...phrase('timeline.bandOut', countAt(tracks.out, atUs)),
   ];
 }
 
@@ -67,7 +67,7 @@ function waitingWords({ history, atUs, t }: BandMoment): readonly string[] {
   const stuck = stuckAt(history, atUs)?.masters ?? [];
   const lost = count > NAMES_MAX ? [] : history.losses.mastersAt(atUs);
   const names = lost.flatMap((node) =>
-    stuck.includes(node) ? [] : (history.crowd.cards[node]?.name ?? []),
+    stuck.includes(node) ? [] : (history.cluster.cards[node]?.name ?? []),
   );
   const isNamed = names.length === count;
   return [
@@ -79,7 +79,7 @@ function waitingWords({ history, atUs, t }: BandMoment): readonly string[] {
 export function stuckWords({ history, atUs, t }: BandMoment): string {
   const stuck = stuckAt(history, atUs);
   if (stuck === null) return '';
-  const { cards, isCluster } = history.crowd;
+  const { cards, isCluster } = history.cluster;
   const names = firstNames(t, stuck.masters, (node) => nameAt(cards, node));
   return isCluster ? t('timeline.bandStuck', { names, slots: formatInteger(stuck.slots) }) : names;
 }

@@ -35,7 +35,7 @@ const SPAN_LEAST_US = 1_000_000;
 const FUTURE_SHARE = 0.45;
 const SPAN_WITH_FUTURE_US = 40_000_000;
 
-const CROWD_WIDENING = 4;
+const LARGE_WIDENING = 4;
 
 const AT_START: Camera = {
   view: { fromUs: 0, toUs: FOLLOWED_SPAN_US },
@@ -45,12 +45,12 @@ const AT_START: Camera = {
 
 export const cameraStore = createStore<Camera>()(() => AT_START);
 
-runStore.subscribe((run, former) => {
+runStore.subscribe((run, previous) => {
   const { generation, transport } = run;
   // Reset the view for a new run.
-  if (generation !== former.generation) cameraStore.setState(AT_START);
-  const isWider = generation !== former.generation && widening(run) > 1;
-  if (isWider || transport.speed !== former.transport.speed) magnify(transport.speed);
+  if (generation !== previous.generation) cameraStore.setState(AT_START);
+  const isWider = generation !== previous.generation && widening(run) > 1;
+  if (isWider || transport.speed !== previous.transport.speed) magnify(transport.speed);
 });
 
 /**
@@ -58,11 +58,11 @@ runStore.subscribe((run, former) => {
  * large cluster, and the fault should stay in view until the last election.
  */
 function widening({ setup }: Pick<RunState, 'setup'>): number {
-  return isLargeCluster(setup?.processes.length ?? 0) ? CROWD_WIDENING : 1;
+  return isLargeCluster(setup?.processes.length ?? 0) ? LARGE_WIDENING : 1;
 }
 
-futureStore.subscribe(({ shown }, former) => {
-  if ((shown === null) !== (former.shown === null)) magnify(runStore.getState().transport.speed);
+futureStore.subscribe(({ shown }, previous) => {
+  if ((shown === null) !== (previous.shown === null)) magnify(runStore.getState().transport.speed);
 });
 
 // Apply the wider time span now if needed, because this module may load after a large cluster has
@@ -127,7 +127,7 @@ export function panBy(share: number): void {
   cameraStore.setState({ view: panView(view, byUs, bounds()), isFollowing: false });
 }
 
-export function showStretch(fromUs: number, toUs: number): void {
+export function showInterval(fromUs: number, toUs: number): void {
   cameraStore.setState({ view: fitView(fromUs, toUs, bounds()), isFollowing: false });
 }
 
@@ -153,7 +153,7 @@ export function revealChain(rootUs: number, atUs: number): void {
   const view = currentView();
   const isShown = rootUs > view.fromUs && atUs < view.toUs;
   if (isShown) cameraStore.setState({ view, isFollowing: false });
-  else showStretch(rootUs, Math.max(atUs, rootUs + SPAN_LEAST_US));
+  else showInterval(rootUs, Math.max(atUs, rootUs + SPAN_LEAST_US));
 }
 
 export function setFollowing(isFollowing: boolean): void {

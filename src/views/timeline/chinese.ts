@@ -1,9 +1,9 @@
 import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
-import { toldChinese } from './toldChinese.ts';
+import { sentinelEventsChinese } from './toldChinese.ts';
 
 export const chinese: Translated<typeof english> = {
-  ...toldChinese,
+  ...sentinelEventsChinese,
   tab: '泳道与事件',
   title: '时间线',
   scrubber: '全页面共用的时间游标',

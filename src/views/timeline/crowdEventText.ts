@@ -38,20 +38,20 @@ const LASTS_MIN_US = 100_000;
 /** @param text the description of the first event */
 export function sumText(
   t: T,
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   first: TraceEvent,
   sum: EventSum,
   text: string,
 ): string {
   if (sum.count === 1) return text;
-  if (first.kind.startsWith('fault.')) return actionOf(t, crowd, first, [...sum.nodes]);
+  if (first.kind.startsWith('fault.')) return actionOf(t, cluster, first, [...sum.nodes]);
   const key = sum.nodes.size > 1 ? SUMS[first.kind] : undefined;
   const sentence =
     key === undefined
       ? t('timeline.sumAlike', { sentence: text, count: sum.count - 1 })
       : t(key, {
-          nodes: describeNodes(t, crowd, [...sum.nodes]),
-          subjects: describeGroup(t, crowd, sum.subjects),
+          nodes: describeNodes(t, cluster, [...sum.nodes]),
+          subjects: describeGroup(t, cluster, sum.subjects),
           state: first.facts['state'],
         });
   const lastsUs = sum.lastUs - first.atUs;
@@ -65,27 +65,27 @@ export function sumText(
  */
 export function actionsLabel(
   t: T,
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   list: TraceList,
   { atUs }: TraceEvent,
 ): string {
   const moment = list.events.slice(list.firstIndexAt(atUs), list.firstIndexAt(atUs + 1));
   const faults = moment.filter(({ kind }) => kind.startsWith('fault.'));
-  const deeds = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
-    const alike = faults.filter((fault) => fault.kind === kind);
-    return actionOf(t, crowd, { kind }, alike.flatMap(concerned));
+  const actions = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
+    const sameKind = faults.filter((fault) => fault.kind === kind);
+    return actionOf(t, cluster, { kind }, sameKind.flatMap(concerned));
   });
-  return deeds.join(', ');
+  return actions.join(', ');
 }
 
 function actionOf(
   t: T,
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   { kind }: { kind: string },
   nodes: readonly number[],
 ): string {
   const key = `fault.mark_${kind.slice('fault.'.length)}`;
-  return translateCode(key, { node: describeGroup(t, crowd, nodes) }, kind).trim();
+  return translateCode(key, { node: describeGroup(t, cluster, nodes) }, kind).trim();
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The large-cluster implementation of the timeline's rows and drawing. */
-import type { CrowdHistory } from '../../charts/history/CrowdHistory.ts';
-import { layoutCrowdRows } from '../../charts/history/layoutCrowdRows.ts';
+import type { LargeClusterHistory } from '../../charts/history/CrowdHistory.ts';
+import { layoutLargeRows } from '../../charts/history/layoutCrowdRows.ts';
 import type { Row, TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
@@ -8,30 +8,30 @@ import type { T } from '../../i18n/useT.ts';
 import type { ShownFuture } from '../../store/time/future.ts';
 import { traceStore } from '../../store/trace.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { crowdHistory, emptyHistory } from '../crowd/crowdHistory.ts';
-import { crowdNow } from '../crowd/crowdNow.ts';
+import { largeClusterHistory, emptyHistory } from '../crowd/crowdHistory.ts';
+import { largeClusterNow } from '../crowd/crowdNow.ts';
 import { describeBand } from './bandWords.ts';
 import { bandsOf, drawBandNames, drawBandWords, type WordSpace } from './drawBandWords.ts';
 import { drawCounts } from './drawCounts.ts';
 
-export const crowdTimeline = {
+export const largeTimeline = {
   /**
    * Returns a value that changes whenever the summary rows of the large cluster's timeline change.
    */
-  stamp: (): number => crowdHistory()?.version ?? -1,
+  stamp: (): number => largeClusterHistory()?.version ?? -1,
 
   rows({ lanes, shards }: TimelineModel, heightPx: number, scrollPx: number): TimelineRows {
-    const sites = crowdNow()?.sites.length ?? 1;
+    const sites = largeClusterNow()?.sites.length ?? 1;
     const counts = { sites, lanes: lanes.length, shards: shards.length };
-    return layoutCrowdRows({ ...counts, heightPx, scrollPx });
+    return layoutLargeRows({ ...counts, heightPx, scrollPx });
   },
 
   /** Returns the timeline's summary row (band) for the site that a node is in. */
-  bandOf: ({ crowd }: TimelineRows, node: number): Row | undefined =>
-    crowd?.sites[crowdNow()?.siteOf[node] ?? -1],
+  bandOf: ({ cluster }: TimelineRows, node: number): Row | undefined =>
+    cluster?.sites[largeClusterNow()?.siteOf[node] ?? -1],
 
   drawBands(plot: Surface, space: TimelineSpace): void {
-    const history = crowdHistory();
+    const history = largeClusterHistory();
     if (history !== null) drawCounts(plot, history, space);
   },
 
@@ -40,44 +40,44 @@ export const crowdTimeline = {
    * summary rows continue at the same height.
    */
   drawFuture(plot: Surface, space: TimelineSpace, shown: ShownFuture): void {
-    const [history, future] = [crowdHistory(), futureOf(shown)];
+    const [history, future] = [largeClusterHistory(), futureOf(shown)];
     if (history === null || future === null) return;
     history.most.inSite = future.most.inSite = Math.max(history.most.inSite, future.most.inSite);
     drawCounts(plot, future, space);
   },
 
   drawWords(plot: Surface, space: WordSpace, atUs: number, t: T): void {
-    const history = crowdHistory();
+    const history = largeClusterHistory();
     if (history !== null) drawBandWords(plot, { history, atUs, t }, space);
   },
 
   drawNames(surface: Surface, rows: TimelineRows, gutterPx: number, atUs: number, t: T): void {
-    const history = crowdHistory();
+    const history = largeClusterHistory();
     if (history !== null) drawBandNames(surface, { history, atUs, t }, rows, gutterPx);
   },
 
   /** Describes the summary row under the pointer, for the tooltip. */
   describe(rows: TimelineRows, yPx: number, atUs: number, t: T): readonly string[] {
-    const history = crowdHistory();
+    const history = largeClusterHistory();
     const band = bandsOf(rows).findIndex((row) => yPx >= row.yPx && yPx < row.yPx + row.heightPx);
     return history === null || band < 0 ? [] : describeBand({ history, atUs, t }, band);
   },
 };
 
-const futures = new WeakMap<ShownFuture, CrowdHistory>();
+const futures = new WeakMap<ShownFuture, LargeClusterHistory>();
 
 /**
  * Returns a history that consists of the run up to the start of the what-if simulation, followed by
  * that simulation.
  */
-function futureOf(shown: ShownFuture): CrowdHistory | null {
+function futureOf(shown: ShownFuture): LargeClusterHistory | null {
   const known = futures.get(shown);
   if (known !== undefined) return known;
   const history = emptyHistory();
   if (history === null) return null;
   const past = traceStore.getState().list.events.filter(({ atUs }) => atUs <= shown.atUs);
   for (const event of [...past, ...shown.events]) history.take(event);
-  history.judge();
+  history.evaluate();
   futures.set(shown, history);
   return history;
 }

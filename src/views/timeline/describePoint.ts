@@ -16,7 +16,7 @@ import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineMode
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { T } from '../../i18n/useT.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
-import { crowdPart } from './crowdPart.ts';
+import { largePart } from './crowdPart.ts';
 
 export interface PointFacts {
   readonly model: TimelineModel;
@@ -39,7 +39,7 @@ export function describePoint(facts: PointFacts, t: T): string[] {
   const lines = [originUs === null ? clock : `${formatDelta(atUs - originUs)}  ·  ${clock}`];
   const lane = model.lanes[laneAtPx(rows, yPx)];
   if (lane !== undefined) lines.push(...describeLane(lane, atUs, model, t));
-  lines.push(...(crowdPart(model)?.describe(rows, yPx, atUs, t) ?? []));
+  lines.push(...(largePart(model)?.describe(rows, yPx, atUs, t) ?? []));
   lines.push(...describeClients(facts, t));
   if (facts.eventWords !== '') lines.push(facts.eventWords);
   return lines;

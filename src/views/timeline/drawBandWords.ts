@@ -17,10 +17,10 @@ export type WordSpace = Pick<TimelineSpace, 'view' | 'rows' | 'headUs'>;
  */
 const COUNTS_MIN_PX = 80;
 const PAD_PX = 6;
-const PLATE_PX = 12;
+const LABEL_BOX_PX = 12;
 
-export function bandsOf({ crowd }: TimelineRows): readonly Row[] {
-  return crowd === undefined ? [] : [...crowd.sites, crowd.masterless];
+export function bandsOf({ cluster }: TimelineRows): readonly Row[] {
+  return cluster === undefined ? [] : [...cluster.sites, cluster.masterless];
 }
 
 export function drawBandNames(
@@ -54,11 +54,11 @@ export function drawBandWords(plot: Surface, moment: BandMoment, space: WordSpac
   c.textBaseline = 'middle';
   c.textAlign = 'left';
   for (const [band, row] of bandsOf(rows).entries()) {
-    const news = bandAnomalies(shown, band).join(', ');
-    const stuck = row === rows.crowd?.masterless ? stuckWords(shown) : '';
+    const anomalies = bandAnomalies(shown, band).join(', ');
+    const stuck = row === rows.cluster?.masterless ? stuckWords(shown) : '';
     const words = [
       { text: stuck, font: `600 11px ${palette.sans}`, ink: palette.colour.failed },
-      { text: news, font: `11px ${palette.sans}`, ink: palette.colour.ink },
+      { text: anomalies, font: `11px ${palette.sans}`, ink: palette.colour.ink },
     ].filter(({ text }) => text !== '');
     drawBeside(plot, words, cursorPx, row);
   }
@@ -85,7 +85,7 @@ function drawBeside(plot: Surface, words: readonly Word[], cursorPx: number, row
   let x = hasRoom ? cursorPx + PAD_PX : Math.max(0, cursorPx - allPx - PAD_PX);
   const y = row.yPx + Math.max(row.heightPx / 2, row.heightPx - 9);
   c.fillStyle = withAlpha(palette.colour.paper, 0.92);
-  c.fillRect(x, y - PLATE_PX / 2, allPx, PLATE_PX);
+  c.fillRect(x, y - LABEL_BOX_PX / 2, allPx, LABEL_BOX_PX);
   for (const [at, { text, font, ink }] of words.entries()) {
     c.font = font;
     c.fillStyle = ink;

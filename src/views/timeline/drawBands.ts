@@ -86,14 +86,14 @@ function drawShape(
     case ShapeKind.fail:
       return drawCount(surface, box, value / facts.others, true);
     case ShapeKind.electionDelay:
-      return drawPlate(surface, box, bandFills(surface).delay, colour.vote);
+      return drawStateBox(surface, box, bandFills(surface).delay, colour.vote);
     case ShapeKind.electionVotes:
       c.fillStyle = colour.vote;
       return c.fillRect(box.x, box.y, Math.max(1.5, box.w), box.h);
     case ShapeKind.leads:
-      return drawPlate(surface, box, bandFills(surface).leads, colour.vote);
+      return drawStateBox(surface, box, bandFills(surface).leads, colour.vote);
     case ShapeKind.tilt:
-      return drawPlate(surface, box, bandFills(surface).tilt, colour.suspect);
+      return drawStateBox(surface, box, bandFills(surface).tilt, colour.suspect);
     case ShapeKind.switched:
       return drawArrival(surface, box.x + box.w / 2, box.y + box.h / 2);
     case ShapeKind.slotsArrived:
@@ -109,7 +109,7 @@ function drawShape(
       c.fillStyle = withAlpha(colour.ok, 0.5);
       return c.fillRect(box.x, box.y + box.h / 2 - 1, box.w, 2);
     case ShapeKind.waiting:
-      return drawPlate(surface, box, colour['paper-3'], colour['ink-3']);
+      return drawStateBox(surface, box, colour['paper-3'], colour['ink-3']);
     case ShapeKind.failing:
       return drawFailing(surface, box, 1);
     case ShapeKind.failingShare:
@@ -168,7 +168,7 @@ function drawCount(surface: Surface, { x, y, w, h }: Box, share: number, isFail:
 }
 
 /** Draws a state that lasts for a period as a textured box with a coloured edge. */
-function drawPlate(
+function drawStateBox(
   { context: c }: Surface,
   { x, y, w, h }: Box,
   fill: CanvasPattern | string,

@@ -4,7 +4,7 @@
  * in their original site's colour. Shards that are waiting for a failover are pale, and shards that
  * cannot fail over are red.
  */
-import type { CrowdHistory } from '../../charts/history/CrowdHistory.ts';
+import type { LargeClusterHistory } from '../../charts/history/CrowdHistory.ts';
 import { stackCounts } from '../../charts/history/stackCounts.ts';
 import type { Row } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
@@ -29,12 +29,16 @@ const GAP_PX = 3;
  */
 const FULL_MIN = 3;
 
-export function drawCounts(plot: Surface, history: CrowdHistory, space: TimelineSpace): void {
-  const bands = space.rows.crowd;
+export function drawCounts(
+  plot: Surface,
+  history: LargeClusterHistory,
+  space: TimelineSpace,
+): void {
+  const bands = space.rows.cluster;
   if (bands === undefined) return;
-  const { crowd, most, sites, waiting } = history;
-  const fill = (home: number, standing: Parameters<typeof statusFill>[2]): Fill =>
-    statusFill(plot, crowd.sites[home]?.mark, standing);
+  const { cluster, most, sites, waiting } = history;
+  const fill = (home: number, availability: Parameters<typeof statusFill>[2]): Fill =>
+    statusFill(plot, cluster.sites[home]?.mark, availability);
   for (const [site, { served, refusing, unaware }] of sites.entries()) {
     const homes = [...served.entries()].toSorted(([a], [b]) => +(b === site) - +(a === site));
     const layers = [

@@ -48,9 +48,9 @@ function drawChain({ context: c, palette, width }: Surface, { chain, view }: Cur
   c.lineWidth = 1.5;
   c.beginPath();
   points.forEach(({ x, y }, at) => {
-    const former = points[at - 1];
-    if (former === undefined) c.moveTo(x, y);
-    else c.bezierCurveTo((former.x + x) / 2, former.y, (former.x + x) / 2, y, x, y);
+    const previous = points[at - 1];
+    if (previous === undefined) c.moveTo(x, y);
+    else c.bezierCurveTo((previous.x + x) / 2, previous.y, (previous.x + x) / 2, y, x, y);
   });
   c.stroke();
   points.forEach(({ x, y }, at) => {

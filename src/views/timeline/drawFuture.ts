@@ -13,13 +13,13 @@ import { futureStore, type ShownFuture } from '../../store/time/future.ts';
 import { traceStore } from '../../store/trace.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { withAlpha } from '../../ui/withAlpha.ts';
-import { crowdPart } from './crowdPart.ts';
+import { largePart } from './crowdPart.ts';
 import { drawBands } from './drawBands.ts';
 import { traceModel } from './traceModel.ts';
 import { emptyModel } from '../FollowedModel.ts';
 
 /** Opacity of the background-coloured overlay that fades the simulation. */
-const VEIL = 0.55;
+const FADE_OPACITY = 0.55;
 const LABEL_GAP_PX = 44;
 
 const shapes = new ShapeList();
@@ -46,7 +46,7 @@ export function drawFuture(
     c.rect(left, yPx, widthPx - left, heightPx);
     c.clip();
     draw();
-    c.fillStyle = withAlpha(palette.colour['paper-2'], VEIL);
+    c.fillStyle = withAlpha(palette.colour['paper-2'], FADE_OPACITY);
     c.fillRect(left, yPx, widthPx - left, heightPx);
     c.restore();
   };
@@ -54,7 +54,7 @@ export function drawFuture(
     drawPale(rows[part], () => drawBands(plot, shapes, facts, part));
   const topPx = rows.faults.yPx + rows.faults.heightPx;
   const bands = { yPx: topPx, heightPx: rows.lanes.yPx - topPx };
-  drawPale(bands, () => crowdPart(model)?.drawFuture(plot, then, shown));
+  drawPale(bands, () => largePart(model)?.drawFuture(plot, then, shown));
   c.font = `600 11px ${palette.sans}`;
   c.textAlign = 'left';
   c.textBaseline = 'middle';

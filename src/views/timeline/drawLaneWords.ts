@@ -29,7 +29,7 @@ export interface LaneWords {
 /** Minimum height of a timeline bar for a 10 px label, not counting ascenders. */
 const BAND_MIN_PX = 9;
 const PAD_PX = 5;
-const PLATE_PX = 12;
+const LABEL_BOX_PX = 12;
 const WORD_MIN_PX = 28;
 
 export function drawLaneWords(
@@ -53,17 +53,17 @@ export function drawLaneWords(
   for (const at of wideShapes(shapes)) {
     const kind = shapes.kinds[at];
     if (kind === ShapeKind.process) {
-      const word = { text: stateOf(shapes, at, words), indentPx: 16, plateInk: '', taken };
+      const word = { text: stateOf(shapes, at, words), indentPx: 16, labelTextColour: '', taken };
       drawInside(surface, shapes, at, word);
     }
     if (kind === ShapeKind.leads || kind === ShapeKind.tilt) {
       const text = kind === ShapeKind.tilt ? 'TILT' : words.leads;
-      const word = { text, indentPx: PAD_PX, plateInk: palette.colour.ink, taken };
+      const word = { text, indentPx: PAD_PX, labelTextColour: palette.colour.ink, taken };
       drawInside(surface, shapes, at, word);
     }
     if (kind === ShapeKind.electionDelay) {
       const text = words.timerOf(shapes.refs[at] ?? -1);
-      const word = { text, indentPx: PAD_PX, plateInk: palette.colour.ink, taken };
+      const word = { text, indentPx: PAD_PX, labelTextColour: palette.colour.ink, taken };
       drawInside(surface, shapes, at, word);
     }
   }
@@ -109,7 +109,7 @@ interface InsideWord {
    * The colour of the text on the label's solid background, or an empty string if the bar is hollow
    * and the label needs no background.
    */
-  readonly plateInk: string;
+  readonly labelTextColour: string;
   readonly taken: readonly Taken[];
 }
 
@@ -121,7 +121,7 @@ function drawInside(
   surface: Surface,
   shapes: ShapeList,
   at: number,
-  { text, indentPx, plateInk, taken }: InsideWord,
+  { text, indentPx, labelTextColour, taken }: InsideWord,
 ): void {
   const { context: c, palette, width } = surface;
   const [x0, y0, x1, y1] = boxOf(shapes, at);
@@ -132,11 +132,11 @@ function drawInside(
   if (x + size + PAD_PX > Math.min(width, x1)) return;
   if (isTaken(taken, shapes.rows[at] ?? -1, x, x + size)) return;
   const y = (y0 + y1) / 2 + 0.5;
-  if (plateInk !== '') {
+  if (labelTextColour !== '') {
     c.fillStyle = palette.colour.paper;
     c.fillRect(x - 2, y - 5, size + 4, 9);
   }
-  c.fillStyle = plateInk === '' ? palette.colour['ink-2'] : plateInk;
+  c.fillStyle = labelTextColour === '' ? palette.colour['ink-2'] : labelTextColour;
   c.fillText(text, x, y);
 }
 
@@ -170,12 +170,12 @@ function drawBelow(
   const bottom = lane.yPx + lane.heightPx;
   // In a short row, the label's background covers the edges of the bar, so that no line crosses the
   // text.
-  const top = Math.min(Math.round((y1 + bottom - PLATE_PX) / 2), bottom - PLATE_PX);
+  const top = Math.min(Math.round((y1 + bottom - LABEL_BOX_PX) / 2), bottom - LABEL_BOX_PX);
   taken.push({ row: shapes.rows[at] ?? -1, x0: x - 2, x1: x + size + 2 });
   c.fillStyle = palette.colour.paper;
-  c.fillRect(x - 2, top, size + 4, PLATE_PX);
+  c.fillRect(x - 2, top, size + 4, LABEL_BOX_PX);
   c.fillStyle = colour;
-  c.fillText(text, x, top + PLATE_PX / 2 + 0.5);
+  c.fillText(text, x, top + LABEL_BOX_PX / 2 + 0.5);
 }
 
 function boxOf(shapes: ShapeList, at: number): readonly [number, number, number, number] {

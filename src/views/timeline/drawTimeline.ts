@@ -8,7 +8,7 @@ import { runClock } from '../../store/time/runClock.ts';
 import { runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { currentView } from './camera.ts';
-import { crowdPart } from './crowdPart.ts';
+import { largePart } from './crowdPart.ts';
 import { drawAxis } from './drawAxis.ts';
 import { drawBands } from './drawBands.ts';
 import { drawFaults } from './drawFaults.ts';
@@ -42,7 +42,7 @@ export function drawTimeline(surface: Surface, words: TimelineWords): void {
   const { headUs } = clock;
   const shardOk = runStore.getState().summary?.clients.shardOk ?? [];
   const space = { view, widthPx: plot.width, headUs, rows, shardOk };
-  const crowd = crowdPart(model);
+  const cluster = largePart(model);
   layoutTimeline(model, space, drawnShapes);
 
   c.save();
@@ -55,7 +55,7 @@ export function drawTimeline(surface: Surface, words: TimelineWords): void {
   const others = Math.max(1, model.nodeCount - sentinels - 1);
   const facts = { others, sentinels, shards: model.shards.length };
   drawFuture(plot, space, facts);
-  crowd?.drawBands(plot, space);
+  cluster?.drawBands(plot, space);
   clipLanes(plot, rows.lanes.yPx, rows.lanes.heightPx, () => {
     drawBands(plot, drawnShapes, facts, 'lanes');
     drawLaneWords(plot, drawnShapes, words, rows);
@@ -68,7 +68,7 @@ export function drawTimeline(surface: Surface, words: TimelineWords): void {
     selectedSeq: event,
   });
   c.restore();
-  crowd?.drawNames(surface, rows, gutter, clock.cursorUs, words.t);
+  cluster?.drawNames(surface, rows, gutter, clock.cursorUs, words.t);
   drawGutter(surface, {
     model,
     rows,

@@ -1,7 +1,7 @@
-import { toldEnglish } from './toldEnglish.ts';
+import { sentinelEventsEnglish } from './toldEnglish.ts';
 
 export const english = {
-  ...toldEnglish,
+  ...sentinelEventsEnglish,
   tab: 'Lanes and events',
   title: 'Timeline',
   scrubber: 'Time cursor for the whole page',

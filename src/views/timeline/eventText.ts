@@ -54,13 +54,13 @@ const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: 
   'failover.aborted': ['reason', 'timeline.abort'],
 };
 
-/** @param sayGroup describes one side of a link fault; defaults to listing every node by name */
+/** @param describeNodes describes one side of a link fault; defaults to listing every node by name */
 export function eventText(
   event: TraceEvent,
   nameOf: (node: number) => string,
   letterOf: (shard: number) => string,
   t: T,
-  sayGroup = (nodes: readonly number[]): string => nodes.map(nameOf).join(', '),
+  describeNodes = (nodes: readonly number[]): string => nodes.map(nameOf).join(', '),
 ): string {
   const params: Record<string, string | number> = {
     node: nameOf(event.node),
@@ -70,7 +70,7 @@ export function eventText(
   for (const [fact, value] of Object.entries(event.facts)) {
     params[fact] =
       fact === 'from' || fact === 'to'
-        ? sayGroup(String(value).split(',').map(Number))
+        ? describeNodes(String(value).split(',').map(Number))
         : worded(event.kind, fact, value, nameOf, t);
     // A fault's amount in µs, such as added latency or a clock offset.
     if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
@@ -84,36 +84,37 @@ export function eventText(
       node: nameOf(event.node),
     });
   }
-  if (event.kind === 'role.master') return say(t, 'timeline.becameMaster', params);
-  if (event.kind === 'role.replica') return say(t, 'timeline.becameReplica', params);
+  if (event.kind === 'role.master') return translateKey(t, 'timeline.becameMaster', params);
+  if (event.kind === 'role.replica') return translateKey(t, 'timeline.becameReplica', params);
   // The slots had no previous owner, which is the case when the node learned of them at startup or
   // after FLUSHSLOTS.
   if (event.kind === 'slots.taken' && event.facts['from'] === -1) {
-    return say(t, 'timeline.slotsLearned', params);
+    return translateKey(t, 'timeline.slotsLearned', params);
   }
   if (event.kind === 'slots.owned' && event.facts['from'] === -1) {
-    return say(t, 'timeline.slotsOwnedAnew', params);
+    return translateKey(t, 'timeline.slotsOwnedAnew', params);
   }
-  if (event.facts['lastsUs'] === UNTIL_FREE_US) return say(t, 'timeline.nodeBusyOpen', params);
+  if (event.facts['lastsUs'] === UNTIL_FREE_US)
+    return translateKey(t, 'timeline.nodeBusyOpen', params);
   const limit = event.kind === 'node.crashed' ? limitIn(String(event.facts['error'])) : null;
   if (limit !== null) return t('timeline.nodeAtLimit', { node: nameOf(event.node), limit });
   // The process crashed in background work, not in a command.
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
-    return say(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
+    return translateKey(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
   }
   // Use a text without the master's name if the master has exited, because its address then no
   // longer maps to a node.
   if (event.kind === 'repl.lost' && event.facts['master'] === -1) {
-    return say(t, 'timeline.replLostAny', params);
+    return translateKey(t, 'timeline.replLostAny', params);
   }
   if (event.kind === 'failover.paused' && event.facts['replica'] === -1) {
-    return say(t, 'timeline.failoverPausedAny', params);
+    return translateKey(t, 'timeline.failoverPausedAny', params);
   }
   if (event.kind === 'client.failing' && !event.facts['error']) {
-    return say(t, 'timeline.clientUnanswered', params);
+    return translateKey(t, 'timeline.clientUnanswered', params);
   }
-  if (isFaultKind(event.kind)) return say(t, faultKey(event.kind, 'event'), params);
-  return say(t, eventKey(event.kind), params);
+  if (isFaultKind(event.kind)) return translateKey(t, faultKey(event.kind, 'event'), params);
+  return translateKey(t, eventKey(event.kind), params);
 }
 
 /**
@@ -124,7 +125,7 @@ const ABOUT_MASTER = 4;
 
 function sentinelEventText({ facts }: TraceEvent, params: Params, t: T): string {
   const rest = String(facts['text']).split(' ').slice(ABOUT_MASTER).join(' ');
-  return say(t, `timeline.${facts['event'] as SentinelEvent}`, { ...params, rest });
+  return translateKey(t, `timeline.${facts['event'] as SentinelEvent}`, { ...params, rest });
 }
 
 function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
@@ -140,7 +141,7 @@ function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
 /** Returns the short label of a fault's mark, such as `kill B` or `cut A, A/1`. */
 export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, t: T): string {
   const node = event.facts['from'] === undefined ? nameOf(event.node) : smallerSide(event, nameOf);
-  return say(t, faultKey(event.kind, 'mark'), { node }).trim();
+  return translateKey(t, faultKey(event.kind, 'mark'), { node }).trim();
 }
 
 /**
@@ -161,9 +162,10 @@ function worded(
   t: T,
 ): string | number {
   const code = CODES[kind];
-  if (code?.[0] === fact) return say(t, `${code[1]}${capital(String(value))}` as EventKey, {});
+  if (code?.[0] === fact)
+    return translateKey(t, `${code[1]}${capital(String(value))}` as EventKey, {});
   if (fact === 'directives') return ` ${value}`;
-  if (fact === 'address') return value === 'new' ? say(t, 'timeline.addressNew', {}) : '';
+  if (fact === 'address') return value === 'new' ? translateKey(t, 'timeline.addressNew', {}) : '';
   return NODE_FACTS.has(fact) && typeof value === 'number' ? nameOf(value) : value;
 }
 
@@ -176,15 +178,15 @@ function faultKey(kind: string, what: 'event' | 'mark'): OtherKey {
 }
 
 function eventKey(kind: PlainKind): EventKey {
-  const [family = '', deed = ''] = kind.split('.');
-  return `timeline.${family}${capital(deed)}` as EventKey;
+  const [family = '', action = ''] = kind.split('.');
+  return `timeline.${family}${capital(action)}` as EventKey;
 }
 
 /**
  * Translates a key that was built from a code. This is the only place in this file where such keys
  * are cast.
  */
-function say(t: T, key: EventKey | OtherKey, params: Params): string {
+function translateKey(t: T, key: EventKey | OtherKey, params: Params): string {
   return (t as (key: string, params: Params) => string)(key, params);
 }
 

@@ -3,7 +3,7 @@ import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { currentFailover } from '../../analysis/story/currentFailover.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
-import { showStretch } from './camera.ts';
+import { showInterval } from './camera.ts';
 
 export function fitLastFailover(): void {
   const current = currentFailover(runStore.getState().summary?.failovers ?? []);
@@ -14,7 +14,7 @@ function fitFailover(failover: FailoverPhases): void {
   const { faultAtUs, wonAtUs, writeOkAtUs } = failover;
   const last = Math.max(faultAtUs, wonAtUs, writeOkAtUs, ...momentsOf(failover));
   const end = failover.outcome === 'running' ? Math.max(last, runClock().nowUs) : last;
-  showStretch(faultAtUs, Math.max(end, faultAtUs + 1_000_000));
+  showInterval(faultAtUs, Math.max(end, faultAtUs + 1_000_000));
 }
 
 function momentsOf(failover: FailoverPhases): readonly number[] {

@@ -6,7 +6,7 @@ import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { cameraStore, clampScroll } from './camera.ts';
-import { crowdPart } from './crowdPart.ts';
+import { largePart } from './crowdPart.ts';
 
 /**
  * Returns the width of the label column (gutter) on the left of the timeline, which is narrower on
@@ -19,7 +19,7 @@ export function gutterPx(widthPx: number): number {
 export function timelineRows(model: TimelineModel, heightPx: number): TimelineRows {
   const { scrollPx } = cameraStore.getState();
   const rows =
-    crowdPart(model)?.rows(model, heightPx, scrollPx) ??
+    largePart(model)?.rows(model, heightPx, scrollPx) ??
     layoutRows({
       heightPx,
       lanes: laneNeeds(model, runClock().cursorUs, selectionStore.getState().node),

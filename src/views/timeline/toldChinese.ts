@@ -1,7 +1,7 @@
 import type { Translated } from '../../i18n/Translated.ts';
-import type { toldEnglish } from './toldEnglish.ts';
+import type { sentinelEventsEnglish } from './toldEnglish.ts';
 
-export const toldChinese: Translated<typeof toldEnglish> = {
+export const sentinelEventsChinese: Translated<typeof sentinelEventsEnglish> = {
   '+monitor': '{{node}} 开始监控 {{subject}}，名称为 {{master}}',
   '-monitor': '{{node}} 不再监控 {{master}}',
   '+set': '{{node}} 修改了 {{master}} 的设置：{{rest}}',

@@ -1,7 +1,7 @@
 /** Descriptions of Sentinel events. The event list adds each event's Redis name. */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 
-export const toldEnglish = {
+export const sentinelEventsEnglish = {
   '+monitor': '{{node}} monitors {{subject}} under the name {{master}}',
   '-monitor': '{{node}} stops monitoring {{master}}',
   '+set': '{{node}} has a new setting for {{master}}: {{rest}}',

@@ -3,7 +3,7 @@ import { EventSums } from '../../charts/history/EventSums.ts';
 import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useTrace } from '../../store/trace.ts';
-import { useCrowd } from '../crowd/crowdNow.ts';
+import { useLargeCluster } from '../crowd/crowdNow.ts';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { usePicked } from '../usePicked.ts';
 import type { RunWords } from './useRunWords.ts';
@@ -19,7 +19,7 @@ interface ListedEvents {
 export function useListedEvents(filter: string, hasQuiet: boolean, words: RunWords): ListedEvents {
   const wanted = filter.trim().toLowerCase();
   const isSummed = useIsLargeCluster() && wanted === '';
-  const siteOf = useCrowd()?.siteOf;
+  const siteOf = useLargeCluster()?.siteOf;
   const epoch = useTrace((trace) => trace.epoch);
   const { sums, pick, said } = useMemo(() => {
     const made = isSummed && siteOf !== undefined && epoch >= 0 ? new EventSums(siteOf) : null;

@@ -8,7 +8,7 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { traceStore } from '../../store/trace.ts';
-import { crowdNow } from '../crowd/crowdNow.ts';
+import { largeClusterNow } from '../crowd/crowdNow.ts';
 import { describeGroup } from '../crowd/describeGroup.ts';
 import { actionsLabel, sumText } from './crowdEventText.ts';
 import type { TimelineWords } from './drawTimeline.ts';
@@ -32,20 +32,21 @@ export function useRunWords(): RunWords {
   const letters = useRun((run) => run.summary?.shards.map((one) => one.letter).join('\n') ?? '');
   const nodes = useRun((run) => run.summary?.nodes.length ?? 0);
   const sentinels = useRun((run) => run.summary?.nodes.filter(isSentinel).length ?? 0);
-  const crowd = useRun(() => (isLargeCluster(nodes) ? crowdNow() : null));
+  const cluster = useRun(() => (isLargeCluster(nodes) ? largeClusterNow() : null));
   return useMemo(() => {
     const letterList = letters.split('\n');
     const letterOf = (shard: number): string => letterList[shard] ?? '–';
     const bySeq = (seq: number): TraceEvent | undefined => traceStore.getState().list.bySeq(seq);
-    const sayMany = crowd && ((group: readonly number[]) => describeGroup(t, crowd, group));
+    const describeMany =
+      cluster && ((group: readonly number[]) => describeGroup(t, cluster, group));
     const sentenceOf = (event: TraceEvent): string =>
-      eventText(event, nameOf, letterOf, t, sayMany ?? undefined);
-    const deedsOf = crowd && actionLabels(t, crowd);
+      eventText(event, nameOf, letterOf, t, describeMany ?? undefined);
+    const actionsOf = cluster && actionLabels(t, cluster);
     return {
       nameOf,
-      textOf: (event) => withAlike(sentenceOf(event), event, t),
+      textOf: (event) => withSimilarEvents(sentenceOf(event), event, t),
       sumOf: (event, sum) =>
-        crowd === null ? '' : sumText(t, crowd, event, sum, sentenceOf(event)),
+        cluster === null ? '' : sumText(t, cluster, event, sum, sentenceOf(event)),
       drawn: {
         t,
         deathBy: (seq) =>
@@ -59,14 +60,14 @@ export function useRunWords(): RunWords {
         timerOf: (seq) => t('timeline.timer', { ms: String(bySeq(seq)?.facts['delayMs'] ?? 0) }),
         faultLabel: (seq) => {
           const event = bySeq(seq);
-          return event === undefined ? '' : (deedsOf?.(event) ?? faultLabel(event, nameOf, t));
+          return event === undefined ? '' : (actionsOf?.(event) ?? faultLabel(event, nameOf, t));
         },
       },
     };
-  }, [nameOf, letters, nodes, sentinels, crowd, t]);
+  }, [nameOf, letters, nodes, sentinels, cluster, t]);
 }
 
-function withAlike(sentence: string, { alike = [] }: TraceEvent, t: T): string {
+function withSimilarEvents(sentence: string, { alike = [] }: TraceEvent, t: T): string {
   return alike.length === 0 ? sentence : t('timeline.sumAlike', { sentence, count: alike.length });
 }
 
@@ -75,13 +76,13 @@ function withAlike(sentence: string, { alike = [] }: TraceEvent, t: T): string {
  * from hundreds of events, so a label is rebuilt only if more faults are injected at the same
  * simulated time.
  */
-function actionLabels(t: T, crowd: LargeCluster): (fault: TraceEvent) => string {
+function actionLabels(t: T, cluster: LargeCluster): (fault: TraceEvent) => string {
   const known = new WeakMap<TraceEvent, { readonly end: number; readonly label: string }>();
   return (fault) => {
     const { list } = traceStore.getState();
     const end = list.firstIndexAt(fault.atUs + 1);
     const kept = known.get(fault);
-    const label = kept?.end === end ? kept.label : actionsLabel(t, crowd, list, fault);
+    const label = kept?.end === end ? kept.label : actionsLabel(t, cluster, list, fault);
     known.set(fault, { end, label });
     return label;
   };

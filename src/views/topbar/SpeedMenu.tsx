@@ -26,7 +26,7 @@ export function SpeedMenu() {
         1×
       </Button>
     );
-  const wanted = speed === null ? t('topbar.auto') : saySpeed(t, speed);
+  const wanted = speed === null ? t('topbar.auto') : describeSpeed(t, speed);
   const behind = pace === null ? undefined : t('topbar.behindWhy', { pace });
   const trigger = (
     <>
@@ -55,6 +55,6 @@ export function SpeedMenu() {
   );
 }
 
-function saySpeed(t: T, speed: number): string {
+function describeSpeed(t: T, speed: number): string {
   return speed === 0 ? t('topbar.max') : speedText(speed);
 }

@@ -5,7 +5,7 @@ import { SaveChart } from '../SaveChart.tsx';
 import { dotRows } from './comparison.ts';
 import { MetricRow } from './MetricRow.tsx';
 import styles from './FidelityReport.module.css';
-import { describeExperiment, saySettings } from './truthWords.ts';
+import { describeExperiment, describeSettings } from './truthWords.ts';
 
 /** Shows one experiment: its description, and a row for each metric. */
 export function Experiment({ experiment }: { readonly experiment: ComparedExperiment }) {
@@ -13,12 +13,12 @@ export function Experiment({ experiment }: { readonly experiment: ComparedExperi
   const chart = useRef<HTMLDivElement>(null);
   const { file, scenario, recordedRuns, figures } = experiment;
   const title = describeExperiment(scenario);
-  const told = [saySettings(experiment), t('truth.runs', { count: recordedRuns })];
+  const details = [describeSettings(experiment), t('truth.runs', { count: recordedRuns })];
   return (
     <div ref={chart} className={styles.experiment}>
       <div className={styles.head}>
         <h4>
-          {title} <small title={`${file}.json`}>{told.filter(Boolean).join(' · ')}</small>
+          {title} <small title={`${file}.json`}>{details.filter(Boolean).join(' · ')}</small>
         </h4>
         <SaveChart
           name={file}

@@ -38,13 +38,13 @@ function Comparison({ all }: { readonly all: Experiments }) {
     uncertain: countFigures(uncertain),
     agrees: countFigures(withOnly(all, 'agrees')),
   };
-  const judged = counts.differs + counts.uncertain + counts.agrees;
+  const compared = counts.differs + counts.uncertain + counts.agrees;
   const runs = formatInteger(countRuns(all));
   const scenarios = [...new Set(all.map(({ scenario }) => scenario))];
   return (
     <div className={styles.truth}>
       <p className={styles.summary}>
-        {t('truth.summary', { ...counts, judged, runs, experiments: all.length })}
+        {t('truth.summary', { ...counts, judged: compared, runs, experiments: all.length })}
       </p>
       <Legend />
       {counts.differs > 0 && <h3>{t('truth.differs')}</h3>}

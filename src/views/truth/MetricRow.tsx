@@ -6,7 +6,7 @@ import type { Agreement, ComparedMetric } from '../../protocol/Comparison.ts';
 import { distributionOf } from '../../formats/questions/metrics.ts';
 import { useSize } from '../../ui/useSize.ts';
 import styles from './FidelityReport.module.css';
-import { describeMetric, sayValue } from './truthWords.ts';
+import { describeMetric, formatMetricValue } from './truthWords.ts';
 
 const ICONS = {
   differs: TriangleAlert,
@@ -28,10 +28,10 @@ export function MetricRow({ figure }: { readonly figure: ComparedMetric }) {
   const { name, agreement, recorded, simulated } = figure;
   const Icon = ICONS[agreement];
   const median = (values: readonly number[]): string =>
-    values.length === 0 ? '–' : sayValue(name, distributionOf(values).median);
+    values.length === 0 ? '–' : formatMetricValue(name, distributionOf(values).median);
   const apart = {
-    difference: sayValue(name, Math.abs(figure.difference)),
-    allowed: sayValue(name, figure.allowed),
+    difference: formatMetricValue(name, Math.abs(figure.difference)),
+    allowed: formatMetricValue(name, figure.allowed),
   };
   return (
     <li className={styles.figure} data-agreement={agreement}>
@@ -79,8 +79,8 @@ function Plot({ figure }: { readonly figure: ComparedMetric }) {
     values.length === 0
       ? '–'
       : t('truth.spread', {
-          least: sayValue(name, Math.min(...values)),
-          most: sayValue(name, Math.max(...values)),
+          least: formatMetricValue(name, Math.min(...values)),
+          most: formatMetricValue(name, Math.max(...values)),
         });
   const baseline = 2 * LANE_PX + AXIS_PX - 1;
   return (
@@ -103,10 +103,10 @@ function Plot({ figure }: { readonly figure: ComparedMetric }) {
             <path className={styles.floor} d={`M0 ${LANE_PX + 0.5}H${width}`} />
           </g>
           <text x={2} y={baseline}>
-            {from === 0 ? 0 : sayValue(name, from)}
+            {from === 0 ? 0 : formatMetricValue(name, from)}
           </text>
           <text x={width} y={baseline} textAnchor="end">
-            {sayValue(name, to)}
+            {formatMetricValue(name, to)}
           </text>
         </svg>
       )}

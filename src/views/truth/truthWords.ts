@@ -14,15 +14,15 @@ export function describeMetric(name: string): string {
   return translateCode(`truth.figure_${name}`, {}, name);
 }
 
-export function saySettings({ settings }: ComparedExperiment): string {
-  const said = Object.entries(settings).map(([name, value]) =>
+export function describeSettings({ settings }: ComparedExperiment): string {
+  const parts = Object.entries(settings).map(([name, value]) =>
     translateCode(
       `truth.set_${name}_${value}`,
       {},
       translateCode(`truth.set_${name}`, { value }, name),
     ),
   );
-  return said.join(' · ');
+  return parts.join(' · ');
 }
 
 /** Metrics that are counts. All others are in milliseconds. */
@@ -33,7 +33,7 @@ export function unitOf(figure: string): 'ms' | '' {
   return COUNTS.test(figure) ? '' : 'ms';
 }
 
-export function sayValue(figure: string, value: number): string {
+export function formatMetricValue(figure: string, value: number): string {
   const size = Math.abs(value);
   const digits =
     size >= 100 ? formatInteger(Math.round(size)) : String(Number(size.toPrecision(3)));

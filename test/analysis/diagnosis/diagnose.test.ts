@@ -11,21 +11,21 @@ const back = (node: number, files: 'kept' | 'lost') =>
   ({ type: 'node.restart', node, files }) as const;
 
 test('a healthy cluster has no symptom', () => {
-  expect(last(incident(cluster(), 10))).toMatchObject({ harm: null, cause: null, trials: [] });
+  expect(last(incident(cluster(), 10))).toMatchObject({ symptom: null, cause: null, trials: [] });
 });
 
 test('an outage that a failover will end is reported as temporary, with its end time', () => {
   const known = last(incident(cluster(), 11, at(10, kill(0))));
-  expect(known.harm).toMatchObject({ kind: 'unserved', amount: 5461, answer: '' });
+  expect(known.symptom).toMatchObject({ kind: 'unserved', amount: 5461, answer: '' });
   expect(known.passesAfterUs).toBe(3_000_000);
   expect(known.trials).toEqual([]);
 });
 
 test('a node timeout below the latency is reported with both values and a timeout that works', () => {
   const slow = at(10, { type: 'network.latency', latencyUs: 300_000 });
-  const told = diagnosed(incident(cluster({ 'cluster-node-timeout': '500' }), 20, slow));
-  const known = told.at(-1) as Diagnosis;
-  expect(known.harm).toMatchObject({ kind: 'unserved', amount: 16_384, answer: 'CLUSTERDOWN' });
+  const results = diagnosed(incident(cluster({ 'cluster-node-timeout': '500' }), 20, slow));
+  const known = results.at(-1) as Diagnosis;
+  expect(known.symptom).toMatchObject({ kind: 'unserved', amount: 16_384, answer: 'CLUSTERDOWN' });
   expect(known.cause?.named).toEqual([
     { kind: 'impatience', setting: 'cluster-node-timeout', valueMs: 500, answerMs: 600 },
   ]);
@@ -37,7 +37,7 @@ test('a node timeout below the latency is reported with both values and a timeou
   const useless = known.trials.filter(({ helps }) => !helps).map(({ remedy }) => remedy.kind);
   expect(useless).toContain('wait');
   // The diagnosis reports its progress after each what-if run.
-  const steps = told.map(({ trials, toTry }) => `${trials.length} of ${toTry}`);
+  const steps = results.map(({ trials, toTry }) => `${trials.length} of ${toTry}`);
   expect(steps.slice(0, 3)).toEqual(['0 of 0', `0 of ${known.toTry}`, `1 of ${known.toTry}`]);
 });
 
@@ -57,7 +57,7 @@ test('after all nodes restart without files, only a new cluster restores service
 
 test('a password set on one node is traced to its command, and the remedy reverts it', () => {
   const known = last(incident(cluster(), 20, at(10, typed(1, 'CONFIG SET requirepass secret'))));
-  expect(known.harm).toMatchObject({ kind: 'unserved', amount: 5462, answer: 'NOAUTH' });
+  expect(known.symptom).toMatchObject({ kind: 'unserved', amount: 5462, answer: 'NOAUTH' });
   expect(known.cause?.named).toMatchObject([
     { kind: 'deed', inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'requirepass', 'secret'] }] },
   ]);
@@ -129,7 +129,7 @@ test('Sentinels with too short a timeout fail over repeatedly until it is raised
   const known = last(
     incident(watched(2, { downAfterMs: 300, failoverTimeoutMs: 3_000 }), 40, slow),
   );
-  expect(known.harm?.kind).toBe('restless');
+  expect(known.symptom?.kind).toBe('restless');
   expect(known.cause?.named).toMatchObject([{ kind: 'impatience', valueMs: 300, answerMs: 400 }]);
   expect(helpful(known)[0]).toMatchObject({ kind: 'set', name: 'down-after-milliseconds' });
   expect(helpful(known)).not.toContainEqual({ kind: 'wait' });
@@ -145,7 +145,7 @@ test('a manual failover that times out is explained, and the remedy is the comma
     plane: 'data',
   } as const;
   const known = last(incident(cluster(), 17, at(10, cut), at(11, typed(3, 'CLUSTER FAILOVER'))));
-  expect(known.harm).toMatchObject({ kind: 'abandoned', node: 3 });
+  expect(known.symptom).toMatchObject({ kind: 'abandoned', node: 3 });
   expect(known.cause?.chain).toMatchObject([{ inputs: [cut] }, { inputs: [{ node: 3 }] }]);
   const forced = known.trials.find(
     ({ remedy }) => 'line' in remedy && remedy.line.endsWith('FORCE'),
@@ -169,7 +169,7 @@ test("without a lasting symptom, undoing a fault is still tested: healing loses 
   expect(healed?.costs).toBeGreaterThan(100);
 
   const replica = last(incident(cluster(), 15, at(10, kill(3))));
-  expect(replica.harm).toBeNull();
+  expect(replica.symptom).toBeNull();
   expect(replica.repairs).toMatchObject([{ remedy: { kind: 'restart', nodes: [3] }, costs: 0 }]);
 });
 
@@ -199,7 +199,7 @@ test('reordered writes from many pipelines do not count as lost', () => {
   const setup =
     choice !== undefined && 'topology' in choice.setup ? expandSetup(choice.setup) : choice?.setup;
   expect(
-    last({ setup: setup as RunSetup, inputs: choice?.inputs ?? [], atUs: 5_999_999 }).harm,
+    last({ setup: setup as RunSetup, inputs: choice?.inputs ?? [], atUs: 5_999_999 }).symptom,
   ).toBeNull();
 });
 

@@ -7,9 +7,9 @@ import type { Incident } from './incidents.ts';
 
 /** Returns every progress report of the diagnosis. The last one is complete. */
 export function diagnosed({ setup, inputs, atUs }: Incident): readonly Diagnosis[] {
-  const told: Diagnosis[] = [];
-  finish(diagnose(engineApi, { setup, inputs }, atUs, (known) => told.push(known)));
-  return told;
+  const results: Diagnosis[] = [];
+  finish(diagnose(engineApi, { setup, inputs }, atUs, (known) => results.push(known)));
+  return results;
 }
 
 export function last(one: Incident): Diagnosis {

@@ -67,13 +67,13 @@ test('every such scenario is listed here', () => {
   expect(SCENARIOS.map(({ name }) => name)).toEqual(Object.keys(FOUND));
 });
 
-test.each(Object.entries(FOUND))('%s', (name, [second, harm, named, cure]) => {
+test.each(Object.entries(FOUND))('%s', (name, [second, symptom, named, remedy]) => {
   const [choice] = SCENARIOS.find((one) => one.name === name)?.choices ?? [];
   if (choice === undefined) throw new Error(`no scenario ${name}`);
   const setup = 'topology' in choice.setup ? expandSetup(choice.setup) : choice.setup;
   const known = last({ setup, inputs: choice.inputs, atUs: second * 1_000_000 });
 
-  expect(known.harm?.kind).toBe(harm);
+  expect(known.symptom?.kind).toBe(symptom);
   expect(known.cause?.named).toMatchObject(named);
-  expect(helpful(known).slice(0, 1)).toMatchObject(cure === null ? [] : [cure]);
+  expect(helpful(known).slice(0, 1)).toMatchObject(remedy === null ? [] : [remedy]);
 });

@@ -10,20 +10,20 @@ import { LiveBench } from '../../support/liveWorld.ts';
 import { helpful } from './diagnosed.ts';
 
 function watch({ world }: LiveBench) {
-  const told: ToPage[] = [];
+  const messages: ToPage[] = [];
   const waiting: (() => void)[] = [];
   let clockMs = 0;
   const viewer = new LiveViewer(
     {
       nowMs: () => (clockMs += 0.1),
-      post: (message) => void told.push(message),
+      post: (message) => void messages.push(message),
       schedule: (_delayMs, turn) => void waiting.push(turn),
       give: (input) => world.give(input),
     },
     world,
   );
   viewer.receive({ id: 1, name: 'run.diagnose', payload: null });
-  return { viewer, told, waiting };
+  return { viewer, told: messages, waiting };
 }
 
 function diagnosed(bench: LiveBench): Diagnosis {
@@ -50,7 +50,7 @@ test("an external client's command is identified as the cause and reverted", () 
   bench.connect(1).ask(resp('CONFIG SET min-replicas-to-write 2'));
   bench.run(3_000);
   const known = diagnosed(bench);
-  expect(known.harm).toMatchObject({ kind: 'unserved', answer: 'NOREPLICAS' });
+  expect(known.symptom).toMatchObject({ kind: 'unserved', answer: 'NOREPLICAS' });
   expect(known.cause?.named).toMatchObject([
     { kind: 'deed', inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'min-replicas-to-write', '2'] }] },
   ]);

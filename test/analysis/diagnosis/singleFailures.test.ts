@@ -6,7 +6,7 @@ import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import { overSites } from '../../../src/formats/setup/sites.ts';
 import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
-import { MadeCrowd } from '../../support/MadeCrowd.ts';
+import { FakeLargeCluster } from '../../support/MadeCrowd.ts';
 import { at, cluster, watched } from './incidents.ts';
 
 function surveyed(
@@ -14,14 +14,14 @@ function surveyed(
   second = 0,
   inputs: readonly TimedInput[] = [],
 ): ResilienceReport {
-  const told: ResilienceReport[] = [];
+  const reports: ResilienceReport[] = [];
   finish(
     analyzeSingleFailures(engineApi, { setup, inputs }, second * 1_000_000, (known) =>
-      told.push(known),
+      reports.push(known),
     ),
   );
-  expect(told.map(({ isComplete }) => isComplete).indexOf(true)).toBe(told.length - 1);
-  return told.at(-1) as ResilienceReport;
+  expect(reports.map(({ isComplete }) => isComplete).indexOf(true)).toBe(reports.length - 1);
+  return reports.at(-1) as ResilienceReport;
 }
 
 /** @param hosts the machine of each process */
@@ -80,13 +80,13 @@ test('with two sites, the one with most masters is a single point of failure', (
 });
 
 test('a large cluster is observed until replicas that split the vote have retried', () => {
-  const made = new MadeCrowd({ masters: 31 }, 3).setup;
+  const made = new FakeLargeCluster({ masters: 31 }, 3).setup;
   const config = { ...made.config, 'cluster-node-timeout': '15000' };
   const run = { setup: { ...made, config, settled: true } as const, inputs: [] };
-  const told: ResilienceReport[] = [];
+  const reports: ResilienceReport[] = [];
 
-  const steps = analyzeSingleFailures(engineApi, run, 0, (known) => told.push(known));
-  while (told.length === 0) steps.next();
+  const steps = analyzeSingleFailures(engineApi, run, 0, (known) => reports.push(known));
+  while (reports.length === 0) steps.next();
 
-  expect(told[0]?.watchedUs).toBe(105_000_000);
+  expect(reports[0]?.watchedUs).toBe(105_000_000);
 });

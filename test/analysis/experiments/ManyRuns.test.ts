@@ -22,7 +22,7 @@ import {
   caseOf,
   HERE,
   questionOf,
-  USUAL_CLUSTER,
+  DEFAULT_CLUSTER,
   valueOf,
 } from '../../support/manyRuns.ts';
 
@@ -48,11 +48,11 @@ function stoppedAfter(plans: number): Workers & { played: number } {
 }
 
 test('the two-site timeout question picks a value and gives a reason against each other value', async () => {
-  const question = builtInQuestion('timeout', USUAL_CLUSTER, []);
+  const question = builtInQuestion('timeout', DEFAULT_CLUSTER, []);
 
-  const inquiry = await answered({ ...question, cases: question.cases.slice(0, 2), seeds: 4 });
+  const experiment = await answered({ ...question, cases: question.cases.slice(0, 2), seeds: 4 });
 
-  expect(describeAnswer(words(), inquiry)).toEqual([
+  expect(describeAnswer(words(), experiment)).toEqual([
     'cluster-node-timeout 5000 meets every requirement in 4 runs of each case.',
     expect.stringMatching(
       /^cluster-node-timeout 2000: a healthy master is replaced in [1-4] of 4 runs when the sites are partitioned for 3 s\.$/,
@@ -69,21 +69,21 @@ test.each([
   ['sentinels', [2]],
   ['fsync', [1]],
 ] as const)('the built-in question about %s has the expected answer', async (topic, holding) => {
-  const { many } = await answered({ ...builtInQuestion(topic, USUAL_CLUSTER, []), seeds: 1 });
+  const { many } = await answered({ ...builtInQuestion(topic, DEFAULT_CLUSTER, []), seeds: 1 });
 
   expect(checkRequirements(many).holding).toEqual(holding);
 });
 
 test('a stopped experiment resumes where it was and gives the same metrics', async () => {
   const own = { seeds: 3, choices: ['', 'hz 20'] };
-  const inquiry = valueOf(planExperiment(questionOf(own)));
+  const experiment = valueOf(planExperiment(questionOf(own)));
   const rest = stoppedAfter(Infinity);
 
-  expect(await playExperiment(inquiry, stoppedAfter(4), () => {})).toBe(STOPPED.error);
-  expect([inquiry.many.done, isAnswered(inquiry)]).toEqual([4, false]);
-  expect(await playExperiment(inquiry, rest, () => {})).toBeNull();
-  expect([rest.played, isAnswered(inquiry)]).toEqual([2, true]);
-  expect(runRows(inquiry.many)).toEqual(runRows((await answered(own)).many));
+  expect(await playExperiment(experiment, stoppedAfter(4), () => {})).toBe(STOPPED.error);
+  expect([experiment.many.done, isAnswered(experiment)]).toEqual([4, false]);
+  expect(await playExperiment(experiment, rest, () => {})).toBeNull();
+  expect([rest.played, isAnswered(experiment)]).toEqual([2, true]);
+  expect(runRows(experiment.many)).toEqual(runRows((await answered(own)).many));
 });
 
 test('a requirement is met when exactly its percentage of runs satisfies it', async () => {
@@ -117,8 +117,8 @@ test('a loss in one run of 200 is outside the percentile range but is still repo
 
 test('the worst fault sequence is found, minimized and tested with remedies', async () => {
   const given = 'mode replication; replicas 1; rate 40';
-  const inquiry = await answered({ given, cases: [], worst: 2 });
-  const { findings, cures = [], tried = 0 } = inquiry.search ?? {};
+  const experiment = await answered({ given, cases: [], worst: 2 });
+  const { findings, cures = [], tried = 0 } = experiment.search ?? {};
 
   // The fault search covers ten single faults and sequences of two faults. Only faults on master A
   // lose writes.
@@ -127,14 +127,14 @@ test('the worst fault sequence is found, minimized and tested with remedies', as
   expect(new Set(findings?.flatMap(({ row }) => row.map(({ who }) => who)))).toEqual(
     new Set(['A']),
   );
-  expect(experimentRows(inquiry)[1]?.slice(0, 3)).toEqual([
+  expect(experimentRows(experiment)[1]?.slice(0, 3)).toEqual([
     findings?.[0]?.faults.join('; '),
     '',
     9,
   ]);
   expect(cures[0]).toMatchObject({ settings: 'appendonly yes' });
   expect(cures[0]?.lost.median).toBeLessThan((findings?.[0]?.lost.median ?? 0) / 4);
-  expect(describeAnswer(words(), inquiry)).toEqual([
+  expect(describeAnswer(words(), experiment)).toEqual([
     expect.stringMatching(
       /^Worst case found: .* A.* Median of 9 runs: \d+ writes lost, 0 at risk\.$/,
     ),

@@ -19,15 +19,15 @@ import { chinese } from '../../../src/views/runs/chinese.ts';
 import { english } from '../../../src/views/runs/english.ts';
 import { describeAnswer } from '../../../src/views/runs/describeAnswer.ts';
 import { describeBasis, describeUnwritten } from '../../../src/views/runs/describeBasis.ts';
-import { captionOf, sayRow } from '../../../src/views/runs/describeQuestion.ts';
-import { answered, questionOf, USUAL_CLUSTER, valueOf } from '../../support/manyRuns.ts';
+import { captionOf, describeSequence } from '../../../src/views/runs/describeQuestion.ts';
+import { answered, questionOf, DEFAULT_CLUSTER, valueOf } from '../../support/manyRuns.ts';
 
 function words(language: 'en' | 'zh' = 'en') {
   addStrings(language, { runs: language === 'en' ? english : chinese });
   return translatorFor(language);
 }
 
-const setupOf = (settings: string) => readSettings(USUAL_CLUSTER, settings).setup;
+const setupOf = (settings: string) => readSettings(DEFAULT_CLUSTER, settings).setup;
 
 test("the page's defaults match the engine's", () => {
   assembleEngine();
@@ -73,9 +73,9 @@ test('failed writes are compared with expected writes if all choices expect the 
 });
 
 test('a headline names its metric, unit and choices, even for one run that never recovers', async () => {
-  const inquiry = await answered({ given: 'rate 40', choices: ['replicas 0', ''] });
+  const experiment = await answered({ given: 'rate 40', choices: ['replicas 0', ''] });
 
-  expect(describeAnswer(words(), inquiry)[0]).toMatch(
+  expect(describeAnswer(words(), experiment)[0]).toMatch(
     /^Longest outage when a master is killed \(1 run\): no recovery with replicas 0; \d\.\d s with the current settings\.$/,
   );
 });
@@ -84,7 +84,7 @@ test.each([
   ['safety', 'WAIT 1 500', /^Every requirement is met.* Failed or blocked writes when .*: [1-9]/],
   ['grow', 'keys 100', /^Slot migration time when .*: [\d.]+ s\.$/],
 ] as const)('the headline for %s includes its metric', async (topic, choice, headline) => {
-  const question = { ...builtInQuestion(topic, USUAL_CLUSTER, []), choices: [choice], seeds: 1 };
+  const question = { ...builtInQuestion(topic, DEFAULT_CLUSTER, []), choices: [choice], seeds: 1 };
 
   expect(describeAnswer(words(), await answered(question))[0]).toMatch(headline);
 });
@@ -96,9 +96,9 @@ test.each(['en', 'zh'] as const)(
     const read = (lines: readonly string[]) =>
       readFaults(lines, setup).map(({ line: _line, ...fault }) => fault);
 
-    for (const mishap of singleFaults(setup)) {
-      const row = [mishap, { ...mishap, second: 6 }, { ...mishap, second: 7 }];
-      expect(read([`0 ${sayRow(words(language), row)}`])).toEqual(
+    for (const fault of singleFaults(setup)) {
+      const row = [fault, { ...fault, second: 6 }, { ...fault, second: 7 }];
+      expect(read([`0 ${describeSequence(words(language), row)}`])).toEqual(
         read(faultsOf(row, setup).slice(0, 3)),
       );
     }
@@ -106,7 +106,7 @@ test.each(['en', 'zh'] as const)(
 );
 
 test('choosing a built-in question keeps a seed count that the user typed, and otherwise sets its own', () => {
-  runStore.setState({ setup: USUAL_CLUSTER });
+  runStore.setState({ setup: DEFAULT_CLUSTER });
   chooseTopic('grow');
   expect(manyRunsStore.getState().question?.seeds).toBe(5);
 

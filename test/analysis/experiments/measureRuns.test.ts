@@ -7,12 +7,12 @@ import { wholeRun } from '../../../src/analysis/experiments/ManyRuns.ts';
 import { planRuns } from '../../../src/analysis/experiments/planRuns.ts';
 import { readFaults } from '../../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
-import { USUAL_CLUSTER, valueOf } from '../../support/manyRuns.ts';
+import { DEFAULT_CLUSTER, valueOf } from '../../support/manyRuns.ts';
 import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
 import { finish, Sandbox } from '../../../src/analysis/Sandbox.ts';
 
 function planOf(settings: string, lists: readonly string[], seed = 1) {
-  const deployment = readSettings(USUAL_CLUSTER, settings);
+  const deployment = readSettings(DEFAULT_CLUSTER, settings);
   const read = lists.map((list) => readFaults(list.split(', '), deployment.setup));
   return {
     plan: planRuns(deployment, read, seed),

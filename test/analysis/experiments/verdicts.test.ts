@@ -159,10 +159,12 @@ describe('a fault line without effect', () => {
   test('is reported without its password, in both languages', async () => {
     const { experiment } = await tried('', '0 A> AUTH hunter2');
     addStrings('zh', { runs: chinese });
-    const said = describeAnswer(translatorFor('zh'), experiment).join(' ');
+    const answer = describeAnswer(translatorFor('zh'), experiment).join(' ');
 
-    expect(said).toMatch(/实验无效.*AUTH \*\*\*/);
-    expect(said + answerText(experiment) + answerJson(experiment, false)).not.toContain('hunter2');
+    expect(answer).toMatch(/实验无效.*AUTH \*\*\*/);
+    expect(answer + answerText(experiment) + answerJson(experiment, false)).not.toContain(
+      'hunter2',
+    );
   });
 
   test.each(['0 A/1> SHUTDOWN NOSAVE', '0 A> DEBUG SLEEP 0.5', '0 A> CLIENT KILL TYPE replica'])(

@@ -23,18 +23,18 @@ test('a dry run predicts the real outcome and does not affect the run', () => {
   const bench = opened();
   const argv = reshard(bench, 500);
   const before = bench.get('run.hash', null);
-  const foreseen = bench.get('operator.foresee', { node: 0, argv });
+  const dryRun = bench.get('operator.foresee', { node: 0, argv });
   expect(bench.get('run.hash', null)).toBe(before);
 
-  expect(foreseen.isOver).toBe(true);
-  expect(foreseen.transfers).toEqual([{ first: 0, last: 499, source: 0, target: 1 }]);
-  expect(foreseen.keys).toBeGreaterThan(0);
-  expect(foreseen.bytes).toBeGreaterThan(foreseen.keys * 10);
-  expect(foreseen.text).toContain('Moving slot 499 from');
+  expect(dryRun.isOver).toBe(true);
+  expect(dryRun.transfers).toEqual([{ first: 0, last: 499, source: 0, target: 1 }]);
+  expect(dryRun.keys).toBeGreaterThan(0);
+  expect(dryRun.bytes).toBeGreaterThan(dryRun.keys * 10);
+  expect(dryRun.text).toContain('Moving slot 499 from');
   bench.get('input.give', { type: 'console.command', console: 1, node: 0, argv, follow: false });
-  bench.get('transport.seek', { atUs: 5 * S + foreseen.lastsUs });
+  bench.get('transport.seek', { atUs: 5 * S + dryRun.lastsUs });
   const { operators } = bench.get('run.attach', null).summary;
-  expect(operators).toMatchObject([{ state: 'ended', answers: foreseen.answers }]);
+  expect(operators).toMatchObject([{ state: 'ended', answers: dryRun.answers }]);
 });
 
 test('a dry run of fix predicts the owners of the open slots', () => {

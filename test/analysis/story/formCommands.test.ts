@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FORM_STEPS, formCommands } from '../../../src/analysis/story/formCommands.ts';
 import { inspectNode } from '../../../src/engine/index.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const TOPOLOGY = { masters: 3, replicasPerMaster: 1, emptyNodes: 1, start: 'strangers' } as const;
 
@@ -16,7 +16,7 @@ test('all slots are assigned evenly', () => {
 });
 
 test('the commands turn empty nodes into a working cluster with replicas', () => {
-  const run = new WatchedRun({ topology: TOPOLOGY }).to(1_000);
+  const run = new ObservedRun({ topology: TOPOLOGY }).to(1_000);
   let ms = 1_000;
   for (const step of FORM_STEPS) {
     for (const { node, line } of formCommands(step, run.summary.nodes, TOPOLOGY))

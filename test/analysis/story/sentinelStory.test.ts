@@ -19,9 +19,9 @@ function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): read
   }));
 }
 
-function tell(all: readonly StoryNode[], failovers: readonly SentinelFailover[] = []) {
+function storyOf(all: readonly StoryNode[], failovers: readonly SentinelFailover[] = []) {
   const summary = { ...emptySummary, failovers };
-  const past = { isScripted: false, wasBroken: true, wasCut: false, strangers: null };
+  const past = { isScripted: false, wasBroken: true, wasCut: false, formation: null };
   return chooseStory({ summary, nodes: all, selected: null, isCluster: false, ...past });
 }
 
@@ -36,16 +36,16 @@ const DEAD = { state: ProcessState.killed };
 describe('the status line for a master monitored by Sentinels', () => {
   test('reports each phase and suggests no action meanwhile', () => {
     const kinds = ['sdown', 'odown', 'votes', 'choice', 'promotion'] as const;
-    const told = kinds.map((kind) => tell(nodes({ 0: DEAD }), [waiting({ kind })]));
+    const stories = kinds.map((kind) => storyOf(nodes({ 0: DEAD }), [waiting({ kind })]));
 
-    expect(told.map(({ code }) => code)).toEqual([
+    expect(stories.map(({ code }) => code)).toEqual([
       'sdownDead',
       'sdown',
       'electing',
       'promoting',
       'promoting',
     ]);
-    expect(told.flatMap(({ offers }) => offers)).toEqual([]);
+    expect(stories.flatMap(({ offers }) => offers)).toEqual([]);
   });
 
   test('explains why the failover is blocked, and suggests the remedy before restarting the old master', () => {
@@ -54,36 +54,36 @@ describe('the status line for a master monitored by Sentinels', () => {
     const never = waiting({ kind: 'blocked', block: 'noGoodReplica', unfit });
     const later = waiting({ kind: 'retry', block: 'waitingRetry' });
 
-    expect(tell(nodes({ 0: DEAD, 4: DEAD, 5: DEAD }), [few])).toMatchObject({
+    expect(storyOf(nodes({ 0: DEAD, 4: DEAD, 5: DEAD }), [few])).toMatchObject({
       code: 'barred',
       offers: [
-        { deed: 'restart', node: 4 },
-        { deed: 'restart', node: 0 },
+        { action: 'restart', node: 4 },
+        { action: 'restart', node: 0 },
       ],
     });
-    expect(tell(nodes({ 0: DEAD }), [never])).toMatchObject({
+    expect(storyOf(nodes({ 0: DEAD }), [never])).toMatchObject({
       code: 'barredReplica',
-      offers: [{ deed: 'restart', node: 0 }],
+      offers: [{ action: 'restart', node: 0 }],
     });
-    expect(tell(nodes({ 0: DEAD }), [later])).toMatchObject({
+    expect(storyOf(nodes({ 0: DEAD }), [later])).toMatchObject({
       code: 'retrying',
-      offers: [{ deed: 'restart', node: 0 }],
+      offers: [{ action: 'restart', node: 0 }],
     });
   });
 
   test('does not suggest a command that would lose the keys', () => {
     const empty = waiting({ kind: 'retry', block: 'emptyReplica', candidate: 1 });
 
-    expect(tell(nodes({ 0: DEAD }), [empty])).toMatchObject({
+    expect(storyOf(nodes({ 0: DEAD }), [empty])).toMatchObject({
       code: 'costly',
-      offers: [{ deed: 'restart', node: 0 }],
+      offers: [{ action: 'restart', node: 0 }],
     });
   });
 
   test('does not suggest a forced failover while the master may be alive', () => {
     const later = waiting({ kind: 'retry', block: 'waitingRetry' });
 
-    expect(tell(nodes(), [later]).offers).toEqual([]);
+    expect(storyOf(nodes(), [later]).offers).toEqual([]);
   });
 
   test('reports that a restarted old master accepts writes until it is reconfigured', () => {
@@ -91,13 +91,13 @@ describe('the status line for a master monitored by Sentinels', () => {
     const promoted = { isMaster: true, master: -1 };
     const copy = { isMaster: false, master: 1 };
 
-    expect(tell(nodes({ 0: DEAD, 1: promoted }), [won]).code).toBe('replaced');
-    expect(tell(nodes({ 1: promoted }), [won]).code).toBe('stale');
-    expect(tell(nodes({ 0: copy, 1: promoted }), [won]).code).toBe('rejoined');
+    expect(storyOf(nodes({ 0: DEAD, 1: promoted }), [won]).code).toBe('replaced');
+    expect(storyOf(nodes({ 1: promoted }), [won]).code).toBe('stale');
+    expect(storyOf(nodes({ 0: copy, 1: promoted }), [won]).code).toBe('rejoined');
   });
 
   test('warns of too few Sentinels before the master fails', () => {
-    expect(tell(nodes({ 4: DEAD })).code).toBe('sentinelDown');
-    expect(tell(nodes({ 4: DEAD, 5: DEAD })).code).toBe('sentinelsFew');
+    expect(storyOf(nodes({ 4: DEAD })).code).toBe('sentinelDown');
+    expect(storyOf(nodes({ 4: DEAD, 5: DEAD })).code).toBe('sentinelsFew');
   });
 });

@@ -29,7 +29,7 @@ function nodes(change: Partial<StoryNode> = {}): readonly StoryNode[] {
   }));
 }
 
-function tell(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
+function storyOf(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
   return chooseStory({
     summary: { ...emptySummary, ...summary },
     nodes: there,
@@ -38,41 +38,47 @@ function tell(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
     isScripted: false,
     wasBroken: true,
     wasCut: false,
-    strangers: null,
+    formation: null,
   });
 }
 
-const hasty = cause({ id: 'timeoutTooShort', stops: 'trust', nodes: ALL, have: 600, need: 500 });
+const shortTimeout = cause({
+  id: 'timeoutTooShort',
+  stops: 'trust',
+  nodes: ALL,
+  have: 600,
+  need: 500,
+});
 
 test('a timeout below the latency explains the resulting failovers, and no untested action is suggested', () => {
   const failovers = [recordedAnatomy({ outcome: 'running', winner: -1 })];
-  const { code, offers } = tell({ causes: [hasty], failovers });
+  const { code, offers } = storyOf({ causes: [shortTimeout], failovers });
 
   expect(code).toBe('mistrusted');
   expect(offers).toEqual([]);
 });
 
 test('a client that ignores redirects is reported, and no further fault is suggested', () => {
-  expect(tell({ causes: [cause({})] })).toMatchObject({ code: 'notServed', offers: [] });
+  expect(storyOf({ causes: [cause({})] })).toMatchObject({ code: 'notServed', offers: [] });
 });
 
 test('the cluster is reported as down when all nodes restarted without their files', () => {
   const gone = cause({ id: 'filesGone', stops: 'write', nodes: ALL });
   const strangers = nodes({ isMaster: true, master: -1, slots: 0, isClusterOk: false });
   const ledger = { ...emptySummary.ledger, lost: 9 };
-  const { code, offers } = tell({ causes: [gone], ledger }, strangers);
+  const { code, offers } = storyOf({ causes: [gone], ledger }, strangers);
 
   expect(code).toBe('dissolved');
-  expect(offers.map(({ deed }) => deed)).toEqual(['why']);
+  expect(offers.map(({ action }) => action)).toEqual(['why']);
 });
 
 test('a replica that has not synced is not presented as a failover candidate', () => {
   const [master, replica] = nodes({ state: ProcessState.killed, isMaster: true, master: -1 });
-  const heir = { state: ProcessState.up, isMaster: false, master: 0 };
-  const tellOf = (hasCopy: boolean) =>
-    tell({}, [master as StoryNode, { ...(replica as StoryNode), ...heir, hasCopy }], false);
+  const successor = { state: ProcessState.up, isMaster: false, master: 0 };
+  const storyWith = (hasCopy: boolean) =>
+    storyOf({}, [master as StoryNode, { ...(replica as StoryNode), ...successor, hasCopy }], false);
 
-  expect(tellOf(true).code).toBe('copiedDown');
-  expect(tellOf(false).code).toBe('emptyHeir');
-  expect(tellOf(false).offers[0]).toEqual({ deed: 'restart', node: 0 });
+  expect(storyWith(true).code).toBe('copiedDown');
+  expect(storyWith(false).code).toBe('emptyHeir');
+  expect(storyWith(false).offers[0]).toEqual({ action: 'restart', node: 0 });
 });

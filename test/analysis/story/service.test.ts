@@ -36,7 +36,7 @@ function codeOf(
     isScripted: false,
     wasBroken: true,
     wasCut: true,
-    strangers: null,
+    formation: null,
   }).code;
 }
 
@@ -69,13 +69,13 @@ test('clients write to a partitioned master unless they cannot reach it or it ha
     outcome: 'running',
     waitingFor,
   });
-  const told = (clients: boolean, changes = {}): StoryCode | null => {
+  const codeFor = (clients: boolean, changes = {}): StoryCode | null => {
     const cut = { kind: 'cut', from: [A], to: [B], clients, sinceUs: 0 } as unknown as LinkFault;
     return codeOf(changes, { failovers: [failover], faults: [cut] });
   };
 
-  expect(told(false)).toBe('cutUnnoticed');
-  expect(told(true)).toBe('silentUnnoticed');
-  expect(told(false, { [A]: { state: ProcessState.paused } })).toBe('silentUnnoticed');
-  expect(told(false, { [A]: dead })).toBe('deadUnnoticed');
+  expect(codeFor(false)).toBe('cutUnnoticed');
+  expect(codeFor(true)).toBe('silentUnnoticed');
+  expect(codeFor(false, { [A]: { state: ProcessState.paused } })).toBe('silentUnnoticed');
+  expect(codeFor(false, { [A]: dead })).toBe('deadUnnoticed');
 });

@@ -31,14 +31,14 @@ function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): read
   }));
 }
 
-function tell(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
+function storyOf(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
   const { failovers = [], faults = [], causes = [], ledger = LEDGER, ...others } = change;
   const { operators = [], openSlots = [], mergers = [], ...rest } = others;
   const facts = {
     selected: A,
     isCluster: true,
     isScripted: false,
-    strangers: null,
+    formation: null,
     nodes: nodes(),
   };
   const { clients } = emptySummary;
@@ -68,20 +68,20 @@ function waiting(kind: FailoverWait['kind'], change: Partial<ClusterFailover> = 
 
 describe('the status line', () => {
   test('first suggests killing the selected master, or else the first master', () => {
-    expect(tell({ selected: B })).toMatchObject({
+    expect(storyOf({ selected: B })).toMatchObject({
       code: null,
-      offers: [{ deed: 'kill', node: B }],
+      offers: [{ action: 'kill', node: B }],
     });
-    expect(tell({ selected: B1 }).offers).toEqual([{ deed: 'kill', node: A }]);
+    expect(storyOf({ selected: B1 }).offers).toEqual([{ action: 'kill', node: A }]);
   });
 
   test('does not suggest killing a new server that owns no slots', () => {
     const joined = [...nodes(), { ...(nodes()[A] as StoryNode), slots: 0 }];
 
-    expect(tell({ nodes: joined, selected: 6 })).toMatchObject({
+    expect(storyOf({ nodes: joined, selected: 6 })).toMatchObject({
       code: 'slotless',
       node: 6,
-      offers: [{ deed: 'kill', node: A }],
+      offers: [{ action: 'kill', node: A }],
     });
   });
 
@@ -90,37 +90,39 @@ describe('the status line', () => {
     const causes = [cause] as unknown as StoryFacts['summary']['causes'];
     const without = nodes({ [A + 1]: { state: ProcessState.killed } });
 
-    expect(tell({ nodes: without }).code).toBe('replicaDown');
-    expect(tell({ nodes: without, causes })).toMatchObject({ code: 'refusesWrites', cause });
+    expect(storyOf({ nodes: without }).code).toBe('replicaDown');
+    expect(storyOf({ nodes: without, causes })).toMatchObject({ code: 'refusesWrites', cause });
   });
 
   test('reports the abandoned slots of a master that restarted without files before it was flagged', () => {
-    expect(tell({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
+    expect(storyOf({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
       code: 'forgetful',
       node: A,
     });
   });
 
   test('suggests no kill until every node has started', () => {
-    expect(tell({ nodes: nodes({ [B1]: { state: ProcessState.starting } }) }).offers).toEqual([]);
+    expect(storyOf({ nodes: nodes({ [B1]: { state: ProcessState.starting } }) }).offers).toEqual(
+      [],
+    );
   });
 
   test('reports recovery from a fault that caused no failover', () => {
-    expect(tell({ wasBroken: true }).code).toBe('whole');
+    expect(storyOf({ wasBroken: true }).code).toBe('whole');
   });
 
   test('reports each phase of a failover and suggests no action meanwhile', () => {
     const kinds = ['pfail', 'agreement', 'schedule', 'delay', 'votes'] as const;
-    const told = kinds.map((kind) => tell({ failovers: [waiting(kind)] }));
+    const stories = kinds.map((kind) => storyOf({ failovers: [waiting(kind)] }));
 
-    expect(told.map(({ code }) => code)).toEqual([
+    expect(stories.map(({ code }) => code)).toEqual([
       'deadUnnoticed',
       'suspected',
       'failed',
       'delay',
       'votes',
     ]);
-    expect(told.flatMap(({ offers }) => offers)).toEqual([]);
+    expect(stories.flatMap(({ offers }) => offers)).toEqual([]);
   });
 
   test('explains what blocks a failover and suggests the remedy', () => {
@@ -128,16 +130,16 @@ describe('the status line', () => {
     const stuck = waiting('noMajority', { outcome: 'noFailover' });
     const apart = waiting('apart', { outcome: 'noFailover', faultKind: 'fault.cut' });
 
-    expect(tell({ failovers: [stuck], nodes: out })).toMatchObject({
+    expect(storyOf({ failovers: [stuck], nodes: out })).toMatchObject({
       code: 'noMajority',
-      offers: [{ deed: 'restart', node: B }],
+      offers: [{ action: 'restart', node: B }],
     });
-    expect(tell({ failovers: [waiting('blocked')], nodes: out }).offers).toEqual([
-      { deed: 'restart', node: B },
+    expect(storyOf({ failovers: [waiting('blocked')], nodes: out }).offers).toEqual([
+      { action: 'restart', node: B },
     ]);
-    expect(tell({ failovers: [apart], faults: [CUT] })).toMatchObject({
+    expect(storyOf({ failovers: [apart], faults: [CUT] })).toMatchObject({
       code: 'apart',
-      offers: [{ deed: 'heal' }],
+      offers: [{ action: 'heal' }],
     });
   });
 
@@ -152,24 +154,24 @@ describe('the status line', () => {
       [B1]: { isMaster: true, master: -1 },
     });
 
-    expect(tell({ failovers: [won], nodes: out })).toMatchObject({
+    expect(storyOf({ failovers: [won], nodes: out })).toMatchObject({
       code: 'replaced',
-      offers: [{ deed: 'restart', node: B }],
+      offers: [{ action: 'restart', node: B }],
     });
-    expect(tell({ failovers: [won], nodes: back })).toMatchObject({
+    expect(storyOf({ failovers: [won], nodes: back })).toMatchObject({
       code: 'rejoined',
-      offers: [{ deed: 'isolate', node: A }],
+      offers: [{ action: 'isolate', node: A }],
     });
-    expect(tell({ failovers: [won], nodes: back, wasCut: true }).offers).toEqual([]);
+    expect(storyOf({ failovers: [won], nodes: back, wasCut: true }).offers).toEqual([]);
   });
 
   test('reports split brain after a failover behind a partition, until it heals', () => {
     const won = recordedAnatomy({ faultKind: 'fault.cut' });
     const split = nodes({ [B1]: { isMaster: true, master: -1 } });
 
-    expect(tell({ failovers: [won], nodes: split, faults: [CUT] })).toMatchObject({
+    expect(storyOf({ failovers: [won], nodes: split, faults: [CUT] })).toMatchObject({
       code: 'split',
-      offers: [{ deed: 'heal' }],
+      offers: [{ action: 'heal' }],
     });
   });
 
@@ -180,13 +182,13 @@ describe('the status line', () => {
       [B1]: { isMaster: true, master: -1 },
     });
 
-    expect(tell({ failovers: [won], nodes: alone, faults: [CUT] }).code).toBe('minority');
+    expect(storyOf({ failovers: [won], nodes: alone, faults: [CUT] }).code).toBe('minority');
   });
 
   test('treats an old master without its files as a new node', () => {
     const back = nodes({ [B]: { slots: 0 }, [B1]: { isMaster: true, master: -1 } });
 
-    expect(tell({ failovers: [recordedAnatomy()], nodes: back }).code).toBe('emptied');
+    expect(storyOf({ failovers: [recordedAnatomy()], nodes: back }).code).toBe('emptied');
   });
 
   test('during a failover distinguishes a full outage from a partial one', () => {
@@ -195,17 +197,21 @@ describe('the status line', () => {
     const failovers = [waiting('noReplica')];
     const all = nodes({ ...dead, 0: down, 4: down });
 
-    expect(tell({ failovers, nodes: all }).isNobodyServing).toBe(true);
-    expect(tell({ failovers, nodes: nodes({ ...dead, 0: down }) }).isNobodyServing).toBe(false);
-    expect(tell({ failovers: [recordedAnatomy()], nodes: all }).isNobodyServing).toBe(false);
+    expect(storyOf({ failovers, nodes: all }).areAllMastersRejecting).toBe(true);
+    expect(storyOf({ failovers, nodes: nodes({ ...dead, 0: down }) }).areAllMastersRejecting).toBe(
+      false,
+    );
+    expect(storyOf({ failovers: [recordedAnatomy()], nodes: all }).areAllMastersRejecting).toBe(
+      false,
+    );
   });
 
   test('offers to explain lost writes, even during a failover or a script', () => {
     const ledger = { ...LEDGER, lost: 3 };
-    const why = [{ deed: 'why', node: -1 }];
+    const why = [{ action: 'why', node: -1 }];
 
-    expect(tell({ ledger, failovers: [waiting('votes')] }).offers).toEqual(why);
-    expect(tell({ ledger, isScripted: true }).offers).toEqual(why);
+    expect(storyOf({ ledger, failovers: [waiting('votes')] }).offers).toEqual(why);
+    expect(storyOf({ ledger, isScripted: true }).offers).toEqual(why);
   });
 
   test('reports later events instead of a finished failover', () => {
@@ -214,9 +220,9 @@ describe('the status line', () => {
     const copyOut = nodes({ ...back, [B]: { ...back[B], state: ProcessState.killed } });
     const slow = { ...CUT, kind: 'slow', sinceUs: won.faultAtUs + 9 } as const;
 
-    expect(tell({ failovers: [won], nodes: nodes(back), faults: [slow] }).code).toBe('linkSlow');
+    expect(storyOf({ failovers: [won], nodes: nodes(back), faults: [slow] }).code).toBe('linkSlow');
     expect(
-      tell({ failovers: [won, recordedAnatomy({ master: A })], nodes: copyOut }),
+      storyOf({ failovers: [won, recordedAnatomy({ master: A })], nodes: copyOut }),
     ).toMatchObject({ code: 'replicaDown', node: B });
   });
 
@@ -230,15 +236,18 @@ describe('the status line', () => {
     }));
     const owners = alone.map((one, node) => ({ ...one, slots: node < 3 ? 5_461 : 0 }));
     const met = { haveMet: true, wantReplicas: true };
-    const deedOf = (change: Partial<StoryFacts>) => tell(change).offers.map(({ deed }) => deed);
+    const actionsOf = (change: Partial<StoryFacts>) =>
+      storyOf(change).offers.map(({ action }) => action);
 
-    expect(deedOf({ strangers: { ...met, haveMet: false }, nodes: alone })).toEqual(['meet']);
-    expect(deedOf({ strangers: met, nodes: alone })).toEqual(['slots']);
-    expect(deedOf({ strangers: met, nodes: owners })).toEqual(['replicas']);
+    expect(actionsOf({ formation: { ...met, haveMet: false }, nodes: alone })).toEqual(['meet']);
+    expect(actionsOf({ formation: met, nodes: alone })).toEqual(['slots']);
+    expect(actionsOf({ formation: met, nodes: owners })).toEqual(['replicas']);
     const uninformed = owners.map((one, node) => ({ ...one, isClusterOk: node !== 5 }));
-    expect(deedOf({ strangers: met, nodes: uninformed })).toEqual([]);
-    expect(deedOf({ strangers: met })).toEqual(['kill']);
-    expect(deedOf({ strangers: { ...met, wantReplicas: false }, nodes: owners })).toEqual(['kill']);
+    expect(actionsOf({ formation: met, nodes: uninformed })).toEqual([]);
+    expect(actionsOf({ formation: met })).toEqual(['kill']);
+    expect(actionsOf({ formation: { ...met, wantReplicas: false }, nodes: owners })).toEqual([
+      'kill',
+    ]);
   });
 
   test('reports a failed replica and a failed standalone server, which have no failover', () => {
@@ -246,18 +255,18 @@ describe('the status line', () => {
     const server = nodes({ [A]: { state: ProcessState.powerCut } });
     const change = { wasBroken: true };
 
-    expect(tell({ nodes: copy, ...change })).toMatchObject({
+    expect(storyOf({ nodes: copy, ...change })).toMatchObject({
       code: 'replicaDown',
       node: B1,
-      offers: [{ deed: 'resume', node: B1 }],
+      offers: [{ action: 'resume', node: B1 }],
     });
-    expect(tell({ nodes: server.slice(0, 1), isCluster: false, ...change })).toMatchObject({
+    expect(storyOf({ nodes: server.slice(0, 1), isCluster: false, ...change })).toMatchObject({
       code: 'serverDown',
-      offers: [{ deed: 'powerOn', node: A }],
+      offers: [{ action: 'powerOn', node: A }],
     });
-    expect(tell({ nodes: server, isCluster: false, ...change })).toMatchObject({
+    expect(storyOf({ nodes: server, isCluster: false, ...change })).toMatchObject({
       code: 'copiedDown',
-      offers: [{ deed: 'powerOn', node: A }],
+      offers: [{ action: 'powerOn', node: A }],
     });
   });
 
@@ -265,10 +274,10 @@ describe('the status line', () => {
     const side = { node: A, state: 'migrating', other: B, keyCount: 1, keys: [] };
     const openSlots = [{ slot: 7, sides: [side] }] as unknown as StoryFacts['summary']['openSlots'];
 
-    expect(tell({ openSlots })).toMatchObject({
+    expect(storyOf({ openSlots })).toMatchObject({
       code: 'leftOpen',
       move: { source: A, target: B, slot: 7 },
-      offers: [{ deed: 'openSlot' }],
+      offers: [{ action: 'openSlot' }],
     });
   });
 
@@ -276,7 +285,7 @@ describe('the status line', () => {
     const cause = { id: 'peersMoved', stops: 'write', nodes: [B, A], master: -1 };
     const causes = [cause] as unknown as StoryFacts['summary']['causes'];
 
-    expect(tell({ causes, wasBroken: true })).toMatchObject({
+    expect(storyOf({ causes, wasBroken: true })).toMatchObject({
       code: 'refusesWrites',
       offers: [],
     });

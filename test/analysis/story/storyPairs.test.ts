@@ -46,7 +46,7 @@ function nodes(changes: Changes = {}, count = 6): readonly StoryNode[] {
   }));
 }
 
-function tell(
+function storyOf(
   all: readonly StoryNode[],
   summary: Partial<RunSummary> = {},
   facts: Partial<StoryFacts> = {},
@@ -59,7 +59,7 @@ function tell(
     isScripted: false,
     wasBroken: true,
     wasCut: true,
-    strangers: null,
+    formation: null,
     ...facts,
   });
 }
@@ -85,17 +85,17 @@ function link(kind: LinkFault['kind'], sinceUs: number): LinkFault {
 describe('with two faults', () => {
   test('the latest network fault is reported', () => {
     const faults = [link('cut', 700), link('slow', 900)];
-    expect(tell(nodes(), { faults })).toMatchObject({ code: 'linkSlow', fault: faults[1] });
+    expect(storyOf(nodes(), { faults })).toMatchObject({ code: 'linkSlow', fault: faults[1] });
   });
 
   test('a failed server without slots is reported despite an earlier failover', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER, [D]: DEAD }, 7);
-    expect(tell(all, { failovers: [won()] })).toMatchObject({ code: 'slotlessDown', node: D });
+    expect(storyOf(all, { failovers: [won()] })).toMatchObject({ code: 'slotlessDown', node: D });
   });
 
   test('a failed replica is reported unless its own master rejects writes', () => {
     const all = nodes({ [A1]: DEAD });
-    const codeWith = (one: ActiveCause) => tell(all, { causes: [one] }).code;
+    const codeWith = (one: ActiveCause) => storyOf(all, { causes: [one] }).code;
 
     expect(codeWith(cause('tooFewReplicas', 'write', C))).toBe('replicaDown');
     expect(codeWith(cause('masterFull', 'sync', A))).toBe('replicaDown');
@@ -104,12 +104,12 @@ describe('with two faults', () => {
 
   test("another master's replica does not count for a server without replicas", () => {
     const all = nodes({ [A]: DEAD, [A1]: { master: B } });
-    expect(tell(all, {}, { isCluster: false }).code).toBe('serverDown');
+    expect(storyOf(all, {}, { isCluster: false }).code).toBe('serverDown');
   });
 
   test('the running one of two replicas can be promoted', () => {
     const all = nodes({ [A]: DEAD, [A1]: DEAD, [B1]: { master: A } });
-    const story = tell(all, {}, { isCluster: false });
+    const story = storyOf(all, {}, { isCluster: false });
 
     expect(story.code).toBe('copiedDown');
   });
@@ -117,10 +117,10 @@ describe('with two faults', () => {
   test('the failed master is suggested for restart first, and the other nodes once it is back', () => {
     const gone = nodes({ [A1]: DEAD, [B]: DEAD, [B1]: NEW_MASTER });
     const back = nodes({ [A1]: DEAD, [B]: { isMaster: false }, [B1]: NEW_MASTER, [C]: DEAD });
-    const offersOf = (all: readonly StoryNode[]) => tell(all, { failovers: [won()] }).offers;
+    const offersOf = (all: readonly StoryNode[]) => storyOf(all, { failovers: [won()] }).offers;
 
-    expect(offersOf(gone)).toEqual([{ deed: 'restart', node: B }]);
-    expect(offersOf(back)).toEqual([{ deed: 'restart', node: A1 }]);
+    expect(offersOf(gone)).toEqual([{ action: 'restart', node: B }]);
+    expect(offersOf(back)).toEqual([{ action: 'restart', node: A1 }]);
   });
 });
 
@@ -128,7 +128,7 @@ describe('with two causes', () => {
   test('a cause that affects nodes other than the old master is reported', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER });
     const causes = [cause('misconfigured', 'write', B), cause('outOfMemory', 'write', B, C)];
-    const story = tell(all, { failovers: [won()], causes });
+    const story = storyOf(all, { failovers: [won()], causes });
 
     expect(story).toMatchObject({ code: 'refusesWrites', cause: causes[1] });
   });
@@ -136,38 +136,41 @@ describe('with two causes', () => {
   test('a failover that is still propagating explains missing slots and majorities, and nothing else', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER });
     const codeOf = (id: string, change: Partial<ClusterFailover>) =>
-      tell(all, { failovers: [won(change)], causes: [cause(id, 'write', A)] }).code;
+      storyOf(all, { failovers: [won(change)], causes: [cause(id, 'write', A)] }).code;
     const underWay = { spreadAtUs: -1, writeOkAtUs: 9_000_000 };
-    const heard = { spreadAtUs: 9_000_000, writeOkAtUs: -1 };
+    const propagated = { spreadAtUs: 9_000_000, writeOkAtUs: -1 };
 
     expect(codeOf('slotsUncovered', underWay)).toBe('rejoined');
     expect(codeOf('inMinority', underWay)).toBe('rejoined');
     expect(codeOf('outOfMemory', underWay)).toBe('refusesWrites');
-    expect(codeOf('slotsUncovered', heard)).toBe('refusesWrites');
+    expect(codeOf('slotsUncovered', propagated)).toBe('refusesWrites');
   });
 });
 
 describe('with several masters', () => {
   test('slots of failed nodes are not served, and a master without its slots counts as forgotten', () => {
     const all = nodes({ [A]: { slots: 0 }, [D]: { ...DEAD, slots: 5_000 } }, 7);
-    expect(tell(all)).toMatchObject({ code: 'forgetful', node: A });
+    expect(storyOf(all)).toMatchObject({ code: 'forgetful', node: A });
   });
 
   test('only masters with slots determine whether the cluster is down', () => {
     const down = { isClusterOk: false };
     const failovers = [waiting('noReplica')];
-    const told = (changes: Changes) => tell(nodes(changes, 7), { failovers }).isNobodyServing;
+    const areAllRejecting = (changes: Changes) =>
+      storyOf(nodes(changes, 7), { failovers }).areAllMastersRejecting;
 
-    expect(told({ [A]: down, [B]: DEAD, [C]: down })).toBe(true);
-    expect(told({ [A]: down, [B]: DEAD })).toBe(false);
+    expect(areAllRejecting({ [A]: down, [B]: DEAD, [C]: down })).toBe(true);
+    expect(areAllRejecting({ [A]: down, [B]: DEAD })).toBe(false);
   });
 
   test('no partition is suggested for two masters, and a loading replica does not count as a standby', () => {
-    const calm = { wasCut: false };
+    const unpartitioned = { wasCut: false };
     const loading = { state: ProcessState.loading };
 
-    expect(tell(nodes({}, 4), {}, calm).offers).toEqual([]);
-    expect(tell(nodes({ [A1]: loading }), {}, calm).offers).toEqual([{ deed: 'isolate', node: B }]);
+    expect(storyOf(nodes({}, 4), {}, unpartitioned).offers).toEqual([]);
+    expect(storyOf(nodes({ [A1]: loading }), {}, unpartitioned).offers).toEqual([
+      { action: 'isolate', node: B },
+    ]);
   });
 
   test('the later of two pending failovers is reported', () => {
@@ -184,7 +187,7 @@ describe('with several masters', () => {
     ['fault.cut', 'cutUnnoticed'],
   ])('after %s the status is %s, whatever else is broken', (faultKind, code) => {
     const failovers = [waiting('pfail', { faultKind })];
-    expect(tell(nodes({ [C1]: DEAD }), { failovers, faults: [link('cut', 1)] }).code).toBe(code);
+    expect(storyOf(nodes({ [C1]: DEAD }), { failovers, faults: [link('cut', 1)] }).code).toBe(code);
   });
 });
 
@@ -200,8 +203,8 @@ describe('with several Sentinels', () => {
       isClusterOk: false,
       ...changes[node],
     }));
-  const told = (all: readonly StoryNode[], failovers: readonly FailoverPhases[] = []) =>
-    tell(all, { failovers }, { isCluster: false });
+  const codeFor = (all: readonly StoryNode[], failovers: readonly FailoverPhases[] = []) =>
+    storyOf(all, { failovers }, { isCluster: false });
   const stuck = (wait: Partial<SentinelWait>, change = {}) =>
     recordedBySentinels({
       master: A,
@@ -214,24 +217,24 @@ describe('with several Sentinels', () => {
     });
 
   test('half of them are not a majority, however many servers are running', () => {
-    expect(told(watched({ [S1]: DEAD })).code).toBe('sentinelDown');
-    expect(told(watched({ [S1]: DEAD, [S4]: DEAD })).code).toBe('sentinelsFew');
+    expect(codeFor(watched({ [S1]: DEAD })).code).toBe('sentinelDown');
+    expect(codeFor(watched({ [S1]: DEAD, [S4]: DEAD })).code).toBe('sentinelsFew');
   });
 
   test('restarting the missing node is suggested rather than a forced failover of a live master', () => {
     const failover = stuck({ block: 'waitingRetry', missing: S3 });
-    const [first] = told(watched({ [S3]: DEAD }), [failover]).offers;
-    expect(first).toEqual({ deed: 'restart', node: S3 });
+    const [first] = codeFor(watched({ [S3]: DEAD }), [failover]).offers;
+    expect(first).toEqual({ action: 'restart', node: S3 });
   });
 
   test('an old master is stale only while it runs, and promoted means that no client has written yet', () => {
     const fresh = recordedBySentinels({ master: A, winner: A1, writeOkAtUs: -1 });
     const winner = { isMaster: true, master: -1 };
 
-    expect(told(watched({ [A]: DEAD, [A1]: winner }), [fresh]).code).toBe('promoted');
-    expect(told(watched({ [A1]: winner }), [fresh]).code).toBe('stale');
+    expect(codeFor(watched({ [A]: DEAD, [A1]: winner }), [fresh]).code).toBe('promoted');
+    expect(codeFor(watched({ [A1]: winner }), [fresh]).code).toBe('stale');
     const copy = { isMaster: false, master: A1 };
-    expect(told(watched({ [A]: copy, [A1]: winner }), [fresh]).code).toBe('rejoined');
+    expect(codeFor(watched({ [A]: copy, [A1]: winner }), [fresh]).code).toBe('rejoined');
   });
 });
 

@@ -1,10 +1,10 @@
 /** The status line never reports that all is well while slots are not served, even if no client has failed yet. */
 import { beforeAll, expect, test } from 'vitest';
 import { Scene } from '../../../tools/sentences/Scene.ts';
-import { judge } from '../../../tools/sentences/judges.ts';
+import { checkHeadline } from '../../../tools/sentences/judges.ts';
 import { formatStory } from '../../../src/views/story/storyWords.ts';
 import { startWords } from '../../support/startWords.ts';
-import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
 
 beforeAll(startWords);
 
@@ -13,12 +13,12 @@ const KILL = { type: 'node.kill', node: 3 } as const;
 const restart = (node: number) => ({ type: 'node.restart', node, files: 'kept' }) as const;
 
 /** An idle cluster whose replica A/1 has been restarted, so that the status line has a recovery to report. */
-function recovered(config: WatchedOptions['config'] = {}): WatchedRun {
-  const run = new WatchedRun({ config, workload: { clients: 0 } });
+function recovered(config: ObservedOptions['config'] = {}): ObservedRun {
+  const run = new ObservedRun({ config, workload: { clients: 0 } });
   return run.to(5_000).give(KILL).to(5_100).give(restart(3)).to(12_000);
 }
 
-function sceneOf({ world, sink }: WatchedRun): Scene {
+function sceneOf({ world, sink }: ObservedRun): Scene {
   const given = [{ atUs: 5_000_000, input: KILL }];
   return new Scene(world.shared.setup, { world, events: sink.events, given });
 }
@@ -28,10 +28,10 @@ function sentenceOf(scene: Scene): string {
 }
 
 /** The status line, after checking that slots are not served and that its claim is true. */
-function reportedOutage(run: WatchedRun): string {
+function reportedOutage(run: ObservedRun): string {
   const scene = sceneOf(run);
   expect(scene.unserved()).toBeGreaterThan(0);
-  expect(judge(scene)).toBeNull();
+  expect(checkHeadline(scene)).toBeNull();
   return sentenceOf(scene);
 }
 

@@ -62,15 +62,15 @@ describe('the phases of a failover', () => {
       later,
     );
 
-    expect([detect?.promisedMinUs, detect?.promisedMaxUs]).toEqual([5_000_000, 7_500_000]);
-    expect([delay?.promisedMinUs, delay?.promisedMaxUs]).toEqual([2_500_000, 3_199_000]);
+    expect([detect?.expectedMinUs, detect?.expectedMaxUs]).toEqual([5_000_000, 7_500_000]);
+    expect([delay?.expectedMinUs, delay?.expectedMaxUs]).toEqual([2_500_000, 3_199_000]);
   });
 
   test('have no expected propagation time for an old master behind a partition', () => {
     const cut = recordedAnatomy({ faultKind: 'fault.cut', spreadAtUs: later });
     const spread = failoverPhases(cut, later).at(-1);
 
-    expect([spread?.promisedMaxUs, spread?.verdict]).toEqual([Infinity, 'within']);
+    expect([spread?.expectedMaxUs, spread?.verdict]).toEqual([Infinity, 'within']);
   });
 
   test('do not show detection as late when no observer is left', () => {

@@ -7,44 +7,47 @@ import {
   zoomAt,
   zoomMax,
 } from '../../../src/charts/crowd/camera.ts';
-import { layoutCrowd } from '../../../src/charts/crowd/crowdLayout.ts';
+import { layoutLargeCluster } from '../../../src/charts/crowd/crowdLayout.ts';
 import { layoutLargePartitionLines } from '../../../src/charts/crowd/largePartitionLines.ts';
 import { sidesOfLine } from '../../../src/charts/stage/stagePick.ts';
-import { MadeCrowd } from '../../support/MadeCrowd.ts';
+import { FakeLargeCluster } from '../../support/MadeCrowd.ts';
 
 const SENTINELS = { count: 15, quorum: 8, downAfterMs: 2_000 };
-const thousand = new MadeCrowd({ masters: 500, replicasPerMaster: 1 }, 3);
-const layout = layoutCrowd(thousand.crowd, 886, 350);
+const thousand = new FakeLargeCluster({ masters: 500, replicasPerMaster: 1 }, 3);
+const layout = layoutLargeCluster(thousand.cluster, 886, 350);
 
 describe.each([
   ['three sites', thousand],
-  ['nine sites', new MadeCrowd({ masters: 250, replicasPerMaster: 3 }, 9)],
-  ['no sites', new MadeCrowd({ masters: 300, replicasPerMaster: 2, emptyNodes: 7 })],
-  ['200 nodes', new MadeCrowd({ masters: 50, replicasPerMaster: 3 })],
-  ['one long shard', new MadeCrowd({ mode: 'standalone', masters: 1, replicasPerMaster: 300 })],
-  ['Sentinels', new MadeCrowd({ mode: 'standalone', masters: 60, sentinels: SENTINELS }, 3)],
-])('%s', (_, { crowd }) => {
+  ['nine sites', new FakeLargeCluster({ masters: 250, replicasPerMaster: 3 }, 9)],
+  ['no sites', new FakeLargeCluster({ masters: 300, replicasPerMaster: 2, emptyNodes: 7 })],
+  ['200 nodes', new FakeLargeCluster({ masters: 50, replicasPerMaster: 3 })],
+  [
+    'one long shard',
+    new FakeLargeCluster({ mode: 'standalone', masters: 1, replicasPerMaster: 300 }),
+  ],
+  ['Sentinels', new FakeLargeCluster({ mode: 'standalone', masters: 60, sentinels: SENTINELS }, 3)],
+])('%s', (_, { cluster }) => {
   test.each([
     [886, 350],
     [390, 180],
   ])('every node has a place of its own in %i × %i, within its site', (width, height) => {
-    const { places, pitch, columns } = layoutCrowd(crowd, width, height);
+    const { places, pitch, columns } = layoutLargeCluster(cluster, width, height);
     const strays = places.filter(({ index, x, y }) => {
-      const { left = 0, right = 0 } = columns[crowd.siteOf[index] ?? 0] ?? {};
+      const { left = 0, right = 0 } = columns[cluster.siteOf[index] ?? 0] ?? {};
       return x <= left || x >= right || y <= 0 || y >= height;
     });
     const touching = places.filter((a) =>
       places.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < pitch - 0.01),
     );
-    expect(places.map(({ index }) => index)).toEqual(crowd.cards.map(({ index }) => index));
+    expect(places.map(({ index }) => index)).toEqual(cluster.cards.map(({ index }) => index));
     expect([strays, touching]).toEqual([[], []]);
     expect(pitch).toBeGreaterThan(5);
   });
 });
 
 test('200 nodes keep the normal marks and their clients, and 1000 are drawn as dots', () => {
-  const { crowd } = new MadeCrowd({ masters: 50, replicasPerMaster: 3 });
-  const view = viewOf(layoutCrowd(crowd, 886, 382), WHOLE);
+  const { cluster } = new FakeLargeCluster({ masters: 50, replicasPerMaster: 3 });
+  const view = viewOf(layoutLargeCluster(cluster, 886, 382), WHOLE);
   expect([view.isNear, view.hasClients]).toEqual([true, true]);
   expect(view.places[0]?.radius).toBeGreaterThanOrEqual(7);
   expect(viewOf(layout, WHOLE).isNear).toBe(false);
@@ -72,15 +75,17 @@ test('the view stays on the cluster and pans to a node that is out of view', () 
 
 describe('the line of a partition', () => {
   const view = viewOf(layout, WHOLE);
-  const wallsOf = (from: readonly number[]) => {
+  const partitionLinesOf = (from: readonly number[]) => {
     const to = view.places.map(({ index }) => index).filter((node) => !from.includes(node));
-    return layoutLargePartitionLines(thousand.crowd, view, { from, to });
+    return layoutLargePartitionLines(thousand.cluster, view, { from, to });
   };
 
   test('is drawn in each gutter beside a site', () => {
     const [, second, third] = view.columns.map(({ left }) => left);
-    expect(wallsOf(thousand.site(3)).map(({ handle }) => handle.x)).toEqual([third]);
-    expect(wallsOf(thousand.site(2)).map(({ handle, across }) => [handle.x, across.x])).toEqual([
+    expect(partitionLinesOf(thousand.site(3)).map(({ handle }) => handle.x)).toEqual([third]);
+    expect(
+      partitionLinesOf(thousand.site(2)).map(({ handle, across }) => [handle.x, across.x]),
+    ).toEqual([
       [second, -1],
       [third, 1],
     ]);
@@ -88,19 +93,19 @@ describe('the line of a partition', () => {
 
   test('runs where it was drawn between two rows of dots', () => {
     const y = (view.places[0]?.y ?? 0) + view.pitch * 2.5;
-    const [wall] = wallsOf(sidesOfLine(view.places, { x: 0, y }, { x: 9, y }).left);
+    const [wall] = partitionLinesOf(sidesOfLine(view.places, { x: 0, y }, { x: 9, y }).left);
     expect(wall?.shape).toBe('line');
     expect(wall?.handle.y).toBeCloseTo(y);
   });
 
   test.each([11, 50, 137, 333])('is found at any slant: %i px offset', (aside) => {
     const { left } = sidesOfLine(view.places, { x: 400, y: 0 }, { x: 400 + aside, y: 290 });
-    const [a, b] = wallsOf(left)[0]?.points ?? [];
+    const [a, b] = partitionLinesOf(left)[0]?.points ?? [];
     const sides = a && b && sidesOfLine(view.places, a, b);
     expect([sides?.left, sides?.right]).toContainEqual(left);
   });
 
   test('is omitted if it would enclose unaffected nodes', () => {
-    expect(wallsOf([100, 400, 700])).toEqual([]);
+    expect(partitionLinesOf([100, 400, 700])).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { findNodes, resolveNodeList } from '../../../src/charts/crowd/findNodes.ts';
-import { MadeCrowd } from '../../support/MadeCrowd.ts';
+import { FakeLargeCluster } from '../../support/MadeCrowd.ts';
 
-const { nodes } = new MadeCrowd({ masters: 60, replicasPerMaster: 1 }).summary;
+const { nodes } = new FakeLargeCluster({ masters: 60, replicasPerMaster: 1 }).summary;
 const owners = new Int16Array(16_384).fill(4);
 
 function find(text: string): readonly string[] {

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { groupCrowd } from '../../../src/charts/crowd/groupCrowd.ts';
+import { groupLargeCluster } from '../../../src/charts/crowd/groupCrowd.ts';
 import { mastersThat } from '../../../src/charts/crowd/slotShares.ts';
 import { clusterStatusOf } from '../../../src/charts/crowd/clusterStatusOf.ts';
-import { countAt, CrowdHistory, stuckAt } from '../../../src/charts/history/CrowdHistory.ts';
+import { countAt, LargeClusterHistory, stuckAt } from '../../../src/charts/history/CrowdHistory.ts';
 import { stackCounts } from '../../../src/charts/history/stackCounts.ts';
 import { waveStats } from '../../../src/charts/history/waveStats.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { readFrame } from '../../../src/protocol/Frame.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { HostBench } from '../../support/hostBench.ts';
-import { S, TracedCrowd } from '../../support/TracedCrowd.ts';
+import { S, TracedLargeCluster } from '../../support/TracedCrowd.ts';
 
 describe('a site is partitioned, and a master whose replica is in it fails', () => {
-  const run = TracedCrowd.cutAndKilled();
+  const run = TracedLargeCluster.cutAndKilled();
   const { history } = run;
   const served = (site: number, atUs: number): readonly number[] =>
     history.sites[site - 1]?.served.map((track) => countAt(track, atUs)) ?? [];
@@ -62,7 +62,7 @@ describe('a site is partitioned, and a master whose replica is in it fails', () 
 });
 
 test('a failure after the last election starts a new wave, and a master that returns does not count as replaced', () => {
-  const run = TracedCrowd.cutAndKilled();
+  const run = TracedLargeCluster.cutAndKilled();
   run.add(50 * S, 'fault.pause', 'A').add(51 * S, 'fault.resume', 'A');
 
   expect(waveStats(run.history.losses.waves, 60 * S)).toMatchObject({
@@ -73,7 +73,7 @@ test('a failure after the last election starts a new wave, and a master that ret
 });
 
 test('an outage narrower than a pixel is drawn one pixel wide', () => {
-  const run = new TracedCrowd();
+  const run = new TracedLargeCluster();
   run.add(500 * S, 'fault.pause', 'A').add(500.2 * S, 'fault.resume', 'A');
   const space = { view: { fromUs: 0, toUs: 1_000 * S }, widthPx: 100, headUs: 900 * S };
 
@@ -84,9 +84,9 @@ test('an outage narrower than a pixel is drawn one pixel wide', () => {
 });
 
 test('a run whose first events were dropped continues from the state in a frame', () => {
-  const { made, setup } = new TracedCrowd();
+  const { made, setup } = new TracedLargeCluster();
   made.kill(made.node('A'), made.node('D')).elect(made.node('D/1'));
-  const history = new CrowdHistory(setup, made.crowd);
+  const history = new LargeClusterHistory(setup, made.cluster);
 
   history.resume({ atUs: 30 * S, fields: made.fields, cuts: [], replaced: [] });
 
@@ -96,7 +96,7 @@ test('a run whose first events were dropped continues from the state in a frame'
 });
 
 test("the history built from a run's trace matches its frames", () => {
-  const { made } = new TracedCrowd(15);
+  const { made } = new TracedLargeCluster(15);
   const setup = { ...made.setup, config: { ...made.setup.config, ...QUICK } };
   const [from, to] = [made.site(3), [...made.site(1), ...made.site(2)]];
   const inputs: readonly TimedInput[] = [
@@ -106,19 +106,19 @@ test("the history built from a run's trace matches its frames", () => {
   ];
   const bench = new HostBench(engineApi);
   const { summary } = bench.get('run.open', { setup, inputs, atUs: 0 });
-  const crowd = groupCrowd(setup, summary);
+  const cluster = groupLargeCluster(setup, summary);
 
   const shown = [3, 5, 15, 26].map((seconds) => {
     bench.get('transport.seek', { atUs: seconds * S });
     bench.wait(200);
     const { nodes } = readFrame(bench.events('frame').at(-1)?.buffer ?? new ArrayBuffer(0));
-    const { shards } = clusterStatusOf(crowd, nodes, bench.events('summary').at(-1) ?? summary);
+    const { shards } = clusterStatusOf(cluster, nodes, bench.events('summary').at(-1) ?? summary);
     const counts = (['served', 'waits'] as const).map((one) => mastersThat(one, shards).length);
     return { seconds, counts, stuck: mastersThat('stuck', shards) };
   });
-  const history = new CrowdHistory(setup, crowd);
+  const history = new LargeClusterHistory(setup, cluster);
   for (const { events } of bench.events('trace')) for (const one of events) history.take(one);
-  history.judge();
+  history.evaluate();
 
   const traced = shown.map(({ seconds }) => ({
     seconds,

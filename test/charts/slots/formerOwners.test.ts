@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
-import { formerOwners } from '../../../src/charts/slots/formerOwners.ts';
+import { previousOwners } from '../../../src/charts/slots/formerOwners.ts';
 
 function owned(atUs: number, from: number, ranges: string): TraceEvent {
   return { seq: atUs, atUs, node: 9, kind: 'slots.owned', cause: -1, facts: { from, ranges } };
@@ -20,11 +20,11 @@ test.each([
   [5_000, 9_000, [0, -1]],
   [5_461, 9_000, []],
 ])('slot %i at %i µs was owned by %j before', (slot, untilUs, nodes) => {
-  expect(formerOwners(EVENTS, slot, untilUs).map(({ node }) => node)).toEqual(nodes);
+  expect(previousOwners(EVENTS, slot, untilUs).map(({ node }) => node)).toEqual(nodes);
 });
 
 test('each previous owner has the time at which its ownership ended', () => {
-  expect(formerOwners(EVENTS, 0, 9_000)).toEqual([
+  expect(previousOwners(EVENTS, 0, 9_000)).toEqual([
     { node: 0, untilUs: 2_000 },
     { node: -1, untilUs: 1_000 },
   ]);

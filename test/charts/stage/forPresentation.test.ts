@@ -5,14 +5,14 @@ import { layoutStage, ringWidth } from '../../../src/charts/stage/stageLayout.ts
 const SHARDS = [0, 1, 2].map((shard) => ({ shard, nodes: [shard, shard + 3] }));
 
 test('presentation mode keeps node positions and enlarges the text', () => {
-  const usual = layoutStage(SHARDS, 1280, 520);
-  const room = forPresentation(usual);
+  const typical = layoutStage(SHARDS, 1280, 520);
+  const room = forPresentation(typical);
   const at = ({ x, y }: { readonly x: number; readonly y: number }) => [x, y];
 
-  expect(room.places.map(at)).toEqual(usual.places.map(at));
-  expect([usual.labelPx, usual.labelLines]).toEqual([14, 2]);
+  expect(room.places.map(at)).toEqual(typical.places.map(at));
+  expect([typical.labelPx, typical.labelLines]).toEqual([14, 2]);
   expect([room.labelPx, room.labelLines]).toEqual([20, 1]);
-  expect(room.places[0]?.radius).toBeGreaterThan(usual.places[0]?.radius ?? Infinity);
+  expect(room.places[0]?.radius).toBeGreaterThan(typical.places[0]?.radius ?? Infinity);
 });
 
 test('enlarged discs of adjacent nodes do not overlap', () => {

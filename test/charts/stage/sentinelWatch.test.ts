@@ -10,7 +10,7 @@ import {
 import { Belief, BELIEF_MASK } from '../../../src/protocol/Frame.ts';
 import { peerView, sentinelView } from '../../support/sentinelView.ts';
 
-const nobody = (): boolean => false;
+const isNeverGone = (): boolean => false;
 const S1 = 3;
 const S2 = 4;
 const S3 = 5;
@@ -26,10 +26,10 @@ test("the master's gauge shows the Sentinels that mark it down, and a killed Sen
 test("a candidate Sentinel's gauge shows only the votes of the current epoch", () => {
   const own = { epoch: 3, votedFor: S1, voteEpoch: 3 };
   const peers = [peerView(S2, { votedFor: S3 }), peerView(S3, { isDown: true })];
-  const gauge = majorityGauge(sentinelView({ ...own, peers }), nobody);
+  const gauge = majorityGauge(sentinelView({ ...own, peers }), isNeverGone);
   expect(gauge.segments).toEqual(['yes', 'spent', 'gone']);
 
-  const before = majorityGauge(sentinelView({ ...own, voteEpoch: 2 }), nobody);
+  const before = majorityGauge(sentinelView({ ...own, voteEpoch: 2 }), isNeverGone);
   expect(before.segments).toEqual(['open', 'open', 'open']);
 });
 

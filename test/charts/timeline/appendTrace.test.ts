@@ -31,8 +31,8 @@ function recorded() {
 }
 
 test('nodes that have not joined a cluster start as masters, whatever their names', () => {
-  const rolesOf = (areStrangers: boolean) =>
-    createTimelineModel(fakeRun(1, 1), areStrangers).lanes.map(
+  const rolesOf = (startsUnjoined: boolean) =>
+    createTimelineModel(fakeRun(1, 1), startsUnjoined).lanes.map(
       (lane) => readRole(lane.role.lastValue ?? 0).isMaster,
     );
 

@@ -17,11 +17,11 @@ const card = (index: number, name: string, kind: NodeSummary['kind']): NodeSumma
 test('SDOWN from Sentinels is counted separately from PFAIL from nodes', () => {
   const nodes = [card(0, 'A', 'server'), card(1, 'S1', 'sentinel')];
   const model = createTimelineModel({ nodes, shards: [{ index: 0, letter: 'A', nodes: [0] }] });
-  const say = (seq: number, event: string): TraceEvent => {
+  const eventOf = (seq: number, event: string): TraceEvent => {
     const facts = { event, subject: 0 };
     return { seq, atUs: seq * 1_000, node: 1, kind: 'sentinel.event', cause: -1, facts };
   };
-  appendTrace(model, [say(1, '+sdown'), say(2, '-sdown')]);
+  appendTrace(model, [eventOf(1, '+sdown'), eventOf(2, '-sdown')]);
 
   expect(model.lanes.map(({ name }) => name)).toEqual(['A', 'S1']);
   expect(model.lanes[0]?.sdown.indexAt(1_500)).toBe(0);

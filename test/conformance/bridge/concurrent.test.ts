@@ -96,10 +96,10 @@ async function runAll(port: number, seed: number): Promise<string[][]> {
     ],
     common: new Set(),
   };
-  const told = await talk(port, ends, cuts);
+  const finalReplies = await talk(port, ends, cuts);
   return [...plans, ends].map(
     ({ commands, common }, client) =>
-      [...replies, told][client]?.map((reply, at) =>
+      [...replies, finalReplies][client]?.map((reply, at) =>
         common.has(at) ? '' : `${commands[at]?.join(' ').slice(0, 200)} -> ${reply}`,
       ) as string[],
   );

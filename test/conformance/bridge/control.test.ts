@@ -40,15 +40,15 @@ test('SHUTDOWN by a client closes the port as well', async () => {
 test('a paused node accepts connections and replies when it resumes', async () => {
   await bridge.control('pause', port(4));
   const socket = await openSocket(bridge.portOf(4));
-  let heard = '';
-  socket.on('data', (bytes: Buffer) => (heard += bytes.toString()));
+  let received = '';
+  socket.on('data', (bytes: Buffer) => (received += bytes.toString()));
   socket.write('PING\r\n');
   const state = await bridge.control('status');
 
   expect(state).toContain(`${port(4)} B/1 paused`);
-  expect(heard).toBe('');
+  expect(received).toBe('');
   await bridge.control('resume', port(4));
-  await expect.poll(() => heard).toBe('+PONG\r\n');
+  await expect.poll(() => received).toBe('+PONG\r\n');
   socket.destroy();
 });
 
@@ -75,12 +75,12 @@ test('a client that sends invalid bytes gets an error and is closed, while other
 test('an HTTP request from a browser gets no reply', async () => {
   const socket = await openSocket(bridge.controlPort);
   const closed = once(socket, 'close');
-  let heard = '';
-  socket.on('data', (bytes: Buffer) => (heard += bytes.toString()));
+  let received = '';
+  socket.on('data', (bytes: Buffer) => (received += bytes.toString()));
   socket.write(`POST / HTTP/1.1\r\nHost: x\r\n\r\nKILL ${port(0)}\r\n`);
   await closed;
 
-  expect(heard).toBe('');
+  expect(received).toBe('');
   expect(await bridge.control('status')).toContain(`${port(0)} A up`);
 });
 

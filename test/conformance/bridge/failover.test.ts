@@ -93,10 +93,10 @@ test('ioredis works with a single server: pipelines, transactions, binary values
 
   const listener = redis.duplicate();
   await listener.subscribe('news');
-  const heard = new Promise((resolve) => listener.once('message', (_at, text) => resolve(text)));
+  const received = new Promise((resolve) => listener.once('message', (_at, text) => resolve(text)));
   await redis.publish('news', 'hello');
 
-  expect(await heard).toBe('hello');
+  expect(await received).toBe('hello');
   listener.disconnect();
   redis.disconnect();
   await bridge.stop();
@@ -115,10 +115,10 @@ test('node-redis speaks RESP3 with one server', async () => {
 
   const listener = client.duplicate();
   await listener.connect();
-  const heard = new Promise((resolve) => void listener.subscribe('news', resolve));
+  const received = new Promise((resolve) => void listener.subscribe('news', resolve));
   await expect.poll(() => client.publish('news', 'hello')).toBe(1);
 
-  expect(await heard).toBe('hello');
+  expect(await received).toBe('hello');
   listener.destroy();
   client.destroy();
   await bridge.stop();

@@ -104,8 +104,8 @@ test('a process with a low file limit reports it and accepts no more clients', a
     'ulimit -n 200 && exec node scripts/runNode.mjs src/bridge/bridge.ts ' +
     `--mode standalone --port ${first}`;
   const child = spawn('sh', ['-c', command], { stdio: ['ignore', 'pipe', 'pipe'] });
-  let said = '';
-  child.stderr.on('data', (bytes: Buffer) => (said += bytes.toString()));
+  let output = '';
+  child.stderr.on('data', (bytes: Buffer) => (output += bytes.toString()));
   await once(child.stdout, 'data');
   const { stdout } = await runProgram('redis-cli', [
     '-p',
@@ -117,7 +117,7 @@ test('a process with a low file limit reports it and accepts no more clients', a
   child.kill('SIGINT');
   await once(child, 'exit');
 
-  expect(said.replace(/^bridge: each node holds .*\n/m, '')).toBe(
+  expect(output.replace(/^bridge: each node holds .*\n/m, '')).toBe(
     'bridge: the limit of 200 open files allows at most 103 connections; ' +
       'run ulimit -n 10097 before starting the bridge to allow 10000\n',
   );

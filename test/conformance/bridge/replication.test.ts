@@ -11,7 +11,7 @@ import { RunningBridge } from './RunningBridge.ts';
 import { runProgram } from './runProgram.ts';
 
 const FLAGS = ['--mode', 'standalone', '--config', 'enable-debug-command=yes'];
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 type Ask = (...argv: string[]) => Promise<unknown>;
 
@@ -39,7 +39,7 @@ async function startReplica(
 }
 
 async function until(what: () => Promise<boolean>): Promise<void> {
-  const endMs = Date.now() + PATIENCE_MS;
+  const endMs = Date.now() + TIMEOUT_MS;
   while (!(await what()))
     if (Date.now() > endMs) throw new Error('timed out waiting for the condition');
 }

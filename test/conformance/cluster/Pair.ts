@@ -8,9 +8,9 @@ import { RealCluster } from './RealCluster.ts';
 import { replyText } from './replyText.ts';
 import { Rest } from './Rest.ts';
 import { NODE_TIMEOUT_MS, type Scene } from './Scene.ts';
-import type { Deed, Side } from './Side.ts';
+import type { NodeAction, Side } from './Side.ts';
 import { SimulatedCluster } from './SimulatedCluster.ts';
-import type { Standing, State } from './Standing.ts';
+import type { ClusterSnapshot, State } from './Standing.ts';
 import { readStep } from './Step.ts';
 import { lineText, QUESTIONS, readLines, readTable, type Table } from './Table.ts';
 
@@ -19,7 +19,7 @@ const LOOK_MS = 50;
 const BLINK_MS = NODE_TIMEOUT_MS / 3;
 
 /** The state that a node must be in for each action. */
-const NEEDED: Readonly<Record<Deed, State>> = {
+const NEEDED: Readonly<Record<NodeAction, State>> = {
   kill: 'up',
   pause: 'up',
   resume: 'paused',
@@ -57,7 +57,7 @@ export class Pair {
     return this.#real.stop();
   }
 
-  get standing(): Standing {
+  get clusterState(): ClusterSnapshot {
     return { states: this.#states, tables: this.#rest.tables };
   }
 
@@ -65,7 +65,7 @@ export class Pair {
   async step(text: string): Promise<Difference | null> {
     const step = readStep(text, { firstPort: this.#firstPort, ids: this.#ids });
     if (step.kind === 'command') return this.#ask(step.node, step.argv);
-    if (step.deed !== 'blink') await this.#do(step.deed, step.node);
+    if (step.action !== 'blink') await this.#do(step.action, step.node);
     else {
       await this.#do('pause', step.node);
       await wait(BLINK_MS);
@@ -116,13 +116,13 @@ export class Pair {
       .join('\n');
   }
 
-  async #do(deed: Deed, node: number): Promise<void> {
+  async #do(action: NodeAction, node: number): Promise<void> {
     // A script that was shrunk to reproduce a difference may undo a fault that was never applied.
-    if (this.#states[node] !== NEEDED[deed]) return;
-    await this.#real.do(deed, node);
+    if (this.#states[node] !== NEEDED[action]) return;
+    await this.#real.do(action, node);
     this.#catchUp();
-    await this.#simulated.do(deed, node);
-    this.#states[node] = deed === 'kill' ? 'dead' : deed === 'pause' ? 'paused' : 'up';
+    await this.#simulated.do(action, node);
+    this.#states[node] = action === 'kill' ? 'dead' : action === 'pause' ? 'paused' : 'up';
     await this.#shareIds();
   }
 

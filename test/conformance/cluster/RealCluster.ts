@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Argv } from '../Family.ts';
 import { RealNode } from './RealNode.ts';
 import type { Scene } from './Scene.ts';
-import type { Deed, Side } from './Side.ts';
+import type { NodeAction, Side } from './Side.ts';
 
 export class RealCluster implements Side {
   readonly #folder = mkdtempSync(join(tmpdir(), 'slotscope-cluster-'));
@@ -37,12 +37,12 @@ export class RealCluster implements Side {
     return this.#node(node).ask(commands);
   }
 
-  async do(deed: Deed, node: number): Promise<void> {
+  async do(action: NodeAction, node: number): Promise<void> {
     const one = this.#node(node);
-    if (deed === 'pause') return one.signal('SIGSTOP');
-    if (deed === 'resume') return one.signal('SIGCONT');
-    if (deed === 'kill') return one.kill();
-    if (deed === 'renew') one.removeFiles();
+    if (action === 'pause') return one.signal('SIGSTOP');
+    if (action === 'resume') return one.signal('SIGCONT');
+    if (action === 'kill') return one.kill();
+    if (action === 'renew') one.removeFiles();
     return one.start();
   }
 

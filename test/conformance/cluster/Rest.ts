@@ -1,7 +1,7 @@
 /** Decides from repeated polls whether two clusters have converged and agree. */
 import { differenceOf, type Difference } from './Difference.ts';
 import { NODE_TIMEOUT_MS } from './Scene.ts';
-import { isStanding, openMatters } from './openMatters.ts';
+import { isElecting, openMatters } from './openMatters.ts';
 import type { Table } from './Table.ts';
 import { tablesText } from './tablesText.ts';
 
@@ -11,7 +11,7 @@ type Tables = readonly (Table | null)[];
  * How long both clusters must match and stay unchanged if no new disagreement between their nodes
  * is unresolved: almost one heartbeat interval.
  */
-const CALM_MS = 0.4 * NODE_TIMEOUT_MS;
+const STABLE_MS = 0.4 * NODE_TIMEOUT_MS;
 /**
  * How long both clusters must match and stay unchanged while their nodes still disagree: long
  * enough to detect a failure or clear a FAIL flag.
@@ -21,7 +21,7 @@ const OPEN_MS = 2.5 * NODE_TIMEOUT_MS;
  * A difference between the clusters that lasts this long is considered permanent. It is longer than
  * the retry time of a failed election.
  */
-const PATIENCE_MS = 12 * NODE_TIMEOUT_MS;
+const TIMEOUT_MS = 12 * NODE_TIMEOUT_MS;
 /** A cluster that has not converged by this time never will. */
 const RESTLESS_MS = 60 * NODE_TIMEOUT_MS;
 /** A replica that was not elected retries after twice its auth timeout, which is at least 2 s. */
@@ -36,15 +36,15 @@ export class Rest {
    */
   areEpochsRanked = false;
   #stillOpen: ReadonlySet<string> = new Set();
-  #said = '';
+  #lastState = '';
   #beganMs = 0;
-  #saidAtMs = 0;
-  #standingSinceMs: number | null = null;
+  #changedAtMs = 0;
+  #electingSinceMs: number | null = null;
 
   /** Starts a new wait after a step was applied to both clusters. */
   begin(nowMs: number): void {
-    this.#said = '';
-    this.#beganMs = this.#saidAtMs = nowMs;
+    this.#lastState = '';
+    this.#beganMs = this.#changedAtMs = nowMs;
   }
 
   /** Returns `wait` if another poll is needed, and null if the clusters agree. */
@@ -52,24 +52,24 @@ export class Rest {
     this.#watchElections(nowMs, [...real, ...simulated]);
     const a = tablesText(real, this.areEpochsRanked);
     const b = tablesText(simulated, this.areEpochsRanked);
-    if (this.#said !== a + b) this.#saidAtMs = nowMs;
-    this.#said = a + b;
+    if (this.#lastState !== a + b) this.#changedAtMs = nowMs;
+    this.#lastState = a + b;
     const open = openMatters(real);
     const isRestless = nowMs - this.#beganMs >= RESTLESS_MS;
-    if (nowMs - this.#saidAtMs < this.#wantedMs(a === b, open) && !isRestless) return 'wait';
+    if (nowMs - this.#changedAtMs < this.#wantedMs(a === b, open) && !isRestless) return 'wait';
     this.tables = real;
     this.#stillOpen = open;
     return differenceOf(a, b);
   }
 
-  #wantedMs(areAlike: boolean, open: ReadonlySet<string>): number {
-    if (!areAlike) return PATIENCE_MS;
-    return [...open].every((matter) => this.#stillOpen.has(matter)) ? CALM_MS : OPEN_MS;
+  #wantedMs(areEqual: boolean, open: ReadonlySet<string>): number {
+    if (!areEqual) return TIMEOUT_MS;
+    return [...open].every((matter) => this.#stillOpen.has(matter)) ? STABLE_MS : OPEN_MS;
   }
 
   #watchElections(nowMs: number, tables: Tables): void {
-    const isAnyStanding = tables.some((table) => table !== null && isStanding(table));
-    this.#standingSinceMs = isAnyStanding ? (this.#standingSinceMs ?? nowMs) : null;
-    if (nowMs - (this.#standingSinceMs ?? nowMs) > ELECTION_MS) this.areEpochsRanked = true;
+    const isAnyElecting = tables.some((table) => table !== null && isElecting(table));
+    this.#electingSinceMs = isAnyElecting ? (this.#electingSinceMs ?? nowMs) : null;
+    if (nowMs - (this.#electingSinceMs ?? nowMs) > ELECTION_MS) this.areEpochsRanked = true;
   }
 }

@@ -18,7 +18,7 @@ import { ENGINE_VERSION, NO_WORKLOAD, type RunSetup } from '../../../src/protoco
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import type { Argv } from '../Family.ts';
 import type { Scene } from './Scene.ts';
-import type { Deed, Side } from './Side.ts';
+import type { NodeAction, Side } from './Side.ts';
 
 /** The socket number is not open, so replies stay in the client's output buffer. */
 const ASIDE_SOCKET = 99_998;
@@ -72,9 +72,9 @@ export class SimulatedCluster implements Side {
     return Promise.resolve(commands.map((argv) => this.#run(this.#server(node), argv)));
   }
 
-  do(deed: Deed, node: number): Promise<void> {
-    this.#give(inputOf(deed, node));
-    if (deed === 'restart' || deed === 'renew') this.pass(START_MS);
+  do(action: NodeAction, node: number): Promise<void> {
+    this.#give(inputOf(action, node));
+    if (action === 'restart' || action === 'renew') this.pass(START_MS);
     return Promise.resolve();
   }
 
@@ -134,8 +134,8 @@ export class SimulatedCluster implements Side {
   }
 }
 
-function inputOf(deed: Deed, node: number): WorldInput {
-  if (deed === 'restart') return { type: 'node.restart', node, files: 'kept' };
-  if (deed === 'renew') return { type: 'node.restart', node, files: 'lost' };
-  return { type: `node.${deed}`, node };
+function inputOf(action: NodeAction, node: number): WorldInput {
+  if (action === 'restart') return { type: 'node.restart', node, files: 'kept' };
+  if (action === 'renew') return { type: 'node.restart', node, files: 'lost' };
+  return { type: `node.${action}`, node };
 }

@@ -3,7 +3,7 @@ import type { Table } from './Table.ts';
 
 export type State = 'up' | 'dead' | 'paused';
 
-export interface Standing {
+export interface ClusterSnapshot {
   readonly states: readonly State[];
   /** The views of the running nodes. */
   readonly tables: readonly (Table | null)[];

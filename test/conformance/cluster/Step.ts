@@ -5,11 +5,11 @@
  * In a command, `id3`, `former3` and `port3` stand for node 3's ID, its previous ID and its port.
  */
 import type { Argv } from '../Family.ts';
-import type { Deed } from './Side.ts';
+import type { NodeAction } from './Side.ts';
 
 /** `blink` is a pause that is shorter than the node timeout. */
 export type Step =
-  | { readonly kind: 'deed'; readonly deed: Deed | 'blink'; readonly node: number }
+  | { readonly kind: 'deed'; readonly action: NodeAction | 'blink'; readonly node: number }
   | { readonly kind: 'command'; readonly node: number; readonly argv: Argv };
 
 export interface Names {
@@ -18,17 +18,17 @@ export interface Names {
   readonly ids: readonly (readonly string[])[];
 }
 
-const NOBODY_ID = '0'.repeat(40);
+const UNKNOWN_ID = '0'.repeat(40);
 
 export function readStep(text: string, { firstPort, ids }: Names): Step {
   const [first = '', ...words] = text.split(' ');
   if (!first.endsWith(':'))
-    return { kind: 'deed', deed: first as Deed | 'blink', node: Number(words[0]) };
+    return { kind: 'deed', action: first as NodeAction | 'blink', node: Number(words[0]) };
   const argv = words.map((word) => {
     const [, what, node] = /^(id|former|port)(\d+)$/.exec(word) ?? [];
     if (what === undefined) return word;
     if (what === 'port') return String(firstPort + Number(node));
-    return ids[Number(node)]?.at(what === 'id' ? -1 : -2) ?? NOBODY_ID;
+    return ids[Number(node)]?.at(what === 'id' ? -1 : -2) ?? UNKNOWN_ID;
   });
   return { kind: 'command', node: Number(first.slice(0, -1)), argv };
 }

@@ -3,13 +3,13 @@
  * last converged.
  */
 import { myself } from './openMatters.ts';
-import type { Standing } from './Standing.ts';
+import type { ClusterSnapshot } from './Standing.ts';
 import type { Table } from './Table.ts';
 
 /**
  * Returns the running nodes that the given node does not know and can be sent to with CLUSTER MEET.
  */
-export function strangersOf({ tables }: Standing, node: number): number[] {
+export function strangersOf({ tables }: ClusterSnapshot, node: number): number[] {
   const table = tables[node] as Table;
   return [...tables.keys()].filter((at) => {
     const other = tables[at];

@@ -19,17 +19,19 @@ export interface SeedsAsked {
 /** @returns the seeds with a reproducible difference */
 export async function compareSeeds(
   { from, seeds, steps }: SeedsAsked,
-  say: (text: string) => void,
+  print: (text: string) => void,
 ): Promise<number> {
   let differing = 0;
   let taken = 0;
   for (let seed = from; seed < from + seeds; seed++) {
     const outcome = await compareSeed(seed, steps, SHORTEN_MS);
     taken += outcome.steps;
-    for (const once of outcome.unrepeated) say(`differed once, and not again\n${once}\n`);
+    for (const once of outcome.unrepeated) print(`differed once, and not again\n${once}\n`);
     if (outcome.report !== '') differing++;
-    say(outcome.report === '' ? `seed ${seed}: ${outcome.steps} steps, the same` : outcome.report);
+    print(
+      outcome.report === '' ? `seed ${seed}: ${outcome.steps} steps, the same` : outcome.report,
+    );
   }
-  say(`${taken} steps of ${seeds} seeds, ${differing} differences`);
+  print(`${taken} steps of ${seeds} seeds, ${differing} differences`);
   return differing;
 }

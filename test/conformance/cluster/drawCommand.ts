@@ -7,13 +7,13 @@ import type { Draw } from '../Draw.ts';
 import { strangersOf } from './acquaintance.ts';
 import { myself } from './openMatters.ts';
 import type { Scene } from './Scene.ts';
-import type { Standing } from './Standing.ts';
+import type { ClusterSnapshot } from './Standing.ts';
 import type { Table } from './Table.ts';
 
 export interface Moment {
   readonly draw: Draw;
   readonly scene: Scene;
-  readonly standing: Standing;
+  readonly clusterState: ClusterSnapshot;
   /** The node that receives the command. */
   readonly node: number;
 }
@@ -77,43 +77,43 @@ function spoilt(draw: Draw, text: string): string {
     .join(' ');
 }
 
-const peer = ({ draw, standing }: Moment): number => draw.below(standing.states.length);
+const peer = ({ draw, clusterState }: Moment): number => draw.below(clusterState.states.length);
 
 /** Usually picks another node that considers itself a master. */
 function master(moment: Moment): number {
-  const { draw, standing, node } = moment;
-  const masters = [...standing.tables.keys()].filter((at) => {
-    const table = standing.tables[at];
+  const { draw, clusterState, node } = moment;
+  const masters = [...clusterState.tables.keys()].filter((at) => {
+    const table = clusterState.tables[at];
     return at !== node && table && myself(table).flags.includes('master');
   });
   return masters.length > 0 && draw.chance(80) ? draw.pick(masters) : peer(moment);
 }
 
 /** Picks a node that this node does not know, or the node itself if there is none. */
-function stranger({ draw, standing, node }: Moment): number {
-  const strangers = strangersOf(standing, node);
+function stranger({ draw, clusterState, node }: Moment): number {
+  const strangers = strangersOf(clusterState, node);
   return strangers.length > 0 ? draw.pick(strangers) : node;
 }
 
 /** Usually picks a key that the node serves. */
-function key({ draw, scene, standing, node }: Moment): string {
-  const own = rangesOf([myself(standing.tables[node] as Table).slots]);
+function key({ draw, scene, clusterState, node }: Moment): string {
+  const own = rangesOf([myself(clusterState.tables[node] as Table).slots]);
   const served = scene.keys.filter((each) => isIn(own, keySlot(each)));
   return draw.pick(served.length > 0 && draw.chance(70) ? served : scene.keys);
 }
 
 /** Usually picks a slot that the node serves. */
 function slot(moment: Moment): number {
-  const { draw, scene, standing, node } = moment;
-  const own = rangesOf([myself(standing.tables[node] as Table).slots]);
+  const { draw, scene, clusterState, node } = moment;
+  const own = rangesOf([myself(clusterState.tables[node] as Table).slots]);
   return own.length > 0 && draw.chance(70)
     ? draw.between(...draw.pick(own))
     : draw.below(scene.slots);
 }
 
 /** Picks a whole range that the node serves, or a few arbitrary slots. */
-function bound({ draw, scene, standing, node }: Moment): Range {
-  const own = rangesOf([myself(standing.tables[node] as Table).slots]);
+function bound({ draw, scene, clusterState, node }: Moment): Range {
+  const own = rangesOf([myself(clusterState.tables[node] as Table).slots]);
   if (own.length > 0 && draw.chance(50)) return draw.pick(own);
   const from = draw.below(scene.slots);
   return [from, draw.between(from, Math.min(from + scene.slots / 4, scene.slots) - 1)];
@@ -121,8 +121,8 @@ function bound({ draw, scene, standing, node }: Moment): Range {
 
 /** Usually picks unassigned slots, if the node knows of any. */
 function unbound(moment: Moment): Range {
-  const { draw, scene, standing, node } = moment;
-  const { lines } = standing.tables[node] as Table;
+  const { draw, scene, clusterState, node } = moment;
+  const { lines } = clusterState.tables[node] as Table;
   const gaps = gapsBetween(rangesOf(lines.map(({ slots }) => slots)), scene.slots);
   return gaps.length > 0 && draw.chance(85) ? draw.pick(gaps) : bound(moment);
 }

@@ -26,7 +26,7 @@ export function myself({ lines }: Table): Line {
  * Whether a replica sees its master as FAIL, in which case it keeps running elections until it
  * wins.
  */
-export function isStanding(table: Table): boolean {
+export function isElecting(table: Table): boolean {
   const { master } = myself(table);
   const found = table.lines.find(({ id }) => id === master);
   return found !== undefined && found.flags.includes('fail') && found.slots !== '';
@@ -36,10 +36,10 @@ export function isStanding(table: Table): boolean {
 function matterOf(observer: Table, line: Line, subject: Table | undefined): string | null {
   const about = `${myself(observer).id}: ${lineText(line)}`;
   if (subject === undefined)
-    return line.flags.includes('fail') && !isStanding(observer) ? null : about;
-  const [seen, said] = [viewOf(observer, line), viewOf(subject, myself(subject))];
-  const isDoubted = line.flags.some((flag) => /fail|handshake|noaddr/.test(flag));
-  return line.isLinked && !isDoubted && seen === said ? null : `${about} / ${said}`;
+    return line.flags.includes('fail') && !isElecting(observer) ? null : about;
+  const [seen, own] = [viewOf(observer, line), viewOf(subject, myself(subject))];
+  const isFlagged = line.flags.some((flag) => /fail|handshake|noaddr/.test(flag));
+  return line.isLinked && !isFlagged && seen === own ? null : `${about} / ${own}`;
 }
 
 /** The fields of a node's entry on which an observer and the node itself should agree. */

@@ -34,16 +34,16 @@ async function idOf(side: Side, node: number): Promise<string> {
 
 /** Removes colours, waiting time and the arbitrary order of a node's table from the output. */
 async function plain(text: string, side: Side): Promise<string> {
-  let told = stripVTControlCharacters(text)
+  let output = stripVTControlCharacters(text)
     .replaceAll(/^\.+$/gm, '')
     // The empty line after a node's error message must stay with that message when lines are
     // reordered.
     .replaceAll(/^(127\.0\.0\.1:\d+: .*)\n\n/gm, '$1 and an empty line\n');
   for (let node = 0; node < NODES; node++) {
     const id = await idOf(side, node);
-    told = told.replaceAll(id, `<${node}>`).replaceAll(id.slice(0, 8), `<${node}>`);
+    output = output.replaceAll(id, `<${node}>`).replaceAll(id.slice(0, 8), `<${node}>`);
   }
-  const blocks = told.split(/\n(?! {3})/);
+  const blocks = output.split(/\n(?! {3})/);
   const isMember = (block = ''): boolean => /^([MS]: |127\.0\.0\.1:\d+:? )/.test(block);
   for (let from = 0; from < blocks.length; from++) {
     let to = from;

@@ -37,11 +37,11 @@ export type NextStep = (pair: Pair, taken: number) => string | null;
 
 /** Follows `given` and then generates the remaining steps. */
 export function drawnSteps(seed: number, count: number, given: readonly string[] = []): NextStep {
-  return ({ standing }, taken) => {
+  return ({ clusterState }, taken) => {
     if (taken >= count) return null;
     // Each step has its own random stream, so changing one step does not change the random choices
     // of the others.
-    return given[taken] ?? drawStep(new Draw(seed * 1_000 + taken), sceneOf(seed), standing);
+    return given[taken] ?? drawStep(new Draw(seed * 1_000 + taken), sceneOf(seed), clusterState);
   };
 }
 

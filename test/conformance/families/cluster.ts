@@ -5,7 +5,7 @@
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Rule } from '../Family.ts';
 
-const NOBODY = '0123456789abcdef0123456789abcdef01234567';
+const UNKNOWN_ID = '0123456789abcdef0123456789abcdef01234567';
 
 function slot(draw: Draw): string {
   return draw.chance(70) ? String(draw.below(16_384)) : draw.integer(-2, 16_400);
@@ -19,7 +19,7 @@ function question(draw: Draw): Argv {
     ],
     () => ['COUNTKEYSINSLOT', slot(draw)],
     () => ['GETKEYSINSLOT', slot(draw), draw.integer(-1, 5)],
-    () => ['COUNT-FAILURE-REPORTS', draw.pick([NOBODY, 'x', ''])],
+    () => ['COUNT-FAILURE-REPORTS', draw.pick([UNKNOWN_ID, 'x', ''])],
     () => ['HELP'],
     () => ['MYID'],
     () => ['INFO'],
@@ -44,11 +44,11 @@ function order(draw: Draw): Argv {
     () => ['DELSLOTS', draw.pick(['9000', 'x', '-1', '16384'])],
     () => ['DELSLOTSRANGE', draw.pick(['9000', 'x']), draw.pick(['9001', '8999', '-1'])],
     () => ['SETSLOT', draw.pick(['x', '-1', '16384']), 'STABLE'],
-    () => ['SETSLOT', slot(draw), 'NODE', NOBODY],
+    () => ['SETSLOT', slot(draw), 'NODE', UNKNOWN_ID],
     () => ['SETSLOT', '1', draw.pick(['FOO', 'NODE', ''])],
-    () => ['REPLICATE', draw.pick([NOBODY, 'x'])],
-    () => ['FORGET', draw.pick([NOBODY, 'x'])],
-    () => [draw.pick(['REPLICAS', 'SLAVES']), NOBODY],
+    () => ['REPLICATE', draw.pick([UNKNOWN_ID, 'x'])],
+    () => ['FORGET', draw.pick([UNKNOWN_ID, 'x'])],
+    () => [draw.pick(['REPLICAS', 'SLAVES']), UNKNOWN_ID],
     () => ['MEET', draw.pick(['x', '127.0.0.1']), draw.pick(['x', '0', '-1', '65536'])],
     () => ['MEET', '127.0.0.1'],
     () => ['FAILOVER', draw.pick(['FOO', 'FORCE', 'TAKEOVER'])],

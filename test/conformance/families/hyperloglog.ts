@@ -20,7 +20,7 @@ function elements(draw: Draw): string[] {
 const HEADER = 'HYLL\x01\0\0\0\0\0\0\0\0\0\0\x80';
 
 /** Strings that are not valid HyperLogLogs, some with a valid header. */
-const STRANGE = [
+const MALFORMED = [
   '',
   'HYLL',
   HEADER,
@@ -57,7 +57,7 @@ function one(draw: Draw): Argv {
       name,
       ...extra(draw),
     ],
-    () => (draw.chance(35) ? ['SET', name, draw.pick(STRANGE)] : ['DEL', name]),
+    () => (draw.chance(35) ? ['SET', name, draw.pick(MALFORMED)] : ['DEL', name]),
     // Only the header is modified. A truncated opcode would make Redis read and write past the end
     // of the string.
     () => ['SETRANGE', name, String(draw.between(0, 15)), draw.pick(['\0', '\x01', 'H', '\x80'])],

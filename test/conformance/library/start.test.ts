@@ -26,8 +26,8 @@ test('Sentinels know all instances and the password from the start', async () =>
   const world = await kept(startSentinel({ password: 'pä ss', failoverTimeoutMs: 9_000 }));
 
   for (const sentinel of world.sentinels) {
-    const told = String(await plainClient(sentinel).call('SENTINEL', 'MASTER', world.name));
-    expect(told).toContain('num-slaves,2,num-other-sentinels,2,quorum,2,failover-timeout,9000');
+    const reply = String(await plainClient(sentinel).call('SENTINEL', 'MASTER', world.name));
+    expect(reply).toContain('num-slaves,2,num-other-sentinels,2,quorum,2,failover-timeout,9000');
   }
   expect(await plainClient(await world.master(), { password: 'pä ss' }).wait(2, 0)).toBe(2);
 });
@@ -47,7 +47,7 @@ test('ports that are in use are skipped', async () => {
     if (tried.push(port) === 1) await occupy(port);
     const parsed = parseOptions(['--mode=standalone', `--port=${port}`]);
     if (parsed.kind !== 'options') throw new Error(parsed.kind);
-    return OpenBridge.open(parsed.options, { say: () => {}, isGuest: true });
+    return OpenBridge.open(parsed.options, { log: () => {}, isInTestProcess: true });
   });
   world.close();
   block.close();

@@ -11,10 +11,10 @@ test('ten failovers of a cluster lose nothing that had settled', async () => {
     await redis.incr('order');
     await world.settled();
     const old = await world.ownerOf('order');
-    const [heir] = await world.replicasOf(old);
+    const [successor] = await world.replicasOf(old);
     await world.kill(old);
     await world.advance(5_000);
-    expect(await world.ownerOf('order')).toEqual(heir);
+    expect(await world.ownerOf('order')).toEqual(successor);
     expect(await redis.get('order')).toBe(String(round));
     await world.restart(old);
   }
@@ -80,16 +80,16 @@ test('fast-forwarding advances the clock and expires keys, and connections stay 
 test('a client receives events during a fast-forward in order, and can react to them', async () => {
   const world = await kept(startServer({ config: { 'notify-keyspace-events': 'Ex' } }));
   const [redis, listener] = [plainClient(world), plainClient(world)];
-  const heard: string[] = [];
+  const received: string[] = [];
   listener.on('message', (_channel: string, key: string) => {
-    if (heard.push(key) === 1) void redis.set('second', '', 'EX', 100);
+    if (received.push(key) === 1) void redis.set('second', '', 'EX', 100);
   });
   await listener.subscribe('__keyevent@0__:expired');
   await redis.multi().set('third', '', 'EX', 900).set('first', '', 'EX', 300).exec();
 
   await world.advance(1_000_000);
 
-  expect(heard).toEqual(['first', 'second', 'third']);
+  expect(received).toEqual(['first', 'second', 'third']);
 });
 
 test('a client that writes continuously does not delay a failover, and every lost write is reported', async () => {

@@ -4,7 +4,7 @@
  * with `waiting` queued behind it. Then `delayed` and `last` are added.
  */
 import { expect, vi } from 'vitest';
-import { PATIENCE, type Site } from './Program.ts';
+import { POLLING, type Site } from './Program.ts';
 
 export interface JobQueue {
   /** @param delayMs the delay before the job may run, or 0 for none */
@@ -22,7 +22,7 @@ const DELAY_MS = 100;
 
 export const WORKED = ['first', 'flaky', 'flaky', 'held', 'waiting', 'delayed', 'last'];
 
-export class Desk {
+export class WorkerScript {
   readonly #worked: string[] = [];
   #letGo: () => void = () => {};
   readonly #isLetGo = new Promise<void>((resolve) => {
@@ -40,11 +40,11 @@ export class Desk {
   /** @returns the jobs in the order in which they were begun */
   async run(masterDies: Site['masterDies'], queue: JobQueue): Promise<readonly string[]> {
     const done = (count: number): Promise<void> =>
-      vi.waitFor(async () => expect(await queue.countDone()).toBe(count), PATIENCE);
+      vi.waitFor(async () => expect(await queue.countDone()).toBe(count), POLLING);
     for (const job of ['first', 'flaky']) await queue.add(job, 0);
     await done(2);
     for (const job of ['held', 'waiting']) await queue.add(job, 0);
-    await vi.waitUntil(() => this.#worked.includes('held'), PATIENCE);
+    await vi.waitUntil(() => this.#worked.includes('held'), POLLING);
     await masterDies();
     this.#letGo();
     await done(4);

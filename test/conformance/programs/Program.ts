@@ -6,7 +6,7 @@ export type Client = Redis | Cluster;
 /** A hash tag for every key, which puts all keys on the first master of a Cluster (slot 3300). */
 export const TAG = '{b}';
 
-export const PATIENCE = { timeout: 90_000, interval: 50 };
+export const POLLING = { timeout: 90_000, interval: 50 };
 
 /** A program's interface to the servers, which may be real or simulated. */
 export interface Site {
@@ -30,7 +30,7 @@ export interface Program {
 }
 
 /** Maps a promise to `granted` if it resolves and to `refused` if it rejects. */
-export function fate(promise: Promise<unknown>): Promise<'granted' | 'refused'> {
+export function outcomeOf(promise: Promise<unknown>): Promise<'granted' | 'refused'> {
   return promise.then(
     () => 'granted',
     () => 'refused',

@@ -9,7 +9,7 @@ import { runProgram } from '../bridge/runProgram.ts';
 import { freePorts } from '../cluster/freePorts.ts';
 import { realDeployment, simulatedDeployment } from '../sentinel/Deployment.ts';
 import { RealProcess } from '../sentinel/RealProcess.ts';
-import { PATIENCE, type Client, type Site } from './Program.ts';
+import { POLLING, type Client, type Site } from './Program.ts';
 
 export type Side = 'real' | 'simulated';
 
@@ -32,7 +32,7 @@ export async function askAt(port: number, line: string): Promise<string> {
 }
 
 /** A master, two replicas and three Sentinels that know them and each other. */
-export async function watchedServers(side: Side): Promise<Servers> {
+export async function sentinelServers(side: Side): Promise<Servers> {
   const deployment = await (side === 'real' ? realDeployment() : simulatedDeployment());
   const { firstPort } = deployment;
   const sentinels = [3, 4, 5].map((node) => ({ host: HOST, port: firstPort + node }));
@@ -42,7 +42,7 @@ export async function watchedServers(side: Side): Promise<Servers> {
     await askAt(port, 'SENTINEL SET mymaster failover-timeout 8000');
     await vi.waitFor(
       async () => expect(await askAt(port, 'INFO sentinel')).toContain('slaves=2,sentinels=3'),
-      PATIENCE,
+      POLLING,
     );
   }
   return {
@@ -61,10 +61,10 @@ export async function clusterServers(side: Side): Promise<Servers> {
   for (const { port } of nodes) {
     const replicas = async (): Promise<unknown> =>
       (await askAt(port, 'CLUSTER NODES')).match(/slave/g);
-    await vi.waitFor(async () => expect(await replicas()).toHaveLength(3), PATIENCE);
+    await vi.waitFor(async () => expect(await replicas()).toHaveLength(3), POLLING);
     await vi.waitFor(
       async () => expect(await askAt(port, 'CLUSTER INFO')).toContain('cluster_state:ok'),
-      PATIENCE,
+      POLLING,
     );
   }
   // By default ioredis gives up on a command after 16 attempts, which is less time than a failover

@@ -8,8 +8,8 @@ import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import BeeQueue from 'bee-queue';
 import type { Redis } from 'ioredis';
 import { expect, vi } from 'vitest';
-import { Desk, ignore, STALL_MS, WORKED } from './Desk.ts';
-import { PATIENCE, type Program, type Site } from './Program.ts';
+import { WorkerScript, ignore, STALL_MS, WORKED } from './Desk.ts';
+import { POLLING, type Program, type Site } from './Program.ts';
 
 const HOST = '127.0.0.1';
 
@@ -31,27 +31,27 @@ export const beeQueue: Program = {
   name: 'bee-queue',
   needsSentinels: true,
   async run(site) {
-    const desk = new Desk();
+    const script = new WorkerScript();
     const proxy = await proxyTo(site.connect() as Redis);
     const redis = { host: HOST, port: (proxy.address() as AddressInfo).port };
     const settings = { redis, activateDelayedJobs: true, stallInterval: STALL_MS };
     const queue = new BeeQueue<string>('mail', settings);
     queue.on('error', ignore);
-    queue.process(({ data }) => desk.work(data));
+    queue.process(({ data }) => script.work(data));
     const add = (job: string, delayMs: number): Promise<unknown> => {
       const made = queue.createJob(job).retries(1);
       return (delayMs > 0 ? made.delayUntil(Date.now() + delayMs) : made).save();
     };
     const masterDies: Site['masterDies'] = async () => {
       await site.masterDies();
-      await vi.waitFor(() => expect(add('refused', 0)).rejects.toThrow('NOSCRIPT'), PATIENCE);
+      await vi.waitFor(() => expect(add('refused', 0)).rejects.toThrow('NOSCRIPT'), POLLING);
       const another = new BeeQueue('other', { redis, isWorker: false, getEvents: false });
       another.on('error', ignore);
       await another.ready();
       await another.close();
     };
     const countDone = async (): Promise<number> => (await queue.checkHealth()).succeeded;
-    const worked = await desk.run(masterDies, { add, countDone });
+    const worked = await script.run(masterDies, { add, countDone });
     await queue.close();
     proxy.close();
     return worked;

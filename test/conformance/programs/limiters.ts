@@ -5,7 +5,7 @@
 import type { Options } from 'express-rate-limit';
 import { RedisStore, type RedisReply } from 'rate-limit-redis';
 import { RateLimiterRedis } from 'rate-limiter-flexible';
-import { fate, TAG, type Program } from './Program.ts';
+import { outcomeOf, TAG, type Program } from './Program.ts';
 
 const WINDOW_S = 600;
 
@@ -17,7 +17,12 @@ export const rateLimiterFlexible: Program = {
     const left = async (): Promise<number> => (await limiter.consume('ann')).remainingPoints;
     const before = [await left(), await left()];
     await site.masterDies();
-    return [...before, await left(), await fate(left()), await fate(limiter.consume('bob'))];
+    return [
+      ...before,
+      await left(),
+      await outcomeOf(left()),
+      await outcomeOf(limiter.consume('bob')),
+    ];
   },
   expected: [2, 1, 0, 'refused', 'granted'],
 };

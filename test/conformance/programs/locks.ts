@@ -4,7 +4,7 @@
  */
 import { Mutex, Semaphore } from 'redis-semaphore';
 import Redlock from 'redlock';
-import { fate, TAG, type Program } from './Program.ts';
+import { outcomeOf, TAG, type Program } from './Program.ts';
 
 /** The lock duration, which is longer than any test. */
 const HELD_MS = 600_000;
@@ -16,11 +16,11 @@ export const redlock: Program = {
     const ann = new Redlock([site.connect()], { retryCount: 0 });
     const bob = new Redlock([site.connect()], { retryCount: 0 });
     const lock = await ann.lock(key, HELD_MS);
-    const before = await fate(bob.lock(key, HELD_MS));
+    const before = await outcomeOf(bob.lock(key, HELD_MS));
     await site.masterDies();
-    const after = await fate(bob.lock(key, HELD_MS));
+    const after = await outcomeOf(bob.lock(key, HELD_MS));
     await (await lock.extend(HELD_MS)).unlock();
-    return [before, after, await fate(bob.lock(key, HELD_MS))];
+    return [before, after, await outcomeOf(bob.lock(key, HELD_MS))];
   },
   expected: ['refused', 'refused', 'granted'],
 };

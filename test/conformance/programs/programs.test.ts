@@ -11,7 +11,7 @@ import { rateLimiterFlexible, rateLimitRedis } from './limiters.ts';
 import { redisSemaphore, redlock } from './locks.ts';
 import { TAG, type Client, type Program } from './Program.ts';
 import { bull, bullmq, nodeResque } from './queues.ts';
-import { clusterServers, watchedServers, type Servers } from './Servers.ts';
+import { clusterServers, sentinelServers, type Servers } from './Servers.ts';
 import { socketIo } from './socketIo.ts';
 
 const PROGRAMS: readonly Program[] = [
@@ -73,8 +73,8 @@ function runAll(
 ignoreUnawaitedCommands();
 
 describe.each([
-  ['real', 'Sentinels', watchedServers, PROGRAMS],
-  ['simulated', 'Sentinels', watchedServers, PROGRAMS],
+  ['real', 'Sentinels', sentinelServers, PROGRAMS],
+  ['simulated', 'Sentinels', sentinelServers, PROGRAMS],
   ['real', 'Cluster', clusterServers, IN_CLUSTERS],
   ['simulated', 'Cluster', clusterServers, IN_CLUSTERS],
 ] as const)('%s servers with %s', (side, _mode, start, programs) => {

@@ -6,13 +6,13 @@ import Bull from 'bull';
 import * as BullMq from 'bullmq';
 import * as Resque from 'node-resque';
 import { expect, vi } from 'vitest';
-import { Desk, ignore, STALL_MS, WORKED } from './Desk.ts';
-import { PATIENCE, TAG, type Program } from './Program.ts';
+import { WorkerScript, ignore, STALL_MS, WORKED } from './Desk.ts';
+import { POLLING, TAG, type Program } from './Program.ts';
 
 export const bull: Program = {
   name: 'bull',
   async run(site) {
-    const desk = new Desk();
+    const script = new WorkerScript();
     const queue = new Bull<{ job: string }>('mail', {
       prefix: `${TAG}bull`,
       // Bull needs RESP2, and its types refer to its own copy of ioredis.
@@ -21,8 +21,8 @@ export const bull: Program = {
     });
     queue.on('error', ignore);
     // Bull reports a failed worker loop twice: as an error event, and by rejecting this promise.
-    queue.process(({ data }) => desk.work(data.job)).catch(ignore);
-    const worked = await desk.run(site.masterDies, {
+    queue.process(({ data }) => script.work(data.job)).catch(ignore);
+    const worked = await script.run(site.masterDies, {
       add: (job, delay) => queue.add({ job }, { attempts: 2, delay }),
       countDone: () => queue.getCompletedCount(),
     });
@@ -36,9 +36,9 @@ export const nodeResque: Program = {
   name: 'node-resque',
   needsSentinels: true,
   async run(site) {
-    const desk = new Desk();
+    const script = new WorkerScript();
     const connection = { redis: site.connect() as never };
-    const jobs = { mail: { perform: (job: string) => desk.work(job) } };
+    const jobs = { mail: { perform: (job: string) => script.work(job) } };
     const queue = new Resque.Queue({ connection }, jobs);
     const worker = new Resque.Worker({ connection, queues: ['mail'], timeout: 50 }, jobs);
     const scheduler = new Resque.Scheduler({ connection, timeout: 50 });
@@ -47,7 +47,7 @@ export const nodeResque: Program = {
       await part.connect();
     }
     await Promise.all([worker.start(), scheduler.start()]);
-    const worked = await desk.run(site.masterDies, {
+    const worked = await script.run(site.masterDies, {
       add: (job, delayMs) =>
         delayMs > 0
           ? queue.enqueueIn(delayMs, 'mail', 'mail', [job])
@@ -68,22 +68,22 @@ export const nodeResque: Program = {
 export const bullmq: Program = {
   name: 'bullmq',
   async run(site) {
-    const desk = new Desk();
+    const script = new WorkerScript();
     const options = () => ({ connection: site.connect(), prefix: `${TAG}bullmq` });
     const queue = new BullMq.Queue('mail', options());
     const events = new BullMq.QueueEvents('mail', { ...options(), lastEventId: '0' });
-    const patient = { ...options(), lockDuration: STALL_MS };
-    const worker = new BullMq.Worker('mail', ({ name }) => desk.work(name), patient);
-    const told: unknown[] = [];
-    events.on('completed', ({ returnvalue }) => told.push(returnvalue));
+    const workerOptions = { ...options(), lockDuration: STALL_MS };
+    const worker = new BullMq.Worker('mail', ({ name }) => script.work(name), workerOptions);
+    const completed: unknown[] = [];
+    events.on('completed', ({ returnvalue }) => completed.push(returnvalue));
     for (const part of [queue, events, worker]) (part as BullMq.Queue).on('error', ignore);
-    const worked = await desk.run(site.masterDies, {
+    const worked = await script.run(site.masterDies, {
       add: (job, delay) => queue.add(job, {}, { attempts: 2, delay }),
       countDone: () => queue.getCompletedCount(),
     });
-    await vi.waitFor(() => expect(told).toContain('last is done'), PATIENCE);
+    await vi.waitFor(() => expect(completed).toContain('last is done'), POLLING);
     await Promise.all([worker.close(), events.close(), queue.close()]);
-    return { worked, told };
+    return { worked, told: completed };
   },
   expected: { worked: WORKED, told: [...new Set(WORKED)].map((job) => `${job} is done`) },
 };

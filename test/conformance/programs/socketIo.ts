@@ -9,7 +9,7 @@ import { createAdapter } from '@socket.io/redis-streams-adapter';
 import { Server } from 'socket.io';
 import { io } from 'socket.io-client';
 import { expect, vi } from 'vitest';
-import { PATIENCE, TAG, type Program, type Site } from './Program.ts';
+import { POLLING, TAG, type Program, type Site } from './Program.ts';
 
 async function serve(site: Site): Promise<{ server: Server; port: number }> {
   const http = createServer();
@@ -24,24 +24,24 @@ export const socketIo: Program = {
   async run(site) {
     const [one, other] = [await serve(site), await serve(site)];
     const visitor = io(`http://127.0.0.1:${other.port}`, { transports: ['websocket'] });
-    const heard: string[] = [];
-    visitor.on('news', (text: string) => heard.push(text));
-    const tell = async (text: string): Promise<void> => {
+    const received: string[] = [];
+    visitor.on('news', (text: string) => received.push(text));
+    const broadcast = async (text: string): Promise<void> => {
       one.server.emit('news', text);
-      await vi.waitFor(() => expect(heard).toContain(text), PATIENCE);
+      await vi.waitFor(() => expect(received).toContain(text), POLLING);
     };
     // The other server misses broadcasts sent before it starts reading.
     await vi.waitFor(
-      () => expect(one.server.emit('news', 'hello') && heard).toContain('hello'),
-      PATIENCE,
+      () => expect(one.server.emit('news', 'hello') && received).toContain('hello'),
+      POLLING,
     );
-    await tell('before');
+    await broadcast('before');
     await site.masterDies();
-    await tell('meanwhile');
-    await tell('after');
+    await broadcast('meanwhile');
+    await broadcast('after');
     visitor.close();
     await Promise.all([one.server.close(), other.server.close()]);
-    return heard.filter((text) => text !== 'hello');
+    return received.filter((text) => text !== 'hello');
   },
   expected: ['before', 'meanwhile', 'after'],
 };

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort, RealClient } from '../RealServer.ts';
-import { PATIENCE_MS, type Tree } from './Tree.ts';
+import { TIMEOUT_MS, type Tree } from './Tree.ts';
 
 export class RealTree implements Tree {
   readonly ports: number[] = [];
@@ -65,7 +65,7 @@ export class RealTree implements Tree {
       ([reply = '']) => reply,
       () => '',
     );
-    const reply = await Promise.race([answer, this.rest(PATIENCE_MS).then(() => '')]);
+    const reply = await Promise.race([answer, this.rest(TIMEOUT_MS).then(() => '')]);
     client.close();
     return reply;
   }

@@ -1,6 +1,6 @@
 import { encodeReply } from '../../../src/engine/server/encodeReply.ts';
 import { Servers } from '../../support/replicationPair.ts';
-import { PATIENCE_MS, type Tree } from './Tree.ts';
+import { TIMEOUT_MS, type Tree } from './Tree.ts';
 
 export class SimulatedTree implements Tree {
   readonly ports: number[];
@@ -24,7 +24,7 @@ export class SimulatedTree implements Tree {
     const talker = this.#servers.dial(index);
     this.#servers.post(talker, line);
     const isDone = (): boolean => talker.replies.length > 0 || talker.isClosed;
-    for (let ms = 0; ms < PATIENCE_MS && !isDone(); ms++) this.#servers.run(1);
+    for (let ms = 0; ms < TIMEOUT_MS && !isDone(); ms++) this.#servers.run(1);
     const [reply] = talker.replies;
     if (!talker.isClosed) this.#servers.hangUp(talker);
     return reply === undefined ? '' : encodeReply(reply, 2);

@@ -1,5 +1,5 @@
 /** A command that has no reply after this time is assumed to be waiting for a paused master. */
-export const PATIENCE_MS = 500;
+export const TIMEOUT_MS = 500;
 
 /** Servers that replicate each other, real or simulated. */
 export interface Tree {
@@ -25,7 +25,7 @@ const SHOWN = (
  * Each server's replication state, one line each. IDs are replaced by letters in order of
  * appearance.
  */
-export async function standing(tree: Tree, alive: readonly boolean[]): Promise<string[]> {
+export async function replicationStates(tree: Tree, alive: readonly boolean[]): Promise<string[]> {
   const letters = new Map([['0'.repeat(40), '-']]);
   const lines: string[] = [];
   for (const [index, isAlive] of alive.entries()) {

@@ -113,16 +113,17 @@ const SCRIPTS: Readonly<Record<string, string>> = {
 };
 
 async function play(tree: Tree, script: string): Promise<string[]> {
-  const said: string[] = [];
+  const replies: string[] = [];
   for (const line of script.split('\n').map((each) => each.trim())) {
     const [word = '', ...rest] = line.split(' ');
     const words = rest.join(' ').replaceAll(/@(\d)/g, (_, node) => tree.addressOf(Number(node)));
     if (word === 'rest') await tree.rest(Number(words));
     else if (word === 'kill') await tree.kill(Number(words));
     else if (word === 'start') await tree.start(Number(words));
-    else said.push(`${line}: ${JSON.stringify(await tree.ask(Number.parseInt(word, 10), words))}`);
+    else
+      replies.push(`${line}: ${JSON.stringify(await tree.ask(Number.parseInt(word, 10), words))}`);
   }
-  return said;
+  return replies;
 }
 
 test.each(Object.entries(SCRIPTS))('%s', { timeout: 60_000 }, async (_name, script) => {

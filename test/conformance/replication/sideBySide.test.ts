@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { Draw } from '../Draw.ts';
 import { RealTree } from './RealTree.ts';
 import { SimulatedTree } from './SimulatedTree.ts';
-import { standing, type Tree } from './Tree.ts';
+import { replicationStates, type Tree } from './Tree.ts';
 
 const COUNT = 4;
 const STEPS = 25;
@@ -28,7 +28,7 @@ type Step = (tree: Tree) => Promise<string>;
 function drawStep(draw: Draw, alive: boolean[], masters: (number | null)[]): [string, Step] {
   const at = draw.below(COUNT);
   const other = (at + 1 + draw.below(COUNT - 1)) % COUNT;
-  const say = (line: (tree: Tree) => string): Step => {
+  const send = (line: (tree: Tree) => string): Step => {
     return async (tree) => (await tree.ask(at, line(tree))).split(/\r| \(/)[0] ?? '';
   };
   if (alive[at] !== true) {
@@ -38,17 +38,17 @@ function drawStep(draw: Draw, alive: boolean[], masters: (number | null)[]): [st
   }
   const kind = draw.below(10);
   const key = `k${draw.below(5)}`;
-  if (kind < 3) return [`write ${at}`, say(() => `SET ${key} ${'x'.repeat(kind * 9)}`)];
+  if (kind < 3) return [`write ${at}`, send(() => `SET ${key} ${'x'.repeat(kind * 9)}`)];
   if (kind < 6) {
     const isCircle = (from: number | null): boolean =>
       from !== null && (from === at || isCircle(masters[from] ?? null));
-    if (isCircle(other)) return [`write ${at}`, say(() => 'SET circle 1')];
+    if (isCircle(other)) return [`write ${at}`, send(() => 'SET circle 1')];
     masters[at] = other;
-    return [`follow ${at} ${other}`, say((tree) => `REPLICAOF ${tree.addressOf(other)}`)];
+    return [`follow ${at} ${other}`, send((tree) => `REPLICAOF ${tree.addressOf(other)}`)];
   }
   if (kind === 6) {
     masters[at] = null;
-    return [`promote ${at}`, say(() => 'REPLICAOF NO ONE')];
+    return [`promote ${at}`, send(() => 'REPLICAOF NO ONE')];
   }
   if (kind < 9) {
     const replica = masters.findIndex((master, one) => master === at && alive[one] === true);
@@ -59,12 +59,12 @@ function drawStep(draw: Draw, alive: boolean[], masters: (number | null)[]): [st
     }
     return [
       `failover ${at} ${to}`,
-      say((tree) => `FAILOVER TO ${tree.addressOf(to)} TIMEOUT 1500`),
+      send((tree) => `FAILOVER TO ${tree.addressOf(to)} TIMEOUT 1500`),
     ];
   }
   alive[at] = false;
   masters[at] = null;
-  if (draw.chance(50)) return [`shutdown ${at}`, say(() => 'SHUTDOWN NOW')];
+  if (draw.chance(50)) return [`shutdown ${at}`, send(() => 'SHUTDOWN NOW')];
   return [`kill ${at}`, async (tree) => (await tree.kill(at), '')];
 }
 
@@ -87,13 +87,13 @@ function drawSteps(seed: number): NamedStep[] {
 
 /** Returns each step's reply, followed by the servers' state. */
 async function play(tree: Tree, steps: readonly NamedStep[]): Promise<string[][]> {
-  const said: string[][] = [];
+  const replies: string[][] = [];
   for (const { take, alive } of steps) {
     const reply = await take(tree);
     await tree.rest(REST_MS);
-    said.push([reply, ...(await standing(tree, alive))]);
+    replies.push([reply, ...(await replicationStates(tree, alive))]);
   }
-  return said;
+  return replies;
 }
 
 async function playReal(seed: number): Promise<string[][]> {
@@ -111,7 +111,9 @@ test('real and simulated trees agree after each step', { timeout: 300_000 }, asy
   for (const [at, seed] of seeds.entries()) {
     const steps = drawSteps(seed);
     const simulated = await play(new SimulatedTree(seed, COUNT, CONFIG), steps);
-    const first = simulated.findIndex((said, step) => said.join() !== real[at]?.[step]?.join());
+    const first = simulated.findIndex(
+      (replies, step) => replies.join() !== real[at]?.[step]?.join(),
+    );
     const script = steps.slice(0, first + 1).map(({ name }) => name);
     expect.soft(simulated[first], `seed ${seed}: ${script.join(', ')}`).toEqual(real[at]?.[first]);
   }

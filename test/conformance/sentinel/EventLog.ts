@@ -16,7 +16,7 @@ export class EventLog {
   }
 
   /** Every message received, starting with the subscription confirmation. */
-  heard(): readonly string[] {
+  received(): readonly string[] {
     return messagesIn(this.#bytes);
   }
 

@@ -26,15 +26,15 @@ export class RealProcess {
     const process = spawn('redis-server', this.#args, { stdio: ['ignore', 'pipe', 'pipe'] });
     this.#process = process;
     return new Promise((resolve, reject) => {
-      let said = '';
+      let output = '';
       const listen = (data: Buffer): void => {
-        said += data.toString();
-        if (/Ready to accept connections|Sentinel ID is/.test(said)) resolve();
+        output += data.toString();
+        if (/Ready to accept connections|Sentinel ID is/.test(output)) resolve();
       };
       process.once('error', reject);
       process.stdout.on('data', listen);
       process.stderr.on('data', listen);
-      process.once('close', () => reject(new Error(said)));
+      process.once('close', () => reject(new Error(output)));
     });
   }
 

@@ -14,7 +14,7 @@ export interface SentinelSeeds {
 /** @returns the number of seeds that produced a difference */
 export async function compareSentinelSeeds(
   { from, seeds, commands }: SentinelSeeds,
-  say: (text: string) => void,
+  print: (text: string) => void,
 ): Promise<number> {
   let differing = 0;
   let sent = 0;
@@ -23,8 +23,8 @@ export async function compareSentinelSeeds(
     sent += outcome.commands;
     if (outcome.difference === '') continue;
     differing++;
-    say(`seed ${seed}\n${outcome.difference}\n`);
+    print(`seed ${seed}\n${outcome.difference}\n`);
   }
-  say(`${sent} commands, ${differing} differences`);
+  print(`${sent} commands, ${differing} differences`);
   return differing;
 }

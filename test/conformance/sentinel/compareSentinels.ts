@@ -20,13 +20,13 @@ export interface SentinelOutcome {
 
 const BATCH = 20;
 /** Timers run ten times a second, so a difference that remains after this time is permanent. */
-const PATIENCE_MS = 3_000;
+const TIMEOUT_MS = 3_000;
 const LOOK_MS = 50;
 /**
  * The Sentinel timer runs at least every 100 ms, so a failover that finds no replica has ended
  * after this time.
  */
-const CALM_MS = 600;
+const STABLE_MS = 600;
 
 /**
  * Raises two limits, so that a busy machine does not trigger TILT mode and no election times out
@@ -83,7 +83,7 @@ class Run {
   readonly #draw: Draw;
   readonly #hello: Argv;
   #history: Argv[] = [];
-  #told = '';
+  #lastSummary = '';
   #done = 0;
   /** The real time up to which virtual time has been advanced. */
   #followedMs = performance.now();
@@ -127,7 +127,7 @@ class Run {
     const set = ['SENTINEL', 'SET', master, 'quorum', draw.pick(['1', '2'])];
     return (
       (await this.#runBatch([[...set, 'down-after-milliseconds', '1']])) ||
-      (await this.#rest(CALM_MS)) ||
+      (await this.#rest(STABLE_MS)) ||
       (await this.#runBatch(draw.many(BATCH, BATCH, () => drawQuestion(draw)))) ||
       (await this.#runBatch([
         [...set, 'down-after-milliseconds', '3600000'],
@@ -135,7 +135,7 @@ class Run {
         // next tick.
         ['SENTINEL', 'RESET', master],
       ])) ||
-      (await this.#rest(CALM_MS))
+      (await this.#rest(STABLE_MS))
     );
   }
 
@@ -153,17 +153,17 @@ class Run {
   }
 
   /**
-   * Polls both Sentinels until they agree and have been stable for `calmMs`, or until the timeout.
+   * Polls both Sentinels until they agree and have been stable for `stableMs`, or until the timeout.
    */
-  async #rest(calmMs: number): Promise<string> {
-    const endMs = performance.now() + PATIENCE_MS;
-    let [said, sinceMs] = ['', 0];
+  async #rest(stableMs: number): Promise<string> {
+    const endMs = performance.now() + TIMEOUT_MS;
+    let [state, sinceMs] = ['', 0];
     for (;;) {
       const real = await this.#realState();
       this.#follow();
       const simulated = this.#simulatedState();
-      if (real !== said) [said, sinceMs] = [real, performance.now()];
-      if (real === simulated && performance.now() - sinceMs >= calmMs) return '';
+      if (real !== state) [state, sinceMs] = [real, performance.now()];
+      if (real === simulated && performance.now() - sinceMs >= stableMs) return '';
       if (performance.now() > endMs) return this.#report(real, simulated);
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
     }
@@ -177,18 +177,18 @@ class Run {
     return [
       ...lines,
       ...memoryIn(this.#sentinel.directives()),
-      ...this.#events.heard().toSorted(),
+      ...this.#events.received().toSorted(),
     ].join('\n');
   }
 
   #simulatedState(): string {
     const ask = (argv: Argv): string => this.#simulated.run(argv);
     const lines = questions(ask(['ROLE'])).map((argv) => comparable(argv, ask(argv)));
-    this.#told += this.#simulated.takeOf(0);
+    this.#lastSummary += this.#simulated.takeOf(0);
     return [
       ...lines,
       ...memoryIn(this.#simulated.directives()),
-      ...messagesIn(this.#told).toSorted(),
+      ...messagesIn(this.#lastSummary).toSorted(),
     ].join('\n');
   }
 

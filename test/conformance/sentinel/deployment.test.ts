@@ -22,7 +22,7 @@ const QUESTIONS: readonly Argv[] = [
 /**
  * The slowest case is a returning master, which is demoted after slightly more than ten seconds.
  */
-const PATIENCE_MS = 40_000;
+const TIMEOUT_MS = 40_000;
 const LOOK_MS = 200;
 
 interface Incident {
@@ -40,7 +40,7 @@ function isFollowed(belief: string, node: number): boolean {
   return belief.split(link).length === 3 && belief.includes(`*[$127.0.0.1 $node${node}]`);
 }
 
-const isCalm = (belief: string): boolean =>
+const isHealthy = (belief: string): boolean =>
   !belief.includes('_down') && !belief.includes('disconnected');
 
 const INCIDENTS: readonly Incident[] = [
@@ -61,7 +61,7 @@ const INCIDENTS: readonly Incident[] = [
       await ask(side, 1, [['CONFIG', 'SET', 'replica-priority', '10']]);
       await ask(side, 2, [['CONFIG', 'SET', 'replica-priority', '20']]);
     },
-    until: (belief) => isCalm(belief) && /priority \$10 .*priority \$20 /.test(belief),
+    until: (belief) => isHealthy(belief) && /priority \$10 .*priority \$20 /.test(belief),
   },
   {
     name: 'a user requests a failover',
@@ -76,7 +76,7 @@ const INCIDENTS: readonly Incident[] = [
   {
     name: 'the killed master restarts as a master and is made a replica',
     happens: (side) => side.start(1),
-    until: (belief) => isCalm(belief) && isFollowed(belief, 2),
+    until: (belief) => isHealthy(belief) && isFollowed(belief, 2),
   },
   {
     name: 'a Sentinel crashes when it is elected',
@@ -91,7 +91,7 @@ const INCIDENTS: readonly Incident[] = [
   {
     name: 'the crashed Sentinel restarts and remembers all instances',
     happens: (side) => side.start(3),
-    until: (belief) => isCalm(belief) && isFollowed(belief, 2),
+    until: (belief) => isHealthy(belief) && isFollowed(belief, 2),
   },
 ];
 
@@ -145,11 +145,11 @@ test.each(INCIDENTS)(
       return [...real, ...simulated].every(until) && real.join() === simulated.join();
     };
     // A timeout is reported by the assertion below.
-    await vi.waitUntil(isAtRest, { timeout: PATIENCE_MS, interval: LOOK_MS }).catch(() => false);
+    await vi.waitUntil(isAtRest, { timeout: TIMEOUT_MS, interval: LOOK_MS }).catch(() => false);
     const [real = [], simulated = []] = await look();
 
     expect(simulated).toEqual(real);
     expect(real.every(until)).toBe(true);
   },
-  3 * PATIENCE_MS,
+  3 * TIMEOUT_MS,
 );

@@ -95,11 +95,11 @@ function hello(draw: Draw): Argv {
     draw.pick(DEAD_PORTS),
     epoch(draw),
   ];
-  const said = draw.chance(5) ? fields.slice(draw.below(3)) : fields;
+  const sent = draw.chance(5) ? fields.slice(draw.below(3)) : fields;
   const channel = draw.chance(95)
     ? '__sentinel__:hello'
     : draw.pick(['news', '__SENTINEL__:hello']);
-  return [draw.cased('PUBLISH'), channel, said.join(',')];
+  return [draw.cased('PUBLISH'), channel, sent.join(',')];
 }
 
 /**
@@ -163,8 +163,8 @@ function sentinel(draw: Draw): Argv {
   const sub = draw.chance(8) ? 'MONITOR' : draw.pick(Object.keys(SUBCOMMANDS));
   const words = SUBCOMMANDS[sub]?.(draw) ?? [];
   const extra = draw.chance(4) ? [draw.pick(['x', 'm1', ''])] : [];
-  const said = draw.chance(4) ? words.slice(1) : words;
-  return [draw.cased('SENTINEL'), draw.cased(sub), ...said, ...extra];
+  const sent = draw.chance(4) ? words.slice(1) : words;
+  return [draw.cased('SENTINEL'), draw.cased(sub), ...sent, ...extra];
 }
 
 /**

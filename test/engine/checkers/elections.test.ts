@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { checkElections } from '../../../src/engine/checkers/elections.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 
-function events(...told: readonly (readonly [number, TraceEvent['facts']])[]): TraceEvent[] {
-  return told.map(([node, facts], seq) => ({
+function events(...rows: readonly (readonly [number, TraceEvent['facts']])[]): TraceEvent[] {
+  return rows.map(([node, facts], seq) => ({
     seq,
     atUs: seq,
     node,

@@ -107,16 +107,16 @@ test('SUBSCRIBE and MONITOR print what comes until the next command, which a new
   const c = strangers(1);
   const printed = (from: number): string[] =>
     c.sink.replies.slice(from).map(({ reply }) => `${reply.console} ${reply.kind}: ${reply.text}`);
-  const say = (console: number, line: string): void => {
+  const send = (console: number, line: string): void => {
     c.input({ type: 'console.command', console, node: 0, argv: line.split(' '), follow: false });
     c.run(20);
   };
 
-  say(1, 'SUBSCRIBE a');
-  say(2, 'MONITOR');
+  send(1, 'SUBSCRIBE a');
+  send(2, 'MONITOR');
   const before = c.sink.replies.length;
-  say(3, 'PUBLISH a hello');
-  say(1, 'PUBLISH a again');
+  send(3, 'PUBLISH a hello');
+  send(1, 'PUBLISH a again');
 
   expect(printed(0).slice(0, 3)).toEqual([
     '1 reply: Reading messages... (press Ctrl-C to quit)',
@@ -134,20 +134,20 @@ test('SUBSCRIBE and MONITOR print what comes until the next command, which a new
 
 test("Ctrl-C cancels a console's pending command and the commands queued after it", () => {
   const c = healthyCluster({ masters: 1, replicasPerMaster: 0 });
-  const say = (console: number, line: string): string | undefined => {
+  const send = (console: number, line: string): string | undefined => {
     c.input({ type: 'console.command', console, node: 0, argv: line.split(' '), follow: false });
     c.run(20);
     return c.sink.replies.at(-1)?.reply.text;
   };
-  say(1, 'BLPOP list 0');
-  say(1, 'SET never x');
+  send(1, 'BLPOP list 0');
+  send(1, 'SET never x');
   c.input({ type: 'console.interrupt', console: 1 });
   c.run(20);
 
   // The server has dropped the blocked client, so the pushed element stays in the list.
-  expect(say(2, 'RPUSH list a')).toBe('(integer) 1');
-  expect(say(1, 'LRANGE list 0 -1')).toBe('1) "a"');
-  expect(say(1, 'EXISTS never')).toBe('(integer) 0');
+  expect(send(2, 'RPUSH list a')).toBe('(integer) 1');
+  expect(send(1, 'LRANGE list 0 -1')).toBe('1) "a"');
+  expect(send(1, 'EXISTS never')).toBe('(integer) 0');
 });
 
 test('a subscribed console is notified immediately when its node is killed', () => {

@@ -3,7 +3,7 @@ import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import type { ClientLibrary } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
 
 /** Loading takes about 3 s, and the server answers between keys meanwhile. */
 const SLOW_LOAD = {
@@ -18,11 +18,11 @@ const SLOW_LOAD = {
  */
 function restartUnder(
   library: ClientLibrary,
-  { topology, config }: WatchedOptions,
+  { topology, config }: ObservedOptions,
 ): { readonly failed: number; readonly ok: number } {
   const workload = { library, clients: 2, ratePerSecond: 100, readPercent: 0, valueBytes: 100 };
   const mode = { 'cluster-enabled': topology?.mode === 'standalone' ? 'no' : 'yes' };
-  const run = new WatchedRun({
+  const run = new ObservedRun({
     topology: { ...topology },
     config: { ...config, ...mode, ...SLOW_LOAD },
     workload,
@@ -35,11 +35,11 @@ function restartUnder(
   return { failed: after.failedWrites - before.failedWrites, ok: after.ok - before.ok };
 }
 
-const PATIENT = { count: 3, quorum: 2, downAfterMs: 30_000 };
+const SLOW_SENTINELS = { count: 3, quorum: 2, downAfterMs: 30_000 };
 const PASSWORD = { requirepass: 'pw', masterauth: 'pw' };
 
 describe('a master loads its data slowly', () => {
-  test.each<[string, WatchedOptions]>([
+  test.each<[string, ObservedOptions]>([
     ['alone', STANDALONE_SETUP],
     [
       'with a password',
@@ -47,7 +47,7 @@ describe('a master loads its data slowly', () => {
     ],
     [
       'behind Sentinels',
-      { ...SENTINEL_SETUP, topology: { ...SENTINEL_SETUP.topology, sentinels: PATIENT } },
+      { ...SENTINEL_SETUP, topology: { ...SENTINEL_SETUP.topology, sentinels: SLOW_SENTINELS } },
     ],
   ])('%s: ioredis waits and no write fails', (_, deployment) => {
     const { failed, ok } = restartUnder('ioredis', deployment);

@@ -5,7 +5,7 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { CLIENT_LIBRARIES, type RunSetup } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 type Directives = Readonly<Record<string, string>>;
 
@@ -59,7 +59,7 @@ describe('[AC24] the credentials of the simulated clients', () => {
       null,
     ],
   ])('with %s', (_, config, expected) => {
-    const { servers } = new WatchedRun({ config }).world.clients.logins;
+    const { servers } = new ObservedRun({ config }).world.clients.logins;
 
     expect(servers && `${servers.user}:${servers.password}`).toBe(expected);
   });
@@ -112,16 +112,16 @@ describe.each([
   ['requirepass', PASSWORD],
   ['an ACL user', OWN_USER],
 ])('[AC24] with %s', (_, config) => {
-  const printed = ({ sink }: WatchedRun): string[] => sink.replies.map(({ reply }) => reply.text);
+  const printed = ({ sink }: ObservedRun): string[] => sink.replies.map(({ reply }) => reply.text);
 
   test('the console is logged in', () => {
-    const run = new WatchedRun({ config }).to(3_000).type(0, 'ECHO hello').to(3_100);
+    const run = new ObservedRun({ config }).to(3_000).type(0, 'ECHO hello').to(3_100);
 
     expect(printed(run)).toEqual(['"hello"']);
   });
 
   test('redis-cli --cluster migrates keys', () => {
-    const run = new WatchedRun({ config }).to(8_000);
+    const run = new ObservedRun({ config }).to(8_000);
     const [first] = run.summary.nodes;
     const [id = ''] = printed(run.type(0, 'CLUSTER MYID').to(8_100));
     const weight = `--cluster-weight ${id.slice(1, -1)}=0.9`;

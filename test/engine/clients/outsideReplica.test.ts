@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { crc64 } from '../../../src/base/crc64.ts';
 import type { World } from '../../../src/engine/index.ts';
 import { liveEngineApi } from '../../../src/host/live/liveEngineApi.ts';
-import { LiveBench, type OutsideProgram } from '../../support/liveWorld.ts';
+import { LiveBench, type ExternalClient } from '../../support/liveWorld.ts';
 
 const CONFIG = { save: '', 'repl-diskless-sync-delay': '0' };
 
@@ -35,7 +35,7 @@ function takeApart(text: string): Synced | null {
 }
 
 /** Sends the commands and waits for the RDB payload. */
-function synchronise(bench: LiveBench, program: OutsideProgram, ...lines: string[][]): Synced {
+function synchronise(bench: LiveBench, program: ExternalClient, ...lines: string[][]): Synced {
   for (const words of lines) {
     program.send(resp(...words));
     bench.run(1);
@@ -56,7 +56,7 @@ function logOf(bench: LiveBench): readonly string[] {
   return world.servers[0]?.log.map(([, , text]) => text) ?? [];
 }
 
-const info = (program: OutsideProgram): string => program.ask(resp('INFO', 'replication'));
+const info = (program: ExternalClient): string => program.ask(resp('INFO', 'replication'));
 const isWhole = (file: string): boolean =>
   file.startsWith('REDIS0010') && crc64(file.slice(0, -8)) === file.slice(-8);
 

@@ -7,7 +7,7 @@ import type { Database } from '../../../src/engine/keyspace/Database.ts';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -15,8 +15,8 @@ const [MASTER, REPLICA] = [0, 1];
 const SENTINELS = [3, 4, 5] as const;
 const FIRST_SENTINEL = SENTINELS[0];
 
-function watched(workload: Partial<WorkloadSetup> = {}): WatchedRun {
-  return new WatchedRun({
+function watched(workload: Partial<WorkloadSetup> = {}): ObservedRun {
+  return new ObservedRun({
     topology: SENTINEL_SETUP.topology,
     config: { 'cluster-enabled': 'no', save: '' },
     workload: loadOf(workload),
@@ -28,7 +28,7 @@ function loadOf(wanted: Partial<WorkloadSetup>): WorkloadSetup {
 }
 
 /** A run whose clients start at 3 s, after `happen` has been applied. */
-function late(workload: Partial<WorkloadSetup>, happen: (run: WatchedRun) => void): WatchedRun {
+function late(workload: Partial<WorkloadSetup>, happen: (run: ObservedRun) => void): ObservedRun {
   const run = watched({ clients: 0 }).to(3_000);
   happen(run);
   return run.give({ type: 'workload.set', workload: loadOf(workload) });
@@ -38,12 +38,12 @@ describe('master discovery', () => {
   test('a Sentinel returns the master, and the new master after a failover', () => {
     const run = watched().to(8_000);
     expect(run.summary.clients.masters).toEqual([
-      { name: 'mymaster', node: MASTER, toldBy: 3, isSearching: false },
+      { name: 'mymaster', node: MASTER, reportedBy: 3, isSearching: false },
     ]);
 
     const [master] = run.kill(MASTER).to(20_000).summary.clients.masters;
     expect([1, 2]).toContain(master?.node);
-    expect(SENTINELS).toContain(master?.toldBy);
+    expect(SENTINELS).toContain(master?.reportedBy);
   });
 
   test('is reported while it is in progress', () => {
@@ -53,7 +53,7 @@ describe('master discovery', () => {
   });
 
   test('is not reported without Sentinels', () => {
-    const run = new WatchedRun({ workload: loadOf({}) }).to(3_000);
+    const run = new ObservedRun({ workload: loadOf({}) }).to(3_000);
 
     expect(run.summary.clients.masters).toEqual([]);
   });
@@ -76,7 +76,7 @@ describe('a fixed address', () => {
     const { ok } = run.kill(MASTER).to(20_000).summary.clients;
     run.give({ type: 'node.restart', node: MASTER, files: 'kept' }).to(24_000);
     expect(run.summary.clients.masters).toEqual([
-      { name: 'mymaster', node: MASTER, toldBy: -1, isSearching: false },
+      { name: 'mymaster', node: MASTER, reportedBy: -1, isSearching: false },
     ]);
     expect(run.summary.clients.ok).toBeGreaterThan(ok + 500);
     expect(run.summary.ledger.atRisk).toBeGreaterThan(500);
@@ -99,7 +99,7 @@ describe('a fixed address', () => {
   });
 
   test('in a cluster reaches one node, whose redirects are not followed', () => {
-    const run = new WatchedRun({ workload: loadOf({ fixedAddress: true }) }).to(4_000);
+    const run = new ObservedRun({ workload: loadOf({ fixedAddress: true }) }).to(4_000);
     const before = run.summary.clients;
     const { ok, moved, failedWrites } = run.to(9_000).summary.clients;
 
@@ -113,15 +113,15 @@ describe('with Sentinels that monitor three masters', () => {
   const MASTERS = 3;
   const sentinels = { count: 3, quorum: 2, downAfterMs: 2_000, knowReplicas: true } as const;
 
-  function several(workload: Partial<WorkloadSetup> = {}): WatchedRun {
-    return new WatchedRun({
+  function several(workload: Partial<WorkloadSetup> = {}): ObservedRun {
+    return new ObservedRun({
       topology: { ...SENTINEL_SETUP.topology, masters: MASTERS, replicasPerMaster: 1, sentinels },
       config: { 'cluster-enabled': 'no', save: '' },
       workload: loadOf({ clients: 6, ratePerSecond: 300, ...workload }),
     });
   }
 
-  const dataOf = (run: WatchedRun, node: number): Database =>
+  const dataOf = (run: ObservedRun, node: number): Database =>
     run.world.servers[node]?.keyspace.databases[0] as Database;
 
   test('each client uses one master, and the writes are spread evenly', () => {

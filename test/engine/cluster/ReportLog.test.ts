@@ -7,7 +7,7 @@ import { give, livedBy, runFor, settledWorld } from '../../support/settledWorld.
 const COLUMNS = [0, 1, 30, 31, 32, 33, 63];
 const column = fc.constantFrom(...COLUMNS);
 const step = fc.record({
-  deed: fc.constantFrom('add', 'add', 'add', 'withdraw', 'expire', 'forget', 'widen', 'copy'),
+  action: fc.constantFrom('add', 'add', 'add', 'withdraw', 'expire', 'forget', 'widen', 'copy'),
   reporter: column,
   subjects: fc.uniqueArray(column),
   ms: fc.nat(20),
@@ -24,24 +24,24 @@ test('counts are those of a list of reports for each node', () => {
     let log = new ReportLog(64);
     let reports: { reporter: number; subject: number; atMs: number }[] = [];
     let nowMs = 0;
-    for (const { deed, reporter, subjects, ms } of steps) {
+    for (const { action, reporter, subjects, ms } of steps) {
       nowMs += ms;
-      if (deed === 'add' || deed === 'withdraw')
+      if (action === 'add' || action === 'withdraw')
         reports = reports.filter(
           (one) => one.reporter !== reporter || !subjects.includes(one.subject),
         );
-      if (deed === 'add')
+      if (action === 'add')
         reports.push(...subjects.map((subject) => ({ reporter, subject, atMs: nowMs })));
-      if (deed === 'expire') reports = reports.filter(({ atMs }) => atMs >= nowMs - 100);
-      if (deed === 'forget')
+      if (action === 'expire') reports = reports.filter(({ atMs }) => atMs >= nowMs - 100);
+      if (action === 'forget')
         reports = reports.filter((one) => one.reporter !== reporter && one.subject !== reporter);
 
-      if (deed === 'add') log.add(reporter, setOf(subjects), nowMs);
-      if (deed === 'withdraw') log.withdraw(reporter, setOf(subjects));
-      if (deed === 'expire') log.expire(nowMs - 100);
-      if (deed === 'forget') log.forget(reporter);
-      if (deed === 'widen') log.widen(log.counts.length + 32 * (ms & 1));
-      if (deed === 'copy') log = log.copy();
+      if (action === 'add') log.add(reporter, setOf(subjects), nowMs);
+      if (action === 'withdraw') log.withdraw(reporter, setOf(subjects));
+      if (action === 'expire') log.expire(nowMs - 100);
+      if (action === 'forget') log.forget(reporter);
+      if (action === 'widen') log.widen(log.counts.length + 32 * (ms & 1));
+      if (action === 'copy') log = log.copy();
 
       const since = (subject: number) =>
         reports.filter((one) => one.subject === subject && one.atMs >= nowMs - 50);

@@ -15,7 +15,7 @@ import { catchUp, cellOf } from '../../support/clusterPackets.ts';
  * Sets flags on `subject` in the observer's view, and returns the cluster state that the observer
  * then computes.
  */
-function judge(c: TestCluster, observer: string, subject: string, flag: number): 'ok' | 'fail' {
+function evaluate(c: TestCluster, observer: string, subject: string, flag: number): 'ok' | 'fail' {
   catchUp(c, observer);
   const cell = cellOf(c, observer, subject);
   const { bus } = c.world;
@@ -39,8 +39,8 @@ test.each(SEEDS)(
 
 test('[ST2] with full coverage, an unassigned slot or a FAIL owner takes the cluster down, but PFAIL does not', () => {
   const c = healthyCluster({ masters: 5 });
-  expect(judge(c, 'A', 'E', NodeFlag.pfail)).toBe('ok');
-  expect(judge(c, 'A', 'E', NodeFlag.fail)).toBe('fail');
+  expect(evaluate(c, 'A', 'E', NodeFlag.pfail)).toBe('ok');
+  expect(evaluate(c, 'A', 'E', NodeFlag.fail)).toBe('fail');
 
   const d = healthyCluster();
   expect(d.node('A').ask('CLUSTER', 'DELSLOTS', '7')).toBe('OK');
@@ -51,7 +51,7 @@ test('[ST2] with full coverage, an unassigned slot or a FAIL owner takes the clu
 
 test('[ST2] without full coverage the rest is served', () => {
   const c = healthyCluster({ masters: 5, config: { 'cluster-require-full-coverage': 'no' } });
-  expect(judge(c, 'A', 'E', NodeFlag.fail)).toBe('ok');
+  expect(evaluate(c, 'A', 'E', NodeFlag.fail)).toBe('ok');
   expect(c.node('A').ask('CLUSTER', 'DELSLOTS', '7')).toBe('OK');
   c.run(1);
   expect(c.node('A').state).toBe('ok');
@@ -59,17 +59,17 @@ test('[ST2] without full coverage the rest is served', () => {
 
 test('[ST3] more than half of the masters with slots must be reachable, whatever the coverage', () => {
   const c = healthyCluster({ masters: 5, config: { 'cluster-require-full-coverage': 'no' } });
-  expect(judge(c, 'A', 'E', NodeFlag.pfail)).toBe('ok');
-  expect(judge(c, 'A', 'D', NodeFlag.fail)).toBe('ok');
-  expect(judge(c, 'A', 'C', NodeFlag.pfail)).toBe('fail');
+  expect(evaluate(c, 'A', 'E', NodeFlag.pfail)).toBe('ok');
+  expect(evaluate(c, 'A', 'D', NodeFlag.fail)).toBe('ok');
+  expect(evaluate(c, 'A', 'C', NodeFlag.pfail)).toBe('fail');
   expect(c.node('A').info()['cluster_size']).toBe('5');
 });
 
 test('[ST3] masters without slots and replicas do not count', () => {
   const c = healthyCluster({ masters: 3, replicasPerMaster: 1 });
   const { server } = c.node('A');
-  expect(judge(c, 'A', 'B/1', NodeFlag.fail)).toBe('ok');
-  expect(judge(c, 'A', 'C/1', NodeFlag.fail)).toBe('ok');
+  expect(evaluate(c, 'A', 'B/1', NodeFlag.fail)).toBe('ok');
+  expect(evaluate(c, 'A', 'C/1', NodeFlag.fail)).toBe('ok');
   expect(server.cluster?.size).toBe(3);
   // A new node reports a size of 1 until it first evaluates the cluster state.
   const lone = strangers(1);

@@ -14,11 +14,11 @@ describe.each(SEEDS)('seed %i', (seed) => {
     c.node('A').kill();
     const won = c.runUntilTrace('failover.won', 6_000);
     c.run(100);
-    const hears = (name: string): number => {
+    const receivedAt = (name: string): number => {
       const event = c.trace('slots.taken', name).find(({ atUs }) => atUs >= won.atUs);
       return ((event?.atUs ?? 0) - won.atUs) / 1_000;
     };
-    const delays = ['B', 'C', 'B/1', 'C/1'].map(hears);
+    const delays = ['B', 'C', 'B/1', 'C/1'].map(receivedAt);
     for (const ms of delays) expect(ms < 3 || (ms > 38 && ms < 48)).toBe(true);
     expect(Math.max(...delays)).toBeGreaterThan(38);
   });

@@ -76,12 +76,12 @@ test('most heartbeats of an idle cluster take the fast path', () => {
       (...call) => (long++, onBusSocket(...call)),
   );
   onTestFinished(() => void (kit.onSocket = onSocket));
-  const before = heard(c);
+  const before = receivedCount(c);
   c.run(10_000);
-  expect(heard(c) - before).toBeGreaterThan(100);
-  expect(long).toBeLessThan((heard(c) - before) / 4);
+  expect(receivedCount(c) - before).toBeGreaterThan(100);
+  expect(long).toBeLessThan((receivedCount(c) - before) / 4);
 });
 
-function heard({ nodes }: TestCluster): number {
+function receivedCount({ nodes }: TestCluster): number {
   return nodes.reduce((sum, node) => sum + node.received('ping') + node.received('pong'), 0);
 }

@@ -134,8 +134,8 @@ test.each(SEEDS)(
     }
 
     expect(c.node('B/1').flagsOf(c.node('D'))).toBe('master,fail');
-    const told = queuedBy(c, 'B/1').filter(({ message }) => message.type === 3);
-    expect(told.map(({ to }) => to).toSorted()).toEqual(
+    const gossiped = queuedBy(c, 'B/1').filter(({ message }) => message.type === 3);
+    expect(gossiped.map(({ to }) => to).toSorted()).toEqual(
       c.nodes
         .map(({ name }) => name)
         .filter((name) => name !== 'B/1')
@@ -292,8 +292,8 @@ function suspect(c: TestCluster, observer: string, subject: string): void {
 
 /** Makes an observer mark a node FAIL. */
 function fail(c: TestCluster, observer: string, subject: string): void {
-  const teller = observer === 'B' ? 'A' : 'B';
-  deliver(c, observer, packet(c, teller, 'fail', { subject: c.node(subject).cluster.myself }));
+  const sender = observer === 'B' ? 'A' : 'B';
+  deliver(c, observer, packet(c, sender, 'fail', { subject: c.node(subject).cluster.myself }));
 }
 
 test('[FD10] FAIL is not cleared by time alone', () => {

@@ -74,9 +74,9 @@ test('[GO2] a node without a link and slots is not gossiped, but uses up an entr
     (c.node('A').index + 1) * c.world.bus.stride,
   );
   const cell = cellOf(c, 'A', 'B');
-  c.world.bus.flags[cell] = (c.world.bus.flags[cell] as number) | NodeFlag.untold;
-  const told = new Set(manyHeartbeats(c, 'A', 300).flat());
-  expect(told).not.toContain('B');
+  c.world.bus.flags[cell] = (c.world.bus.flags[cell] as number) | NodeFlag.excludedFromGossip;
+  const gossiped = new Set(manyHeartbeats(c, 'A', 300).flat());
+  expect(gossiped).not.toContain('B');
 });
 
 test('[GO3] gossip may describe the receiver itself, whose own pong time then advances in whole seconds', () => {
@@ -99,10 +99,10 @@ test('[GO4] PFAIL nodes are appended after the regular entries, from the tick af
   expect(gossipOf(c, observer).map(({ name }) => name)).not.toContain('F');
 
   c.run(120);
-  const told = gossipOf(c, observer);
-  expect(told.at(-1)).toMatchObject({ name: 'F' });
-  expect((told.at(-1)?.flags ?? 0) & NodeFlag.pfail).toBe(NodeFlag.pfail);
-  expect(told.filter(({ name }) => name === 'F')).toHaveLength(1);
+  const gossiped = gossipOf(c, observer);
+  expect(gossiped.at(-1)).toMatchObject({ name: 'F' });
+  expect((gossiped.at(-1)?.flags ?? 0) & NodeFlag.pfail).toBe(NodeFlag.pfail);
+  expect(gossiped.filter(({ name }) => name === 'F')).toHaveLength(1);
 });
 
 test('[GO4] a PFAIL flag loaded from nodes.conf is gossiped too', () => {
@@ -155,17 +155,17 @@ test('[GO6] a gossiped pong time is ignored if it is in the future, is older, or
   const c = healthyCluster();
   const sec = letPongAge(c, 'A', 'C');
   const before = pongMs(c, 'A', 'C');
-  const tell = (pongSec: number): void =>
+  const gossip = (pongSec: number): void =>
     deliver(c, 'A', packet(c, 'B', 'ping', { entries: entry(c, 'C', NodeFlag.master, pongSec) }));
 
-  tell(sec + 2);
-  tell(sec - 6);
+  gossip(sec + 2);
+  gossip(sec - 6);
   expect(pongMs(c, 'A', 'C')).toBe(before);
 
   const cell = cellOf(c, 'A', 'C');
   c.world.bus.near[cell * NEAR + Near.pingSentMs] = 1;
   markPending(c.world.bus, cell);
-  tell(sec);
+  gossip(sec);
   expect(pongMs(c, 'A', 'C')).toBe(before);
 });
 
@@ -173,7 +173,7 @@ test('while a ping is pending, gossip carries the previous pong time', () => {
   const c = healthyCluster();
   const sec = letPongAge(c, 'A', 'C') - 5;
   const cell = cellOf(c, 'A', 'C');
-  const told = (): Set<number> => {
+  const gossiped = (): Set<number> => {
     const heartbeats = Array.from({ length: 50 }, () => gossipOf(c, 'A')).flat();
     return new Set(heartbeats.flatMap((one) => (one.name === 'C' ? one.sec : [])));
   };
@@ -181,7 +181,7 @@ test('while a ping is pending, gossip carries the previous pong time', () => {
   for (let times = 0; times < 2; times++) {
     markPending(c.world.bus, cell);
     expect(pongMs(c, 'A', 'C')).toBe(before);
-    expect([...told()]).toEqual([sec]);
+    expect([...gossiped()]).toEqual([sec]);
   }
 });
 
@@ -199,24 +199,24 @@ test('[GO6] gossiped pong times are ignored for a node with valid failure report
 test('[GO7] only masters, with or without slots, add failure reports, and healthy gossip removes them', () => {
   const c = healthyCluster({ masters: 4, replicasPerMaster: 1 });
   const reports = (): string => c.node('A').ask('CLUSTER', 'COUNT-FAILURE-REPORTS', c.id('C'));
-  const tell = (teller: string, flags: number): void =>
+  const gossip = (sender: string, flags: number): void =>
     deliver(
       c,
       'A',
-      packet(c, teller, 'ping', {
+      packet(c, sender, 'ping', {
         entries: entry(c, 'C', flags),
         flagged: flags !== NodeFlag.master,
       }),
     );
   const suspect = NodeFlag.master | NodeFlag.pfail;
 
-  tell('B/1', suspect);
+  gossip('B/1', suspect);
   expect(reports()).toBe('(integer) 0');
-  tell('B', suspect);
-  tell('B', suspect);
-  tell('D', NodeFlag.master | NodeFlag.fail);
+  gossip('B', suspect);
+  gossip('B', suspect);
+  gossip('D', NodeFlag.master | NodeFlag.fail);
   expect(reports()).toBe('(integer) 2');
-  tell('B', NodeFlag.master);
+  gossip('B', NodeFlag.master);
   expect(reports()).toBe('(integer) 1');
 });
 

@@ -153,8 +153,8 @@ test.each(SEEDS)(
     // X knows no nodes and contacts none, so every ping it receives comes from a node that learned
     // of it through gossip.
     const column = x.cluster.myself;
-    const told = packet(c, 'B', 'ping', { entries: entry(c, 'C', NodeFlag.master) });
-    deliver(c, 'A', told);
+    const ping = packet(c, 'B', 'ping', { entries: entry(c, 'C', NodeFlag.master) });
+    deliver(c, 'A', ping);
     expect(a.cluster.known).toContain(column);
     c.runUntil(() => x.received('ping') > 0, { withinMs: 110 });
 
@@ -169,11 +169,11 @@ test('[HS5] a node without address, or one forgotten, is not taken from gossip',
   const [a, b, x] = c.nodes as [TestNode, TestNode, TestNode];
   expect(meet(a, b)).toBe('OK');
   c.run(400);
-  const tell = (flags: number): void =>
+  const gossip = (flags: number): void =>
     deliver(c, 'A', packet(c, 'B', 'ping', { entries: entry(c, 'C', flags) }));
-  tell(NodeFlag.master | NodeFlag.noaddr);
+  gossip(NodeFlag.master | NodeFlag.noaddr);
   expect(a.flagsOf(x)).toBe('unknown');
-  tell(NodeFlag.master);
+  gossip(NodeFlag.master);
   expect(a.flagsOf(x)).toBe('master');
 });
 
@@ -199,7 +199,7 @@ test('[HS6] an unknown sender gets a PONG, but its epoch and gossip are ignored'
 test("[HS6] an unknown node at a known node's address raises the epoch", () => {
   const c = healthyCluster({ nodeTimeoutMs: 1_000 });
   const [a, , x] = c.nodes as [TestNode, TestNode, TestNode];
-  const former = x.id;
+  const previous = x.id;
   x.kill();
   c.isolate('C');
   x.restart('lost');
@@ -208,10 +208,10 @@ test("[HS6] an unknown node at a known node's address raises the epoch", () => {
   expect(a.cluster.currentEpoch).toBe(3);
 
   c.heal();
-  c.runUntil(() => a.flagsOf(former).includes('noaddr'), { withinMs: 5_000 });
+  c.runUntil(() => a.flagsOf(previous).includes('noaddr'), { withinMs: 5_000 });
 
   expect(a.cluster.currentEpoch).toBe(50);
-  expect(a.lineOf(former)?.epoch).toBe(50);
+  expect(a.lineOf(previous)?.epoch).toBe(50);
 });
 
 test('[HS7] a node learns its own address from the first MEET or PING', () => {
@@ -230,18 +230,18 @@ test('[HS7] a node learns its own address from the first MEET or PING', () => {
 describe.each(SEEDS)('seed %i', (seed) => {
   test('[HS8] a node that replies with another ID loses its address but keeps its slots, and is not marked failed', () => {
     const c = healthyCluster({ seed, nodeTimeoutMs: 1_000 });
-    const former = c.id('C');
+    const previous = c.id('C');
     c.node('C').kill();
     c.run(50);
     c.node('C').restart('lost');
     c.run(400);
     const fresh = c.node('C');
-    expect(fresh.id).not.toBe(former);
+    expect(fresh.id).not.toBe(previous);
     expect([...fresh.lines().keys()]).toEqual([fresh.id]);
 
     c.run(8_000);
     for (const observer of [c.node('A'), c.node('B')]) {
-      expect(observer.lineOf(former)).toMatchObject({
+      expect(observer.lineOf(previous)).toMatchObject({
         address: ':0@0',
         flags: 'master,noaddr',
         master: '-',
@@ -259,7 +259,7 @@ describe.each(SEEDS)('seed %i', (seed) => {
 
   test('[HS8] after a MEET both IDs are listed until the old one is forgotten', () => {
     const c = healthyCluster({ seed, nodeTimeoutMs: 1_000 });
-    const former = c.id('C');
+    const previous = c.id('C');
     c.node('C').kill();
     c.run(50);
     c.node('C').restart('lost');
@@ -268,18 +268,18 @@ describe.each(SEEDS)('seed %i', (seed) => {
     expect(meet(a, fresh)).toBe('OK');
     c.runUntil(() => b.flagsOf(fresh) === 'master', { withinMs: 5_000 });
     for (const observer of [a, b]) {
-      expect(observer.flagsOf(former)).toBe('master,noaddr');
+      expect(observer.flagsOf(previous)).toBe('master,noaddr');
       expect(observer.lineOf(fresh)?.address).toBe(`${fresh.address}@${fresh.port + 10_000}`);
     }
     // Nodes without an address are not gossiped, so the new node never learns of the old ID.
-    expect(fresh.flagsOf(former)).toBe('unknown');
+    expect(fresh.flagsOf(previous)).toBe('unknown');
     expect(fresh.state).toBe('fail');
 
-    expect(a.ask('CLUSTER', 'FORGET', former)).toBe('OK');
+    expect(a.ask('CLUSTER', 'FORGET', previous)).toBe('OK');
     c.run(3_000);
-    expect(a.flagsOf(former)).toBe('unknown');
+    expect(a.flagsOf(previous)).toBe('unknown');
     expect(a.state).toBe('fail');
-    expect(b.flagsOf(former)).toBe('master,noaddr');
+    expect(b.flagsOf(previous)).toBe('master,noaddr');
   });
 });
 
@@ -338,30 +338,30 @@ test('[HS9] removing a node also clears the time of the last vote on it', () => 
 
 test('[HS10] a node without an address is not connected to, pinged or gossiped', () => {
   const c = healthyCluster({ masters: 5, nodeTimeoutMs: 1_000 });
-  const former = c.id('E');
+  const previous = c.id('E');
   const column = c.node('E').cluster.myself;
   c.node('E').kill();
   c.run(30);
   c.node('E').restart('lost');
   c.run(400);
   const a = c.node('A');
-  expect(a.flagsOf(former)).toBe('master,noaddr');
+  expect(a.flagsOf(previous)).toBe('master,noaddr');
   expect(a.cluster.unlinked).toBe(0);
   const { connectionsReceived } = c.node('E').server.stats;
   const { bus } = c.world;
   const cell = a.index * bus.stride + column;
   // One ping was in flight. It gets no reply, and no further ping is sent.
   const pingSentMs = bus.near[cell * NEAR + Near.pingSentMs];
-  const told = new Set<number>();
+  const gossiped = new Set<number>();
   for (let look = 0; look < 60; look++) {
     c.run(50);
     expect([bus.outLink[cell], bus.near[cell * NEAR + Near.pingSentMs]]).toEqual([-1, pingSentMs]);
     const [{ entries, entriesEnd }] = buildHeartbeat(c.world, a.server, MessageType.ping);
     for (let at = 0; at < entriesEnd; at += 2)
-      told.add(Math.floor((entries[at] as number) / ENTRY_COLUMN));
+      gossiped.add(Math.floor((entries[at] as number) / ENTRY_COLUMN));
   }
 
-  expect(told).toEqual(new Set(['B', 'C', 'D'].map((name) => c.node(name).cluster.myself)));
+  expect(gossiped).toEqual(new Set(['B', 'C', 'D'].map((name) => c.node(name).cluster.myself)));
   expect(c.node('E').server.stats.connectionsReceived).toBe(connectionsReceived);
-  expect(a.flagsOf(former)).toBe('master,noaddr');
+  expect(a.flagsOf(previous)).toBe('master,noaddr');
 });

@@ -12,7 +12,7 @@ import { cellOf, deliver, packet } from '../../support/clusterPackets.ts';
 function essence(c: TestCluster): string {
   const world = copyState(c.world);
   const { near } = world.bus;
-  for (let at = Near.heard; at < near.length; at += NEAR) near[at] = 0;
+  for (let at = Near.knownHeader; at < near.length; at += NEAR) near[at] = 0;
   for (const server of world.servers) if (server?.cluster) server.cluster.beliefs = 0;
   return hashState(world);
 }
@@ -61,32 +61,33 @@ test.each(SEEDS)(
 
 test('a header that changed nothing is cached until local state changes', () => {
   const c = healthyCluster();
-  const heard = (): number => c.world.bus.near[cellOf(c, 'A', 'B') * NEAR + Near.heard] as number;
-  const said = packet(c, 'B', 'ping');
-  deliver(c, 'A', said);
-  const noted = heard();
-  expect(noted % 2 ** 32).toBe(said.heading.number);
+  const received = (): number =>
+    c.world.bus.near[cellOf(c, 'A', 'B') * NEAR + Near.knownHeader] as number;
+  const ping = packet(c, 'B', 'ping');
+  deliver(c, 'A', ping);
+  const noted = received();
+  expect(noted % 2 ** 32).toBe(ping.heading.number);
 
   forgetKnownHeaders(c.node('A').cluster);
-  deliver(c, 'A', said);
-  expect(heard()).toBe(noted + 2 ** 32);
+  deliver(c, 'A', ping);
+  expect(received()).toBe(noted + 2 ** 32);
 });
 
 test('a changed offset is applied without invalidating the cached header', () => {
   const c = healthyCluster();
   const [b, cell] = [c.node('B'), cellOf(c, 'A', 'B')];
-  const said = packet(c, 'B', 'ping');
+  const ping = packet(c, 'B', 'ping');
   const heading = headingOf(c.world, b.server);
   b.server.replication.masterReplOffset += 14;
   expect(headingOf(c.world, b.server)).toBe(heading);
   b.cluster.currentEpoch++;
   expect(headingOf(c.world, b.server).number).toBeGreaterThan(heading.number);
 
-  deliver(c, 'A', said);
-  const noted = c.world.bus.near[cell * NEAR + Near.heard];
-  deliver(c, 'A', { ...said, offset: said.offset + 14 });
-  expect(c.world.bus.replOffset[cell]).toBe(said.offset + 14);
-  expect(c.world.bus.near[cell * NEAR + Near.heard]).toBe(noted);
+  deliver(c, 'A', ping);
+  const noted = c.world.bus.near[cell * NEAR + Near.knownHeader];
+  deliver(c, 'A', { ...ping, offset: ping.offset + 14 });
+  expect(c.world.bus.replOffset[cell]).toBe(ping.offset + 14);
+  expect(c.world.bus.near[cell * NEAR + Near.knownHeader]).toBe(noted);
 });
 
 test('a deleted slot is learned again from a previously cached header', () => {

@@ -42,7 +42,7 @@ test('[LK1] every pair of nodes has two links: outbound for requests and inbound
 
 test('[LK2] a second link from the same node replaces the first', () => {
   const c = healthyCluster();
-  const former = inLink(c, 'A', 'B');
+  const previous = inLink(c, 'A', 'B');
   const { world } = c;
   const { ip, port } = c.node('A');
   const options = { role: SocketRole.busOut, ref: 0, noDelay: false, atUs: world.nowUs };
@@ -52,7 +52,7 @@ test('[LK2] a second link from the same node replaces the first', () => {
   setNodeToInboundLink(world, c.node('A').server, twin ^ 1, c.node('B').cluster.myself);
 
   expect(inLink(c, 'A', 'B')).toBe(twin ^ 1);
-  expect(isOpen(world.net, former)).toBe(false);
+  expect(isOpen(world.net, previous)).toBe(false);
 });
 
 test("[LK3] only inbound links disable Nagle's algorithm", () => {
@@ -71,11 +71,11 @@ test.each(SEEDS)(
     c.run(5_000);
     const cell = cellOf(c, 'A', 'C');
     const { bus } = c.world;
-    const former = bus.outLink[cell] as number;
+    const previous = bus.outLink[cell] as number;
     c.node('C').pause();
     c.runUntil(() => bus.near[cell * NEAR + Near.pingSentMs] !== 0, { withinMs: 2_500 });
     const pingSent = bus.near[cell * NEAR + Near.pingSentMs] as number;
-    const recycled = c.runUntil(() => bus.outLink[cell] !== former, { withinMs: 2_500 });
+    const recycled = c.runUntil(() => bus.outLink[cell] !== previous, { withinMs: 2_500 });
 
     expect(recycled).toBeGreaterThan(1_900);
     expect(recycled).toBeLessThan(2_210);

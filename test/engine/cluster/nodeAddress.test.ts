@@ -14,7 +14,7 @@ const VOID_IP = '10.9.9.9';
 const KEY = ['foo', 12_182] as const;
 
 /** Changes the address that `observer` has stored for `subject`. */
-function believe(
+function storeAddress(
   c: TestCluster,
   observer: string,
   subject: string,
@@ -38,8 +38,8 @@ test('[AD1] two nodes with different addresses for a third each report their own
   const c = healthyCluster({ replicasPerMaster: 1 });
   const [a, b, x] = [c.node('A'), c.node('B'), c.node('C')];
   c.isolate('C');
-  believe(c, 'A', 'C', { ip: VOID_IP });
-  believe(c, 'B', 'C', { port: 7_777, busPort: 17_777 });
+  storeAddress(c, 'A', 'C', { ip: VOID_IP });
+  storeAddress(c, 'B', 'C', { port: 7_777, busPort: 17_777 });
 
   expect(a.lineOf(x)?.address).toBe(`${VOID_IP}:${x.port}@${x.port + 10_000}`);
   expect(b.lineOf(x)?.address).toBe(`${x.ip}:7777@17777`);
@@ -55,7 +55,7 @@ test('[AD1] two nodes with different addresses for a third each report their own
 test('[AD1] nodes.conf saves the known addresses, and a restarted node connects to them', () => {
   const c = healthyCluster({ nodeTimeoutMs: 15_000 });
   c.partition(['A'], ['C']);
-  believe(c, 'A', 'C', { ip: VOID_IP });
+  storeAddress(c, 'A', 'C', { ip: VOID_IP });
   c.node('A').kill();
   c.node('A').restart();
   c.run(500);
@@ -72,7 +72,7 @@ test("[AD2] a PING updates its sender's address, the link to it, and replication
   const c = healthyCluster({ replicasPerMaster: 1 });
   const [replica, master] = [c.node('A/1'), c.node('A')];
   const { bus } = c.world;
-  believe(c, 'A/1', 'A', { ip: VOID_IP });
+  storeAddress(c, 'A/1', 'A', { ip: VOID_IP });
   const cell = replica.index * bus.stride + columnOf(master);
   deliver(c, 'A/1', packet(c, 'A', 'pong'));
   expect(addressIn(c, 'A/1', 'A').ip).toBe(VOID_IP);
@@ -102,7 +102,7 @@ test('[AD2] a node that lost its address regains it with its next packet', () =>
   const c = healthyCluster();
   const [a, b] = [c.node('A'), c.node('B')];
   // A's next connection to B reaches C instead.
-  believe(c, 'A', 'B', addressIn(c, 'A', 'C'));
+  storeAddress(c, 'A', 'B', addressIn(c, 'A', 'C'));
   catchUp(c, 'A');
   freeOutLink(c.world, a.server, columnOf(b));
   c.runUntil(() => a.flagsOf(b).includes('noaddr'), { withinMs: 300 });
@@ -123,8 +123,8 @@ test('[AD3] a node learned through gossip gets the gossiped address', () => {
   expect(a.ask('CLUSTER', 'MEET', b.ip, String(b.port))).toBe('OK');
   c.run(400);
   x.pause();
-  const told = { ip: VOID_IP, port: 7_777, busPort: 17_777, hostname: '' };
-  const addresses = [internAddress(c.world.bus.addresses, told)];
+  const gossiped = { ip: VOID_IP, port: 7_777, busPort: 17_777, hostname: '' };
+  const addresses = [internAddress(c.world.bus.addresses, gossiped)];
   deliver(c, 'A', packet(c, 'B', 'ping', { entries: entry(c, 'C'), addresses }));
 
   expect(a.lineOf(x)?.address).toBe(`${VOID_IP}:7777@17777`);
@@ -134,15 +134,15 @@ test("[AD3] a failing node's address is updated from gossip if the sender consid
   const c = healthyCluster({ nodeTimeoutMs: 15_000 });
   const moved = { ip: VOID_IP, port: 7_777, busPort: 17_777, hostname: '' };
   const addresses = [internAddress(c.world.bus.addresses, moved)];
-  const tell = (flags: number): void =>
+  const gossip = (flags: number): void =>
     deliver(c, 'A', packet(c, 'B', 'ping', { entries: entry(c, 'C', flags), addresses }));
-  tell(NodeFlag.master);
+  gossip(NodeFlag.master);
   expect(addressIn(c, 'A', 'C').ip).toBe(c.node('C').ip);
   c.isolate('C');
   c.runUntil(() => c.node('A').flagsOf(c.node('C')).includes('fail'), { withinMs: 30_000 });
-  tell(NodeFlag.master | NodeFlag.fail);
+  gossip(NodeFlag.master | NodeFlag.fail);
   expect(addressIn(c, 'A', 'C').ip).toBe(c.node('C').ip);
-  tell(NodeFlag.master);
+  gossip(NodeFlag.master);
 
   expect(addressIn(c, 'A', 'C')).toEqual(moved);
 });
@@ -154,8 +154,8 @@ test.each([6, 24])(
     const { world } = c;
     const { server } = c.node('A');
     expect(buildHeartbeat(world, server, 0)[0].addresses).toBeNull();
-    const number = believe(c, 'A', 'B', { ip: VOID_IP });
-    const told = new Set<number>();
+    const number = storeAddress(c, 'A', 'B', { ip: VOID_IP });
+    const gossiped = new Set<number>();
     for (let k = 0; k < 200; k++) {
       const [{ addresses, entries, entriesEnd }] = buildHeartbeat(world, server, 0);
       expect(addresses).toHaveLength(entriesEnd / 2);
@@ -163,10 +163,10 @@ test.each([6, 24])(
         const column = (entries[at] as number) >>> 10;
         const isB = column === columnOf(c.node('B'));
         expect(addresses?.[at / 2] === number).toBe(isB);
-        told.add(column);
+        gossiped.add(column);
       }
     }
-    expect(told).toContain(columnOf(c.node('B')));
+    expect(gossiped).toContain(columnOf(c.node('B')));
   },
 );
 
@@ -186,7 +186,7 @@ test("[AD4] MEET with a known node's real address corrects the stored address", 
   const [a, b] = [c.node('A'), c.node('B')];
   // Prevents a PING from B from correcting the address first.
   expect(b.ask('CLUSTER', 'FORGET', a.id)).toBe('OK');
-  believe(c, 'A', 'B', { ip: VOID_IP });
+  storeAddress(c, 'A', 'B', { ip: VOID_IP });
   expect(a.ask('CLUSTER', 'MEET', b.ip, String(b.port))).toBe('OK');
   expect(addressIn(c, 'A', 'B').ip).toBe(VOID_IP);
   c.runUntil(() => a.cluster.handshakes.length === 0, { withinMs: 200 });
@@ -217,7 +217,7 @@ test('[AD6] a replica with a wrong address for its master replicates from the no
   const [replica, foreign] = [c.node('A/1'), c.node('B')];
   expect(foreign.ask('SET', 'user:1', 'x')).toBe('OK');
   c.partition(['A'], ['A/1'], { plane: 'bus' });
-  believe(c, 'A/1', 'A', { ip: foreign.ip, port: foreign.port });
+  storeAddress(c, 'A/1', 'A', { ip: foreign.ip, port: foreign.port });
   replica.kill();
   replica.restart();
   c.runUntil(() => replica.server.replication.link === 'connected', { withinMs: 20_000 });
@@ -234,16 +234,16 @@ test('[AD6] a client redirected to an unused address waits for the TCP connect t
   });
   const x = c.node('C');
   c.isolate('C');
-  believe(c, 'A', 'C', { ip: VOID_IP });
+  storeAddress(c, 'A', 'C', { ip: VOID_IP });
   const argv = ['GET', KEY[0]];
   c.input({ type: 'console.command', console: 7, node: 0, argv, follow: true });
-  const said = (): string[] =>
+  const replies = (): string[] =>
     c.sink.replies.filter(({ reply }) => reply.console === 7).map(({ reply }) => reply.text);
   c.run(60_000);
-  expect(said()).toEqual([`-> Redirected to slot [${KEY[1]}] located at ${VOID_IP}:${x.port}`]);
+  expect(replies()).toEqual([`-> Redirected to slot [${KEY[1]}] located at ${VOID_IP}:${x.port}`]);
   c.run(90_000);
 
-  expect(said().at(-1)).toBe(
+  expect(replies().at(-1)).toBe(
     `Could not connect to Redis at ${VOID_IP}:${x.port}: Connection timed out`,
   );
 });
@@ -251,18 +251,18 @@ test('[AD6] a client redirected to an unused address waits for the TCP connect t
 test('[AD9] a node that restarts at a new address is found through its PINGs, but still reports its old address', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   const [a, copy] = [c.node('A'), c.node('A/1')];
-  const former = a.ip;
+  const previous = a.ip;
   copy.kill();
   c.run(100);
-  const formerCopy = copy.ip;
+  const previousCopy = copy.ip;
   c.input({ type: 'node.restart', node: copy.index, files: 'kept', address: 'new' });
   const moved = copy.ip;
-  expect(moved).not.toBe(formerCopy);
+  expect(moved).not.toBe(previousCopy);
   c.run(1_000);
 
   for (const name of ['A', 'B', 'C']) expect(addressIn(c, name, 'A/1').ip).toBe(moved);
   expect(a.log().join('\n')).toContain(`, now ${moved}:${copy.port}`);
-  expect(addressIn(c, 'A/1', 'A/1').ip).toBe(formerCopy);
+  expect(addressIn(c, 'A/1', 'A/1').ip).toBe(previousCopy);
   expect(copy.ask('INFO', 'replication')).toContain('master_link_status:up');
-  expect(a.ip).toBe(former);
+  expect(a.ip).toBe(previous);
 });

@@ -155,13 +155,16 @@ describe('RESET', () => {
     (seed) => {
       const c = healthyCluster({ seed, nodeTimeoutMs: 1_000 });
       const a = c.node('A');
-      const former = a.id;
+      const previous = a.id;
       expect(a.ask('CLUSTER', 'RESET', 'HARD')).toBe('OK');
-      expect(a.id).not.toBe(former);
+      expect(a.id).not.toBe(previous);
       expect([a.epoch, a.cluster.currentEpoch, a.cluster.lastVoteEpoch]).toEqual([0, 0, 0]);
       expect(a.log()).toContain(`Node hard reset, now I'm ${a.id}`);
       c.run(600);
-      expect(c.node('B').lineOf(former)).toMatchObject({ address: ':0@0', flags: 'master,noaddr' });
+      expect(c.node('B').lineOf(previous)).toMatchObject({
+        address: ':0@0',
+        flags: 'master,noaddr',
+      });
       expect(c.node('B').flagsOf(a)).toBe('unknown');
     },
   );
@@ -169,7 +172,7 @@ describe('RESET', () => {
   test('[CC10] after HARD the node rejoins like a new one, including through gossip', () => {
     const c = healthyCluster({ nodeTimeoutMs: 1_000 });
     const a = c.node('A');
-    const former = a.id;
+    const previous = a.id;
     expect(a.ask('CLUSTER', 'RESET', 'HARD')).toBe('OK');
     expect(a.ask('CLUSTER', 'MEET', c.node('B').ip, String(c.node('B').port))).toBe('OK');
     c.runUntil(
@@ -182,6 +185,6 @@ describe('RESET', () => {
     // If the node learns of its old ID in time, it connects to that address, reaches itself and
     // marks the ID noaddr.
     c.run(300);
-    expect(['unknown', 'master,noaddr']).toContain(a.flagsOf(former));
+    expect(['unknown', 'master,noaddr']).toContain(a.flagsOf(previous));
   });
 });

@@ -3,7 +3,7 @@ import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 import { outboxOf } from '../../support/clusterPackets.ts';
 
 /** The console output of a node since `from`, without the subscription confirmations. */
-function heard(c: TestCluster, name: string, from = 0): string[] {
+function received(c: TestCluster, name: string, from = 0): string[] {
   const { index } = c.node(name);
   const { replies } = c.sink;
   return replies
@@ -36,8 +36,8 @@ describe('pub/sub across the bus', () => {
     expect(c.node('A/1').ask('PUBLISH', 'ch', 'hello')).toBe('(integer) 0');
     c.run(20);
 
-    expect(heard(c, 'B', from)).toEqual([message('message', 'ch', 'hello')]);
-    expect(heard(c, 'C/1', from)).toEqual([message('pmessage', 'c*', 'ch', 'hello')]);
+    expect(received(c, 'B', from)).toEqual([message('message', 'ch', 'hello')]);
+    expect(received(c, 'C/1', from)).toEqual([message('pmessage', 'c*', 'ch', 'hello')]);
     expect(c.node('A/1').sent('publish') - sentBefore).toBe(5);
     expect(c.node('A').received('publish')).toBe(1);
     expect(c.node('A').info()['cluster_stats_messages_publish_received']).toBe('1');
@@ -61,7 +61,7 @@ describe('pub/sub across the bus', () => {
     expect(c.node('A').ask('PUBLISH', 'ch', 'x')).toBe('(integer) 0');
     // A message sent after a FAIL packet waits for that packet's TCP acknowledgement.
     c.run(60);
-    expect(heard(c, 'C', from)).toEqual([message('message', 'ch', 'x')]);
+    expect(received(c, 'C', from)).toEqual([message('message', 'ch', 'x')]);
   });
 
   test('[PB1] the replication stream does not carry it', () => {
@@ -80,8 +80,8 @@ describe('pub/sub across the bus', () => {
     expect(c.node('A/2').ask('SPUBLISH', 'b', 'hi')).toBe('(integer) 0');
     c.run(20);
 
-    expect(heard(c, 'A', from)).toEqual([message('smessage', 'b', 'hi')]);
-    expect(heard(c, 'A/1', from)).toEqual([message('smessage', 'b', 'hi')]);
+    expect(received(c, 'A', from)).toEqual([message('smessage', 'b', 'hi')]);
+    expect(received(c, 'A/1', from)).toEqual([message('smessage', 'b', 'hi')]);
     expect(c.node('A/2').sent('publishshard')).toBe(2);
     expect(c.node('B').received('publishshard')).toBe(0);
     expect(c.node('B').ask('SPUBLISH', 'b', 'hi')).toMatch(/^MOVED 3300 /);
@@ -140,8 +140,8 @@ describe('pub/sub across the bus', () => {
 
     const goodbye = (name: string, left: number): string =>
       `1) "sunsubscribe"\n2) "${name}"\n3) (integer) ${left}`;
-    expect(heard(c, 'A', from)).toEqual([goodbye('b', 1), goodbye('{b}2', 0)]);
-    expect(heard(c, 'A/1', from)).toEqual([goodbye('b', 0)]);
+    expect(received(c, 'A', from)).toEqual([goodbye('b', 1), goodbye('{b}2', 0)]);
+    expect(received(c, 'A/1', from)).toEqual([goodbye('b', 0)]);
     expect(c.node('A').server.pubsub.shardChannels.size).toBe(0);
   });
 });

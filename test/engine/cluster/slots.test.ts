@@ -105,12 +105,12 @@ describe('claims', () => {
 
   test('[SL4] the unclaimed mark clears when a changed heartbeat claims the slot again, but not on an unchanged one', () => {
     const c = healthyCluster();
-    const isDoubted = (): boolean => isNotClaiming(c.node('A').cluster, 10_922);
+    const isUnclaimed = (): boolean => isNotClaiming(c.node('A').cluster, 10_922);
     claim(c, 2, [5_461, 10_921]);
     claim(c, 2, [5_461, 10_922]);
-    expect(isDoubted()).toBe(true);
+    expect(isUnclaimed()).toBe(true);
     claim(c, 2, [5_461, 10_922], [16_000, 16_000]);
-    expect(isDoubted()).toBe(false);
+    expect(isUnclaimed()).toBe(false);
   });
 
   test('[SL4] the unclaimed mark survives a manual assignment, so a lower epoch can take the slot', () => {

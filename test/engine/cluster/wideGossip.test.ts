@@ -24,7 +24,7 @@ function wideCluster(): TestCluster {
  * Returns the node-table indexes of the nodes that one heartbeat from A gossips about. By default
  * the receiver is an unknown node.
  */
-function toldBy(c: TestCluster, to = -1): number[] {
+function gossipedColumns(c: TestCluster, to = -1): number[] {
   const [{ entries, entriesEnd }] = buildHeartbeat(c.world, c.node('A').server, 0, to);
   const columns: number[] = [];
   for (let k = 0; k < entriesEnd; k += 2)
@@ -39,19 +39,19 @@ describe('gossip of a cluster of 40', () => {
     const [message] = buildHeartbeat(c.world, c.node('A').server, 0, columnOf(c.node('B')));
     expect(wanted).toBe(4);
     expect(message.bytes).toBe(HEADER_BYTES + wanted * GOSSIP_ENTRY_BYTES);
-    expect(toldBy(c).length).toBeGreaterThanOrEqual(wanted - 1);
+    expect(gossipedColumns(c).length).toBeGreaterThanOrEqual(wanted - 1);
   });
 
   test("[GO8] includes each node with its bucket's probability, never twice and never the sender", () => {
     const c = wideCluster();
     const rounds = 20_000;
-    const told = new Map<number, number>();
+    const gossiped = new Map<number, number>();
     for (let i = 0; i < rounds; i++) {
-      const columns = toldBy(c);
+      const columns = gossipedColumns(c);
       expect(new Set(columns).size).toBe(columns.length);
-      for (const column of columns) told.set(column, (told.get(column) ?? 0) + 1);
+      for (const column of columns) gossiped.set(column, (gossiped.get(column) ?? 0) + 1);
     }
-    expect(told.has(columnOf(c.node('A')))).toBe(false);
+    expect(gossiped.has(columnOf(c.node('A')))).toBe(false);
     const { order, chains } = freshDict(c.world, c.node('A').cluster);
     for (const chain of chains) {
       const length = chain >>> 16;
@@ -59,7 +59,7 @@ describe('gossip of a cluster of 40', () => {
       for (let k = 0; k < length; k++) {
         const column = order[(chain & 0xffff) + k] as number;
         if (column === columnOf(c.node('A'))) continue;
-        const share = (told.get(column) ?? 0) / expected;
+        const share = (gossiped.get(column) ?? 0) / expected;
         expect(Math.abs(share - 1)).toBeLessThan(0.15);
       }
     }

@@ -90,14 +90,14 @@ test('an expiry cycle that timed out ends when nothing is left to expire', () =>
 
 test('CONFIG RESETSTAT resets the time spent over maxmemory', () => {
   const server = start();
-  const told = (): string | undefined =>
+  const infoLine = (): string | undefined =>
     /total_eviction_exceeded_time:\d/.exec(server.resp('INFO stats'))?.[0];
   server.command('CONFIG', 'SET', 'maxmemory', '1');
   server.command('PING');
   server.advance(2_000);
-  expect(told()).toMatch(/:2/);
+  expect(infoLine()).toMatch(/:2/);
   server.command('CONFIG', 'SET', 'maxmemory', '1gb');
   server.command('PING');
   server.command('CONFIG', 'RESETSTAT');
-  expect(told()).toMatch(/:0/);
+  expect(infoLine()).toMatch(/:0/);
 });

@@ -201,12 +201,12 @@ test('a shared or externally reachable machine keeps its address', () => {
   const [a, b] = [c.node('A'), c.node('B')];
   const other = { kind: 'server', name: 'X', shard: 3, port: 7_100 } as const;
   c.input({ type: 'process.add', process: other, on: { node: a.index } });
-  const former = a.ip;
+  const previous = a.ip;
 
   expect(() =>
     c.input({ type: 'node.restart', node: a.index, files: 'kept', address: 'new' }),
   ).toThrow(/shares its machine with X/);
-  expect(a.ip).toBe(former);
+  expect(a.ip).toBe(previous);
 
   const { shared } = c.world;
   const live = { ip: '127.0.0.1', startWallUs: 0, firstPort: 7_000 };

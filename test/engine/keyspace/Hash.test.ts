@@ -25,7 +25,7 @@ function recounted(hash: Hash): Hash {
   return Hash.of(hash.flat(), limits);
 }
 
-function judge(hash: Hash, model: ReadonlyMap<string, string>): void {
+function expectSameAsModel(hash: Hash, model: ReadonlyMap<string, string>): void {
   const flat = hash.flat();
   const bytes = hash.listpack();
   const pairs = Array.from({ length: hash.size }, (_, i) => flat.slice(i * 2, i * 2 + 2));
@@ -60,7 +60,7 @@ test('behaves as a Map, fields in the order of arrival while packed; copies see 
         outcomes.push(hash.has(field) === model.has(field), hash.get(field) === model.get(field));
       }
       expect(outcomes).not.toContain(false);
-      for (const [copy, then] of [...copies, [hash, model] as const]) judge(copy, then);
+      for (const [copy, then] of [...copies, [hash, model] as const]) expectSameAsModel(copy, then);
     }),
   );
 });

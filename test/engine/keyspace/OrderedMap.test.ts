@@ -31,13 +31,13 @@ test('it and each of its copies hold what a sorted list would', () => {
         }
       }
       for (const { map, model } of all)
-        expect(toldBy(map, keyOf(probe))).toBe(toldOf(pairsOf(model), keyOf(probe)));
+        expect(queriesOfMap(map, keyOf(probe))).toBe(queriesOfModel(pairsOf(model), keyOf(probe)));
     }),
   );
 });
 
 /** The results of every query on a map, both global and around one key. */
-function toldBy(map: OrderedMap<number>, probe: string): string {
+function queriesOfMap(map: OrderedMap<number>, probe: string): string {
   const listed = (from: string): unknown => map.list((value, key) => [key, value], Infinity, from);
   const down: string[] = [];
   map.eachDown((_value, key) => void down.push(key), probe);
@@ -45,7 +45,7 @@ function toldBy(map: OrderedMap<number>, probe: string): string {
   return JSON.stringify([listed(''), listed(probe), down, single]);
 }
 
-function toldOf(pairs: [string, number][], probe: string): string {
+function queriesOfModel(pairs: [string, number][], probe: string): string {
   const keys = pairs.map(([key]) => key);
   const down = keys.filter((key) => key <= probe).toReversed();
   const single = [pairs.length, new Map(pairs).get(probe), down[0], keys[0], keys.at(-1)];

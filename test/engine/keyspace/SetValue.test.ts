@@ -18,7 +18,7 @@ const steps = array(
   { maxLength: 100 },
 );
 
-function judge(set: SetValue, model: ReadonlySet<string>): void {
+function expectSameAsModel(set: SetValue, model: ReadonlySet<string>): void {
   const list = set.list();
   const isPacked = set.encoding === 'intset';
   const inOrder = isPacked ? [...model].sort((a, b) => Number(a) - Number(b)) : list;
@@ -52,7 +52,7 @@ test('behaves as a Set, integers in order while packed; copies see no later writ
         outcomes.push(set.has(member) === model.has(member));
       }
       expect(outcomes).not.toContain(false);
-      for (const [copy, then] of [...copies, [set, model] as const]) judge(copy, then);
+      for (const [copy, then] of [...copies, [set, model] as const]) expectSameAsModel(copy, then);
     }),
   );
 });

@@ -22,7 +22,7 @@ function inOrder(model: Model): Pair[] {
 }
 
 function pairsOf(set: SortedSet, from = 0, count = set.size): Pair[] {
-  const { members, scores } = set.stretch(from, count);
+  const { members, scores } = set.range(from, count);
   return members.map((member, i) => [member, scores[i] as number]);
 }
 
@@ -76,7 +76,7 @@ function run(
       const from = Math.min(many, set.size);
       const count = Math.min(many * 3, set.size - from);
       for (const [gone] of inOrder(model).slice(from, from + count)) model.delete(gone);
-      set.deleteStretch(from, count);
+      set.deleteRange(from, count);
     } else {
       const all = inOrder(model);
       ask(
@@ -119,7 +119,7 @@ test('too many members or too long a member converts it permanently', () => {
   expect(set.encoding).toBe('listpack');
   set.add('one more', 1, LIMITS);
   expect(set.encoding).toBe('skiplist');
-  set.deleteStretch(0, 128);
+  set.deleteRange(0, 128);
   expect([set.size, set.encoding]).toEqual([1, 'skiplist']);
 
   const long = new SortedSet(true);

@@ -4,7 +4,7 @@
 import { expect, test, vi } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import type { World } from '../../../src/engine/index.ts';
-import { LiveBench, type OutsideProgram } from '../../support/liveWorld.ts';
+import { LiveBench, type ExternalClient } from '../../support/liveWorld.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -16,7 +16,7 @@ function ledgerOf(bench: LiveBench) {
 }
 
 /** Writes the keys `from` to `to` - 1, one every 100 ms. */
-function write(bench: LiveBench, program: OutsideProgram, from: number, to: number): void {
+function write(bench: LiveBench, program: ExternalClient, from: number, to: number): void {
   for (let n = from; n < to; n++) {
     expect(program.ask(`SET k${n} v\r\n`)).toBe('+OK\r\n');
     bench.run(99);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const PLAIN = {
   topology: { mode: 'standalone', masters: 1, replicasPerMaster: 2 },
@@ -7,7 +7,7 @@ const PLAIN = {
 } as const;
 
 test('a manual promotion is reported, and so are the writes that the old master accepted afterwards', () => {
-  const run = new WatchedRun(PLAIN).to(8_000).type(1, 'REPLICAOF NO ONE').to(9_000);
+  const run = new ObservedRun(PLAIN).to(8_000).type(1, 'REPLICAOF NO ONE').to(9_000);
   const successor = run.summary.nodes[1];
   for (const node of [0, 2]) run.type(node, `REPLICAOF ${successor?.ip} ${successor?.port}`);
   const { ledger } = run.to(20_000).summary;
@@ -20,7 +20,7 @@ test('a manual promotion is reported, and so are the writes that the old master 
 });
 
 test('writes that a replica lacked at its promotion are not attributed to a partition', () => {
-  const run = new WatchedRun(PLAIN).to(8_000);
+  const run = new ObservedRun(PLAIN).to(8_000);
   run.give({ type: 'link.cut', from: [0], to: [1], ways: 'both', clients: false }).to(9_000);
   run.type(1, 'REPLICAOF NO ONE').give({ type: 'link.heal', fault: 'all' });
   const successor = run.summary.nodes[1];
@@ -32,7 +32,7 @@ test('writes that a replica lacked at its promotion are not attributed to a part
 });
 
 test('promoting a replica that was down loses writes that all other nodes had', () => {
-  const run = new WatchedRun(PLAIN).to(8_000).kill(2).to(12_000).kill(0).kill(1);
+  const run = new ObservedRun(PLAIN).to(8_000).kill(2).to(12_000).kill(0).kill(1);
   run.give({ type: 'node.restart', node: 2, files: 'kept' }).to(13_000);
   const { ledger } = run.type(2, 'REPLICAOF NO ONE').to(20_000).summary;
 
@@ -41,7 +41,7 @@ test('promoting a replica that was down loses writes that all other nodes had', 
 });
 
 test('writes that a lagging replica lacked are lost with the master, not attributed to a partition', () => {
-  const run = new WatchedRun({ topology: { replicasPerMaster: 2 } }).to(8_000);
+  const run = new ObservedRun({ topology: { replicasPerMaster: 2 } }).to(8_000);
   run.give({ type: 'link.cut', from: [0], to: [6], ways: 'both', clients: false }).to(9_500);
   run.type(3, 'CONFIG SET cluster-replica-no-failover yes').kill(0).to(19_000);
   const { ledger } = run.give({ type: 'link.heal', fault: 'all' }).to(30_000).summary;
@@ -52,7 +52,7 @@ test('writes that a lagging replica lacked are lost with the master, not attribu
 
 test('of two monitored masters without replicas, only the one that dies loses its writes', () => {
   const sentinels = { count: 3, quorum: 2, downAfterMs: 1_000 };
-  const run = new WatchedRun({
+  const run = new ObservedRun({
     ...PLAIN,
     topology: { mode: 'standalone', masters: 2, replicasPerMaster: 0, sentinels },
   }).to(8_000);

@@ -1,10 +1,10 @@
 /** Client libraries resend unanswered commands, so an older write can execute after a newer one. */
 import { expect, test } from 'vitest';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 test('a write that executes twice causes no other write to count as lost', () => {
-  const run = new WatchedRun({
+  const run = new ObservedRun({
     topology: { mode: 'standalone', masters: 1, replicasPerMaster: 1 },
     config: { 'cluster-enabled': 'no' },
     workload: cleanWorkload({ clients: 1, ratePerSecond: 20, keySpace: 1 }),
@@ -22,7 +22,7 @@ test('a write that executes twice causes no other write to count as lost', () =>
 });
 
 test('independent masters each keep the writes that their own replicas have', () => {
-  const run = new WatchedRun({
+  const run = new ObservedRun({
     topology: { mode: 'standalone', masters: 2, replicasPerMaster: 1 },
     config: { 'cluster-enabled': 'no' },
     workload: cleanWorkload({ clients: 2, ratePerSecond: 100, keySpace: 100 }),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const [MASTER, REPLICAS, SENTINELS] = [0, [1, 2], [3, 4, 5]] as const;
 const CUT = { type: 'link.cut', ways: 'both', clients: false } as const;
@@ -18,7 +18,7 @@ const FAILOVER: WorldInput = {
 
 /** Applies the inputs at their times, with clients that keep their existing connections. */
 function lossesOf(story: readonly (readonly [second: number, input: WorldInput])[]): object {
-  const run = new WatchedRun({
+  const run = new ObservedRun({
     topology: SENTINEL_SETUP.topology,
     config: { 'cluster-enabled': 'no', save: '' },
     workload: cleanWorkload({

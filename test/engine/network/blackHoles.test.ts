@@ -29,7 +29,7 @@ test('[NT13] segments in flight when the path breaks are lost and retransmitted 
   const w = wires({ latencyUs: 5_000 });
   const socket = w.connect();
   w.run(20);
-  w.heard.length = 0;
+  w.events.length = 0;
   w.write(socket, 'one');
   w.run(2);
   w.write(socket, 'two');

@@ -23,7 +23,7 @@ test('[NT2] a port without a process refuses, a round trip later', () => {
   const w = wires({ latencyUs: 250 });
   w.kill(w.b);
   w.dial();
-  expect(w.heard).toEqual([]);
+  expect(w.events).toEqual([]);
   w.run(1);
   expect(w.momentOf('a', 'refused')).toBe(500);
 });
@@ -76,7 +76,7 @@ test('[NT5] a one-way partition prevents new connections in either direction', (
     w.cut(ways);
     w.dial();
     w.run(900);
-    expect(w.heard).toEqual([]);
+    expect(w.events).toEqual([]);
   }
 });
 

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { addressNamed, resolveName } from '../../../src/engine/network/names.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 
 const [A, A1, S1] = [0, 1, 3];
 
-function watched(): WatchedRun {
-  return new WatchedRun(GUARDED).to(4_000);
+function watched(): ObservedRun {
+  return new ObservedRun(GUARDED).to(4_000);
 }
 
 /** A replica's configured master host and the state of its replication link. */
-function linkOf({ world }: WatchedRun, node: number): string {
+function linkOf({ world }: ObservedRun, node: number): string {
   const { masterHost, link } = world.servers[node]?.replication ?? {};
   return `${masterHost} ${link}`;
 }

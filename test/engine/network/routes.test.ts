@@ -17,7 +17,7 @@ test('[NT21] an unused address drops every SYN until a host takes it', () => {
   const w = wires();
   dial(w, '10.0.0.77');
   w.run(3_500);
-  expect(w.heard).toEqual([]);
+  expect(w.events).toEqual([]);
   moveB(w, '10.0.0.77');
   w.run(1_000);
 
@@ -30,7 +30,7 @@ test('[NT21] a connection reaches the current owner of the address', () => {
   moveB(w, '10.0.0.78');
   dial(w, '10.0.0.2');
   w.run(900);
-  expect(w.heard).toEqual([]);
+  expect(w.events).toEqual([]);
   dial(w, '10.0.0.78');
   w.run(1);
   expect(w.story('a')).toEqual(['connected']);

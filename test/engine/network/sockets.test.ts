@@ -110,7 +110,7 @@ test('[NT19] a reused socket row never receives segments meant for its previous 
   w.close(w.accepted[0] as number);
   const second = w.dial();
   expect(second >> 1).toBe(first >> 1);
-  w.heard.length = 0;
+  w.events.length = 0;
   w.run(500);
   expect(w.story('b')).toEqual(['accepted']);
 });

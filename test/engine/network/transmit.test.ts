@@ -15,7 +15,7 @@ function conversation(w: Wires, noDelay: boolean): number {
     w.run(1);
   }
   w.run(200);
-  w.heard.length = 0;
+  w.events.length = 0;
   return socket;
 }
 
@@ -75,7 +75,7 @@ describe('Nagle and the delayed acknowledgement', () => {
       w.write(socket, word);
       w.run(100);
     }
-    w.heard.length = 0;
+    w.events.length = 0;
     const start = w.world.nowUs;
     w.write(socket, 'five');
     w.run(1);
@@ -99,14 +99,14 @@ describe('order and time', () => {
     const w = wires({ latencyUs: 1_000, jitterUs: 5_000 });
     const socket = w.connect();
     w.run(100);
-    w.heard.length = 0;
+    w.events.length = 0;
     const sent = Array.from({ length: 200 }, (_, at) => at);
     for (const number of sent) {
       w.write(socket, number);
       w.run(0.05);
     }
     w.run(1_000);
-    expect(w.heard.filter(({ at }) => at === 'b').map(({ payload }) => payload)).toEqual(sent);
+    expect(w.events.filter(({ at }) => at === 'b').map(({ payload }) => payload)).toEqual(sent);
   });
 
   test('[NT8] delays lie around the median with a long right tail', () => {
@@ -115,7 +115,7 @@ describe('order and time', () => {
     w.run(100);
     const delays: number[] = [];
     for (let i = 0; i < 600; i++) {
-      w.heard.length = 0;
+      w.events.length = 0;
       const start = w.world.nowUs;
       w.write(socket, i);
       w.run(10);
@@ -155,16 +155,16 @@ describe('order and time', () => {
     const w = wires({ lossPermille: 300 });
     const socket = w.connect();
     w.run(20_000);
-    w.heard.length = 0;
+    w.events.length = 0;
     for (let i = 0; i < 100; i++) {
       w.write(socket, i);
       w.run(500);
     }
     w.run(10_000);
-    const got = w.heard.filter(({ at }) => at === 'b').map(({ payload }) => payload);
+    const got = w.events.filter(({ at }) => at === 'b').map(({ payload }) => payload);
     expect(got).toEqual(Array.from({ length: 100 }, (_, at) => at));
     const starts = w.world.nowUs - 10_000_000 - 100 * 500_000;
-    const late = w.heard.filter(
+    const late = w.events.filter(
       ({ atUs, payload }) => atUs - starts - Number(payload) * 500_000 > 200_000,
     );
     expect(late.length).toBeGreaterThan(15);

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { copyWorld } from '../../../src/engine/index.ts';
 import { addFault, isReachable } from '../../../src/engine/network/faults.ts';
 import { ClusterSnapshot } from '../../../src/engine/observers/ClusterSnapshot.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 test('counting by partition sides equals checking each pair, for any partitions', () => {
-  const whole = new WatchedRun({ topology: { masters: 5 } }).to(1_000).kill(1).world;
+  const whole = new ObservedRun({ topology: { masters: 5 } }).to(1_000).kill(1).world;
   const group = fc.uniqueArray(fc.nat(9), { minLength: 1 });
   const cut = fc.record({ from: group, to: group, ways: fc.constantFrom('both', 'one') });
   fc.assert(

@@ -4,7 +4,7 @@ import { fillFrame, runEvents } from '../../../src/engine/index.ts';
 import { ballotKind } from '../../../src/engine/observers/ballots.ts';
 import { PacketField, PacketKind, readFrame } from '../../../src/protocol/Frame.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const MASTER = 0;
 /** The sampling interval, which is shorter than the latency of any packet. */
@@ -18,7 +18,7 @@ interface Flight {
   readonly kind: number;
 }
 
-function flights({ world }: WatchedRun): readonly Flight[] {
+function flights({ world }: ObservedRun): readonly Flight[] {
   const { packets } = readFrame(fillFrame(world, WANTS, CLOCK, (bytes) => new ArrayBuffer(bytes)));
   return Array.from({ length: packets.length / PacketField.size }, (_, place) => {
     const read = (field: number): number => packets[place * PacketField.size + field] ?? -1;
@@ -29,7 +29,7 @@ function flights({ world }: WatchedRun): readonly Flight[] {
 
 /** The packets of these kinds during the election, in the order in which they first appeared. */
 function ballotsAfterKill(kinds: readonly number[]): readonly string[] {
-  const run = new WatchedRun({
+  const run = new ObservedRun({
     topology: SENTINEL_SETUP.topology,
     config: SENTINEL_SETUP.config,
   }).to(14_000);
@@ -58,7 +58,7 @@ test('a candidate asks the other two Sentinels, and each granted vote is shown',
 });
 
 test('a reply that repeats a vote from an earlier epoch is not a vote', () => {
-  const { world } = new WatchedRun({
+  const { world } = new ObservedRun({
     topology: SENTINEL_SETUP.topology,
     config: SENTINEL_SETUP.config,
   }).to(4_000);

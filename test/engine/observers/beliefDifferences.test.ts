@@ -13,7 +13,7 @@ import {
 import { fillBeliefs } from '../../../src/engine/observers/beliefs.ts';
 import { columnAt } from '../../../src/engine/topology/identity.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
-import { crowdSetup } from '../../../tools/benchmarks/crowdBenchmark.ts';
+import { largeSetup } from '../../../tools/benchmarks/crowdBenchmark.ts';
 import {
   Belief,
   BELIEF_LINKED,
@@ -22,7 +22,7 @@ import {
   readFrame,
   type FrameView,
 } from '../../../src/protocol/Frame.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const WANTS = { beliefs: true, slots: false, packets: false, seenBy: -1 };
 
@@ -63,7 +63,7 @@ test('lists that lie beyond the first 65,536 words are found', () => {
 });
 
 test('a large frame encodes every pair, in a size that grows with the disagreement', () => {
-  const run = new WatchedRun({ topology: { masters: 33 }, workload: { clients: 0 } }).to(4_000);
+  const run = new ObservedRun({ topology: { masters: 33 }, workload: { clients: 0 } }).to(4_000);
   const nodes = 66;
   expect(beliefsOf(run.world)).toHaveLength(nodes * 3);
 
@@ -77,7 +77,7 @@ test('a large frame encodes every pair, in a size that grows with the disagreeme
 });
 
 test('during playback, PFAIL flags and exits appear in the next frame, and data within a few', () => {
-  const world = createWorld(crowdSetup(100), createTraceSink(false));
+  const world = createWorld(largeSetup(100), createTraceSink(false));
   runEvents(world, 100_000, Infinity);
   frameOf(world, true);
   giveInput(world, { type: 'node.kill', node: 0 });

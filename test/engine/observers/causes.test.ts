@@ -6,8 +6,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { sha256 } from '../../../src/base/sha256.ts';
 import { CAUSE_IDS, CAUSE_ROWS, type CauseId } from '../../../src/protocol/causes/causes.table.ts';
 import { ENGLISH_CAUSES } from '../../../src/i18n/causes/english.table.ts';
-import { toldByPage } from '../../support/toldByPage.ts';
-import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { pageTextsOf } from '../../support/toldByPage.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 import { startWords } from '../../support/startWords.ts';
 
@@ -18,17 +18,17 @@ const PLAIN = {
   config: { 'cluster-enabled': 'no', 'repl-diskless-sync-delay': '0', save: '' },
 } as const;
 
-function plain(config: WatchedOptions['config'] = {}, more: WatchedOptions = {}): WatchedRun {
-  return new WatchedRun({ ...PLAIN, ...more, config: { ...PLAIN.config, ...config } });
+function plain(config: ObservedOptions['config'] = {}, more: ObservedOptions = {}): ObservedRun {
+  return new ObservedRun({ ...PLAIN, ...more, config: { ...PLAIN.config, ...config } });
 }
 
-function addressOf(run: WatchedRun, node: number): string {
+function addressOf(run: ObservedRun, node: number): string {
   const card = run.summary.nodes[node];
   return `${card?.ip} ${card?.port}`;
 }
 
 /** Disconnects the replicas, which then reconnect and repeat the handshake. */
-function dropReplicas(run: WatchedRun): WatchedRun {
+function dropReplicas(run: ObservedRun): ObservedRun {
   return run.type(0, 'CLIENT KILL TYPE replica');
 }
 
@@ -42,10 +42,10 @@ const IDLE = { workload: { clients: 0 } };
 const BIG = { workload: { valueBytes: 4_096, ratePerSecond: 2_000, readPercent: 0 } };
 
 /** Master A with replicas 1 and 2, and three Sentinels that mark it down after 2 s. */
-function guarded(config: WatchedOptions['config'] = {}, sentinels = {}): WatchedRun {
+function guarded(config: ObservedOptions['config'] = {}, sentinels = {}): ObservedRun {
   const { topology } = GUARDED;
   const counts = { count: 3, quorum: 2, downAfterMs: 2_000, ...sentinels };
-  return new WatchedRun({
+  return new ObservedRun({
     config: { ...GUARDED.config, ...config },
     topology: { ...topology, sentinels: counts },
   });
@@ -54,32 +54,32 @@ function guarded(config: WatchedOptions['config'] = {}, sentinels = {}): Watched
 const SENTINELS = [3, 4, 5];
 const REPLICAS = [1, 2];
 
-function tellSentinels(run: WatchedRun, line: string): WatchedRun {
+function sendToSentinels(run: ObservedRun, line: string): ObservedRun {
   for (const sentinel of SENTINELS) run.type(sentinel, line);
   return run;
 }
 
 /** No replica is eligible for promotion, and the Sentinels know this before the master fails. */
-function withoutCandidates(): WatchedRun {
+function withoutCandidates(): ObservedRun {
   const run = guarded().to(12_000);
   for (const node of REPLICAS) run.type(node, 'CONFIG SET replica-priority 0');
   return run.to(24_000).kill(0).to(28_000);
 }
 
 /** Repeats a command at one console, like a client that ignores errors. */
-function insist(run: WatchedRun, node: number, line: string): WatchedRun {
+function insist(run: ObservedRun, node: number, line: string): ObservedRun {
   for (let ms = 8_000; ms < 12_000; ms += 250) run.to(ms).type(node, line);
   return run.to(12_000);
 }
 
 /** A is node 0. Its first replica, A/1, is node 3 in Cluster mode and node 1 otherwise. */
-const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
+const SITUATIONS: Partial<Record<CauseId, () => ObservedRun>> = {
   followsItself: () => {
     const run = plain().to(3_000);
     return run.type(1, `REPLICAOF ${addressOf(run, 1)}`).to(9_000);
   },
   wrongAddress: () =>
-    new WatchedRun().to(8_000).type(0, 'CONFIG SET cluster-announce-port 6400').to(11_000),
+    new ObservedRun().to(8_000).type(0, 'CONFIG SET cluster-announce-port 6400').to(11_000),
   nobodyThere: () => plain().to(3_000).type(1, 'REPLICAOF 10.0.0.1 9').to(6_000),
   masterFull: () =>
     dropReplicas(plain().to(3_000).type(0, 'CONFIG SET maxclients 1').to(3_100)).to(6_000),
@@ -127,47 +127,47 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
     return run.to(9_050);
   },
   streamStalled: () => {
-    const run = new WatchedRun().to(8_000);
+    const run = new ObservedRun().to(8_000);
     run.give({ type: 'link.cut', from: [3], to: [0, 1, 2, 4, 5], ways: 'both', clients: false });
     return run.to(38_000).give({ type: 'link.heal', fault: 'all' }).to(44_000);
   },
   busy: () => {
-    const run = new WatchedRun({ config: { 'enable-debug-command': 'yes' } }).to(8_000);
+    const run = new ObservedRun({ config: { 'enable-debug-command': 'yes' } }).to(8_000);
     return run.type(0, 'DEBUG SLEEP 1.5').to(9_000);
   },
   passwordWanted: () => plain(HASHED).to(12_000),
   filesGone: () => {
-    const run = new WatchedRun({ config: { 'cluster-node-timeout': '2000' } }).to(8_000);
+    const run = new ObservedRun({ config: { 'cluster-node-timeout': '2000' } }).to(8_000);
     [0, ...ALL].forEach((node, at) => {
       run.to(8_000 + at * 5_000).give({ type: 'node.restart', node, files: 'lost' });
     });
     return run.to(42_000);
   },
   ownersForgotten: () => {
-    const run = new WatchedRun().to(8_000);
+    const run = new ObservedRun().to(8_000);
     return run.type(0, `CLUSTER FORGET ${run.summary.nodes[1]?.id}`).to(12_000);
   },
-  slotsUncovered: () => new WatchedRun().to(8_000).type(0, 'CLUSTER DELSLOTS 7').to(10_000),
+  slotsUncovered: () => new ObservedRun().to(8_000).type(0, 'CLUSTER DELSLOTS 7').to(10_000),
   peersMoved: () => {
-    const run = new WatchedRun().to(8_000);
+    const run = new ObservedRun().to(8_000);
     for (const node of ALL) run.kill(node);
     for (const node of [0, ...ALL])
       run.give({ type: 'node.restart', node, files: 'kept', address: 'new' });
     return run.to(14_000);
   },
   inMinority: () => {
-    const run = new WatchedRun().to(8_000);
+    const run = new ObservedRun().to(8_000);
     return run
       .give({ type: 'link.cut', from: [0], to: ALL, ways: 'both', clients: false })
       .to(14_000);
   },
-  outOfMemory: () => new WatchedRun({ ...BIG, config: { maxmemory: '3000000' } }).to(15_000),
+  outOfMemory: () => new ObservedRun({ ...BIG, config: { maxmemory: '3000000' } }).to(15_000),
   misconfigured: () => {
-    const run = new WatchedRun({ config: { save: '1 1' } }).to(8_000);
+    const run = new ObservedRun({ config: { save: '1 1' } }).to(8_000);
     return run.give({ type: 'disk.fill', node: 0 }).to(14_000);
   },
   aofStuck: () => {
-    const run = new WatchedRun({ config: { appendonly: 'yes', save: '' } }).to(8_000);
+    const run = new ObservedRun({ config: { appendonly: 'yes', save: '' } }).to(8_000);
     return run.give({ type: 'disk.fill', node: 0 }).to(10_000);
   },
   writtenReplica: () => {
@@ -176,19 +176,19 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
     return run.type(0, `REPLICAOF ${addressOf(run, 1)}`).to(6_000);
   },
   tooFewReplicas: () =>
-    new WatchedRun({ config: { 'min-replicas-to-write': '1' } }).to(12_000).kill(3).to(14_000),
+    new ObservedRun({ config: { 'min-replicas-to-write': '1' } }).to(12_000).kill(3).to(14_000),
   loading: () => {
-    const run = new WatchedRun({ config: { 'key-load-delay': '20000', save: '1 1' } }).to(9_000);
+    const run = new ObservedRun({ config: { 'key-load-delay': '20000', save: '1 1' } }).to(9_000);
     run.kill(0).to(9_100).give({ type: 'node.restart', node: 0, files: 'kept' });
     return run.to(9_600);
   },
-  clientsPaused: () => new WatchedRun().to(8_000).type(0, 'CLIENT PAUSE 5000 WRITE').to(9_000),
+  clientsPaused: () => new ObservedRun().to(8_000).type(0, 'CLIENT PAUSE 5000 WRITE').to(9_000),
   neverInSync: () =>
-    new WatchedRun({ config: { requirepass: 'secret' } }).to(8_000).kill(0).to(16_000),
+    new ObservedRun({ config: { requirepass: 'secret' } }).to(8_000).kill(0).to(16_000),
 
-  tooFewMasters: () => new WatchedRun().to(8_000).kill(0).kill(1).to(14_000),
+  tooFewMasters: () => new ObservedRun().to(8_000).kill(0).kill(1).to(14_000),
   mastersApart: () => {
-    const run = new WatchedRun().to(8_000);
+    const run = new ObservedRun().to(8_000);
     run.give({ type: 'link.cut', from: [3], to: [1, 2], ways: 'both', clients: false });
     return run.kill(0).to(14_000);
   },
@@ -216,10 +216,10 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
   hastySentinels: () => guarded({}, { downAfterMs: 200 }).to(12_000).kill(0).to(20_000),
   noReplica: () => {
     const topology = { ...GUARDED.topology, replicasPerMaster: 0 };
-    return new WatchedRun({ ...GUARDED, topology }).to(12_000).kill(0).to(15_000);
+    return new ObservedRun({ ...GUARDED, topology }).to(12_000).kill(0).to(15_000);
   },
   orderRefused: () =>
-    tellSentinels(guarded().to(12_000), 'SENTINEL SET mymaster rename-command SLAVEOF none')
+    sendToSentinels(guarded().to(12_000), 'SENTINEL SET mymaster rename-command SLAVEOF none')
       .kill(0)
       .to(16_000),
   chosenGone: () => {
@@ -239,17 +239,17 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
     return run.to(30_000);
   },
   timeoutTooShort: () => {
-    const run = new WatchedRun({ config: { 'cluster-node-timeout': '500' } }).to(8_000);
+    const run = new ObservedRun({ config: { 'cluster-node-timeout': '500' } }).to(8_000);
     return run.give({ type: 'network.latency', latencyUs: 300_000 }).to(16_000);
   },
   downAfterTooShort: () =>
     guarded().to(12_000).give({ type: 'network.latency', latencyUs: 600_000 }).to(20_000),
   // The key `bar` hashes to slot 5061, which A owns. B owns slot 7365.
-  notFollowing: () => insist(new WatchedRun(), 1, 'SET bar 1'),
+  notFollowing: () => insist(new ObservedRun(), 1, 'SET bar 1'),
   writingReplica: () => insist(plain(), 1, 'SET bar 1'),
   notLoggedIn: () => insist(plain(HASHED, IDLE), 0, 'SET bar 1'),
   withoutRights: () => insist(plain({ 'user default': 'on nopass ~* +@read' }, IDLE), 0, 'SET a 1'),
-  acrossSlots: () => insist(new WatchedRun(), 0, 'MSET bar 1 c 1'),
+  acrossSlots: () => insist(new ObservedRun(), 0, 'MSET bar 1 c 1'),
   unheeded: () =>
     insist(plain({ 'replica-serve-stale-data': 'no' }, IDLE).to(6_000).kill(0), 1, 'GET a'),
   down: () => guarded().to(12_000).kill(1).kill(2).to(16_000).kill(0).to(19_000),
@@ -260,7 +260,7 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
   },
   priorityZero: () => withoutCandidates(),
   oldInfo: () =>
-    tellSentinels(guarded().to(12_000), 'SENTINEL SET mymaster rename-command INFO none')
+    sendToSentinels(guarded().to(12_000), 'SENTINEL SET mymaster rename-command INFO none')
       .to(20_000)
       .kill(0)
       .to(24_000),
@@ -275,10 +275,10 @@ const SITUATIONS: Partial<Record<CauseId, () => WatchedRun>> = {
     return run.kill(1).kill(2).to(14_450);
   },
   sentinelsStrange: () =>
-    tellSentinels(guarded().to(12_000), 'SENTINEL RESET mymaster').kill(0).to(16_000),
+    sendToSentinels(guarded().to(12_000), 'SENTINEL RESET mymaster').kill(0).to(16_000),
   notKnown: () => {
     const topology = { ...GUARDED.topology, replicasPerMaster: 0 };
-    const run = new WatchedRun({ ...GUARDED, topology }).to(11_000);
+    const run = new ObservedRun({ ...GUARDED, topology }).to(11_000);
     run.give({
       type: 'process.add',
       process: { kind: 'server', name: 'A/1', shard: 0, port: 7_009 },
@@ -300,13 +300,13 @@ function wordsOf(id: CauseId): string {
 
 describe('the page names', () => {
   test.each(Object.entries(SITUATIONS))('%s', (id, happen) => {
-    const told = toldByPage(happen());
+    const shown = pageTextsOf(happen());
 
     // The master closes the connection and the replica reconnects within milliseconds, so only the
     // event list can show it.
-    const said = id === 'outputOverflow' ? told.events : `${told.story}\n${told.panel}`;
-    expect(said).toContain(wordsOf(id as CauseId));
-    expect(`${told.story}${told.panel}${told.events}`).not.toMatch(/\{\{|undefined/);
+    const text = id === 'outputOverflow' ? shown.events : `${shown.story}\n${shown.panel}`;
+    expect(text).toContain(wordsOf(id as CauseId));
+    expect(`${shown.story}${shown.panel}${shown.events}`).not.toMatch(/\{\{|undefined/);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Tests external clients that ignore error replies and clients that act on them. */
 import { expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
-import { LiveBench, type OutsideProgram } from '../../support/liveWorld.ts';
+import { LiveBench, type ExternalClient } from '../../support/liveWorld.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -20,7 +20,7 @@ function goOn(bench: LiveBench, ask: (round: number) => void): void {
   }
 }
 
-function set(program: OutsideProgram, key: string): string {
+function set(program: ExternalClient, key: string): string {
   return program.ask(`SET ${key} 1\r\n`).slice(0, 6);
 }
 

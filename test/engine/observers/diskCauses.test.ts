@@ -3,11 +3,11 @@
  * uses.
  */
 import { expect, test } from 'vitest';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 /** A's disk is full; its replica A/1 comes back without files, and its own disk may be full, too. */
 function copyWithFullDisk(diskless: 'yes' | 'no', isTargetFull: boolean): readonly string[] {
-  const run = new WatchedRun({
+  const run = new ObservedRun({
     topology: { mode: 'standalone', masters: 1, replicasPerMaster: 2 },
     config: {
       'cluster-enabled': 'no',

@@ -10,8 +10,8 @@ import {
   type VoteDenial,
 } from '../../../src/protocol/causes/causes.table.ts';
 import { ENGLISH_CAUSES } from '../../../src/i18n/causes/english.table.ts';
-import { toldByPage } from '../../support/toldByPage.ts';
-import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { pageTextsOf } from '../../support/toldByPage.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
 import { startWords } from '../../support/startWords.ts';
 
 beforeAll(startWords);
@@ -22,42 +22,42 @@ const OTHERS = [A, B, A1, B1];
 /** Node D joins the cluster later, without slots. */
 const D = 6;
 
-function cluster(options: WatchedOptions = {}): WatchedRun {
-  return new WatchedRun(options).to(8_000);
+function cluster(options: ObservedOptions = {}): ObservedRun {
+  return new ObservedRun(options).to(8_000);
 }
 
-function cut(run: WatchedRun, from: readonly number[], to: readonly number[]): WatchedRun {
+function cut(run: ObservedRun, from: readonly number[], to: readonly number[]): ObservedRun {
   return run.give({ type: 'link.cut', from, to, ways: 'one', clients: false });
 }
 
-function later(run: WatchedRun, ms: number): WatchedRun {
+function later(run: ObservedRun, ms: number): ObservedRun {
   return run.to(run.world.nowUs / 1_000 + ms);
 }
 
 /** Kills C and runs until C/1 has scheduled its election. */
-function failed(run: WatchedRun): WatchedRun {
+function failed(run: ObservedRun): ObservedRun {
   run.kill(C);
   return run.until(() => run.sink.events.some(({ kind }) => kind === 'failover.scheduled'), 9_000);
 }
 
 /** Runs until a master has denied a vote. */
-function refused(run: WatchedRun): WatchedRun {
+function refused(run: ObservedRun): ObservedRun {
   return run.until(() => run.sink.events.some(({ kind }) => kind === 'failover.denied'), 9_000);
 }
 
 /** Adds D and waits until every node knows it. */
-function joined(run: WatchedRun): WatchedRun {
+function joined(run: ObservedRun): ObservedRun {
   const process = { kind: 'server', name: 'D', shard: 3, port: 7_009 } as const;
   run.give({ type: 'process.add', process, on: { ip: '10.0.0.9' } }).to(8_500);
   const { ip, port } = run.summary.nodes[A] ?? {};
   return run.type(D, `CLUSTER MEET ${ip} ${port}`).to(12_000);
 }
 
-function idOf(run: WatchedRun, node: number): string {
+function idOf(run: ObservedRun, node: number): string {
   return run.summary.nodes[node]?.id ?? '';
 }
 
-const SITUATIONS: Record<ElectionCause | VoteDenial, () => WatchedRun> = {
+const SITUATIONS: Record<ElectionCause | VoteDenial, () => ObservedRun> = {
   masterNotFail: () => {
     const run = cluster();
     run.give({
@@ -161,9 +161,9 @@ function wordsOf(id: ElectionCause | VoteDenial): string {
 describe('the page names', () => {
   test.each(Object.entries(SITUATIONS))('%s', (id, happen) => {
     const run = happen();
-    const told = toldByPage(run);
+    const shown = pageTextsOf(run);
 
-    expect(`${told.story}\n${told.panel}\n${told.events}`).toContain(
+    expect(`${shown.story}\n${shown.panel}\n${shown.events}`).toContain(
       wordsOf(id as ElectionCause | VoteDenial),
     );
   });

@@ -4,8 +4,8 @@
  */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { PredictableCause } from '../../../src/protocol/causes/causes.table.ts';
-import { toldByPage } from '../../support/toldByPage.ts';
-import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { pageTextsOf } from '../../support/toldByPage.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 import { startWords } from '../../support/startWords.ts';
 
@@ -14,22 +14,22 @@ beforeAll(startWords);
 const WHOLE = { type: 'link.heal', fault: 'all' } as const;
 
 /** Builds a Sentinel deployment: master A (node 0), replicas 1 and 2, and Sentinels 3 to 5. */
-function guarded(sentinels = {}): WatchedRun {
+function guarded(sentinels = {}): ObservedRun {
   const counts = { count: 3, quorum: 2, downAfterMs: 2_000, ...sentinels };
   const topology = { ...GUARDED.topology, sentinels: counts };
-  return new WatchedRun({ ...GUARDED, topology }).to(12_000);
+  return new ObservedRun({ ...GUARDED, topology }).to(12_000);
 }
 
 /** Three masters, 0 to 2, and a replica of each, 3 to 5. */
-function cluster(options: WatchedOptions = {}): WatchedRun {
-  return new WatchedRun(options).to(8_000);
+function cluster(options: ObservedOptions = {}): ObservedRun {
+  return new ObservedRun(options).to(8_000);
 }
 
-function restart(run: WatchedRun, node: number): WatchedRun {
+function restart(run: ObservedRun, node: number): ObservedRun {
   return run.give({ type: 'node.restart', node, files: 'kept' });
 }
 
-function typeAll(run: WatchedRun, nodes: readonly number[], line: string): WatchedRun {
+function typeAll(run: ObservedRun, nodes: readonly number[], line: string): ObservedRun {
   for (const node of nodes) run.type(node, line);
   return run;
 }
@@ -37,9 +37,9 @@ function typeAll(run: WatchedRun, nodes: readonly number[], line: string): Watch
 interface Danger {
   readonly id: PredictableCause;
   readonly says: string;
-  readonly happen: () => WatchedRun;
+  readonly happen: () => ObservedRun;
   /** Follows the advice and waits for it to take effect. */
-  readonly clear: (run: WatchedRun) => WatchedRun;
+  readonly clear: (run: ObservedRun) => ObservedRun;
 }
 
 const DANGERS: readonly Danger[] = [
@@ -129,7 +129,7 @@ describe('the panel warns while the master is running, and its advice clears the
   test.each(DANGERS)('$id', ({ id, says, happen, clear }) => {
     const run = happen();
     const { exposed } = run.summary;
-    const [first = ''] = toldByPage(run).warnings;
+    const [first = ''] = pageTextsOf(run).warnings;
 
     expect(exposed.map((one) => one.id)).toEqual([id]);
     expect(first).toMatch(/^If A failed now, /);
@@ -140,18 +140,18 @@ describe('the panel warns while the master is running, and its advice clears the
 });
 
 test('a healthy deployment has no warnings, from the first frame on', () => {
-  for (const run of [new WatchedRun().to(4_000), guarded()])
+  for (const run of [new ObservedRun().to(4_000), guarded()])
     expect(run.summary.exposed).toEqual([]);
 });
 
 test('during a failover the panel reports it instead of warning about a further failure', () => {
   const run = cluster().kill(0);
-  const told = new Set<string>();
+  const reported = new Set<string>();
   while (run.summary.failovers.at(-1)?.outcome !== 'won') {
-    for (const { id } of run.summary.exposed) told.add(id);
+    for (const { id } of run.summary.exposed) reported.add(id);
     run.to(run.world.nowUs / 1_000 + 100);
   }
-  expect([...told]).toEqual([]);
+  expect([...reported]).toEqual([]);
   // The promoted master has no replica.
   const [exposed] = run.to(run.world.nowUs / 1_000 + 500).summary.exposed;
   expect(exposed).toMatchObject({ id: 'noReplica', masters: [3] });
@@ -160,7 +160,7 @@ test('during a failover the panel reports it instead of warning about a further 
 test('masters with the same problem share a sentence', () => {
   const run = cluster({ topology: { replicasPerMaster: 0 } });
 
-  expect(toldByPage(run).warnings).toEqual([
+  expect(pageTextsOf(run).warnings).toEqual([
     'If A failed now, it could not be replaced: it has no replica. The same applies to B, C. Restart its replica, or add a new replica.',
   ]);
 });

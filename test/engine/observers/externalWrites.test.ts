@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const [A, B, A1] = [0, 1, 3];
 /** The slot of `bar` is 5061, in shard A. That of `c` is 7365, in shard B. */
@@ -33,7 +33,7 @@ test('for real clients a failover ends with the first write that the new master 
 });
 
 test('a run without real clients has no such write', () => {
-  const { failover } = new WatchedRun().to(3_000).kill(A).to(9_000);
+  const { failover } = new ObservedRun().to(3_000).kill(A).to(9_000);
 
   expect(failover.writeOkAtUs).toBeGreaterThan(failover.wonAtUs);
   expect(failover).not.toHaveProperty('externalWriteAtUs');

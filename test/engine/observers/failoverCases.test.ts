@@ -23,8 +23,8 @@ test("a replica's votes count for its current master, not for one whose election
     ['failover.denied', 2, { candidate: B1, reason: 'oldEpoch' }],
   );
   for (const event of trace) cases.take(event);
-  const [former, latter] = cases.list.map(({ attempts }) => attempts[0]);
+  const [previous, latter] = cases.list.map(({ attempts }) => attempts[0]);
 
-  expect(former).toMatchObject({ votes: 0, started: null, denial: null });
+  expect(previous).toMatchObject({ votes: 0, started: null, denial: null });
   expect(latter).toMatchObject({ votes: 1, started: trace[4], denial: trace[6] });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterFailover, FailoverWait } from '../../../src/protocol/Summary.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 
 test.each([
   ['in a cluster', {}],
   ['watched by Sentinels', GUARDED],
 ])("a master's failure starts at its SHUTDOWN command, %s", (_, options) => {
-  const run = new WatchedRun(options).to(12_000).type(0, 'SHUTDOWN NOSAVE').to(20_000);
+  const run = new ObservedRun(options).to(12_000).type(0, 'SHUTDOWN NOSAVE').to(20_000);
   const [failover] = run.summary.failovers;
 
   expect(failover).toMatchObject({ master: 0, outcome: 'won', faultKind: 'node.exited' });
@@ -15,7 +15,7 @@ test.each([
 });
 
 describe('a failover that succeeds', () => {
-  const run = new WatchedRun().to(4_000).kill(0).to(15_000);
+  const run = new ObservedRun().to(4_000).kill(0).to(15_000);
   const { failover } = run;
 
   test('has its phases in order, in the bounds of the configuration', () => {
@@ -67,7 +67,7 @@ describe('a failover that succeeds', () => {
 });
 
 test('a running failover reports each thing that it waits for in turn', () => {
-  const run = new WatchedRun().to(4_000).kill(0);
+  const run = new ObservedRun().to(4_000).kill(0);
   const seen: FailoverWait['kind'][] = [];
   run.until(({ failovers }) => {
     const kind = failovers[0]?.waitingFor?.kind;
@@ -84,7 +84,7 @@ test('a running failover reports each thing that it waits for in turn', () => {
 });
 
 test('each wait reports the earliest time at which it can end', () => {
-  const run = new WatchedRun().to(4_000).kill(0);
+  const run = new ObservedRun().to(4_000).kill(0);
   run.until(({ failovers }) => (failovers[0]?.waitingFor?.untilUs ?? -1) > 0, 3_000);
   const { waitingFor } = run.failover;
   run.until(({ failovers }) => (failovers[0]?.firstPfailAtUs ?? -1) > 0, 5_000);
@@ -96,7 +96,10 @@ test('each wait reports the earliest time at which it can end', () => {
 
 describe('a failover that cannot happen names its blocker', () => {
   test('there is no replica to promote', () => {
-    const run = new WatchedRun({ topology: { replicasPerMaster: 0 } }).to(4_000).kill(0).to(12_000);
+    const run = new ObservedRun({ topology: { replicasPerMaster: 0 } })
+      .to(4_000)
+      .kill(0)
+      .to(12_000);
 
     expect(run.failover).toMatchObject({
       outcome: 'noFailover',
@@ -106,7 +109,7 @@ describe('a failover that cannot happen names its blocker', () => {
   });
 
   test('one of two masters is not a majority', () => {
-    const run = new WatchedRun({ topology: { masters: 2 } }).to(4_000).kill(0).to(12_000);
+    const run = new ObservedRun({ topology: { masters: 2 } }).to(4_000).kill(0).to(12_000);
 
     expect(run.failover).toMatchObject({
       outcome: 'noFailover',
@@ -117,7 +120,7 @@ describe('a failover that cannot happen names its blocker', () => {
 
   test('the replica has no-failover set', () => {
     const config = { 'cluster-replica-no-failover': 'yes' };
-    const run = new WatchedRun({ config }).to(4_000).kill(0).to(12_000);
+    const run = new ObservedRun({ config }).to(4_000).kill(0).to(12_000);
 
     expect(run.failover).toMatchObject({
       outcome: 'running',
@@ -127,7 +130,7 @@ describe('a failover that cannot happen names its blocker', () => {
 
   test('the replica was partitioned for too long', () => {
     const config = { 'cluster-replica-validity-factor': '1', 'repl-timeout': '2' };
-    const run = new WatchedRun({ config }).to(4_000);
+    const run = new ObservedRun({ config }).to(4_000);
     run.give({ type: 'link.slow', from: [0], to: [3], addedUs: 60_000_000 });
     run.to(30_000).kill(0).to(40_000);
 
@@ -135,7 +138,7 @@ describe('a failover that cannot happen names its blocker', () => {
   });
 
   test('the replica missed the FAIL message and must detect the failure itself', () => {
-    const run = new WatchedRun().to(4_000).kill(0).kill(3).to(10_000);
+    const run = new ObservedRun().to(4_000).kill(0).kill(3).to(10_000);
     run.give({ type: 'node.restart', node: 3, files: 'kept' }).to(11_000);
 
     const waitingFor = { kind: 'blocked', block: 'masterNotFail', candidate: 3 };
@@ -143,7 +146,7 @@ describe('a failover that cannot happen names its blocker', () => {
   });
 
   test('the voters are on the other side', () => {
-    const run = new WatchedRun().to(4_000);
+    const run = new ObservedRun().to(4_000);
     run.give({ type: 'link.cut', from: [3], to: [1, 2], ways: 'both', clients: false });
     run.kill(0).to(12_000);
 
@@ -154,14 +157,14 @@ describe('a failover that cannot happen names its blocker', () => {
   });
 
   test('the only replica was partitioned together with its master', () => {
-    const run = new WatchedRun().to(4_000);
+    const run = new ObservedRun().to(4_000);
     run.give({ type: 'link.cut', from: [0, 3], to: [1, 2, 4, 5], ways: 'both', clients: false });
 
     expect(run.to(10_000).failover).toMatchObject({ master: 0, waitingFor: { kind: 'apart' } });
   });
 
   test('no node is left to detect the failure', () => {
-    const run = new WatchedRun({ topology: { masters: 1, replicasPerMaster: 0 } })
+    const run = new ObservedRun({ topology: { masters: 1, replicasPerMaster: 0 } })
       .to(4_000)
       .kill(0);
 
@@ -173,7 +176,7 @@ describe('a failover that cannot happen names its blocker', () => {
 });
 
 test('a report counts for nothing at a node that does not suspect the master itself', () => {
-  const run = new WatchedRun().to(4_000).kill(0).kill(1).to(8_000);
+  const run = new ObservedRun().to(4_000).kill(0).kill(1).to(8_000);
   run.give({ type: 'node.restart', node: 1, files: 'kept' }).to(9_000);
 
   const first = run.summary.failovers.find(({ master }) => master === 0);
@@ -181,7 +184,7 @@ test('a report counts for nothing at a node that does not suspect the master its
 });
 
 test('a master that comes back in time is said to have returned', () => {
-  const run = new WatchedRun().to(4_000).give({ type: 'node.pause', node: 1 });
+  const run = new ObservedRun().to(4_000).give({ type: 'node.pause', node: 1 });
   run.until(({ failovers }) => (failovers[0]?.firstPfailAtUs ?? -1) > 0, 4_000);
   run.give({ type: 'node.resume', node: 1 }).to(10_000);
 
@@ -195,7 +198,7 @@ test('a master that comes back in time is said to have returned', () => {
 
 test('clients that the failed master still serves occasionally count as waiting for the new master', () => {
   const config = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' };
-  const run = new WatchedRun({ config }).to(8_000);
+  const run = new ObservedRun({ config }).to(8_000);
   run.give({ type: 'link.cut', from: [0], to: [1, 2, 3, 4, 5], ways: 'both', clients: false });
   run.until(({ failovers }) => failovers[0]?.outcome === 'won', 6_000);
 
@@ -206,9 +209,9 @@ test('clients that the failed master still serves occasionally count as waiting 
 });
 
 test('a master that is back before any PFAIL also counts as returned', () => {
-  const killed = new WatchedRun().to(4_000).kill(1).to(4_500);
+  const killed = new ObservedRun().to(4_000).kill(1).to(4_500);
   killed.give({ type: 'node.restart', node: 1, files: 'kept' });
-  const cut = new WatchedRun().to(4_000);
+  const cut = new ObservedRun().to(4_000);
   cut.give({ type: 'link.cut', from: [0], to: [1, 2, 3, 4, 5], ways: 'both', clients: false });
   cut.to(4_500).give({ type: 'link.heal', fault: 'all' });
 
@@ -217,7 +220,7 @@ test('a master that is back before any PFAIL also counts as returned', () => {
 });
 
 test("a partitioned master's failure starts at the partition, not at the first PFAIL", () => {
-  const run = new WatchedRun().to(4_000);
+  const run = new ObservedRun().to(4_000);
   run.give({ type: 'link.cut', from: [1, 2, 3, 4, 5], to: [0], ways: 'both', clients: false });
 
   expect(run.to(4_200).summary.failovers).toMatchObject([
@@ -226,7 +229,7 @@ test("a partitioned master's failure starts at the partition, not at the first P
 });
 
 test('a replica whose delay has passed requests no votes until its next cron tick', () => {
-  const run = new WatchedRun().to(4_000).kill(0);
+  const run = new ObservedRun().to(4_000).kill(0);
   const isOver = ({ waitingFor, startedAtUs }: ClusterFailover): boolean =>
     startedAtUs < 0 && waitingFor?.kind === 'delay' && waitingFor.untilUs <= run.world.nowUs;
   run.until(({ failovers }) => failovers.some(isOver), 6_000);
@@ -235,7 +238,7 @@ test('a replica whose delay has passed requests no votes until its next cron tic
 });
 
 test('a partition counts as the fault only for masters on the smaller side', () => {
-  const run = new WatchedRun().to(4_000);
+  const run = new ObservedRun().to(4_000);
   run.give({ type: 'link.cut', from: [0], to: [1, 2, 3, 4, 5], ways: 'both', clients: false });
   run.to(14_000);
 
@@ -245,7 +248,7 @@ test('a partition counts as the fault only for masters on the smaller side', () 
 });
 
 test('a second replica with older data waits a second longer', () => {
-  const run = new WatchedRun({ topology: { replicasPerMaster: 2 } }).to(4_000);
+  const run = new ObservedRun({ topology: { replicasPerMaster: 2 } }).to(4_000);
   run.give({ type: 'link.cut', from: [0], to: [3], ways: 'both', clients: false });
   run.to(5_500).kill(0).to(14_000);
 
@@ -260,15 +263,15 @@ test('a second replica with older data waits a second longer', () => {
 });
 
 test('nodes that serve nothing have no failover', () => {
-  const strangers = new WatchedRun({ topology: { start: 'strangers' } }).to(2_000).kill(0);
-  const withEmpty = new WatchedRun({ topology: { emptyNodes: 1 } }).to(2_000).kill(6).kill(4);
+  const strangers = new ObservedRun({ topology: { start: 'strangers' } }).to(2_000).kill(0);
+  const withEmpty = new ObservedRun({ topology: { emptyNodes: 1 } }).to(2_000).kill(6).kill(4);
 
   expect(strangers.to(8_000).summary.failovers).toEqual([]);
   expect(withEmpty.to(8_000).summary.failovers).toEqual([]);
 });
 
 test('a server added later does not reopen the propagation phase', () => {
-  const run = new WatchedRun().to(4_000).kill(0).to(15_000);
+  const run = new ObservedRun().to(4_000).kill(0).to(15_000);
   const { spreadAtUs } = run.failover;
   run.give({
     type: 'process.add',

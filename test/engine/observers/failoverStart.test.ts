@@ -7,12 +7,12 @@ import { FailoverCases } from '../../../src/engine/observers/failoverCases.ts';
 import { sinceUs } from '../../../src/engine/observers/activeFaults.ts';
 import { formCommands } from '../../../src/analysis/story/formCommands.ts';
 import { TraceWriter } from '../../support/traceFixtures.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const SHAPE = { masters: 3, replicasPerMaster: 1 };
 
 /** Creates the cluster with the same steps as `redis-cli --cluster create`. */
-function joinedByHand(run: WatchedRun): WatchedRun {
+function joinedByHand(run: ObservedRun): ObservedRun {
   run.to(1_000);
   for (const step of ['meet', 'slots', 'replicas'] as const) {
     for (const { node, line } of formCommands(step, run.summary.nodes, SHAPE)) run.type(node, line);
@@ -26,7 +26,7 @@ describe('nodes that were joined manually', () => {
     ['strangers', { ...SHAPE, start: 'strangers' }],
     ['empty nodes', { masters: 0, replicasPerMaster: 0, emptyNodes: 6 }],
   ] as const)('fail over like any others: %s', (_name, topology) => {
-    const run = joinedByHand(new WatchedRun({ topology })).kill(0).to(33_000);
+    const run = joinedByHand(new ObservedRun({ topology })).kill(0).to(33_000);
 
     expect(run.summary.failovers).toMatchObject([
       { master: 0, winner: 3, outcome: 'won', faultKind: 'fault.kill', faultAtUs: 25_000_000 },
@@ -36,7 +36,7 @@ describe('nodes that were joined manually', () => {
 
 describe('a master that is busy for longer than the node timeout', () => {
   const config = { 'enable-debug-command': 'yes' };
-  const run = new WatchedRun({ config }).to(8_000).type(0, 'DEBUG SLEEP 7').to(14_000);
+  const run = new ObservedRun({ config }).to(8_000).type(0, 'DEBUG SLEEP 7').to(14_000);
   const { failover } = run;
 
   test('fails from the start of the command, which is the cause', () => {
@@ -56,10 +56,10 @@ describe('a master that is busy for longer than the node timeout', () => {
 
 test('an unexplained failover starts at the last reply, not at the FAIL', () => {
   const cases = new FailoverCases([0, 1, 2], [0, 1, 2], (seq) => trace.events[seq]);
-  const doubt = { subject: 0, silentMs: 2_010, timeoutMs: 2_000 };
+  const pfail = { subject: 0, silentMs: 2_010, timeoutMs: 2_000 };
   const trace = new TraceWriter();
-  trace.add(10_000_000, 'node.pfail', 1, doubt);
-  trace.add(10_050_000, 'node.pfail', 2, doubt);
+  trace.add(10_000_000, 'node.pfail', 1, pfail);
+  trace.add(10_050_000, 'node.pfail', 2, pfail);
   trace.add(10_100_000, 'node.fail', 2, { subject: 0, via: 'quorum', reports: 2, needed: 2 });
   for (const event of trace.events) cases.take(event);
 
@@ -70,7 +70,7 @@ test('an unexplained failover starts at the last reply, not at the FAIL', () => 
 });
 
 test('expected ranges use the settings that the agreeing nodes had at the time', () => {
-  const run = new WatchedRun().to(4_000);
+  const run = new ObservedRun().to(4_000);
   for (const node of [1, 2, 3, 4, 5]) run.type(node, 'CONFIG SET cluster-node-timeout 1000');
   run.to(8_000).kill(0);
   expect(run.failover.nodeTimeoutMs).toBe(1_000);

@@ -23,12 +23,12 @@ import {
   type FrameView,
 } from '../../../src/protocol/Frame.ts';
 import type { ViewSubscription } from '../../../src/protocol/messages.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const ALL: ViewSubscription = { beliefs: true, slots: true, packets: true, seenBy: -1 };
 const CLOCK = { headUs: 9_000_000, pace: 2.5, behind: true, playing: false };
 
-function look(run: WatchedRun, wants: Partial<ViewSubscription> = {}): FrameView {
+function look(run: ObservedRun, wants: Partial<ViewSubscription> = {}): FrameView {
   const take = (byteLength: number): ArrayBuffer => new ArrayBuffer(byteLength + 100);
   return readFrame(fillFrame(run.world, { ...ALL, ...wants }, CLOCK, take));
 }
@@ -45,7 +45,7 @@ function beliefs(frame: FrameView, subject: number): number[] {
 }
 
 test('the message that arrives next is known, and in flight until it does', () => {
-  const run = new WatchedRun().to(6_500);
+  const run = new ObservedRun().to(6_500);
   // Packets that a server is still writing are sent, and arrive, later.
   const aboutToArriveUs = nextArrivalUs(run.world) - 1;
   runEvents(run.world, aboutToArriveUs, Infinity);
@@ -59,9 +59,9 @@ test('the message that arrives next is known, and in flight until it does', () =
 });
 
 test('a failure message in flight names its subject', () => {
-  const run = new WatchedRun({ workload: { clients: 0 } }).to(4_000).kill(1);
+  const run = new ObservedRun({ workload: { clients: 0 } }).to(4_000).kill(1);
   run.until(({ failovers }) => (failovers[0]?.firstPfailAtUs ?? -1) > 0, 4_000);
-  const news = new Map<number, Set<number>>();
+  const flagged = new Map<number, Set<number>>();
   // Stop just before each arrival, so that no packet in flight is missed.
   while ((run.summary.failovers[0]?.scheduledAtUs ?? -1) < 0) {
     const soonUs = run.world.nowUs + 500;
@@ -71,16 +71,19 @@ test('a failure message in flight names its subject', () => {
     for (let at = 0; at < packets.length; at += PacketField.size) {
       const kind = packets[at + PacketField.kind] ?? -1;
       if (packets[at + PacketField.flagged] !== 1) continue;
-      news.set(kind, (news.get(kind) ?? new Set()).add(packets[at + PacketField.about] ?? -1));
+      flagged.set(
+        kind,
+        (flagged.get(kind) ?? new Set()).add(packets[at + PacketField.about] ?? -1),
+      );
     }
   }
 
-  expect([...news.keys()]).toEqual(expect.arrayContaining([PacketKind.ping, PacketKind.fail]));
-  expect([...news.values()].map((about) => [...about])).toEqual([...news].map(() => [1]));
+  expect([...flagged.keys()]).toEqual(expect.arrayContaining([PacketKind.ping, PacketKind.fail]));
+  expect([...flagged.values()].map((about) => [...about])).toEqual([...flagged].map(() => [1]));
 });
 
 describe('a healthy cluster', () => {
-  const run = new WatchedRun().to(6_500);
+  const run = new ObservedRun().to(6_500);
   const before = hashWorld(run.world);
   const frame = look(run);
 
@@ -172,7 +175,7 @@ describe('a healthy cluster', () => {
 });
 
 test('packets move from end to end while they are in flight', () => {
-  const run = new WatchedRun({ config: {} }).to(3_000);
+  const run = new ObservedRun({ config: {} }).to(3_000);
   const seen = new Map<number, number[]>();
   for (let i = 0; i < 4_000; i++) {
     run.to(3_000 + i * 0.1);
@@ -203,7 +206,7 @@ test('packets move from end to end while they are in flight', () => {
 });
 
 describe('a killed master', () => {
-  const run = new WatchedRun().to(4_000).kill(0);
+  const run = new ObservedRun().to(4_000).kill(0);
 
   test('is down at once and keeps its slots, while its peers still consider it healthy', () => {
     run.to(4_001);
@@ -246,7 +249,7 @@ describe('a killed master', () => {
 });
 
 test('a replica behind a slow link lags by the bytes in flight and their age', () => {
-  const run = new WatchedRun().to(4_000);
+  const run = new ObservedRun().to(4_000);
   run.give({ type: 'link.slow', from: [0], to: [3], addedUs: 300_000 }).to(6_000);
   const frame = look(run);
 
@@ -257,8 +260,8 @@ test('a replica behind a slow link lags by the bytes in flight and their age', (
 });
 
 test('process states and host states are distinguished', () => {
-  const run = new WatchedRun().to(2_000);
-  expect(field(look(new WatchedRun()), 0, 'state')).toBe(ProcessState.starting);
+  const run = new ObservedRun().to(2_000);
+  expect(field(look(new ObservedRun()), 0, 'state')).toBe(ProcessState.starting);
   run.give({ type: 'node.pause', node: 1 }).give({ type: 'host.powerCut', node: 2 }).kill(3);
   const states = [0, 1, 2, 3].map((node) => field(look(run), node, 'state'));
 
@@ -271,7 +274,7 @@ test('process states and host states are distinguished', () => {
 });
 
 test('an observer that knows two IDs of one process is shown with the current one', () => {
-  const run = new WatchedRun().to(3_000).kill(0).to(10_000);
+  const run = new ObservedRun().to(3_000).kill(0).to(10_000);
   run.give({ type: 'node.restart', node: 0, files: 'lost' }).to(12_000);
   expect(beliefs(look(run), 0).slice(1)).toEqual(Array.from({ length: 5 }, () => Belief.fail));
   const argv = ['CLUSTER', 'MEET', '10.0.0.1', '7000'];

@@ -2,15 +2,15 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { startWords } from '../../support/startWords.ts';
-import { toldByPage } from '../../support/toldByPage.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { pageTextsOf } from '../../support/toldByPage.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 
 beforeAll(startWords);
 
 /** A and one Sentinel are partitioned for 12 s, and A learns of the failover 25 s later. */
-function replacedBehindCut(workload: Partial<WorkloadSetup>): WatchedRun {
-  const run = new WatchedRun({ ...GUARDED, workload }).to(12_000);
+function replacedBehindCut(workload: Partial<WorkloadSetup>): ObservedRun {
+  const run = new ObservedRun({ ...GUARDED, workload }).to(12_000);
   run.give({ type: 'link.cut', from: [0, 3], to: [1, 2, 4, 5], ways: 'both', clients: false });
   return run.to(24_000).give({ type: 'link.heal', fault: 'all' }).to(50_000);
 }
@@ -22,12 +22,12 @@ test.each([
   const run = replacedBehindCut(workload);
 
   expect(run.sentinelFailover).toMatchObject({ outcome: 'won', writeOkAtUs: -1 });
-  expect(toldByPage(run).panel).not.toContain('first write');
+  expect(pageTextsOf(run).panel).not.toContain('first write');
 });
 
 test('clients that ask the Sentinels', () => {
   const run = replacedBehindCut({});
 
   expect(run.sentinelFailover.writeOkAtUs).toBeGreaterThan(0);
-  expect(toldByPage(run).panel).toContain('It accepted its first write');
+  expect(pageTextsOf(run).panel).toContain('It accepted its first write');
 });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { hashWorld, inspectNode, inspectSlot } from '../../../src/engine/index.ts';
 import { INSPECT_TOPICS, type InspectTopic } from '../../../src/protocol/messages.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
-const run = new WatchedRun().to(4_000).kill(0).to(9_000);
+const run = new ObservedRun().to(4_000).kill(0).to(9_000);
 
 function ask(node: number, ...argv: string[]): string {
   run.sink.replies.length = 0;

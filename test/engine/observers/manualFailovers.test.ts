@@ -6,16 +6,16 @@ import { expect, test } from 'vitest';
 import { handoverPhases, waitedUs } from '../../../src/charts/anatomy/handoverPhases.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const [A, A1] = [0, 3];
 
-function ordered(how = ''): WatchedRun {
-  return new WatchedRun().to(8_000).type(A1, `CLUSTER FAILOVER${how}`);
+function ordered(how = ''): ObservedRun {
+  return new ObservedRun().to(8_000).type(A1, `CLUSTER FAILOVER${how}`);
 }
 
 /** The intervals in which A's clients waited, in µs. */
-function waits(run: WatchedRun): readonly (readonly [from: number, to: number])[] {
+function waits(run: ObservedRun): readonly (readonly [from: number, to: number])[] {
   const model = createTimelineModel(run.summary);
   appendTrace(model, run.sink.events);
   const { starts, ends, count } = model.shards[0]?.waiting ?? { starts: [], ends: [], count: 0 };
@@ -38,7 +38,7 @@ test('the phases of a manual failover are consecutive and brief', () => {
 });
 
 test('clients resume after the timeout if the replica cannot get a majority', () => {
-  const run = new WatchedRun().to(8_000);
+  const run = new ObservedRun().to(8_000);
   run.give({ type: 'link.cut', from: [A1], to: [1, 2], ways: 'both', clients: false });
   run.type(A1, 'CLUSTER FAILOVER').to(10_000);
   expect(run.summary.handovers[0]).toMatchObject({ wonAtUs: -1, releasedAtUs: -1 });
@@ -64,7 +64,7 @@ test('clients do not wait for a master that fails or that is not asked to pause'
 test('without Cluster, FAILOVER switches masters without a vote', () => {
   const topology = { masters: 1, replicasPerMaster: 1, mode: 'standalone' } as const;
   const config = { 'cluster-enabled': 'no' };
-  const run = new WatchedRun({ topology, config }).to(8_000).type(A, 'FAILOVER').to(10_000);
+  const run = new ObservedRun({ topology, config }).to(8_000).type(A, 'FAILOVER').to(10_000);
   const [handover] = run.summary.handovers;
   if (handover === undefined) throw new Error('expected a manual failover');
   const phases = handoverPhases(handover);
@@ -76,7 +76,7 @@ test('without Cluster, FAILOVER switches masters without a vote', () => {
 });
 
 test("a second manual failover restarts the master's pause", () => {
-  const run = new WatchedRun().to(8_000);
+  const run = new ObservedRun().to(8_000);
   run.give({ type: 'link.cut', from: [A1], to: [1, 2], ways: 'both', clients: false });
   run.type(A1, 'CLUSTER FAILOVER').to(10_000).type(A1, 'CLUSTER FAILOVER').to(11_000);
   expect(run.summary.handovers).toMatchObject([

@@ -5,7 +5,7 @@ import { LiveBench } from '../../support/liveWorld.ts';
 import { startWords } from '../../support/startWords.ts';
 import { chooseStory } from '../../../src/analysis/story/story.ts';
 import { formatStory } from '../../../src/views/story/storyWords.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 beforeAll(startWords);
@@ -22,16 +22,16 @@ function twoClusters(): LiveBench {
     { mode: 'cluster', masters: 0, replicas: 0, empty: 6 },
     { hasHistory: true },
   );
-  const say = (node: number, line: string) => bench.connect(node).ask(`${line}\r\n`);
+  const send = (node: number, line: string) => bench.connect(node).ask(`${line}\r\n`);
   for (const node of [...LOSERS, ...WINNERS]) {
-    say(node, `CLUSTER ADDSLOTSRANGE ${RANGES[node % 3]}`);
-    say(node, `CLUSTER SET-CONFIG-EPOCH ${node + 1}`);
+    send(node, `CLUSTER ADDSLOTSRANGE ${RANGES[node % 3]}`);
+    send(node, `CLUSTER SET-CONFIG-EPOCH ${node + 1}`);
   }
-  for (const node of [1, 2, 4, 5]) say(node, `CLUSTER MEET 127.0.0.1 ${node < 3 ? 7_000 : 7_003}`);
+  for (const node of [1, 2, 4, 5]) send(node, `CLUSTER MEET 127.0.0.1 ${node < 3 ? 7_000 : 7_003}`);
   bench.run(4_000);
   // The keys hash to slots 1044, 7365 and 12182, one on each master.
   for (const [at, key] of ['foo2', 'c', 'foo'].entries())
-    for (const node of [at, at + 3]) expect(say(node, `SET ${key} ${node}`)).toBe('+OK\r\n');
+    for (const node of [at, at + 3]) expect(send(node, `SET ${key} ${node}`)).toBe('+OK\r\n');
   return bench;
 }
 
@@ -57,14 +57,14 @@ test('the page reports which cluster lost its slots to which, and why the writes
     isClusterOk: true,
   }));
   const past = { selected: null, isScripted: false, wasBroken: false, wasCut: false };
-  const story = chooseStory({ summary, nodes, isCluster: true, strangers: null, ...past });
+  const story = chooseStory({ summary, nodes, isCluster: true, formation: null, ...past });
   expect(formatStory(story, { nameOf: (node) => summary.nodes[node]?.name ?? '' })).toMatch(
     /^Two clusters were merged/,
   );
 });
 
 test("a failover and the old master's return do not count as a cluster merge", () => {
-  const run = new WatchedRun({ config: { 'cluster-node-timeout': '2000' } }).to(8_000).kill(0);
+  const run = new ObservedRun({ config: { 'cluster-node-timeout': '2000' } }).to(8_000).kill(0);
   run.to(16_000).give({ type: 'node.restart', node: 0, files: 'kept' }).to(24_000);
   expect(run.failover.outcome).toBe('won');
   expect(run.summary.mergers).toEqual([]);

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
-function forgetful(): WatchedRun {
-  const run = new WatchedRun().to(8_000);
+function afterForget(): ObservedRun {
+  const run = new ObservedRun().to(8_000);
   return run.type(0, `CLUSTER FORGET ${run.summary.nodes[1]?.id}`).to(10_000);
 }
 
-function causesOf({ summary }: WatchedRun): string[] {
+function causesOf({ summary }: ObservedRun): string[] {
   return summary.causes.map(({ id }) => id);
 }
 
 test('the suggested command restores the forgotten master at once', () => {
-  const run = forgetful();
+  const run = afterForget();
   expect(causesOf(run)).toEqual(['ownersForgotten']);
   const { ip, port } = run.summary.nodes[1] ?? {};
 
@@ -19,7 +19,7 @@ test('the suggested command restores the forgotten master at once', () => {
 });
 
 test('otherwise gossip restores it after a minute', () => {
-  const run = forgetful();
+  const run = afterForget();
 
   expect(causesOf(run.to(60_000))).toEqual(['ownersForgotten']);
   expect(causesOf(run.to(75_000))).toEqual([]);

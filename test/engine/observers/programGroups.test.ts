@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { LiveBench } from '../../support/liveWorld.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const programsOf = ({ world }: LiveBench) => world.engine.look.summarize(world.world, []).programs;
 
 test('clients that are served, replicas and Sentinels are not listed', () => {
-  expect(new WatchedRun().to(10_000).summary.programs).toEqual([]);
+  expect(new ObservedRun().to(10_000).summary.programs).toEqual([]);
   const sentinels = {
     count: 3,
     quorum: 2,
@@ -59,7 +59,7 @@ test('clients that still use a master replaced behind a partition', () => {
     ways: 'both',
     clients: false,
   } as const;
-  const run = new WatchedRun().to(10_000).give(cut);
+  const run = new ObservedRun().to(10_000).give(cut);
   run.type(0, 'PING');
   expect(run.to(11_000).summary.programs).toEqual([]);
   const replaced = run.to(16_000).summary.programs.filter(({ state }) => state === 'replaced');

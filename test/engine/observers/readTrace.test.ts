@@ -9,7 +9,7 @@ import { readTrace } from '../../../src/engine/observers/readTrace.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../../src/protocol/TracePast.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 
 /** A fake trace log that drops its oldest events as it grows. */
@@ -39,11 +39,11 @@ const MOMENT_MS = 1_500;
 /**
  * Applies the inputs in order, and saves a copy of the world after each input and between inputs.
  */
-function play(run: WatchedRun, deeds: readonly WorldInput[], fromMs: number): Branch {
+function play(run: ObservedRun, actions: readonly WorldInput[], fromMs: number): Branch {
   const moments: World[] = [];
   let ms = fromMs;
-  for (const deed of deeds) {
-    run.to(ms).give(deed);
+  for (const action of actions) {
+    run.to(ms).give(action);
     for (let part = 0; part < 3; part++) {
       moments.push(copyWorld(run.world));
       ms += MOMENT_MS;
@@ -82,11 +82,11 @@ const CLUSTER = [
 ];
 const SENTINELS = [kill(0), start(0), cut([1], [0, 2, 3, 4, 5]), HEAL, kill(3), kill(1)];
 
-test.each<[string, WatchedOptions, readonly WorldInput[]]>([
+test.each<[string, ObservedOptions, readonly WorldInput[]]>([
   ['a cluster', {}, CLUSTER],
   ['Sentinels', GUARDED, SENTINELS],
-])('cached summaries of %s are correct for any order of seeks', (_whose, options, deeds) => {
-  const { events, moments } = play(new WatchedRun(options), deeds, 6_000);
+])('cached summaries of %s are correct for any order of seeks', (_whose, options, actions) => {
+  const { events, moments } = play(new ObservedRun(options), actions, 6_000);
   const anew = new Map<string, unknown>();
   const expected = (at: number, dropped: number): unknown => {
     const world = moments[at] as World;

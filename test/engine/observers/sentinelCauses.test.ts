@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { TraceList } from '../../../src/store/trace.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 function namesOf(events: readonly TraceEvent[]): readonly (string | number)[] {
   return events.map(({ kind, facts }) => facts['event'] ?? kind);
 }
 
 /** The chain of causes of the last event of a kind. */
-function whyLast({ sink: { events } }: WatchedRun, kind: string): readonly (string | number)[] {
+function whyLast({ sink: { events } }: ObservedRun, kind: string): readonly (string | number)[] {
   const last = events.findLast((event) => (event.facts['event'] ?? event.kind) === kind);
   const list = new TraceList();
   list.append(events);
@@ -26,7 +26,7 @@ const ISOLATE = {
 } as const;
 
 test('a lost write leads back through the promotion to the partition', () => {
-  const run = new WatchedRun(GUARDED).to(12_000).give(ISOLATE).to(24_000);
+  const run = new ObservedRun(GUARDED).to(12_000).give(ISOLATE).to(24_000);
   run.give({ type: 'link.heal', fault: 'all' }).to(45_000);
   const why = whyLast(run, 'write.lost');
 
@@ -37,7 +37,7 @@ test('a lost write leads back through the promotion to the partition', () => {
 });
 
 test('a switch, a promotion and a demotion each have a cause', () => {
-  const run = new WatchedRun(GUARDED).to(12_000).kill(0).to(20_000);
+  const run = new ObservedRun(GUARDED).to(12_000).kill(0).to(20_000);
   run.give({ type: 'node.restart', node: 0, files: 'kept' }).to(32_000);
 
   expect(whyLast(run, '+switch-master')[0]).toBe('fault.kill');
@@ -46,7 +46,7 @@ test('a switch, a promotion and a demotion each have a cause', () => {
 });
 
 test('writes to a master replaced by SENTINEL FAILOVER are lost until it is reconfigured', () => {
-  const run = new WatchedRun(GUARDED).to(12_000).type(3, 'SENTINEL FAILOVER mymaster').to(40_000);
+  const run = new ObservedRun(GUARDED).to(12_000).type(3, 'SENTINEL FAILOVER mymaster').to(40_000);
 
   expect(run.summary.ledger.lost).toBeGreaterThan(0);
   expect(Object.keys(run.summary.ledger.lostByReason)).toEqual(['replacedMaster']);

@@ -2,14 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import type { SentinelWait } from '../../../src/protocol/Summary.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 /**
  * A is node 0, its replicas are 1 and 2, and the Sentinels are 3, 4 and 5. Discovery is complete by
  * 12 s.
  */
-function guarded(): WatchedRun {
-  return new WatchedRun(GUARDED).to(12_000);
+function guarded(): ObservedRun {
+  return new ObservedRun(GUARDED).to(12_000);
 }
 
 const CUT = { type: 'link.cut', ways: 'both', clients: false } as const;
@@ -36,7 +36,7 @@ describe('a master that is killed', () => {
   });
 
   test('its other replica follows, and all Sentinels switch', () => {
-    expect(failover).toMatchObject({ told: 1, following: 1 });
+    expect(failover).toMatchObject({ instructed: 1, following: 1 });
     expect(failover.reconfiguredAtUs).toBeGreaterThan(failover.wonAtUs);
     expect(failover.switchedAtUs).toBeGreaterThanOrEqual(failover.reconfiguredAtUs);
   });

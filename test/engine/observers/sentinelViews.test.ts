@@ -2,17 +2,17 @@
 import { expect, test } from 'vitest';
 import type { SentinelView } from '../../../src/protocol/sentinel/SentinelView.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const MASTER = 0;
 const KILLED_MS = 14_000;
 
-function viewsAt(run: WatchedRun, ms: number): readonly SentinelView[] {
+function viewsAt(run: ObservedRun, ms: number): readonly SentinelView[] {
   return run.to(ms).summary.sentinels;
 }
 
 test('an unresponsive master is reported with the start time until it replies again', () => {
-  const run = new WatchedRun({
+  const run = new ObservedRun({
     topology: SENTINEL_SETUP.topology,
     config: SENTINEL_SETUP.config,
   }).to(KILLED_MS);

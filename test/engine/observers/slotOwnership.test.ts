@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { partition } from '../../support/overviewOf.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const [A, B, C, A1] = [0, 1, 2, 3];
-const idle = (): WatchedRun => new WatchedRun({ workload: { clients: 0 } }).to(3_000);
-const claimsOf = ({ summary }: WatchedRun) =>
+const idle = (): ObservedRun => new ObservedRun({ workload: { clients: 0 } }).to(3_000);
+const claimsOf = ({ summary }: ObservedRun) =>
   summary.slots?.ranges.map(({ first, last, owner, rival }) => [first, last, owner, rival]);
 const OTHERS = [
   [5461, 10_922, B, -1],

@@ -6,26 +6,26 @@ import { LiveBench } from '../../support/liveWorld.ts';
 
 test('servers outside cluster mode are shown: roles, links, data, everything a panel asks for', () => {
   const bench = new LiveBench({ replicas: 1 }, { hasHistory: true });
-  const told: ToPage[] = [];
+  const messages: ToPage[] = [];
   const viewer = new LiveViewer(
     {
       nowMs: () => 0,
-      post: (one) => void told.push(one),
+      post: (one) => void messages.push(one),
       give: () => never(),
       schedule: () => never(),
     },
     bench.world,
   );
   const ask = (name: string, payload: unknown) => {
-    viewer.receive({ id: told.length, name, payload });
-    const last = told.at(-1);
+    viewer.receive({ id: messages.length, name, payload });
+    const last = messages.at(-1);
     return last?.kind === 'answer' ? last.answer : null;
   };
   bench.connect().send('SET a 1\r\nSELECT 3\r\nSET b 2\r\n');
   bench.run(100);
   ask('view.subscribe', { beliefs: true, slots: true, packets: true, seenBy: 1 });
   viewer.turn();
-  const frame = told.find((one) => one.kind === 'event' && one.name === 'frame');
+  const frame = messages.find((one) => one.kind === 'event' && one.name === 'frame');
   const { nodes } = readFrame((frame as { payload: { buffer: ArrayBuffer } }).payload.buffer);
   const field = (node: number, at: number) => nodes[node * NodeField.size + at];
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { summarize } from '../../../src/engine/index.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const PLAIN = {
   topology: { mode: 'standalone', masters: 1, replicasPerMaster: 2 },
@@ -8,7 +8,7 @@ const PLAIN = {
 } as const;
 
 test('a short partition and one that outlasts the backlog are reported with the compared offsets', () => {
-  const run = new WatchedRun(PLAIN).to(8_000);
+  const run = new ObservedRun(PLAIN).to(8_000);
   run.give({ type: 'link.cut', from: [2], to: [0], ways: 'both', clients: false }).to(22_000);
   run.give({ type: 'link.cut', from: [1], to: [0], ways: 'both', clients: false }).to(26_500);
   const { streams } = run.give({ type: 'link.heal', fault: 'all' }).to(40_000).summary;
@@ -33,7 +33,7 @@ test('a short partition and one that outlasts the backlog are reported with the 
 });
 
 test('two masters that sync replicas at once each report their own sync', () => {
-  const run = new WatchedRun().to(8_000).type(0, 'CONFIG SET repl-diskless-sync no').to(8_100);
+  const run = new ObservedRun().to(8_000).type(0, 'CONFIG SET repl-diskless-sync no').to(8_100);
   for (const node of [3, 4]) run.kill(node);
   run.to(8_200);
   for (const node of [3, 4]) run.give({ type: 'node.restart', node, files: 'lost' });
@@ -53,13 +53,13 @@ test('two masters that sync replicas at once each report their own sync', () => 
   expect(ways).toContainEqual([1, true]);
 });
 
-function idOf(run: WatchedRun, node: number): string {
+function idOf(run: ObservedRun, node: number): string {
   return run.summary.nodes[node]?.id ?? '';
 }
 
 test('with many streams, the first forty and that of a requested shard are reported', () => {
   const topology = { mode: 'standalone', masters: 43 } as const;
-  const { world } = new WatchedRun({ ...PLAIN, topology, workload: { clients: 0 } }).to(2_000);
+  const { world } = new ObservedRun({ ...PLAIN, topology, workload: { clients: 0 } }).to(2_000);
   const lastOf = (shard?: number): readonly number[] =>
     summarize(world, [], shard)
       .streams.slice(39)

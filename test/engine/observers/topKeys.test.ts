@@ -3,7 +3,7 @@ import { listsExtension } from '../../../src/engine/commands/lists/listsExtensio
 import { inspectNode } from '../../../src/engine/index.ts';
 import { topKeys } from '../../../src/engine/observers/topKeys.ts';
 import { oneServer } from '../../support/oneServer.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 test('the hottest keys are those of the last 500 commands with a key, inside transactions too', () => {
   const server = oneServer({ config: { 'cluster-enabled': 'yes' } });
@@ -45,7 +45,7 @@ test('the biggest keys of all databases have the size that MEMORY USAGE reports'
 });
 
 test('the workload’s commands count at a master, and its stream at a replica', () => {
-  const { world } = new WatchedRun().to(9_000);
+  const { world } = new ObservedRun().to(9_000);
 
   for (const node of [0, 3]) {
     const top = inspectNode(world, node, 'keys').topKeys;

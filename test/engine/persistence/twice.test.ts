@@ -78,12 +78,12 @@ test('[PS12] each load resets the loading counters', () => {
   s.run(100);
   s.start(1);
   s.run(50);
-  const told = (): string[] =>
+  const lines = (): string[] =>
     persistenceLines(s.world, s.server(1)).filter((line) => line.startsWith('rdb_last_load'));
-  expect(told()).toEqual(['rdb_last_load_keys_expired:1', 'rdb_last_load_keys_loaded:0']);
+  expect(lines()).toEqual(['rdb_last_load_keys_expired:1', 'rdb_last_load_keys_loaded:0']);
   s.ask(0, 'MSET a 1 b 2');
   s.follow(1, 0);
-  expect(told()).toEqual(['rdb_last_load_keys_expired:0', 'rdb_last_load_keys_loaded:2']);
+  expect(lines()).toEqual(['rdb_last_load_keys_expired:0', 'rdb_last_load_keys_loaded:2']);
 });
 
 test('[PS2] SAVE restarts the timer of the save rules', () => {

@@ -8,7 +8,7 @@ test('the keyspace notification precedes the keyevent notification, and both nam
   server.command('SELECT', '3');
   server.command('SET', 'k', 'v');
 
-  expect(server.heard(1)).toEqual([
+  expect(server.received(1)).toEqual([
     ['pmessage', '__key*__:*', '__keyspace@3__:k', 'set'],
     ['pmessage', '__key*__:*', '__keyevent@3__:set', 'k'],
   ]);
@@ -23,7 +23,7 @@ test('only the kinds of channel and the classes of events that are asked for', (
   server.command('CONFIG', 'SET', 'notify-keyspace-events', '');
   server.command('SET', 'k', 'v');
 
-  expect(server.heard(1)).toEqual([['pmessage', '*', '__keyevent@0__:del', 'k']]);
+  expect(server.received(1)).toEqual([['pmessage', '*', '__keyevent@0__:del', 'k']]);
 });
 
 test('an expired key is notified when it is deleted', () => {
@@ -31,11 +31,11 @@ test('an expired key is notified when it is deleted', () => {
   server.run(1, 'SUBSCRIBE', '__keyspace@0__:k');
   server.taken(1);
   server.command('SET', 'k', 'v', 'PX', '20');
-  expect(server.heard(1)).toEqual([]);
+  expect(server.received(1)).toEqual([]);
   server.world.nowUs += 30_000;
   server.command('GET', 'k');
 
-  expect(server.heard(1)).toEqual([['message', '__keyspace@0__:k', 'expired']]);
+  expect(server.received(1)).toEqual([['message', '__keyspace@0__:k', 'expired']]);
 });
 
 test('notifications do not go to replicas', () => {

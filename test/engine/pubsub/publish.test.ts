@@ -11,15 +11,15 @@ test('a message goes to the channel’s listeners, then to those of each pattern
 
   expect(server.command('PUBLISH', 'ch', 'hello')).toBe(4);
 
-  expect(server.heard(1)).toEqual([
+  expect(server.received(1)).toEqual([
     ['message', 'ch', 'hello'],
     ['pmessage', 'c*', 'ch', 'hello'],
     ['pmessage', '*h', 'ch', 'hello'],
   ]);
-  expect(server.heard(2)).toEqual([['message', 'ch', 'hello']]);
-  expect(server.heard(3)).toEqual([]);
+  expect(server.received(2)).toEqual([['message', 'ch', 'hello']]);
+  expect(server.received(3)).toEqual([]);
   expect(server.command('SPUBLISH', 'ch', 'hello')).toBe(1);
-  expect(server.heard(3)).toEqual([['smessage', 'ch', 'hello']]);
+  expect(server.received(3)).toEqual([['smessage', 'ch', 'hello']]);
 });
 
 test('both kinds of message are propagated to replicas, even without subscribers', () => {
@@ -41,7 +41,7 @@ test('CLIENT REPLY OFF silences answers, not messages', () => {
   server.run(1, 'SUBSCRIBE', 'c');
   server.run(1, 'PING');
 
-  expect(server.heard(1)).toEqual([
+  expect(server.received(1)).toEqual([
     ['message', 'a', 'b'],
     ['subscribe', 'c', 2],
   ]);

@@ -3,22 +3,22 @@ import { encodeReply } from '../../../src/engine/server/encodeReply.ts';
 import { replyBytes } from '../../../src/engine/server/replyBytes.ts';
 import { oneServer, type OneServer } from '../../support/oneServer.ts';
 
-function heard(server: OneServer, client: number, ...argv: string[]): unknown[] {
+function received(server: OneServer, client: number, ...argv: string[]): unknown[] {
   server.run(client, ...argv);
-  return server.heard(client);
+  return server.received(client);
 }
 
 test('each channel gets its own reply, with the resulting subscription count', () => {
   const server = oneServer();
 
-  expect(heard(server, 0, 'SUBSCRIBE', 'a', 'b', 'a')).toEqual([
+  expect(received(server, 0, 'SUBSCRIBE', 'a', 'b', 'a')).toEqual([
     ['subscribe', 'a', 1],
     ['subscribe', 'b', 2],
     ['subscribe', 'a', 2],
   ]);
-  expect(heard(server, 0, 'PSUBSCRIBE', 'a*')).toEqual([['psubscribe', 'a*', 3]]);
-  expect(heard(server, 0, 'SSUBSCRIBE', 'a')).toEqual([['ssubscribe', 'a', 1]]);
-  expect(heard(server, 0, 'UNSUBSCRIBE', 'zz', 'a')).toEqual([
+  expect(received(server, 0, 'PSUBSCRIBE', 'a*')).toEqual([['psubscribe', 'a*', 3]]);
+  expect(received(server, 0, 'SSUBSCRIBE', 'a')).toEqual([['ssubscribe', 'a', 1]]);
+  expect(received(server, 0, 'UNSUBSCRIBE', 'zz', 'a')).toEqual([
     ['unsubscribe', 'zz', 3],
     ['unsubscribe', 'a', 2],
   ]);
@@ -29,13 +29,13 @@ test('unsubscribing without names leaves all channels, and replies null if there
   server.run(0, 'SUBSCRIBE', 'a', 'b');
   server.taken(0);
 
-  expect(heard(server, 0, 'UNSUBSCRIBE')).toEqual([
+  expect(received(server, 0, 'UNSUBSCRIBE')).toEqual([
     ['unsubscribe', 'a', 1],
     ['unsubscribe', 'b', 0],
   ]);
-  expect(heard(server, 0, 'UNSUBSCRIBE')).toEqual([['unsubscribe', null, 0]]);
-  expect(heard(server, 0, 'PUNSUBSCRIBE')).toEqual([['punsubscribe', null, 0]]);
-  expect(heard(server, 0, 'SUNSUBSCRIBE')).toEqual([['sunsubscribe', null, 0]]);
+  expect(received(server, 0, 'UNSUBSCRIBE')).toEqual([['unsubscribe', null, 0]]);
+  expect(received(server, 0, 'PUNSUBSCRIBE')).toEqual([['punsubscribe', null, 0]]);
+  expect(received(server, 0, 'SUNSUBSCRIBE')).toEqual([['sunsubscribe', null, 0]]);
 });
 
 test('in RESP2 a subscriber may do little else; in RESP3 everything', () => {

@@ -18,27 +18,27 @@ const stateOf = (s: Servers, index: number) => s.info(index)['master_failover_st
 describe('refusals', () => {
   test('[FV1] have the order and wording of Redis', () => {
     const s = new Servers({ count: 3 });
-    const say = (index: number, words: string) => s.ask(index, `FAILOVER ${words}`.trim());
+    const send = (index: number, words: string) => s.ask(index, `FAILOVER ${words}`.trim());
     const FORCE = 'ERR FAILOVER with force option requires both a timeout and target HOST and IP.';
 
-    expect(say(0, '')).toEqual({ error: 'ERR FAILOVER requires connected replicas.' });
-    expect(say(0, 'ABORT')).toEqual({ error: 'ERR No failover in progress.' });
-    expect(say(0, 'ABORT FORCE')).toEqual({ error: 'ERR syntax error' });
-    expect(say(0, 'TO 10.0.0.2')).toEqual({ error: 'ERR syntax error' });
-    expect(say(0, 'TIMEOUT 5 TIMEOUT 6')).toEqual({ error: 'ERR syntax error' });
-    expect(say(0, 'TIMEOUT 0')).toEqual({ error: 'ERR FAILOVER timeout must be greater than 0' });
-    expect(say(0, 'TIMEOUT x')).toEqual({
+    expect(send(0, '')).toEqual({ error: 'ERR FAILOVER requires connected replicas.' });
+    expect(send(0, 'ABORT')).toEqual({ error: 'ERR No failover in progress.' });
+    expect(send(0, 'ABORT FORCE')).toEqual({ error: 'ERR syntax error' });
+    expect(send(0, 'TO 10.0.0.2')).toEqual({ error: 'ERR syntax error' });
+    expect(send(0, 'TIMEOUT 5 TIMEOUT 6')).toEqual({ error: 'ERR syntax error' });
+    expect(send(0, 'TIMEOUT 0')).toEqual({ error: 'ERR FAILOVER timeout must be greater than 0' });
+    expect(send(0, 'TIMEOUT x')).toEqual({
       error: 'ERR value is not an integer or out of range',
     });
-    expect(say(0, 'TO 10.0.0.2 x')).toEqual({
+    expect(send(0, 'TO 10.0.0.2 x')).toEqual({
       error: 'ERR value is not an integer or out of range',
     });
     s.follow(1, 0);
-    expect(say(1, '')).toEqual({ error: 'ERR FAILOVER is not valid when server is a replica.' });
-    expect(say(0, 'FORCE')).toEqual({ error: FORCE });
-    expect(say(0, 'FORCE TIMEOUT 5')).toEqual({ error: FORCE });
-    expect(say(0, `${TO} FORCE`)).toEqual({ error: FORCE });
-    expect(say(0, 'TO 10.0.0.3 22003')).toEqual({
+    expect(send(1, '')).toEqual({ error: 'ERR FAILOVER is not valid when server is a replica.' });
+    expect(send(0, 'FORCE')).toEqual({ error: FORCE });
+    expect(send(0, 'FORCE TIMEOUT 5')).toEqual({ error: FORCE });
+    expect(send(0, `${TO} FORCE`)).toEqual({ error: FORCE });
+    expect(send(0, 'TO 10.0.0.3 22003')).toEqual({
       error: 'ERR FAILOVER target HOST and PORT is not a replica.',
     });
   });

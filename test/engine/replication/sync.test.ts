@@ -74,15 +74,15 @@ describe('partial resynchronisation', () => {
 
   test('[RP61] PSYNC is rejected while replies are pending, and ignored from a replica', () => {
     const s = new Servers({ count: 1, config: { 'repl-diskless-sync': 'no' } });
-    const hasty = s.dial(0);
-    s.post(hasty, 'PING', 'PSYNC ? -1');
+    const early = s.dial(0);
+    s.post(early, 'PING', 'PSYNC ? -1');
     s.run(2);
     const replica = pretend(s, 0, 'PSYNC ? -1');
     const { syncFull } = s.server(0).stats;
     s.post(replica, 'PSYNC ? -1');
     s.run(2);
 
-    expect(hasty.replies.at(-1)).toEqual({
+    expect(early.replies.at(-1)).toEqual({
       error: 'ERR SYNC and PSYNC are invalid with pending output',
     });
     expect(s.server(0).stats.syncFull).toBe(syncFull);

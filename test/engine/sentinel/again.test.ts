@@ -14,23 +14,23 @@ describe('a second time', () => {
   test.each(SEEDS)('[SF1] a master that was just promoted is replaced at once, seed %i', (seed) => {
     const d = new Deployment({ seed }).settle();
     d.kill(MASTER);
-    d.untilTold('+switch-master');
+    d.untilPublished('+switch-master');
     d.run(12_000);
     // The new master's run ID differs from the old master's, which must not be reported as a
     // reboot.
-    expect(d.told('+reboot')).toEqual([]);
+    expect(d.published('+reboot')).toEqual([]);
     d.start(MASTER);
     d.run(25_000);
-    const former = masterOf(d);
+    const previous = masterOf(d);
     d.mark();
-    d.kill(former);
-    const { ms } = d.untilTold('+switch-master');
+    d.kill(previous);
+    const { ms } = d.untilPublished('+switch-master');
     d.run(2_000);
 
     // The six-minute wait (twice failover-timeout) applies only to the same master.
     expect(ms).toBeLessThan(4_000);
-    expect(masterOf(d)).not.toBe(former);
-    expect(d.told('+elected-leader')).toHaveLength(1);
+    expect(masterOf(d)).not.toBe(previous);
+    expect(d.published('+elected-leader')).toHaveLength(1);
     for (const { flags } of d.master(S1).replicas) expect(flags & ~1).toBe(0);
   });
 
@@ -45,11 +45,11 @@ describe('a second time', () => {
         12_000,
       );
     }
-    expect(d.told('+reboot', S1)).toEqual([]);
+    expect(d.published('+reboot', S1)).toEqual([]);
     d.run(1_000);
     d.mark();
     d.kill(MASTER);
-    expect(d.untilTold('+switch-master').ms).toBeLessThan(4_000);
+    expect(d.untilPublished('+switch-master').ms).toBeLessThan(4_000);
   });
 
   test('[SF10] an aborted manual failover does not affect the next failover, which needs votes', () => {
@@ -57,7 +57,7 @@ describe('a second time', () => {
     for (const replica of d.replicas) d.pause(replica);
     d.run(100);
     expect(d.resp(S1, 'SENTINEL FAILOVER mymaster')).toBe('+OK\r\n');
-    d.untilTold('-failover-abort-slave-timeout', 10_000, S1);
+    d.untilPublished('-failover-abort-slave-timeout', 10_000, S1);
     expect(d.master(S1).flags).toBe(0);
     expect(d.master(S1).replicas.filter(({ flags }) => (flags & 16) !== 0)).toEqual([]);
     for (const replica of d.replicas) d.resume(replica);
@@ -67,6 +67,6 @@ describe('a second time', () => {
     d.mark();
     d.kill(MASTER);
     d.run(15_000);
-    expect(d.told('+elected-leader')).toEqual([]);
+    expect(d.published('+elected-leader')).toEqual([]);
   });
 });

@@ -34,9 +34,9 @@ test('EXEC is unknown, like any other command that a Sentinel lacks', () => {
 });
 
 test('COMMAND INFO lists the categories of SENTINEL', () => {
-  const told = encodeReply(monitored().ask(SENTINEL, 'COMMAND INFO sentinel|set'), 2);
+  const reply = encodeReply(monitored().ask(SENTINEL, 'COMMAND INFO sentinel|set'), 2);
 
-  expect(told).toContain('+@admin\r\n+@slow\r\n+@dangerous\r\n');
+  expect(reply).toContain('+@admin\r\n+@slow\r\n+@dangerous\r\n');
 });
 
 test('an old-format line without an ID is ignored', () => {

@@ -32,8 +32,8 @@ describe('the file', () => {
   test('[SP1] names the promoted replica as the master before the others are done', () => {
     const d = new Deployment().settle();
     d.kill(MASTER);
-    const { by } = d.untilTold('+promoted-slave');
-    const [promoted] = d.told('+promoted-slave').map(({ text }) => text.split(' '));
+    const { by } = d.untilPublished('+promoted-slave');
+    const [promoted] = d.published('+promoted-slave').map(({ text }) => text.split(' '));
 
     expect(lines(d, by)).toContain(`monitor mymaster ${promoted?.[2]} ${promoted?.[3]} 2`);
     expect(lines(d, by)).toContain('known-replica mymaster 10.0.0.1 22001');
@@ -49,7 +49,7 @@ describe('the file', () => {
     d.run(3_000);
 
     expect(lines(d)).toEqual(before);
-    expect(d.told(undefined, S1).map(({ event }) => event)).toEqual(['+monitor']);
+    expect(d.published(undefined, S1).map(({ event }) => event)).toEqual(['+monitor']);
     expect(d.resp(S1, 'SENTINEL CKQUORUM mymaster')).toContain('+OK 3 usable');
     expect([S2, S3].map((other) => d.master(other).sentinels.length)).toEqual([2, 2]);
   });

@@ -12,25 +12,25 @@ describe('subjectively down', () => {
     (seed) => {
       const d = new Deployment({ seed, sentinels: 1, downAfterMs: 2_000 }).settle(seed * 170);
       d.kill(MASTER);
-      d.untilTold('+sdown');
+      d.untilPublished('+sdown');
       d.run(seed * 210);
       d.start(MASTER);
-      const startedMs = d.told().at(-1)?.ms ?? 0;
+      const startedMs = d.published().at(-1)?.ms ?? 0;
       d.mark();
 
       expect(startedMs).toBeGreaterThan(0);
-      expect(d.untilTold('-sdown').ms).toBeLessThanOrEqual(1_250);
+      expect(d.untilPublished('-sdown').ms).toBeLessThanOrEqual(1_250);
     },
   );
 
   test('[SD3] a master that answers with another error is down, and replaced', () => {
     const d = new Deployment().settle();
     takePlaceOf(d, MASTER, () => ({ error: 'MISCONF Redis is configured to save RDB snapshots' }));
-    const down = d.untilTold('+sdown');
+    const down = d.untilPublished('+sdown');
 
     expect(down.ms).toBeGreaterThanOrEqual(1_000);
     expect(down.ms).toBeLessThanOrEqual(2_200);
-    d.untilTold('+try-failover', 1_500);
+    d.untilPublished('+try-failover', 1_500);
   });
 
   test('[SD5] a master that is busy with a script gets one SCRIPT KILL', () => {
@@ -40,7 +40,7 @@ describe('subjectively down', () => {
       asked.push(argv.join(' '));
       return { error: 'BUSY Redis is busy running a script. You can only call SCRIPT KILL' };
     });
-    d.untilTold('+sdown');
+    d.untilPublished('+sdown');
     const early = asked.filter((line) => line === 'SCRIPT KILL');
     d.run(5_000);
 
@@ -59,11 +59,11 @@ describe('subjectively down', () => {
     for (let time = 1; time <= 2; time++) {
       isBusy = true;
       d.mark();
-      d.untilTold('+sdown');
+      d.untilPublished('+sdown');
       d.run(3_000);
       expect(asked.filter((line) => line === 'SCRIPT KILL')).toHaveLength(time);
       isBusy = false;
-      d.untilTold('-sdown');
+      d.untilPublished('-sdown');
     }
   });
 
@@ -73,13 +73,13 @@ describe('subjectively down', () => {
     d.kill(MASTER);
     d.start(MASTER);
     d.server(MASTER).isLoading = true;
-    const reboot = d.untilTold('+reboot', 11_000);
-    const down = d.untilTold('+sdown');
+    const reboot = d.untilPublished('+reboot', 11_000);
+    const down = d.untilPublished('+sdown');
 
     expect(down.ms - reboot.ms).toBeGreaterThanOrEqual(2_000);
     expect(down.ms - reboot.ms).toBeLessThanOrEqual(2_105);
     d.server(MASTER).isLoading = false;
-    d.untilTold('-sdown', 1_200);
+    d.untilPublished('-sdown', 1_200);
   });
 
   test('[SD6] by default it may load for as long as it takes', () => {
@@ -89,7 +89,7 @@ describe('subjectively down', () => {
     d.server(MASTER).isLoading = true;
     d.run(60_000);
 
-    expect(d.told().map(({ event }) => event)).toEqual(['+reboot']);
+    expect(d.published().map(({ event }) => event)).toEqual(['+reboot']);
   });
 });
 
@@ -97,8 +97,8 @@ describe('objectively down', () => {
   test('[SO1] with quorum 1, ODOWN follows SDOWN in the same tick', () => {
     const d = new Deployment({ quorum: 1 }).settle();
     d.kill(MASTER);
-    const down = d.untilTold('+sdown');
-    const agreed = d.untilTold('+odown', 1, down.by);
+    const down = d.untilPublished('+sdown');
+    const agreed = d.untilPublished('+odown', 1, down.by);
 
     expect(agreed.ms - down.ms).toBeLessThan(1);
     expect(agreed.text).toBe('master mymaster 10.0.0.1 22001 #quorum 1/1');
@@ -115,8 +115,8 @@ describe('objectively down', () => {
       d.kill(MASTER);
       d.run(30_000);
 
-      expect(d.told('+sdown', S1)).not.toEqual([]);
-      expect(d.told('+odown')).toEqual([]);
+      expect(d.published('+sdown', S1)).not.toEqual([]);
+      expect(d.published('+odown')).toEqual([]);
     },
   );
 
@@ -125,7 +125,7 @@ describe('objectively down', () => {
     const question = 'SENTINEL is-master-down-by-addr 10.0.0.1 22001 0 *';
     const before = d.ask(S1, question);
     d.kill(MASTER);
-    d.untilTold('+sdown');
+    d.untilPublished('+sdown');
 
     expect([before, d.ask(S1, question)]).toEqual([
       [0, '*', 0],
@@ -141,8 +141,8 @@ describe('objectively down', () => {
     (seed) => {
       const d = new Deployment({ seed, downAfterMs: 3_000 }).settle(seed * 190);
       d.kill(MASTER);
-      const agreed = d.untilTold('+odown');
-      const [first, second] = d.told('+sdown');
+      const agreed = d.untilPublished('+odown');
+      const [first, second] = d.published('+sdown');
 
       expect(agreed.by).not.toBe(first?.by);
       expect(agreed.ms - (second?.ms ?? 0)).toBeGreaterThanOrEqual(50);
@@ -153,7 +153,7 @@ describe('objectively down', () => {
   test("[SO4] another Sentinel's report expires after 5 s without a reply", () => {
     const d = new Deployment({ sentinels: 2, replicas: 0 }).settle();
     d.kill(MASTER);
-    d.untilTold('+odown', 3_000, 1);
+    d.untilPublished('+odown', 3_000, 1);
     d.kill(2);
     const [peer] = d.master(1).sentinels;
     d.mark();
@@ -161,6 +161,6 @@ describe('objectively down', () => {
 
     expect(ms).toBeGreaterThanOrEqual(4_000);
     expect(ms).toBeLessThanOrEqual(5_100);
-    expect(d.untilTold('-odown', 200).text).toBe('master mymaster 10.0.0.1 22001');
+    expect(d.untilPublished('-odown', 200).text).toBe('master mymaster 10.0.0.1 22001');
   });
 });

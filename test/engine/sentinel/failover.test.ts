@@ -16,11 +16,11 @@ describe('the start', () => {
     (seed) => {
       const d = new Deployment({ seed, downAfterMs: 5_000 }).settle(seed * 170);
       d.kill(MASTER);
-      const { by, ms } = d.untilTold('+odown');
-      const told = d.told(undefined, by).filter((each) => each.ms === ms);
+      const { by, ms } = d.untilPublished('+odown');
+      const events = d.published(undefined, by).filter((each) => each.ms === ms);
 
-      expect(told.map(({ event, text }) => `${event} ${text}`)).toEqual([
-        `+odown ${OLD} #quorum ${told[0]?.text.split(' ').at(-1)}`,
+      expect(events.map(({ event, text }) => `${event} ${text}`)).toEqual([
+        `+odown ${OLD} #quorum ${events[0]?.text.split(' ').at(-1)}`,
         '+new-epoch 1',
         `+try-failover ${OLD}`,
         `+vote-for-leader ${d.state(by).id} 1`,
@@ -31,10 +31,10 @@ describe('the start', () => {
   test('[SF2] the random start offset delays nothing: the others vote at once', () => {
     const d = new Deployment().settle();
     d.kill(MASTER);
-    const { ms } = d.untilTold('+try-failover');
-    d.until(() => d.told('+vote-for-leader').length === 3);
+    const { ms } = d.untilPublished('+try-failover');
+    d.until(() => d.published('+vote-for-leader').length === 3);
 
-    expect((d.told('+vote-for-leader').at(-1)?.ms ?? 0) - ms).toBeLessThan(5);
+    expect((d.published('+vote-for-leader').at(-1)?.ms ?? 0) - ms).toBeLessThan(5);
   });
 });
 
@@ -44,7 +44,7 @@ describe('the steps', () => {
     (seed) => {
       const d = new Deployment({ seed, downAfterMs: 5_000 }).settle(seed * 170);
       d.kill(MASTER);
-      d.untilTold('+failover-state-wait-promotion');
+      d.untilPublished('+failover-state-wait-promotion');
       const steps = (
         [
           '+try-failover',
@@ -52,7 +52,7 @@ describe('the steps', () => {
           '+selected-slave',
           '+failover-state-wait-promotion',
         ] as const
-      ).map((event) => d.told(event)[0]?.ms ?? 0);
+      ).map((event) => d.published(event)[0]?.ms ?? 0);
 
       expect(steps).toHaveLength(4);
       steps.slice(1).forEach((ms, at) => expectBetween(ms - (steps[at] ?? 0), 52, 105));
@@ -67,8 +67,8 @@ describe('the steps', () => {
       '-NOGOODSLAVE No suitable replica to promote\r\n',
     );
     d.kill(MASTER);
-    const elected = d.untilTold('+elected-leader');
-    const aborted = d.untilTold('-failover-abort-no-good-slave');
+    const elected = d.untilPublished('+elected-leader');
+    const aborted = d.untilPublished('-failover-abort-no-good-slave');
 
     expectBetween(aborted.ms - elected.ms, 52, 105);
     expect(d.master(aborted.by).failoverState).toBe('none');
@@ -82,7 +82,7 @@ describe('the steps', () => {
       return { replica, plain, listener };
     });
     d.kill(MASTER);
-    const { text } = d.untilTold('+failover-state-wait-promotion');
+    const { text } = d.untilPublished('+failover-state-wait-promotion');
     d.run(10);
     const promoted = text.includes('22002') ? R1 : R2;
     const [own] = talkers.filter(({ replica }) => replica === promoted);
@@ -103,13 +103,13 @@ describe('the steps', () => {
     (seed) => {
       const d = new Deployment({ seed }).settle(seed * 170);
       d.kill(MASTER);
-      const promoted = d.untilTold('+promoted-slave');
+      const promoted = d.untilPublished('+promoted-slave');
       const address = d.resp(promoted.by, 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster');
-      const first = d.untilTold('+switch-master');
-      d.until(() => d.told('+switch-master').length === 3);
-      const last = d.told('+switch-master').at(-1);
+      const first = d.untilPublished('+switch-master');
+      d.until(() => d.published('+switch-master').length === 3);
+      const last = d.published('+switch-master').at(-1);
 
-      expectBetween(promoted.ms - (d.told('+odown')[0]?.ms ?? 0), 1_000, 1_200);
+      expectBetween(promoted.ms - (d.published('+odown')[0]?.ms ?? 0), 1_000, 1_200);
       expect(address).not.toContain('22001');
       expectBetween(first.ms, 2_200, 2_480);
       expectBetween(first.ms - promoted.ms, 52, 105);
@@ -123,8 +123,8 @@ describe('the steps', () => {
     const d = new Deployment({ downAfterMs: 5_000 }).settle(700);
     d.kill(MASTER);
 
-    expectBetween(d.untilTold('+switch-master').ms, 6_225, 6_450);
-    expect(d.told('+try-failover')).toHaveLength(1);
+    expectBetween(d.untilPublished('+switch-master').ms, 6_225, 6_450);
+    expect(d.published('+try-failover')).toHaveLength(1);
   });
 
   test.each(SEEDS)(
@@ -132,10 +132,10 @@ describe('the steps', () => {
     (seed) => {
       const d = new Deployment({ seed }).settle(seed * 170);
       d.pause(MASTER);
-      expectBetween(d.untilTold('+switch-master').ms, 2_200, 3_400);
+      expectBetween(d.untilPublished('+switch-master').ms, 2_200, 3_400);
       d.run(10_000);
 
-      expect(d.told('+try-failover')).toHaveLength(1);
+      expect(d.published('+try-failover')).toHaveLength(1);
     },
   );
 });
@@ -145,8 +145,8 @@ describe('the end', () => {
     const lines = { 'sentinel rename-command mymaster SLAVEOF': 'NOWHERE' };
     const d = new Deployment({ lines, failoverTimeoutMs: 3_000 }).settle();
     d.kill(MASTER);
-    const sent = d.untilTold('+failover-state-wait-promotion');
-    const aborted = d.untilTold('-failover-abort-slave-timeout');
+    const sent = d.untilPublished('+failover-state-wait-promotion');
+    const aborted = d.untilPublished('-failover-abort-slave-timeout');
 
     expectBetween(aborted.ms - sent.ms, 3_000, 3_200);
     expect(d.master(aborted.by).promoted).toBeNull();
@@ -155,24 +155,24 @@ describe('the end', () => {
   test('[SF10] a replica that fails before the promotion is sent aborts it too', () => {
     const d = new Deployment({ replicas: 1, failoverTimeoutMs: 3_000 }).settle();
     d.kill(MASTER);
-    const chosen = d.untilTold('+selected-slave');
+    const chosen = d.untilPublished('+selected-slave');
     d.kill(R1);
-    const aborted = d.untilTold('-failover-abort-slave-timeout');
+    const aborted = d.untilPublished('-failover-abort-slave-timeout');
 
     expectBetween(aborted.ms - chosen.ms, 3_000, 3_105);
-    expect(d.told('+failover-state-wait-promotion')).toEqual([]);
+    expect(d.published('+failover-state-wait-promotion')).toEqual([]);
   });
 
   test('[SF11] the leader switches to the promoted replica and monitors the old master as a replica', () => {
     const d = new Deployment().settle();
     d.kill(MASTER);
-    const { by } = d.untilTold('+failover-end');
-    const { text } = d.untilTold('+switch-master', 1, by);
+    const { by } = d.untilPublished('+failover-end');
+    const { text } = d.untilPublished('+switch-master', 1, by);
     const [ip, port] = text.split(' ').slice(3);
     const { replicas, promoted, flags } = d.master(by);
 
     expect(text).toMatch(/^mymaster 10\.0\.0\.1 22001 10\.0\.0\.[23] 2200[23]$/);
-    expect(d.told('+slave', by).map((told) => told.text.split(' @ ')[1])).toEqual([
+    expect(d.published('+slave', by).map((entry) => entry.text.split(' @ ')[1])).toEqual([
       `mymaster ${ip} ${port}`,
       `mymaster ${ip} ${port}`,
     ]);
@@ -189,11 +189,11 @@ describe('manual failover', () => {
     expect(d.resp(S1, 'SENTINEL FAILOVER mymaster')).toBe(
       '-INPROG Failover already in progress\r\n',
     );
-    expectBetween(d.untilTold('+promoted-slave').ms, 1_000, 1_250);
-    expect(d.told('+vote-for-leader').map(({ by }) => by)).toEqual([S1]);
-    d.untilTold('+switch-master');
+    expectBetween(d.untilPublished('+promoted-slave').ms, 1_000, 1_250);
+    expect(d.published('+vote-for-leader').map(({ by }) => by)).toEqual([S1]);
+    d.untilPublished('+switch-master');
     expect(d.info(MASTER)['role']).toBe('master');
-    expectBetween(d.untilTold('+convert-to-slave', 15_000).ms, 8_000, 12_500);
+    expectBetween(d.untilPublished('+convert-to-slave', 15_000).ms, 8_000, 12_500);
     d.run(100);
     expect(d.info(MASTER)['role']).toBe('slave');
   });
@@ -208,6 +208,6 @@ describe('manual failover', () => {
     d.kill(MASTER);
     d.until(() => d.process(leader).state === 'dead');
 
-    expect(d.told().at(-1)?.event).toBe(event);
+    expect(d.published().at(-1)?.event).toBe(event);
   });
 });

@@ -6,7 +6,7 @@ const [R1, S1, S2, S3] = [1, 3, 4, 5];
 const HELLO = '__sentinel__:hello';
 
 /** The messages that a subscriber at a node receives on the hello channel within `ms`. */
-function heard(d: Deployment, node: number, ms: number): string[] {
+function received(d: Deployment, node: number, ms: number): string[] {
   const listener = d.dial(node);
   d.post(listener, `SUBSCRIBE ${HELLO}`);
   d.run(ms);
@@ -21,7 +21,7 @@ function hello(d: Deployment, to: number, from: string, config = '10.0.0.1,22001
 describe('hello messages', () => {
   test('[SH1] every instance gets a message of eight fields every two seconds', () => {
     const d = new Deployment().settle();
-    const messages = heard(d, MASTER, 20_000);
+    const messages = received(d, MASTER, 20_000);
     const { id } = d.state(S1);
 
     expect(messages.length).toBeGreaterThanOrEqual(28);
@@ -31,7 +31,7 @@ describe('hello messages', () => {
 
   test('[SH1] a replica receives each message twice: from the Sentinel and through its master', () => {
     const d = new Deployment().settle();
-    const own = heard(d, R1, 20_000).length;
+    const own = received(d, R1, 20_000).length;
 
     expect(own).toBeGreaterThanOrEqual(56);
     expect(own).toBeLessThanOrEqual(62);
@@ -54,11 +54,11 @@ describe('discovery', () => {
     '[SH3] started together, Sentinels know each other 2.0 to 2.8 s later, seed %i',
     (seed) => {
       const d = new Deployment({ seed });
-      const ms = d.until(() => d.told('+sentinel').length === 6);
+      const ms = d.until(() => d.published('+sentinel').length === 6);
 
       expect(ms).toBeGreaterThanOrEqual(2_000);
       expect(ms).toBeLessThanOrEqual(2_800);
-      expect(d.told('+sentinel', S1).map(({ text }) => text)).toContain(
+      expect(d.published('+sentinel', S1).map(({ text }) => text)).toContain(
         `sentinel ${d.state(S2).id} 10.0.0.5 22005 @ mymaster 10.0.0.1 22001`,
       );
     },
@@ -72,7 +72,7 @@ describe('discovery', () => {
     hello(d, S1, `10.0.0.9,26379,${id}`);
 
     const where = 'mymaster 10.0.0.1 22001';
-    expect(d.told(undefined, S1).map(({ event, text }) => `${event} ${text}`)).toEqual([
+    expect(d.published(undefined, S1).map(({ event, text }) => `${event} ${text}`)).toEqual([
       `+sentinel-address-switch master ${where} ip 10.0.0.9 port 26379 for ${id}`,
       `+sentinel-address-update sentinel ${id} 10.0.0.9 26379 @ ${where} 1 additional matching instances`,
     ]);
@@ -85,7 +85,9 @@ describe('discovery', () => {
     d.isolate([S2]);
     hello(d, S1, `10.0.0.5,22005,${id}`);
 
-    expect(d.told(undefined, S1).map(({ event, text }) => [event, text.split(' ')[1]])).toEqual([
+    expect(
+      d.published(undefined, S1).map(({ event, text }) => [event, text.split(' ')[1]]),
+    ).toEqual([
       ['+sentinel-invalid-addr', old],
       ['+sentinel', id],
     ]);
@@ -103,12 +105,12 @@ describe('a newer configuration', () => {
     const { id } = d.state(S2);
     hello(d, S1, `10.0.0.5,22005,${id}`, '10.0.0.2,22002,1');
 
-    expect(d.told(undefined, S1).map(({ event, text }) => `${event} ${text}`)).toEqual([
+    expect(d.published(undefined, S1).map(({ event, text }) => `${event} ${text}`)).toEqual([
       `+config-update-from sentinel ${id} 10.0.0.5 22005 @ mymaster 10.0.0.1 22001`,
       '+switch-master mymaster 10.0.0.1 22001 10.0.0.2 22002',
-      ...d.told('+slave', S1).map(({ text }) => `+slave ${text}`),
+      ...d.published('+slave', S1).map(({ text }) => `+slave ${text}`),
     ]);
-    expect(d.told('+slave', S1).map(({ text }) => text)).toEqual([
+    expect(d.published('+slave', S1).map(({ text }) => text)).toEqual([
       'slave 10.0.0.3:22003 10.0.0.3 22003 @ mymaster 10.0.0.2 22002',
       'slave 10.0.0.1:22001 10.0.0.1 22001 @ mymaster 10.0.0.2 22002',
     ]);
@@ -121,11 +123,11 @@ describe('a newer configuration', () => {
     d.resp(S1, `PUBLISH ${HELLO} 10.0.0.9,1,${id},9,other,10.0.0.2,22002,9`);
     d.resp(S1, `PUBLISH ${HELLO} nonsense`);
 
-    expect(d.told(undefined, S1)).toEqual([]);
+    expect(d.published(undefined, S1)).toEqual([]);
   });
 
   test('[SH6] a repeated message takes the fast path, with the same effect', () => {
-    const [usual, long] = [new Deployment({ seed: 7 }), new Deployment({ seed: 7 })];
+    const [typical, long] = [new Deployment({ seed: 7 }), new Deployment({ seed: 7 })];
     const run = (d: Deployment, ms: number): void => {
       for (let at = 0; at < ms; at += 10) {
         d.run(10);
@@ -133,17 +135,17 @@ describe('a newer configuration', () => {
         if (d === long) for (const sentinel of d.sentinels) d.state(sentinel).hellos.clear();
       }
     };
-    for (const d of [usual, long]) {
+    for (const d of [typical, long]) {
       run(d, 6_000);
       d.kill(MASTER);
       run(d, 12_000);
     }
-    const heardOf = (d: Deployment): unknown =>
+    const knownPeersOf = (d: Deployment): unknown =>
       d.sentinels.map((sentinel) => d.master(sentinel).sentinels.map((peer) => peer.lastHelloMs));
 
-    expect(usual.state(S1).hellos.size).toBe(2);
-    expect(usual.told('+switch-master')).toHaveLength(3);
-    expect(usual.told()).toEqual(long.told());
-    expect(heardOf(usual)).toEqual(heardOf(long));
+    expect(typical.state(S1).hellos.size).toBe(2);
+    expect(typical.published('+switch-master')).toHaveLength(3);
+    expect(typical.published()).toEqual(long.published());
+    expect(knownPeersOf(typical)).toEqual(knownPeersOf(long));
   });
 });

@@ -9,7 +9,7 @@ describe('INFO replies', () => {
     d.run(500);
     expect(
       d
-        .told('+slave')
+        .published('+slave')
         .map(({ text }) => text)
         .toSorted(),
     ).toEqual([
@@ -26,8 +26,8 @@ describe('INFO replies', () => {
   test('[SI3] an unexpected role emits -role-change, and the expected one +role-change', () => {
     const d = new Deployment({ sentinels: 1 }).settle();
     d.ask(R1, 'REPLICAOF NO ONE');
-    const away = d.untilTold('-role-change', 11_000);
-    const back = d.untilTold('+role-change', 30_000);
+    const away = d.untilPublished('-role-change', 11_000);
+    const back = d.untilPublished('+role-change', 30_000);
     const who = 'slave 10.0.0.2:22002 10.0.0.2 22002 @ mymaster 10.0.0.1 22001';
 
     expect(away.text).toBe(`${who} new reported role is master`);

@@ -42,11 +42,11 @@ describe('a link', () => {
     const d = new Deployment().settle();
     d.ask(MASTER, 'CONFIG SET requirepass secret');
     d.post(d.dial(MASTER), 'AUTH secret', 'CLIENT KILL TYPE normal');
-    d.untilTold('+sdown', 3_000, S1);
+    d.untilPublished('+sdown', 3_000, S1);
     d.mark();
 
     expect(d.resp(S1, 'SENTINEL SET mymaster auth-pass secret')).toBe('+OK\r\n');
-    expect(d.untilTold('-sdown', 1_300, S1).text).toBe('master mymaster 10.0.0.1 22001');
+    expect(d.untilPublished('-sdown', 1_300, S1).text).toBe('master mymaster 10.0.0.1 22001');
   });
 
   test('[SN8] no more commands are sent to an instance with 100 pending', () => {
@@ -74,7 +74,7 @@ describe('a link', () => {
     d.run(20_000);
     const before = calls(d, R1, 'info');
     d.kill(MASTER);
-    d.untilTold('+odown');
+    d.untilPublished('+odown');
     const down = calls(d, R1, 'info');
     d.run(10_000);
 

@@ -23,7 +23,7 @@ describe('a partitioned master', () => {
       d.run(1_000);
     }
     d.heal();
-    d.untilTold('+convert-to-slave', 25_000);
+    d.untilPublished('+convert-to-slave', 25_000);
     d.until(() => d.info(MASTER)['master_link_status'] === 'up');
 
     expect(d.data(MASTER)).toEqual({});
@@ -49,6 +49,6 @@ test('[SD1] a master that restarts empty in time empties its replicas without an
   d.start(MASTER);
   d.run(5_000);
 
-  expect(d.told()).toEqual([]);
+  expect(d.published()).toEqual([]);
   expect([R1, R2].map((replica) => d.data(replica))).toEqual([{}, {}]);
 });

@@ -64,9 +64,11 @@ describe('names of hosts', () => {
     const listener = d.dial(MASTER);
     d.post(listener, 'SUBSCRIBE __sentinel__:hello');
     d.run(5_000);
-    const heard = listener.replies.slice(1).map((reply) => (reply as { push: string[] }).push[2]);
+    const received = listener.replies
+      .slice(1)
+      .map((reply) => (reply as { push: string[] }).push[2]);
 
-    expect(heard.every((text) => text?.includes(`,mymaster,${told},22001,0`))).toBe(true);
+    expect(received.every((text) => text?.includes(`,mymaster,${told},22001,0`))).toBe(true);
     expect(d.ask(S1, 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster')).toEqual([told, '22001']);
     expect(d.ask(S1, 'SENTINEL MASTERS')).toMatchObject([
       { map: expect.arrayContaining([told]) as string[] },
@@ -99,7 +101,7 @@ describe('a name that vanishes with its machine', () => {
       d.kill(MASTER);
       loseName(d);
       d.mark();
-      const { ms } = d.untilTold('+switch-master');
+      const { ms } = d.untilPublished('+switch-master');
       d.run(2_000);
 
       expect(ms).toBeLessThan(4_000);
@@ -112,16 +114,16 @@ describe('a name that vanishes with its machine', () => {
     const d = named(ANNOUNCE);
     d.kill(MASTER);
     loseName(d);
-    d.untilTold('+switch-master');
+    d.untilPublished('+switch-master');
     d.run(3_000);
     d.world.hosts = d.world.hosts.map((host) =>
       host.index === MASTER ? { ...host, ip: FAR } : host,
     );
     d.start(MASTER);
     d.run(3_000);
-    expect(d.told('-sdown').length).toBe(0);
+    expect(d.published('-sdown').length).toBe(0);
     findName(d);
-    d.untilTold('+convert-to-slave', 20_000);
+    d.untilPublished('+convert-to-slave', 20_000);
     d.run(1_000);
 
     expect(d.server(MASTER).replication.masterHost).toBe(d.master(S1).hostname);
@@ -135,18 +137,18 @@ describe('a name that vanishes with its machine', () => {
     loseName(d, 5_000);
     d.mark();
     d.run(90_000);
-    expect(d.told('+tilt', S1).length).toBeGreaterThanOrEqual(15);
-    expect(d.told('+try-failover')).toEqual([]);
+    expect(d.published('+tilt', S1).length).toBeGreaterThanOrEqual(15);
+    expect(d.published('+try-failover')).toEqual([]);
 
     findName(d);
     d.mark();
     // The last TILT must end first. By then the replicas have been disconnected from their master
     // for too long.
-    const { ms } = d.untilTold('-failover-abort-no-good-slave', 45_000);
+    const { ms } = d.untilPublished('-failover-abort-no-good-slave', 45_000);
     expect(ms).toBeGreaterThan(25_000);
     d.start(MASTER);
-    d.untilTold('-sdown');
-    expect(d.told('+switch-master')).toEqual([]);
+    d.untilPublished('-sdown');
+    expect(d.published('+switch-master')).toEqual([]);
   });
 
   test('[SA5] an unresolved address is saved as an incomplete line, which prevents a restart', () => {
@@ -157,7 +159,7 @@ describe('a name that vanishes with its machine', () => {
     d.until(() => d.master(S1).sentinels.length === 2);
     d.kill(MASTER);
     loseName(d);
-    d.untilTold('+switch-master', 10_000, S1);
+    d.untilPublished('+switch-master', 10_000, S1);
     d.run(100);
     expect(d.server(S1).config.has('sentinel known-replica mymaster  22001')).toBe(true);
     d.kill(S1);

@@ -10,16 +10,16 @@ describe('correcting roles', () => {
     (seed) => {
       const d = new Deployment({ seed }).settle();
       d.kill(MASTER);
-      d.until(() => d.told('+switch-master').length === 3);
+      d.until(() => d.published('+switch-master').length === 3);
       d.run(3_500 + seed * 100);
       d.mark();
       d.start(MASTER);
-      const { ms } = d.untilTold('+convert-to-slave', 15_000);
-      d.untilTold('+role-change', 1_000);
+      const { ms } = d.untilPublished('+convert-to-slave', 15_000);
+      d.untilPublished('+role-change', 1_000);
 
       expect(ms).toBeGreaterThanOrEqual(10_000);
       expect(ms).toBeLessThanOrEqual(11_200);
-      expect([...new Set(d.told().map(({ event }) => event))]).toEqual([
+      expect([...new Set(d.published().map(({ event }) => event))]).toEqual([
         '-role-change',
         '-sdown',
         '+convert-to-slave',
@@ -31,9 +31,9 @@ describe('correcting roles', () => {
   test("[SR3] the demotion is also written to the old master's config file", () => {
     const d = new Deployment().settle();
     d.kill(MASTER);
-    d.until(() => d.told('+switch-master').length === 3);
+    d.until(() => d.published('+switch-master').length === 3);
     d.start(MASTER);
-    d.untilTold('+convert-to-slave', 15_000);
+    d.untilPublished('+convert-to-slave', 15_000);
     d.run(100);
     d.kill(MASTER);
     d.start(MASTER);
@@ -49,7 +49,7 @@ describe('correcting roles', () => {
     d.ask(R1, 'REPLICAOF NO ONE');
     d.run(60_000);
 
-    expect(d.told('+convert-to-slave')).toEqual([]);
+    expect(d.published('+convert-to-slave')).toEqual([]);
   });
 });
 
@@ -57,7 +57,7 @@ describe('correcting master addresses', () => {
   test('[SR4] a replica of the wrong master is corrected within failover-timeout and two INFO polls', () => {
     const d = new Deployment({ failoverTimeoutMs: 3_000 }).settle();
     d.ask(R2, 'REPLICAOF 10.0.0.2 22002');
-    const { text, ms } = d.untilTold('+fix-slave-config', 23_300);
+    const { text, ms } = d.untilPublished('+fix-slave-config', 23_300);
     d.run(100);
 
     expect(text).toBe('slave 10.0.0.3:22003 10.0.0.3 22003 @ mymaster 10.0.0.1 22001');
@@ -70,7 +70,7 @@ describe('correcting master addresses', () => {
     // This is the state that FAILOVER TO leaves behind.
     d.ask(R1, 'REPLICAOF NO ONE');
     d.ask(MASTER, 'REPLICAOF 10.0.0.2 22002');
-    const { ms } = d.untilTold('+try-failover', 35_000);
+    const { ms } = d.untilPublished('+try-failover', 35_000);
 
     expect(d.resp(S1, 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster')).toContain('22001');
     expect(ms).toBeGreaterThanOrEqual(20_000);

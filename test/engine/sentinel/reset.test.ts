@@ -11,7 +11,7 @@ describe('SENTINEL RESET', () => {
     const known = d.resp(S1, 'SENTINEL CKQUORUM mymaster');
 
     expect(d.resp(S1, 'SENTINEL RESET my*')).toBe(':1\r\n');
-    expect(d.told('+reset-master').map(({ text }) => text)).toEqual([
+    expect(d.published('+reset-master').map(({ text }) => text)).toEqual([
       'master mymaster 10.0.0.1 22001',
     ]);
     expect(d.master(S1).replicas).toEqual([]);
@@ -44,8 +44,8 @@ describe('a switch', () => {
     d.mark();
     const hello = `10.0.0.5,22005,${id},0,mymaster,10.0.0.2,22002,1`;
     d.ask(S1, `PUBLISH __sentinel__:hello ${hello}`);
-    const down = d.untilTold('+sdown', 1_000, S1);
-    const up = d.untilTold('-sdown', 1_000, S1);
+    const down = d.untilPublished('+sdown', 1_000, S1);
+    const up = d.untilPublished('-sdown', 1_000, S1);
 
     expect(d.master(S1).sentinels).toContain(other);
     // The new master is healthy. It just had not been pinged yet.

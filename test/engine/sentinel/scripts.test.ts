@@ -13,7 +13,7 @@ test('[SE5] a warning about a master calls its notification-script', () => {
   const d = new Deployment({ sentinels: 1, quorum: 2, lines }).settle();
   const before = scripts(d).length;
   d.kill(MASTER);
-  d.untilTold('+sdown');
+  d.untilPublished('+sdown');
   d.run(110);
 
   expect(scripts(d).slice(before)).toEqual(['/notify.sh +sdown master mymaster 10.0.0.1 22001']);
@@ -23,8 +23,8 @@ test('[SE6] the leader runs the client-reconfig-script at once, and the others w
   const lines = { 'sentinel client-reconfig-script mymaster': '/clients.sh' };
   const d = new Deployment({ lines }).settle();
   d.kill(MASTER);
-  const { by, text } = d.untilTold('+promoted-slave');
-  d.until(() => d.told('+switch-master').length === 3);
+  const { by, text } = d.untilPublished('+promoted-slave');
+  d.until(() => d.published('+switch-master').length === 3);
   d.run(110);
   const to = text.split(' ').slice(2, 4).join(' ');
   const called = d

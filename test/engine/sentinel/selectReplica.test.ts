@@ -54,7 +54,7 @@ describe('eligibility for promotion', () => {
     d.run(28_000);
     d.kill(MASTER);
 
-    expect(d.untilTold('-failover-abort-no-good-slave').ms).toBeGreaterThan(1_000);
+    expect(d.untilPublished('-failover-abort-no-good-slave').ms).toBeGreaterThan(1_000);
   });
 
   test('[SS1] one that is not announced is hidden, and may be promoted', () => {

@@ -40,7 +40,7 @@ function fields(pair: Servers): Record<string, string> {
 }
 
 /** Whether the Sentinel has logged this event for the master. */
-function tells(pair: Servers, event: string): boolean {
+function hasLogged(pair: Servers, event: string): boolean {
   return pair.log(SENTINEL).includes(`${event} master mymaster ${ADDRESS}`);
 }
 
@@ -166,7 +166,7 @@ describe('subjectively down', () => {
       const pair = monitored({ seed });
       pair.run(5_000 + seed * 170);
       pair.kill(MASTER);
-      const ms = pair.until(() => tells(pair, '+sdown'));
+      const ms = pair.until(() => hasLogged(pair, '+sdown'));
 
       expect(ms).toBeGreaterThanOrEqual(2_000);
       expect(ms).toBeLessThanOrEqual(2_210);
@@ -179,9 +179,9 @@ describe('subjectively down', () => {
       const pair = monitored({ seed });
       pair.run(5_000 + seed * 170);
       pair.pause(MASTER);
-      const downMs = pair.until(() => tells(pair, '+sdown'));
+      const downMs = pair.until(() => hasLogged(pair, '+sdown'));
       pair.resume(MASTER);
-      const upMs = pair.until(() => tells(pair, '-sdown'));
+      const upMs = pair.until(() => hasLogged(pair, '-sdown'));
 
       expect(downMs).toBeGreaterThanOrEqual(2_000);
       expect(downMs).toBeLessThanOrEqual(3_250);
@@ -206,7 +206,7 @@ describe('subjectively down', () => {
       () => pair.server(SENTINEL).sentinel?.masters[0]?.roleReported === 'slave',
       12_000,
     );
-    const downMs = pair.until(() => tells(pair, '+sdown'), 30_000);
+    const downMs = pair.until(() => hasLogged(pair, '+sdown'), 30_000);
 
     expect(roleMs).toBeLessThanOrEqual(10_200);
     expect(downMs).toBeGreaterThanOrEqual(22_000);

@@ -14,7 +14,7 @@ describe('TILT', () => {
     d.resume(S1);
     d.run(1_000);
 
-    expect(d.told('+tilt')).toHaveLength(times);
+    expect(d.published('+tilt')).toHaveLength(times);
   });
 
   test('[SM2] it ends 30 s later', () => {
@@ -22,8 +22,8 @@ describe('TILT', () => {
     d.pause(S1);
     d.run(3_000);
     d.resume(S1);
-    const start = d.untilTold('+tilt');
-    const end = d.untilTold('-tilt', 31_000);
+    const start = d.untilPublished('+tilt');
+    const end = d.untilPublished('-tilt', 31_000);
 
     expect(end.ms - start.ms).toBeGreaterThanOrEqual(30_000);
     expect(end.ms - start.ms).toBeLessThanOrEqual(30_200);
@@ -35,17 +35,17 @@ describe('TILT', () => {
     d.pause(S1);
     d.run(3_000);
     d.resume(S1);
-    d.untilTold('+tilt');
+    d.untilPublished('+tilt');
     const candidate = 'a'.repeat(40);
     d.kill(MASTER);
-    d.untilTold('+sdown', 3_000, S2);
+    d.untilPublished('+sdown', 3_000, S2);
 
     expect(d.ask(S1, `SENTINEL is-master-down-by-addr 10.0.0.1 22001 9 ${candidate}`)).toEqual([
       0,
       candidate,
       9,
     ]);
-    expect(d.told('+sdown', S1)).toEqual([]);
+    expect(d.published('+sdown', S1)).toEqual([]);
     expect(d.resp(S1, 'INFO sentinel')).toMatch(
       /sentinel_tilt:1\r\nsentinel_tilt_since_seconds:[012]\r\n/,
     );
@@ -57,6 +57,6 @@ test('[SM3] a disconnected instance is reconnected before it is checked', () => 
   d.post(d.dial(MASTER), 'CLIENT KILL TYPE normal', 'CLIENT KILL TYPE pubsub');
   d.run(10_000);
 
-  expect(d.told()).toEqual([]);
+  expect(d.published()).toEqual([]);
   expect(d.master(S1).link.isDisconnected).toBe(false);
 });

@@ -17,7 +17,7 @@ describe('the epoch', () => {
 
     expect(
       d
-        .told('+new-epoch')
+        .published('+new-epoch')
         .map(({ by, text }) => `${by} ${text}`)
         .toSorted(),
     ).toEqual([`${S1} 7`, `${S2} 7`, `${S3} 7`]);
@@ -39,23 +39,23 @@ describe('voting', () => {
     expect(ask(d, 5, B)).toEqual([0, A, 5]);
     expect(ask(d, 4, B)).toEqual([0, A, 5]);
     expect(ask(d, 6, B)).toEqual([0, B, 6]);
-    expect(d.told('+vote-for-leader').map(({ text }) => text)).toEqual([`${A} 5`, `${B} 6`]);
+    expect(d.published('+vote-for-leader').map(({ text }) => text)).toEqual([`${A} 5`, `${B} 6`]);
   });
 
   test.each(SEEDS)('[SV2] each Sentinel votes once in an epoch, seed %i', (seed) => {
     const d = new Deployment({ seed, downAfterMs: 5_000 }).settle(seed * 300);
     d.kill(MASTER);
-    d.untilTold('+promoted-slave');
+    d.untilPublished('+promoted-slave');
 
     expect(
       d
-        .told('+new-epoch')
+        .published('+new-epoch')
         .map(({ by, text }) => `${by} ${text}`)
         .toSorted(),
     ).toEqual([`${S1} 1`, `${S2} 1`, `${S3} 1`]);
     expect(
       d
-        .told('+vote-for-leader')
+        .published('+vote-for-leader')
         .map(({ by, text }) => `${by} ${text.split(' ')[1]}`)
         .toSorted(),
     ).toEqual([`${S1} 1`, `${S2} 1`, `${S3} 1`]);
@@ -80,12 +80,12 @@ describe('voting', () => {
     d.kill(S2);
     d.kill(S3);
     d.kill(MASTER);
-    const tried = d.untilTold('+try-failover');
-    const aborted = d.untilTold('-failover-abort-not-elected');
-    d.until(() => d.told('+try-failover').length === 2);
-    const again = d.told('+try-failover')[1]?.ms ?? 0;
+    const tried = d.untilPublished('+try-failover');
+    const aborted = d.untilPublished('-failover-abort-not-elected');
+    d.until(() => d.published('+try-failover').length === 2);
+    const again = d.published('+try-failover')[1]?.ms ?? 0;
 
-    expect(d.told('+elected-leader')).toEqual([]);
+    expect(d.published('+elected-leader')).toEqual([]);
     expect(aborted.ms - tried.ms).toBeGreaterThanOrEqual(3_000);
     expect(aborted.ms - tried.ms).toBeLessThanOrEqual(4_100);
     expect(again - tried.ms).toBeGreaterThanOrEqual(6_000);
@@ -95,12 +95,12 @@ describe('voting', () => {
   test('[SV3] a leader also needs at least the quorum', () => {
     const d = new Deployment({ quorum: 2, failoverTimeoutMs: 3_000 }).settle();
     d.kill(MASTER);
-    const { by } = d.untilTold('+try-failover');
+    const { by } = d.untilPublished('+try-failover');
     d.master(by).quorum = 4;
-    d.untilTold('-failover-abort-not-elected');
+    d.untilPublished('-failover-abort-not-elected');
 
-    expect(d.told('+vote-for-leader')).toHaveLength(3);
-    expect(d.told('+elected-leader')).toEqual([]);
+    expect(d.published('+vote-for-leader')).toHaveLength(3);
+    expect(d.published('+elected-leader')).toEqual([]);
   });
 
   test('[SV4] a Sentinel that voted for another starts no failover for twice failover-timeout', () => {
@@ -109,9 +109,9 @@ describe('voting', () => {
     d.kill(S2);
     d.kill(S3);
     d.kill(MASTER);
-    d.untilTold('+odown');
+    d.untilPublished('+odown');
     const early = d.log(S1).filter((line) => line.startsWith('Next failover delay'));
-    const { ms } = d.untilTold('+try-failover');
+    const { ms } = d.untilPublished('+try-failover');
 
     expect(early).toEqual([
       expect.stringMatching(
@@ -127,10 +127,10 @@ describe('voting', () => {
     d.kill(S2);
     d.kill(S3);
     d.kill(MASTER);
-    const { ms } = d.untilTold('+try-failover');
-    const patience = d.untilTold('-failover-abort-not-elected', 12_000).ms - ms;
+    const { ms } = d.untilPublished('+try-failover');
+    const waitedMs = d.untilPublished('-failover-abort-not-elected', 12_000).ms - ms;
 
-    expect(patience).toBeGreaterThanOrEqual(10_000);
-    expect(patience).toBeLessThanOrEqual(11_100);
+    expect(waitedMs).toBeGreaterThanOrEqual(10_000);
+    expect(waitedMs).toBeLessThanOrEqual(11_100);
   });
 });

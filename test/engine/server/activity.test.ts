@@ -19,7 +19,7 @@ const PLAIN: ReadonlySet<string> = new Set(
 );
 
 /** Commands that block other clients for a while. Each is sent on its own connection. */
-const TROUBLE = [
+const DISRUPTIVE_COMMANDS = [
   'CLIENT PAUSE 150 WRITE',
   'CLIENT PAUSE 120 ALL',
   'BLPOP list:0 list:1 0.25',
@@ -39,7 +39,7 @@ const END = ['CONFIG', 'SET', ...LIMITS.flatMap((name) => [name, '0'])];
 const OFTEN = 6;
 
 const PERIOD_US = 600_000;
-const CALM_US = 350_000;
+const QUIET_US = 350_000;
 const PERIODS = 4;
 const END_US = PERIODS * PERIOD_US;
 
@@ -56,10 +56,10 @@ function mixture(seed: number): ReplayCommand[] {
   }
   for (let atUs = 0; atUs < END_US; atUs += PERIOD_US) {
     // Three runs cover every kind of disruption.
-    const kind = (seed * PERIODS + atUs / PERIOD_US) % TROUBLE.length;
+    const kind = (seed * PERIODS + atUs / PERIOD_US) % DISRUPTIVE_COMMANDS.length;
     for (let time = 0; time < OFTEN; time++) {
-      commands.push({ atUs, client: 8 + kind, argv: TROUBLE[kind] as Argv });
-      commands.push({ atUs: atUs + PERIOD_US - CALM_US, client: 30, argv: END });
+      commands.push({ atUs, client: 8 + kind, argv: DISRUPTIVE_COMMANDS[kind] as Argv });
+      commands.push({ atUs: atUs + PERIOD_US - QUIET_US, client: 30, argv: END });
     }
   }
   return commands.toSorted((a, b) => a.atUs - b.atUs);
@@ -99,7 +99,7 @@ function eventful(seed: number): string[] {
   });
 }
 
-function nobodySkipsGates(): void {
+function disableGateSkipping(): void {
   const { skipTests } = kit;
   kit.skipTests = [() => false];
   onTestFinished(() => void (kit.skipTests = skipTests));
@@ -109,7 +109,7 @@ test.each(SEEDS)(
   'skipping dispatch checks gives the same result as running them, seed %i',
   (seed) => {
     const skipping = eventful(seed);
-    nobodySkipsGates();
+    disableGateSkipping();
     expect(eventful(seed)).toEqual(skipping);
   },
 );

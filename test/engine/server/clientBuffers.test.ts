@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LiveBench, type OutsideProgram } from '../../support/liveWorld.ts';
+import { LiveBench, type ExternalClient } from '../../support/liveWorld.ts';
 
 function command(...words: string[]): string {
   return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
@@ -13,8 +13,8 @@ const FIELDS = ['qbuf', 'qbuf-free', 'argv-mem', 'multi-mem', 'rbs', 'rbp', 'tot
  */
 class Watched {
   readonly bench = new LiveBench({ config: { 'enable-debug-command': 'yes' } });
-  readonly program: OutsideProgram;
-  readonly #watcher: OutsideProgram;
+  readonly program: ExternalClient;
+  readonly #watcher: ExternalClient;
 
   constructor() {
     this.#watcher = this.bench.connect();

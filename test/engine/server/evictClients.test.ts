@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LiveBench, type OutsideProgram } from '../../support/liveWorld.ts';
+import { LiveBench, type ExternalClient } from '../../support/liveWorld.ts';
 
 const CONFIG = { 'maxmemory-clients': '3000000', 'enable-debug-command': 'yes' };
 
@@ -8,7 +8,7 @@ function command(...words: string[]): string {
 }
 
 /** A client that has sent part of an argument of `bytes` bytes. */
-function holding(bench: LiveBench, bytes: number): OutsideProgram {
+function holding(bench: LiveBench, bytes: number): ExternalClient {
   const program = bench.connect();
   program.send(`*2\r\n$${bytes}\r\n${'v'.repeat(bytes)}`);
   bench.run(20);
@@ -16,13 +16,13 @@ function holding(bench: LiveBench, bytes: number): OutsideProgram {
 }
 
 /** A client that is exempt from eviction. */
-function keeper(bench: LiveBench): OutsideProgram {
+function exemptClient(bench: LiveBench): ExternalClient {
   const program = bench.connect();
   expect(program.ask(command('CLIENT', 'NO-EVICT', 'ON'))).toBe('+OK\r\n');
   return program;
 }
 
-const evicted = (program: OutsideProgram): string | undefined =>
+const evicted = (program: ExternalClient): string | undefined =>
   /evicted_clients:(\d+)/.exec(program.ask(command('INFO', 'stats')))?.[1];
 
 describe('a client is evicted for', () => {
@@ -79,7 +79,7 @@ describe('a client is evicted for', () => {
 
 test('the largest clients are evicted first, ties in order, and no more than needed', () => {
   const bench = new LiveBench({ config: { ...CONFIG, 'maxmemory-clients': '0' } });
-  const control = keeper(bench);
+  const control = exemptClient(bench);
   const all = [131_072, 1_048_576, 131_072, 1_048_576, 4_000_000].map((bytes) =>
     holding(bench, bytes),
   );
@@ -107,7 +107,7 @@ test('a share of maxmemory may be the limit', () => {
 
 test('DEBUG CLIENT-EVICTION shows clients by size', () => {
   const bench = new LiveBench({ config: { ...CONFIG, 'maxmemory-clients': '0' } });
-  const control = keeper(bench);
+  const control = exemptClient(bench);
   const show = (): string => control.ask(command('DEBUG', 'CLIENT-EVICTION'));
   expect(show()).toBe('-ERR maxmemory-clients is disabled.\r\n');
   control.ask(command('CONFIG', 'SET', 'maxmemory-clients', '10mb'));

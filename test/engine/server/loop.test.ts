@@ -77,12 +77,12 @@ describe('the timer', () => {
 
   test('[TB8] a restart gets a new run ID and none of the old timers', () => {
     const c = strangers(1);
-    const former = c.node('A').server.runId;
+    const previous = c.node('A').server.runId;
     for (let i = 0; i < 5; i++) {
       c.node('A').restart();
       c.run(7);
     }
-    expect(c.node('A').server.runId).not.toBe(former);
+    expect(c.node('A').server.runId).not.toBe(previous);
     expect(c.node('A').server.runId).toMatch(/^[0-9a-f]{40}$/);
     const before = c.node('A').server.cronLoops;
     c.run(1_000);
@@ -241,7 +241,7 @@ describe('an idle server', () => {
     return hashState(world);
   }
 
-  function nobodyIsIdle(): void {
+  function disableIdleSkipping(): void {
     const { idleTests } = kit.beforeSleep;
     kit.beforeSleep.idleTests = [() => false];
     onTestFinished(() => void (kit.beforeSleep.idleTests = idleTests));
@@ -269,7 +269,7 @@ describe('an idle server', () => {
 
   test('behaves like one that never idles', () => {
     const idle = eventful();
-    nobodyIsIdle();
+    disableIdleSkipping();
     expect(eventful()).toEqual(idle);
   });
 

@@ -65,16 +65,16 @@ test('lazy deletions are propagated as UNLINK, except those by RESTORE', () => {
   });
   server.command('SET', 'k', 'v');
   const payload = server.command('DUMP', 'k') as string;
-  const told = (...words: string[]): string | undefined => {
+  const propagated = (...words: string[]): string | undefined => {
     server.command('SET', 'k', 'v');
     server.command(...words);
     return server.stream.at(-1);
   };
 
-  expect(told('GETDEL', 'k')).toBe('[0] UNLINK k');
-  expect(told('EXPIRE', 'k', '-1')).toBe('[0] UNLINK k');
-  expect(told('DEL', 'k')).toBe('[0] DEL k');
-  expect(told('RESTORE', 'k', '1', payload, 'REPLACE', 'ABSTTL')).toBe('[0] DEL k');
+  expect(propagated('GETDEL', 'k')).toBe('[0] UNLINK k');
+  expect(propagated('EXPIRE', 'k', '-1')).toBe('[0] UNLINK k');
+  expect(propagated('DEL', 'k')).toBe('[0] DEL k');
+  expect(propagated('RESTORE', 'k', '1', payload, 'REPLACE', 'ABSTTL')).toBe('[0] DEL k');
 });
 
 test('a transaction with one write is propagated alone, with several between MULTI and EXEC, and with none not at all', () => {

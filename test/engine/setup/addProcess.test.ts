@@ -12,7 +12,7 @@ import type { ProcessAddInput, WorldInput } from '../../../src/protocol/WorldInp
 import { HostBench } from '../../support/hostBench.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const S = 1_000_000;
 
@@ -28,9 +28,9 @@ function ask(node: number, ...argv: string[]): WorldInput {
 }
 
 /** The node starts at 2 s, joins through CLUSTER MEET and becomes a replica of A. */
-function joined(): WatchedRun {
+function joined(): ObservedRun {
   const workload = { clients: 5, ratePerSecond: 200, readPercent: 0 };
-  const run = new WatchedRun({ workload }).to(2_000).give(ADD).to(2_500);
+  const run = new ObservedRun({ workload }).to(2_000).give(ADD).to(2_500);
   run.give(ask(6, 'CLUSTER', 'MEET', '10.0.0.1', '7000')).to(4_500);
   return run.give(ask(6, 'CLUSTER', 'REPLICATE', run.summary.nodes[0]?.id ?? '')).to(7_500);
 }
@@ -50,7 +50,7 @@ describe('a process that joins a running world', () => {
   });
 
   test('is not in copies of the world from before it joined', () => {
-    const run = new WatchedRun().to(5_000);
+    const run = new ObservedRun().to(5_000);
     const before = copyWorld(run.world);
     const hash = hashWorld(before);
     run.give(ADD).to(8_000);
@@ -62,7 +62,7 @@ describe('a process that joins a running world', () => {
 
   test('may share a machine, and is partitioned together with it', () => {
     const beside = { ...ADD, on: { node: 1 } };
-    const run = new WatchedRun().to(5_000).give(beside).to(6_000);
+    const run = new ObservedRun().to(5_000).give(beside).to(6_000);
     const meet = ask(6, 'CLUSTER', 'MEET', '10.0.0.1', '7000');
     run.give({ type: 'link.cut', from: [1], to: [0], ways: 'both', clients: false });
     run.give(meet).to(9_000);
@@ -72,7 +72,7 @@ describe('a process that joins a running world', () => {
   });
 
   test('loses and gets power with its machine, and has the same disk', () => {
-    const run = new WatchedRun().to(5_000).give({ type: 'disk.fill', node: 1 });
+    const run = new ObservedRun().to(5_000).give({ type: 'disk.fill', node: 1 });
     run.give({ ...ADD, on: { node: 1 } }).to(6_000);
     const inForce = (): readonly number[] => run.summary.nodeFaults.map(({ node }) => node);
     const states = (): readonly string[] => nodeStatuses(run.world).map(({ state }) => state);
@@ -94,7 +94,7 @@ describe('a process that joins a running world', () => {
     ['noMachine', { on: { node: 6 } }],
     ['badConfig', { process: { ...ADD.process, config: { 'repl-timeout': 'soon' } } }],
   ])('is rejected without side effects, %s', (code, change) => {
-    const { world } = new WatchedRun().to(1_000);
+    const { world } = new ObservedRun().to(1_000);
     expect(giveInput(world, { ...ADD, ...change })).toMatchObject({
       error: { code: `input.${code}` },
     });

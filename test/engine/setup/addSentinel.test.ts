@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProcessAddInput } from '../../../src/protocol/WorldInput.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 const [MASTER, FIRST] = [0, 3];
 const NEWCOMER = 6;
@@ -11,8 +11,8 @@ function addSentinel(config: Readonly<Record<string, string>>): ProcessAddInput 
   return { type: 'process.add', process, on: { ip: '10.0.0.7' } };
 }
 
-function guarded(): WatchedRun {
-  return new WatchedRun(GUARDED).to(4_000);
+function guarded(): ObservedRun {
+  return new ObservedRun(GUARDED).to(4_000);
 }
 
 test('a Sentinel that joins is found by the others, and its vote counts', () => {

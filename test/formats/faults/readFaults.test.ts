@@ -6,9 +6,9 @@ import { planRuns } from '../../../src/analysis/experiments/planRuns.ts';
 import { readFaults } from '../../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { writeFaults } from '../../../src/formats/faults/writeFaults.ts';
-import { USUAL_CLUSTER } from '../../support/manyRuns.ts';
+import { DEFAULT_CLUSTER } from '../../support/manyRuns.ts';
 
-const DEPLOYED = readSettings(USUAL_CLUSTER, 'sites 2');
+const DEPLOYED = readSettings(DEFAULT_CLUSTER, 'sites 2');
 const { setup: SETUP } = DEPLOYED;
 const CUT = { type: 'link.cut', ways: 'both', clients: false };
 

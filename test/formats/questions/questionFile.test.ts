@@ -10,7 +10,7 @@ import {
 } from '../../../src/formats/questions/questionFile.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { TOPICS, builtInQuestion } from '../../../src/analysis/experiments/builtInQuestions.ts';
-import { caseOf, questionOf, USUAL_CLUSTER, valueOf } from '../../support/manyRuns.ts';
+import { caseOf, questionOf, DEFAULT_CLUSTER, valueOf } from '../../support/manyRuns.ts';
 
 const DEPLOYMENTS = [
   '',
@@ -22,7 +22,7 @@ const DEPLOYMENTS = [
 test.each(DEPLOYMENTS)(
   'every built-in question works with "%s" and round-trips through file and link',
   (settings) => {
-    const { setup } = readSettings(USUAL_CLUSTER, settings);
+    const { setup } = readSettings(DEFAULT_CLUSTER, settings);
     for (const topic of TOPICS) {
       const question = builtInQuestion(topic, setup, []);
 
@@ -90,6 +90,6 @@ test('the examples of the manual are understood', () => {
 test('a deployment that came by a file is the same as the open one, with any seed', () => {
   const { setup } = valueOf(readQuestionFile(writeQuestionFile(questionOf())));
 
-  expect(isSameDeployment(setup, { ...USUAL_CLUSTER, seed: 7 })).toBe(true);
-  expect(isSameDeployment(setup, readSettings(USUAL_CLUSTER, 'hz 20').setup)).toBe(false);
+  expect(isSameDeployment(setup, { ...DEFAULT_CLUSTER, seed: 7 })).toBe(true);
+  expect(isSameDeployment(setup, readSettings(DEFAULT_CLUSTER, 'hz 20').setup)).toBe(false);
 });

@@ -23,9 +23,9 @@ test('the default setup packs to nothing, and others store only their difference
 });
 
 test.each(SCENARIOS)('counts come back as they were: $scenario', (setup) => {
-  const { engineVersion: _told, ...told } = setup;
+  const { engineVersion: _version, ...rest } = setup;
 
-  expect(unpackSetup(packSetup(expandSetup(setup)))).toEqual(told);
+  expect(unpackSetup(packSetup(expandSetup(setup)))).toEqual(rest);
 });
 
 test('absent fields stay absent, and directives keep their order', () => {
@@ -47,14 +47,17 @@ test('a process list that counts cannot express is written in full', () => {
 });
 
 test('client library settings are written only if they are not the default', () => {
-  const conduct = {
+  const clientSettings = {
     library: 'ioredis',
     timeoutMs: 700,
     waitMs: 500,
     fixedAddress: true,
   } as const;
-  const packed = packSetup({ ...DEFAULT_RUN, workload: { ...DEFAULT_RUN.workload, ...conduct } });
+  const packed = packSetup({
+    ...DEFAULT_RUN,
+    workload: { ...DEFAULT_RUN.workload, ...clientSettings },
+  });
 
-  expect(packed).toEqual({ workload: conduct });
-  expect(unpackSetup(packed)['workload']).toEqual({ ...DEFAULT_RUN.workload, ...conduct });
+  expect(packed).toEqual({ workload: clientSettings });
+  expect(unpackSetup(packed)['workload']).toEqual({ ...DEFAULT_RUN.workload, ...clientSettings });
 });

@@ -8,9 +8,9 @@ import {
 } from '../../../src/analysis/experiments/editQuestion.ts';
 import { reading } from '../../../src/formats/InputError.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
-import { caseOf, questionOf, USUAL_CLUSTER } from '../../support/manyRuns.ts';
+import { caseOf, questionOf, DEFAULT_CLUSTER } from '../../support/manyRuns.ts';
 
-const deployed = (...texts: string[]) => readSettings(USUAL_CLUSTER, ...texts).setup;
+const deployed = (...texts: string[]) => readSettings(DEFAULT_CLUSTER, ...texts).setup;
 
 test('directives, counts and clients are set together, and the later of two values wins', () => {
   const setup = deployed(
@@ -33,10 +33,10 @@ test('a cluster that grows to hundreds of nodes starts settled by default', () =
 });
 
 test('a directive holds for a node that had a value of its own, too', () => {
-  const [first, ...others] = USUAL_CLUSTER.processes;
+  const [first, ...others] = DEFAULT_CLUSTER.processes;
   const processes = first ? [{ ...first, config: { appendonly: 'no', hz: '20' } }, ...others] : [];
 
-  const { setup } = readSettings({ ...USUAL_CLUSTER, processes }, 'appendonly yes');
+  const { setup } = readSettings({ ...DEFAULT_CLUSTER, processes }, 'appendonly yes');
 
   expect(setup.processes[0]?.config).toEqual({ hz: '20' });
 });

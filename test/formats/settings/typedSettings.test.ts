@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { planExperiment } from '../../../src/analysis/experiments/Experiment.ts';
 import { reading } from '../../../src/formats/InputError.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
-import { questionOf, USUAL_CLUSTER } from '../../support/manyRuns.ts';
+import { questionOf, DEFAULT_CLUSTER } from '../../support/manyRuns.ts';
 
-const deployed = (...texts: string[]) => readSettings(USUAL_CLUSTER, ...texts).setup;
+const deployed = (...texts: string[]) => readSettings(DEFAULT_CLUSTER, ...texts).setup;
 const LIMIT = 'client-output-buffer-limit';
 
 test.each([
@@ -43,8 +43,8 @@ test('a choice replaces the save points of all runs, and keeps the buffer limits
 
 test('an old name is the same directive, and the choice comes last', () => {
   const own = { 'min-slaves-to-write': '5' };
-  const processes = USUAL_CLUSTER.processes.map((one) => ({ ...one, config: own }));
-  const base = { ...USUAL_CLUSTER, processes, config: { ...USUAL_CLUSTER.config, ...own } };
+  const processes = DEFAULT_CLUSTER.processes.map((one) => ({ ...one, config: own }));
+  const base = { ...DEFAULT_CLUSTER, processes, config: { ...DEFAULT_CLUSTER.config, ...own } };
 
   const { setup } = readSettings(
     base,
@@ -52,7 +52,7 @@ test('an old name is the same directive, and the choice comes last', () => {
     'min-replicas-to-write 2',
   );
 
-  expect(setup.config).toEqual({ ...USUAL_CLUSTER.config, 'min-replicas-to-write': '2' });
+  expect(setup.config).toEqual({ ...DEFAULT_CLUSTER.config, 'min-replicas-to-write': '2' });
   expect(setup.processes[0]?.config).toEqual({});
 });
 

@@ -19,7 +19,7 @@ beforeEach(connectReadingHost);
 async function gatherAll(files: Readonly<Record<string, string>>): Promise<Gathered> {
   let all = NOTHING;
   for (const [name, text] of Object.entries(files))
-    for (const told of await readTexts(text, engineChecks)) all = gather(all, name, told);
+    for (const reading of await readTexts(text, engineChecks)) all = gather(all, name, reading);
   return all;
 }
 
@@ -60,8 +60,8 @@ test('with files from several nodes the last one wins, and the differences are l
 
 test('a file that was corrected replaces what it said before', async () => {
   const before = await gatherAll({ 'r.conf': 'hz 10\nappendonly yes', 's.conf': SENTINEL });
-  const [told] = await readTexts('hz 30', engineChecks);
-  const after = gather(before, 'r.conf', told ?? { kind: 'unknown' });
+  const [reading] = await readTexts('hz 30', engineChecks);
+  const after = gather(before, 'r.conf', reading ?? { kind: 'unknown' });
 
   expect(configOfAll(after.settings)).toEqual({ hz: '30' });
   expect(after.watched).toBe(before.watched);
@@ -72,8 +72,8 @@ test('values typed into the form stay when another text is added', async () => {
   const first = await gatherAll({ 'r.conf': 'hz 10' });
   const form = withTexts(formOf(DEFAULT_SETUP), first, NOTHING);
   const typed = { ...form, config: { ...form.config, appendonly: 'yes' } };
-  const [told] = await readTexts(SENTINEL, engineChecks);
-  const next = withTexts(typed, gather(first, 's.conf', told ?? { kind: 'unknown' }), first);
+  const [reading] = await readTexts(SENTINEL, engineChecks);
+  const next = withTexts(typed, gather(first, 's.conf', reading ?? { kind: 'unknown' }), first);
 
   expect(next.config).toMatchObject({ hz: '10', appendonly: 'yes' });
 });

@@ -93,8 +93,8 @@ test('a file with more directives than can be read says so; one that is too long
     code: 'confTooLong',
     params: { given: 10_001, max: 10_000 },
   });
-  const { directives: judged } = await readRedisConf(`hz 20\nuser a ${'~'.repeat(70_000)}`);
-  expect(judged).toMatchObject([
+  const { directives: checked } = await readRedisConf(`hz 20\nuser a ${'~'.repeat(70_000)}`);
+  expect(checked).toMatchObject([
     { name: 'hz', kind: 'taken' },
     { name: 'user a', kind: 'wrong', reason: expect.stringContaining('64 KiB'), line: 2 },
   ]);

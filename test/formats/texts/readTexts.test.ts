@@ -7,8 +7,8 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 beforeEach(connectReadingHost);
 
 async function read(text: string): Promise<TextReading> {
-  const told = await readTexts(text, engineChecks);
-  return told[0] ?? readUnmarked(text, engineChecks);
+  const readings = await readTexts(text, engineChecks);
+  return readings[0] ?? readUnmarked(text, engineChecks);
 }
 
 /**
@@ -130,7 +130,7 @@ commonConfiguration: |-
 });
 
 describe('a cluster is recognized from every kind of node list', () => {
-  const told = [
+  const expected = [
     [A, '10.1.0.1', 7000, null, [[0, 16_383]]],
     [B, '10.1.0.2', 7001, A, []],
   ];
@@ -192,7 +192,7 @@ S: ${B} 10.1.0.2:7001
 
     expect(rest.kind).toBe(kind);
     expect(nodes?.map(({ id, ip, port, master, slots }) => [id, ip, port, master, slots])).toEqual(
-      told,
+      expected,
     );
   });
 });
@@ -295,11 +295,11 @@ describe('replies are not read as traffic', () => {
 
 test('each text of a ticket is read by itself, with its own lines', async () => {
   const text = `We run this:\n\`\`\`\nhz 20\nno-such 1\n\`\`\`\nand this:\n{code:bash}\nsentinel monitor m 10.2.0.1 6379 2\n{code}\nThanks!`;
-  const told = await readTexts(text, engineChecks);
+  const readings = await readTexts(text, engineChecks);
 
-  expect(told.map(({ kind }) => kind)).toEqual(['conf', 'conf']);
-  expect(told[0]?.confs?.[0]?.directives.at(-1)?.line).toBe(4);
-  expect(told[1]?.confs?.[0]?.sentinels?.masters[0]?.name).toBe('m');
+  expect(readings.map(({ kind }) => kind)).toEqual(['conf', 'conf']);
+  expect(readings[0]?.confs?.[0]?.directives.at(-1)?.line).toBe(4);
+  expect(readings[1]?.confs?.[0]?.sentinels?.masters[0]?.name).toBe('m');
 });
 
 test('the time to read a text grows with its size, not with its square', async () => {

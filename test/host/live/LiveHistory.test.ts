@@ -11,8 +11,8 @@ function liveCluster(): LiveBench {
 
 /** A run positioned within this world's history window. */
 function past({ world }: LiveBench): Run {
-  const stretch = world.history.stretch(world.world);
-  return new Run(liveEngineApi, world.setup, [], stretch);
+  const snapshot = world.history.snapshot(world.world);
+  return new Run(liveEngineApi, world.setup, [], snapshot);
 }
 
 function keep({ world }: LiveBench): void {
@@ -71,7 +71,7 @@ test('a long or busy run keeps a bounded window', () => {
     keep(bench);
   }
   const { history } = bench.world;
-  const window = history.stretch(bench.world.world).branch;
+  const window = history.snapshot(bench.world.world).branch;
   const bytes = window.inputs.reduce(
     (sum, { input }) => sum + (input.type === 'outside.data' ? input.bytes.length : 0),
     0,
@@ -84,7 +84,7 @@ test('a long or busy run keeps a bounded window', () => {
   keep(bench);
   bench.run(11 * 60_000);
   keep(bench);
-  expect(history.stretch(bench.world.world).branch.inputs).toHaveLength(0);
+  expect(history.snapshot(bench.world.world).branch.inputs).toHaveLength(0);
 }, 30_000);
 
 test('a new page receives the latest user inputs and their replies', () => {

@@ -11,7 +11,7 @@ const TURN_MS = 50;
 class Page {
   readonly bench: LiveBench;
   readonly viewer: LiveViewer;
-  readonly told: ToPage[] = [];
+  readonly messages: ToPage[] = [];
   private lastId = 0;
   /**
    * The clock does not advance within a time slice, so a slice's work does not depend on the
@@ -26,7 +26,7 @@ class Page {
     const { world } = bench;
     const port = {
       nowMs: () => this.clockMs,
-      post: (message: ToPage) => void this.told.push(message),
+      post: (message: ToPage) => void this.messages.push(message),
       schedule: () => {},
       // As in a bridge, the world catches up with the wall clock before the input is applied.
       give: (input: Parameters<typeof world.give>[0]) => {
@@ -43,7 +43,7 @@ class Page {
     const id = ++this.lastId;
     this.viewer.receive({ id, name, payload });
     for (let turn = 0; turn < 10_000; turn++) {
-      const found = this.told.find((one) => one.kind === 'answer' && one.id === id);
+      const found = this.messages.find((one) => one.kind === 'answer' && one.id === id);
       if (found?.kind === 'answer') return found.answer;
       this.turn();
     }
@@ -66,7 +66,7 @@ class Page {
   }
 
   events<K extends keyof HostEvents>(name: K): HostEvents[K][] {
-    return this.told.flatMap((one) =>
+    return this.messages.flatMap((one) =>
       one.kind === 'event' && one.name === name ? [one.payload as HostEvents[K]] : [],
     );
   }
@@ -75,7 +75,7 @@ class Page {
 test('a page joins a world that has been going', () => {
   const page = new Page();
 
-  expect(page.told[0]).toMatchObject({ kind: 'event', name: 'host.ready' });
+  expect(page.messages[0]).toMatchObject({ kind: 'event', name: 'host.ready' });
   expect(page.ask('run.attach')).toMatchObject({
     ok: true,
     value: { setup: { live: { ip: '127.0.0.1' } }, nowUs: page.bench.world.nowUs },
@@ -208,7 +208,10 @@ test('strange messages are answered or ignored, nothing breaks', () => {
   for (const message of [null, 1, [], {}, { id: 'x' }, { id: 7, name: 'toString' }])
     page.viewer.receive(message);
 
-  expect(page.told.at(-1)).toMatchObject({ id: 7, answer: { error: { code: 'unknownRequest' } } });
+  expect(page.messages.at(-1)).toMatchObject({
+    id: 7,
+    answer: { error: { code: 'unknownRequest' } },
+  });
   expect(page.ask('inspect.node', { node: 99, topic: 'info' })).toMatchObject({ ok: false });
   expect(page.ask('inspect.node', { node: 0, topic: 'info' })).toMatchObject({ ok: true });
 });

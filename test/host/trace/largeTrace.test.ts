@@ -56,8 +56,8 @@ test('a small run is sent event by event, and a large one folded', () => {
   const events = write(small, rows);
 
   expect(new TraceFeed().take(small, 0, true)).toEqual([{ events, reset: true, droppedBefore: 0 }]);
-  const [told] = new TraceFeed().take(logOf(rows), 0, true);
-  expect(told?.events.map(nodesOf)).toEqual([rows.map(([, node]) => node)]);
+  const [batch] = new TraceFeed().take(logOf(rows), 0, true);
+  expect(batch?.events.map(nodesOf)).toEqual([rows.map(([, node]) => node)]);
 });
 
 test("folding loses no node and preserves every node's final view", () => {
@@ -111,19 +111,19 @@ test('a burst of events is folded during playback, and the page follows causes t
   const log = logOf([['fault.kill', 0, {}]]);
   const feed = new TraceFeed();
   const list = new TraceList();
-  const hear = (nowMs: number, isMoving: boolean): void => {
+  const receive = (nowMs: number, isMoving: boolean): void => {
     for (const { events, causes } of feed.take(log, nowMs, isMoving)) list.append(events, causes);
   };
-  hear(0, true);
+  receive(0, true);
   write(
     log,
     many(100, (node) => ['node.pfail', node, { subject: 0 }, 0]),
   );
-  hear(10, true);
+  receive(10, true);
   expect([list.events.length, feed.dueMs]).toEqual([1, 51]);
-  hear(51, true);
+  receive(51, true);
   write(log, [['failover.scheduled', 70, { master: 0 }, 71]]);
-  hear(52, false);
+  receive(52, false);
 
   expect(list.events.map(({ seq }) => seq)).toEqual([0, 1, 101]);
   expect(list.causesOf(101).map(({ seq }) => seq)).toEqual([0, 71, 101]);

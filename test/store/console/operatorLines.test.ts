@@ -4,11 +4,13 @@ import {
   rebalanceLine,
   reshardLine,
 } from '../../../src/store/console/operatorLines.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 /** The slot counts of A, B and C after the command. */
-function slotsAfter(write: (cards: WatchedRun['summary']['nodes']) => readonly string[]): number[] {
-  const run = new WatchedRun().to(4_000);
+function slotsAfter(
+  write: (cards: ObservedRun['summary']['nodes']) => readonly string[],
+): number[] {
+  const run = new ObservedRun().to(4_000);
   run.type(0, write(run.summary.nodes).join(' '));
   run.until(({ operators }) => operators.at(-1)?.state === 'ended', 20_000).to(40_000);
   const { operators } = run.summary;

@@ -163,18 +163,18 @@ test('returning to a lesson restores the step with its answers and actions', asy
   await chooseOption(1);
   await goOn();
   await pressUntil(1);
-  const told = stateOf();
+  const before = stateOf();
   leaveLesson();
   await openRun(SENTINEL_SETUP);
   await returnToLesson();
 
-  expect(stateOf()).toMatchObject({ at: 1, bets: { 0: 1 }, facts: told?.facts });
+  expect(stateOf()).toMatchObject({ at: 1, predictions: { 0: 1 }, facts: before?.facts });
   expect(runStore.getState().setup?.scenario).toBe('lesson-takeover');
 });
 
 test('"what if two die?" is answered by the run alone, and the lesson waits at its step', async () => {
   await open(SCRIPTED, 2);
-  const toldUs = stateOf()?.facts.summary.nowUs;
+  const shownUs = stateOf()?.facts.summary.nowUs;
   await giveInput({ type: 'node.kill', node: B });
 
   expect(lessonStore.getState()).toMatchObject({ own: 'aside', state: { at: 2 } });
@@ -182,7 +182,7 @@ test('"what if two die?" is answered by the run alone, and the lesson waits at i
   expect(eventsOf(A)).not.toContain('fault.restart');
   await goOn();
   expect(lessonStore.getState()).toMatchObject({ own: null, state: { at: 2 } });
-  expect(stateOf()?.facts.summary.nowUs).toBe(toldUs);
+  expect(stateOf()?.facts.summary.nowUs).toBe(shownUs);
   expect(inputsOfBranch()).not.toContainEqual(
     expect.objectContaining({ input: { type: 'node.kill', node: B } }),
   );
@@ -193,7 +193,7 @@ test("a shortcut that performs the button's action advances the lesson", async (
   await giveInput({ type: 'node.kill', node: A });
   await until(() => stateOf()?.phase === 'moving');
 
-  expect(stateOf()?.deeds[0]).toBe(SCRIPTED.steps[0]?.acts?.[0]);
+  expect(stateOf()?.actions[0]).toBe(SCRIPTED.steps[0]?.acts?.[0]);
   const { inputs = [] } = host.host.session?.run.branch ?? {};
   expect(inputs.map(({ input }) => input.type)).toEqual(['node.kill', 'node.restart']);
 });
@@ -202,9 +202,9 @@ test('a show of hands lasts until the action, and can still become an answer', a
   setPresenting(true);
   await open('takeover');
   await goOn();
-  expect(stateOf()).toMatchObject({ at: 0, phase: 'told', bets: { 0: -1 } });
+  expect(stateOf()).toMatchObject({ at: 0, phase: 'told', predictions: { 0: -1 } });
   await chooseOption(2);
-  expect(stateOf()?.bets).toEqual({ 0: 2 });
+  expect(stateOf()?.predictions).toEqual({ 0: 2 });
 });
 
 test('a step with only a question starts a show of hands before anything happens', async () => {
@@ -214,7 +214,7 @@ test('a step with only a question starts a show of hands before anything happens
   setPresenting(true);
   await open(lesson);
   await goOn();
-  expect(stateOf()).toMatchObject({ at: 0, phase: 'told', bets: { 0: -1 } });
+  expect(stateOf()).toMatchObject({ at: 0, phase: 'told', predictions: { 0: -1 } });
   await goOn();
   expect(stateOf()).toMatchObject({ at: 0, phase: 'there' });
 });
@@ -254,7 +254,7 @@ test("a user's lesson is rejected for a setting that Redis does not know", async
     'world: cluster-node-timeuot: there is no such directive, did you mean cluster-node-timeout?',
   );
   expect(await openLessonText(JSON.stringify(TAKEOVER))).toBe(true);
-  expect(lessonStore.getState().isBrought).toBe(true);
+  expect(lessonStore.getState().isUserSupplied).toBe(true);
 });
 
 test('a lesson reports while it is busy with a request, and accepts no other', async () => {

@@ -45,15 +45,15 @@ test('requests wait for the connection and leave in order', () => {
 test('text is a message, bytes are a frame; a returned frame goes nowhere', () => {
   const socket = new Socket();
   const port = new SocketPort(socket);
-  const heard: ToPage[] = [];
-  port.onmessage = ({ data }) => heard.push(data);
+  const messages: ToPage[] = [];
+  port.onmessage = ({ data }) => messages.push(data);
   const buffer = new ArrayBuffer(8);
   socket.receive('{"kind":"answer","id":1,"answer":{"ok":true,"value":null}}');
   socket.receive(buffer);
   port.postMessage({ name: 'frame.return', buffer });
 
   expect(socket.binaryType).toBe('arraybuffer');
-  expect(heard).toEqual([
+  expect(messages).toEqual([
     { kind: 'answer', id: 1, answer: { ok: true, value: null } },
     { kind: 'event', name: 'frame', payload: { buffer } },
   ]);

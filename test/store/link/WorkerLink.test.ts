@@ -20,9 +20,9 @@ class Port implements WorkerPort {
   }
 }
 
-function linkTo(port: Port, heard: unknown[] = [], deaths: string[] = []): WorkerLink {
+function linkTo(port: Port, received: unknown[] = [], deaths: string[] = []): WorkerLink {
   const sink = new Proxy({} as EventSink, {
-    get: (_, name) => (payload: unknown) => heard.push([name, payload]),
+    get: (_, name) => (payload: unknown) => received.push([name, payload]),
   });
   return new WorkerLink(port, sink, (message) => deaths.push(message));
 }
@@ -42,10 +42,10 @@ test('answers find their request, in any order', async () => {
 
 test('events reach their sink', () => {
   const port = new Port();
-  const heard: unknown[] = [];
-  linkTo(port, heard);
+  const received: unknown[] = [];
+  linkTo(port, received);
   port.receive({ kind: 'event', name: 'branches', payload: [] });
-  expect(heard).toEqual([['branches', []]]);
+  expect(received).toEqual([['branches', []]]);
 });
 
 test('frame buffers go back by transfer, detached ones do not', () => {

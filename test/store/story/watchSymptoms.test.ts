@@ -50,10 +50,10 @@ function passTo(second: number, clients = SUFFERING): void {
   });
 }
 
-function tell(known: Partial<Diagnosis>): void {
+function publish(known: Partial<Diagnosis>): void {
   const payload = {
     atUs: 0,
-    harm: null,
+    symptom: null,
     trials: [],
     repairs: [],
     isComplete: false,
@@ -104,20 +104,20 @@ test('a diagnosis holds until the next input, and stays visible until the next o
   open([KILLED]);
   passTo(12);
   passTo(13);
-  tell({ toTry: 3 });
+  publish({ toTry: 3 });
   expect(runStore.getState().diagnosis?.toTry).toBe(3);
-  tell({ toTry: 3, isComplete: true });
+  publish({ toTry: 3, isComplete: true });
   passTo(23);
-  tell({ toTry: 5 });
+  publish({ toTry: 5 });
   expect(runStore.getState().diagnosis).toMatchObject({ toTry: 3, isComplete: true });
-  tell({ toTry: 5, isComplete: true });
+  publish({ toTry: 5, isComplete: true });
   expect(runStore.getState().diagnosis?.toTry).toBe(5);
 
   open([KILLED, { ...KILLED, atUs: 23_000_000 }]);
   passTo(23.5);
   expect(runStore.getState().diagnosis).toBeNull();
   // A reply to the previous request arrives too late.
-  tell({ toTry: 7, isComplete: true });
+  publish({ toTry: 7, isComplete: true });
   expect(runStore.getState().diagnosis).toBeNull();
 });
 
@@ -125,7 +125,7 @@ test('a diagnosis is hidden before the time that it describes', () => {
   open([KILLED]);
   passTo(19);
   passTo(20);
-  tell({ isComplete: true });
+  publish({ isComplete: true });
   expect(runStore.getState().diagnosis).not.toBeNull();
   passTo(12);
   expect(runStore.getState().diagnosis).toBeNull();
@@ -135,8 +135,8 @@ test('each partial result of the first search is shown as it arrives', () => {
   open([KILLED]);
   passTo(12);
   passTo(13);
-  tell({ toTry: 0 });
-  tell({ toTry: 3 });
+  publish({ toTry: 0 });
+  publish({ toTry: 3 });
   expect(runStore.getState().diagnosis).toMatchObject({ toTry: 3, isComplete: false });
 });
 
@@ -153,7 +153,7 @@ test('a promotion discards the tested cost of undoing a fault, and tests it agai
   open([KILLED]);
   passTo(12);
   passTo(13);
-  tell({ atUs: 13_000_000, isComplete: true });
+  publish({ atUs: 13_000_000, isComplete: true });
   promoteAt(14);
 
   expect(runStore.getState().diagnosis).toBeNull();
@@ -161,14 +161,14 @@ test('a promotion discards the tested cost of undoing a fault, and tests it agai
 });
 
 test('a promotion does not discard the diagnosis of repeated failovers', () => {
-  const harm = { kind: 'restless', amount: 3, answer: '', node: -1 } as const;
+  const symptom = { kind: 'restless', amount: 3, answer: '', node: -1 } as const;
   open([KILLED]);
   passTo(12);
   passTo(13);
-  tell({ atUs: 13_000_000, harm, passesAfterUs: -1, isComplete: true });
+  publish({ atUs: 13_000_000, symptom, passesAfterUs: -1, isComplete: true });
   promoteAt(14);
 
-  expect(runStore.getState().diagnosis?.harm).toEqual(harm);
+  expect(runStore.getState().diagnosis?.symptom).toEqual(symptom);
   expect(asked).toEqual([13_000_000]);
 });
 

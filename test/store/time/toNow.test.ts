@@ -3,7 +3,7 @@ import { runStore } from '../../../src/store/run.ts';
 import { isPast } from '../../../src/store/time/toNow.ts';
 
 /** @param behindUs how far the displayed time is behind the latest simulated time */
-function standing(behindUs: number) {
+function stateBehind(behindUs: number) {
   const { transport } = runStore.getState();
   return { transport: { ...transport, nowUs: 8_000_000 - behindUs, headUs: 8_000_000 } };
 }
@@ -16,6 +16,6 @@ describe('isPast', () => {
     [300, true],
     [5_000_000, true],
   ])('%i µs behind the newest moment: %s', (behindUs, expected) => {
-    expect(isPast(standing(behindUs))).toBe(expected);
+    expect(isPast(stateBehind(behindUs))).toBe(expected);
   });
 });

@@ -65,9 +65,9 @@ export function tinyWorld(nodes: number, seed = 1): TinyWorld {
     abandoned: () => undefined,
     expected: () => 0,
     replayed: () => undefined,
-    typed: () => undefined,
-    heard: () => undefined,
-    hungUp: () => undefined,
+    onConsoleResult: () => undefined,
+    onExternalBytes: () => undefined,
+    onExternalClose: () => undefined,
     read: () => undefined,
   });
   createClients(tiny.world, nodes, indices, new Uint16Array(16_384), {

@@ -137,7 +137,7 @@ export class FakeWorld {
     this.#later.push({ atUs: this.nowUs + delayUs, act });
   }
 
-  #believe(subject: number, belief: number, spreadUs: number): void {
+  #spreadFlag(subject: number, belief: number, spreadUs: number): void {
     const n = this.nodes.length;
     for (let observer = 0; observer < n; observer++) {
       if (observer === subject) continue;
@@ -154,35 +154,40 @@ export class FakeWorld {
     if (!node) return;
     node.state = state;
     this.emit(kind, index);
-    this.#at(2_000_000, () => this.#believe(index, Belief.pfail, 300_000));
-    this.#at(2_500_000, () => this.#believe(index, Belief.fail, 60_000));
-    const heir = this.nodes.findIndex((one) => one.master === index && one.state === 0);
-    if (heir >= 0 && node.isMaster) this.#at(2_600_000, () => this.#elect(index, heir));
+    this.#at(2_000_000, () => this.#spreadFlag(index, Belief.pfail, 300_000));
+    this.#at(2_500_000, () => this.#spreadFlag(index, Belief.fail, 60_000));
+    const successor = this.nodes.findIndex((one) => one.master === index && one.state === 0);
+    if (successor >= 0 && node.isMaster) this.#at(2_600_000, () => this.#elect(index, successor));
   }
 
-  #elect(from: number, heir: number): void {
-    const replica = this.nodes[heir];
+  #elect(from: number, successor: number): void {
+    const replica = this.nodes[successor];
     const master = this.nodes[from];
     if (!replica || !master || master.state === ProcessState.up) return;
     const needed = Math.floor(this.setup.shards / 2) + 1;
     replica.election = ElectionPhase.delay;
     replica.scheduledAtUs = this.nowUs;
     replica.startsAtUs = this.nowUs + 735_000;
-    this.emit('failover.scheduled', heir, -1, { master: from, delayMs: 735, rank: 0, offset: 9 });
+    this.emit('failover.scheduled', successor, -1, {
+      master: from,
+      delayMs: 735,
+      rank: 0,
+      offset: 9,
+    });
     this.#at(735_000, () => {
       replica.election = ElectionPhase.votes;
-      this.emit('failover.started', heir, -1, { epoch: 7, needed });
+      this.emit('failover.started', successor, -1, { epoch: 7, needed });
     });
     for (let vote = 1; vote <= needed; vote++)
       this.#at(735_000 + vote * 300_000, () => {
         replica.votes = vote;
-        this.emit('failover.voteCounted', heir, -1, { voter: vote, votes: vote, needed });
+        this.emit('failover.voteCounted', successor, -1, { voter: vote, votes: vote, needed });
       });
-    this.#at(735_000 + needed * 300_000 + 1000, () => this.#promote(from, heir));
+    this.#at(735_000 + needed * 300_000 + 1000, () => this.#promote(from, successor));
   }
 
-  #promote(from: number, heir: number): void {
-    const replica = this.nodes[heir];
+  #promote(from: number, successor: number): void {
+    const replica = this.nodes[successor];
     const master = this.nodes[from];
     if (!replica || !master) return;
     replica.isMaster = true;
@@ -192,11 +197,12 @@ export class FakeWorld {
     replica.epoch += 10;
     master.slots = 0;
     this.lost += 3;
-    for (const node of this.nodes) if (node.master === from) node.master = heir;
-    for (let slot = 0; slot < 16384; slot++) if (this.owner[slot] === from) this.owner[slot] = heir;
-    this.emit('failover.won', heir, -1, { epoch: 7, master: from, votes: 2 });
-    this.emit('role.master', heir);
-    this.emit('slots.taken', heir, -1, { from, to: heir, slots: replica.slots });
+    for (const node of this.nodes) if (node.master === from) node.master = successor;
+    for (let slot = 0; slot < 16384; slot++)
+      if (this.owner[slot] === from) this.owner[slot] = successor;
+    this.emit('failover.won', successor, -1, { epoch: 7, master: from, votes: 2 });
+    this.emit('role.master', successor);
+    this.emit('slots.taken', successor, -1, { from, to: successor, slots: replica.slots });
   }
 
   #start(index: number): void {
@@ -210,7 +216,7 @@ export class FakeWorld {
       node.isMaster = false;
       node.master = master;
     }
-    this.#at(200_000, () => this.#believe(index, Belief.fine | BELIEF_LINKED, 200_000));
+    this.#at(200_000, () => this.#spreadFlag(index, Belief.fine | BELIEF_LINKED, 200_000));
   }
 
   #cut(input: Extract<WorldInput, { type: 'link.cut' | 'link.slow' | 'link.lossy' }>): void {

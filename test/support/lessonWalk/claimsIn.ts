@@ -18,7 +18,7 @@ type Kind =
   | 'suspected'
   | 'lost';
 
-interface Told {
+interface Statement {
   readonly is: Kind;
   /** Node names. For `replicates`, the master comes last. */
   readonly who: readonly string[];
@@ -76,7 +76,7 @@ const FORMS: readonly Form[] = [
  * Words that state a node's condition. A sentence that uses one must match one of the patterns in
  * `FORMS`.
  */
-const TELLING = {
+const STATEMENT_WORDS = {
   en: /\b(?:(?:is|are|been) down|dead|crashed|elected|partitioned|lost|rejects|is back)\b/,
   zh: /已宕机|宕机了|当选|被隔离|写入却?丢失|拒绝(?!了)|重启后/,
 } as const;
@@ -91,7 +91,7 @@ const ELSEWHERE = {
 const NAMED = new RegExp(`(?<![\\w/])${NODE}`, 'u');
 
 /** @param text the sentence with its placeholders filled in */
-export function claimsIn(text: string, language: keyof LocalizedText): readonly Told[] {
+export function claimsIn(text: string, language: keyof LocalizedText): readonly Statement[] {
   return FORMS.flatMap(({ is, hasSubject, ...patterns }) =>
     [...text.matchAll(patterns[language])].map(({ index, groups = {} }) => {
       const subject = hasSubject ? new RegExp(`(?<![\\w/])${NODE}`, 'gu') : null;
@@ -105,12 +105,12 @@ export function claimsIn(text: string, language: keyof LocalizedText): readonly 
 
 /** Whether a sentence describes a node's state in a way that no pattern in `FORMS` recognizes. */
 export function isUnread(text: string, language: keyof LocalizedText): boolean {
-  const isTelling = TELLING[language].test(text) && NAMED.test(text);
-  return isTelling && !ELSEWHERE[language].test(text) && claimsIn(text, language).length === 0;
+  const isStatement = STATEMENT_WORDS[language].test(text) && NAMED.test(text);
+  return isStatement && !ELSEWHERE[language].test(text) && claimsIn(text, language).length === 0;
 }
 
 /** @returns why the claim contradicts the screen, or null if it holds */
-export function refute({ is, who, count }: Told, { frame, run }: Wall): string | null {
+export function refute({ is, who, count }: Statement, { frame, run }: Wall): string | null {
   const { nodes, ledger, faults, clients } = run.summary;
   const indexOf = (name: string | undefined): number => nodes.findIndex((one) => one.name === name);
   const read = (name: string | undefined, field: number): number =>

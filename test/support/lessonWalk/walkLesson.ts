@@ -21,7 +21,7 @@ export interface Wall {
 export interface Stop {
   /** The lesson and step as in a link, such as `takeover/5`. */
   readonly place: string;
-  readonly said: LocalizedText;
+  readonly sentence: LocalizedText;
   /** The state when the sentence was first shown, which supplies its numbers. */
   readonly facts: RunFacts;
   readonly wall: Wall;
@@ -62,7 +62,7 @@ async function walkOn(bench: LessonBench, choice: number): Promise<Stop[]> {
       throw new Error(`the step after step ${(state?.at ?? 0) + 1} was never reached`);
     stops.push(stopAt(bench, state));
     if (isAtEnd(state) && !isAsked(state)) return stops;
-    if (needsPrediction(state)) await player.bet(choice);
+    if (needsPrediction(state)) await player.predict(choice);
     else if (isAsked(state)) await player.act(chosen(state, choice));
     else await player.next();
   }
@@ -73,7 +73,7 @@ function stopAt(bench: LessonBench, state: LessonState): Stop {
   const { lesson, at, facts, tries } = state;
   return {
     place: `${lesson.name}/${at + 1}`,
-    said: saidAt(state),
+    sentence: sentenceAt(state),
     facts,
     wall: wallOf(bench, state),
     isSolved: isAtEnd(state) ? (tries.at(-1)?.isSolved ?? null) : null,
@@ -87,11 +87,11 @@ function chosen({ lesson, at }: LessonState, choice: number): LessonAction {
   return act;
 }
 
-function saidAt({ lesson, at, isElse }: LessonState): LocalizedText {
+function sentenceAt({ lesson, at, isElse }: LessonState): LocalizedText {
   const step = lesson.steps[at];
-  const said = (isElse ? step?.orElse : undefined) ?? step?.says;
-  if (said === undefined) throw new Error(`${lesson.name}/${at + 1} says nothing`);
-  return said;
+  const sentence = (isElse ? step?.orElse : undefined) ?? step?.says;
+  if (sentence === undefined) throw new Error(`${lesson.name}/${at + 1} says nothing`);
+  return sentence;
 }
 
 function wallOf({ bench }: LessonBench, { facts }: LessonState): Wall {

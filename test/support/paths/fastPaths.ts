@@ -64,13 +64,13 @@ export function switchOff(off: ReadonlySet<FastPath>, onReplies: ReplyListener):
   if (off.has('skippedGates')) kit.skipTests = [() => false];
   if (off.has('idleSteps'))
     for (const phase of [kit.beforeSleep, kit.cron]) phase.idleTests = [() => false];
-  const doubts = FAST_PATHS.flatMap((path) => (off.has(path) ? (DOUBTS[path] ?? []) : []));
+  const blockers = FAST_PATHS.flatMap((path) => (off.has(path) ? (BLOCKERS[path] ?? []) : []));
   const onHeartbeat = off.has('expectedHeartbeat') ? onNetArrive : onHeartbeatArrive;
   const onReply = off.has('expectedReply') ? onNetArrive : onReplyArrive;
   handleEvents(EventKind.netArrive, (world, from, generation, seg) => {
     const receiver = world.net.words[(from ^ 1) * SOCKET_FIELDS + SocketField.process] as number;
     if (receiver !== world.clients.process) {
-      doubtAll(doubts, world, receiver);
+      blockAll(blockers, world, receiver);
       return onHeartbeat(world, from, generation, seg);
     }
     // If the generation differs, the socket's slot has been reused by another connection, which
@@ -79,7 +79,7 @@ export function switchOff(off: ReadonlySet<FastPath>, onReplies: ReplyListener):
     onReply(world, from, generation, seg);
   });
   driveProcesses('server', (world, process, socket) => {
-    doubtAll(doubts, world, process.index);
+    blockAll(blockers, world, process.index);
     runServerLoop(world, process, socket);
   });
 }
@@ -89,15 +89,15 @@ export function allPathsOn(): void {
   assembleEngine();
 }
 
-type Doubt = (bus: BusTable, row: number, cluster: ClusterState) => void;
+type PathBlocker = (bus: BusTable, row: number, cluster: ClusterState) => void;
 
 /** The subject of the dummy failure report. It is not a node and has no reporters. */
 export const NO_SUBJECT = -1;
 
-const DOUBTS: Partial<Record<FastPath, Doubt>> = {
+const BLOCKERS: Partial<Record<FastPath, PathBlocker>> = {
   quietNode: (_bus, _row, cluster) => {
-    if (doubted.has(cluster)) return;
-    doubted.add(cluster);
+    if (blocked.has(cluster)) return;
+    blocked.add(cluster);
     cluster.pfailFlags++;
   },
   knownHeaders: (bus, row) => forgetHeaders(bus, row, row + 1),
@@ -109,15 +109,16 @@ const DOUBTS: Partial<Record<FastPath, Doubt>> = {
 };
 
 /** Nodes whose PFAIL count has been raised by one to defeat a fast path. */
-const doubted = new WeakSet<ClusterState>();
+const blocked = new WeakSet<ClusterState>();
 
-function doubtAll(doubts: readonly Doubt[], world: World, row: number): void {
+function blockAll(blockers: readonly PathBlocker[], world: World, row: number): void {
   const cluster = world.servers[row]?.cluster;
-  if (cluster) for (const doubt of doubts) doubt(world.bus, row, cluster);
+  if (cluster) for (const block of blockers) block(world.bus, row, cluster);
 }
 
 function forgetHeaders({ near, stride }: BusTable, from: number, to: number): void {
-  for (let cell = from * stride; cell < to * stride; cell++) near[cell * NEAR + Near.heard] = 0;
+  for (let cell = from * stride; cell < to * stride; cell++)
+    near[cell * NEAR + Near.knownHeader] = 0;
 }
 
 const RATES = [
@@ -149,7 +150,7 @@ export function bareState(world: World): World {
     expiry.staleShare = Number(expiry.staleShare.toFixed(4));
     if (!server.cluster || !twin.cluster) return;
     twin.cluster.failReports.delete(NO_SUBJECT);
-    if (doubted.has(server.cluster)) twin.cluster.pfailFlags--;
+    if (blocked.has(server.cluster)) twin.cluster.pfailFlags--;
   });
   forgetHeaders(bare.bus, 0, bare.bus.rows);
   bare.bus.dueMs.fill(0);

@@ -22,10 +22,10 @@ export interface MixedRun {
 
 const S = 1_000_000;
 /**
- * The random faults start at this time and are ended by `CALM_US`, whatever their planned duration.
+ * The random faults start at this time and are ended by `FAULTS_END_US`, whatever their planned duration.
  */
 const STORM_US = 3 * S;
-const CALM_US = 9 * S;
+const FAULTS_END_US = 9 * S;
 const END_US = 12 * S;
 
 export function drawMixedRun(seed: number): MixedRun {
@@ -36,7 +36,7 @@ export function drawMixedRun(seed: number): MixedRun {
   const config = seed % 11 === 10 ? { ...mixed.config, appendonly: 'yes' } : mixed.config;
   const setup = { ...mixed, config };
   const nodes = setup.processes.length;
-  const pace = Math.min(1, (CALM_US - STORM_US) / (swarm.calmAtUs - STORM_US));
+  const pace = Math.min(1, (FAULTS_END_US - STORM_US) / (swarm.faultsEndUs - STORM_US));
   const storm = swarm.inputs.map(({ atUs, input }) => ({
     atUs: STORM_US + Math.floor((atUs - STORM_US) * pace),
     input,
@@ -97,7 +97,7 @@ function drawLoad(draw: Draw, workload: WorkloadSetup): WorkloadSetup {
 }
 
 /** Commands that block other clients for a while. Each is sent on its own connection. */
-const TROUBLE = [
+const DISRUPTIVE_COMMANDS = [
   'CLIENT PAUSE 150 WRITE',
   'CLIENT PAUSE 120 ALL',
   'CLIENT NO-EVICT ON',
@@ -127,11 +127,11 @@ const PLAIN_CLIENTS = 8;
 
 function drawCommands(draw: Draw): ReplayCommand[] {
   const commands: ReplayCommand[] = [];
-  const trouble = draw.pick([0, 1, 10]);
+  const disruptionPercent = draw.pick([0, 1, 10]);
   for (let atUs = 0; atUs < END_US; atUs += 200 + draw.below(4_000)) {
-    if (draw.below(1_000) < trouble) {
-      const kind = draw.below(TROUBLE.length);
-      commands.push({ atUs, client: PLAIN_CLIENTS + kind, argv: TROUBLE[kind] ?? [] });
+    if (draw.below(1_000) < disruptionPercent) {
+      const kind = draw.below(DISRUPTIVE_COMMANDS.length);
+      commands.push({ atUs, client: PLAIN_CLIENTS + kind, argv: DISRUPTIVE_COMMANDS[kind] ?? [] });
       continue;
     }
     const client = draw.below(PLAIN_CLIENTS);
@@ -161,7 +161,7 @@ function drawFaults(draw: Draw, nodes: number): TimedInput[] {
   ];
   if (draw.chance(40)) return [];
   const [fault, end] = draw.pick(faults);
-  const atUs = draw.between(STORM_US, CALM_US);
+  const atUs = draw.between(STORM_US, FAULTS_END_US);
   return [
     { atUs, input: fault },
     { atUs: atUs + draw.between(1, 2 * S), input: end },
@@ -175,7 +175,7 @@ function drawQuiet(draw: Draw, workload: WorkloadSetup): TimedInput[] {
     type: 'workload.set',
     workload: { ...workload, clients: 0, replay: [] },
   } as const;
-  return [{ atUs: draw.between(2 * S, CALM_US), input }];
+  return [{ atUs: draw.between(2 * S, FAULTS_END_US), input }];
 }
 
 const TYPED = [

@@ -136,16 +136,16 @@ const QUESTIONS = 'src/protocol/deployment.ts';
 const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua)\.ts$/;
 
 /** Why this import is not allowed, or undefined. `path` is the importing file, below src. */
-export function judgeImport(path: string, fact: ImportFact): string | undefined {
+export function checkImport(path: string, fact: ImportFact): string | undefined {
   const from = folderOf(path);
   const rule = IMPORT_TABLE[from];
   if (!rule) return `src/${from} is not in the import table`;
-  if (!fact.specifier.startsWith('.')) return judgePackage(from, rule, fact);
+  if (!fact.specifier.startsWith('.')) return checkPackage(from, rule, fact);
   if (!/\.\w+$/.test(fact.specifier)) return `'${fact.specifier}' lacks its extension`;
   const target = posix.join(posix.dirname(path), fact.specifier);
   if (!target.startsWith('src/')) return `${target} is outside src`;
   const to = folderOf(target);
-  if (to === from) return judgeSibling(from, path, target);
+  if (to === from) return checkSibling(from, path, target);
   const isAllowed =
     rule.folders.some((folder) => to === folder || to.startsWith(`${folder}/`)) ||
     to.startsWith(`${from}/`) ||
@@ -157,7 +157,7 @@ export function judgeImport(path: string, fact: ImportFact): string | undefined 
   return undefined;
 }
 
-function judgePackage(from: string, rule: FolderRule, fact: ImportFact): string | undefined {
+function checkPackage(from: string, rule: FolderRule, fact: ImportFact): string | undefined {
   if (fact.specifier.startsWith('d3') && fact.isNamespace)
     return 'd3 may be imported only with named imports';
   if (rule.packages === 'any') return undefined;
@@ -168,18 +168,18 @@ function judgePackage(from: string, rule: FolderRule, fact: ImportFact): string 
   return rule.packages.includes(name) ? undefined : `${from} may not import the package ${name}`;
 }
 
-function judgeSibling(from: string, path: string, target: string): string | undefined {
+function checkSibling(from: string, path: string, target: string): string | undefined {
   const [inner, targetInner] = [path, target].map((each) => innerFolderOf(each));
-  if (from === 'views') return judgeBetweenPanels(inner, targetInner);
+  if (from === 'views') return checkBetweenPanels(inner, targetInner);
   if (inner === targetInner || inner === undefined) return undefined;
-  return from === 'engine' ? judgeInsideEngine(inner, targetInner) : undefined;
+  return from === 'engine' ? checkInsideEngine(inner, targetInner) : undefined;
 }
 
 /**
  * Code shared by all panels lives directly in src/views, or in `crowd` for large clusters, and must
  * not import any panel.
  */
-function judgeBetweenPanels(
+function checkBetweenPanels(
   inner: string | undefined,
   target: string | undefined,
 ): string | undefined {
@@ -188,7 +188,7 @@ function judgeBetweenPanels(
   return isOwnOrShared || isPart ? undefined : `only the app may import a panel: ${target}`;
 }
 
-function judgeInsideEngine(inner: string, target: string | undefined): string | undefined {
+function checkInsideEngine(inner: string, target: string | undefined): string | undefined {
   if (target === undefined) return `${inner} may not import the engine’s top-level files`;
   const [at, targetAt] = [ENGINE_ORDER.indexOf(inner), ENGINE_ORDER.indexOf(target)];
   if (at < 0) return `engine/${inner} is not in the engine's order`;

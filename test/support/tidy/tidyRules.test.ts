@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { bannedWordsIn } from './bannedWords.ts';
 import { circlesIn } from './circles.ts';
-import { judgeImport } from './importTable.ts';
+import { checkImport } from './importTable.ts';
 import { tooLongFile, tooLongFunctions, unwantedConstructs } from './shape.ts';
 import { parseSource } from './SourceFile.ts';
 import { ruleIdsIn, testedIdsIn } from './specRules.ts';
 
 /** Checks that each tidy rule can fail, by giving it code that it must reject. */
-function judgeImports(path: string, code: string): (string | undefined)[] {
-  return parseSource(path, code).imports.map((fact) => judgeImport(path, fact));
+function checkImports(path: string, code: string): (string | undefined)[] {
+  return parseSource(path, code).imports.map((fact) => checkImport(path, fact));
 }
 
 describe('the import table', () => {
@@ -24,7 +24,7 @@ describe('the import table', () => {
     ['src/cli/try.ts', `import { cpus } from 'node:os';`],
     ['src/app/main.tsx', `import('../views/stage/Stage.tsx'); import './theme.css';`],
   ])('allows %s: %s', (path, code) => {
-    expect(judgeImports(path, code).filter(Boolean)).toEqual([]);
+    expect(checkImports(path, code).filter(Boolean)).toEqual([]);
   });
 
   test.each([
@@ -46,7 +46,7 @@ describe('the import table', () => {
     ['src/charts/x.ts', `import { a } from './y';`],
     ['src/elsewhere/x.ts', `import { a } from './y.ts';`],
   ])('refuses %s: %s', (path, code) => {
-    expect(judgeImports(path, code)).toEqual([expect.any(String)]);
+    expect(checkImports(path, code)).toEqual([expect.any(String)]);
   });
 });
 

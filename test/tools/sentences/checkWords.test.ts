@@ -3,13 +3,13 @@
  * ones.
  */
 import { expect, test } from 'vitest';
-import { checkWords, drawSpoken } from '../../../tools/sentences/checkWords.ts';
-import { judge } from '../../../tools/sentences/judges.ts';
+import { checkWords, drawHeadlineRun } from '../../../tools/sentences/checkWords.ts';
+import { checkHeadline } from '../../../tools/sentences/judges.ts';
 import { Scene } from '../../../tools/sentences/Scene.ts';
 import type { Story } from '../../../src/analysis/story/story.ts';
 import { NO_STORY } from '../../../src/analysis/story/story.ts';
 import { recordedAnatomy } from '../../support/traceFixtures.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 /** Enough seeds for two runs of each kind. */
 const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);
@@ -17,14 +17,14 @@ const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);
 test.each(SEEDS)('no sentence is false, seed %i', { timeout: 60_000 }, (seed) => {
   // A replication stress run writes 10 MB per second, so its repeated what-if runs are left to `npm
   // run sim`.
-  const diagnoses = drawSpoken(seed).setup.scenario !== 'strain';
+  const diagnoses = drawHeadlineRun(seed).setup.scenario !== 'strain';
   const { wrong, checked } = checkWords(seed, { halts: 4, diagnoses });
   expect(wrong).toEqual([]);
   expect(checked.length).toBeGreaterThan(0);
 });
 
 /** Seeds whose runs were once described incorrectly, each with a description of the bug. */
-const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
+const SEEDS_WITH_FALSE_HEADLINES: readonly (readonly [number, string])[] = [
   [31, 'a partitioned master had since died, but was reported as accepting writes'],
   [
     105,
@@ -76,7 +76,7 @@ const SEEDS_TOLD_WRONGLY: readonly (readonly [number, string])[] = [
   [7_300_032, 'a master announced a wrong address, and all nodes were reported as up'],
 ];
 
-test.each(SEEDS_TOLD_WRONGLY)(
+test.each(SEEDS_WITH_FALSE_HEADLINES)(
   'no sentence is false in a regression run: seed %i, %s',
   { timeout: 60_000 },
   (seed) => {
@@ -85,13 +85,13 @@ test.each(SEEDS_TOLD_WRONGLY)(
 );
 
 /** Checks a status line shown half a second after A is killed, before A/1 is promoted. */
-function judged(story: Partial<Story>): string | null | undefined {
-  const { world, sink } = new WatchedRun()
+function mistakeIn(story: Partial<Story>): string | null | undefined {
+  const { world, sink } = new ObservedRun()
     .to(10_000)
     .give({ type: 'node.kill', node: 0 })
     .to(10_500);
   const halt = { world, events: sink.events, given: [] };
-  return judge(new Scene(world.shared.setup, halt, () => ({ ...NO_STORY, ...story })));
+  return checkHeadline(new Scene(world.shared.setup, halt, () => ({ ...NO_STORY, ...story })));
 }
 
 const ofA = recordedAnatomy({ master: 0, winner: 3 });
@@ -118,9 +118,9 @@ test.each<[string, Partial<Story>, string | null]>([
   ['it is dead, and no node has noticed', { code: 'deadUnnoticed', failover: ofA }, null],
   [
     'no node serves clients',
-    { code: 'deadUnnoticed', failover: ofA, isNobodyServing: true },
+    { code: 'deadUnnoticed', failover: ofA, areAllMastersRejecting: true },
     '10923 slots are served',
   ],
 ])('a claim is checked: %s', (_, story, why) => {
-  expect(judged(story)).toBe(why);
+  expect(mistakeIn(story)).toBe(why);
 });

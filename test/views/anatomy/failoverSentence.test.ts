@@ -15,7 +15,7 @@ const names = fakeRun(3, 1).nodes.map((node) => node.name);
 
 beforeAll(startWords);
 
-function tell(change: Partial<ClusterFailover>, language = 'en', hasClients = true) {
+function sentenceOf(change: Partial<ClusterFailover>, language = 'en', hasClients = true) {
   const facts = {
     failover: recordedAnatomy(change),
     nameOf: (node: number) => names[node] ?? '–',
@@ -32,25 +32,25 @@ function waiting(wait: Partial<FailoverWait>): Partial<ClusterFailover> {
 
 describe('the sentence of a failover', () => {
   test('explains why it happened', () => {
-    expect(tell({})).toBe(
+    expect(sentenceOf({})).toBe(
       'B was killed. 2 of 3 masters agreed on FAIL after 2.33 s. B/1 (rank #0) waited 1044 ms and won 2 votes (2 needed). Writes resumed after 3.39 s.',
     );
   });
 
   test("times the new master's first write when the old one may keep serving behind a partition", () => {
-    const told = tell({ faultKind: 'fault.cut' });
-    expect(told).toMatch(
+    const sentence = sentenceOf({ faultKind: 'fault.cut' });
+    expect(sentence).toMatch(
       /^B was partitioned\. .* It accepted its first write 3\.39 s after the partition began\.$/,
     );
   });
 
   test('mentions writes only if clients write', () => {
-    expect(tell({ writeOkAtUs: -1 })).toMatch(/\(2 needed\)\. No write has succeeded yet\.$/);
-    expect(tell({ writeOkAtUs: -1 }, 'en', false)).toMatch(/\(2 needed\)\.$/);
+    expect(sentenceOf({ writeOkAtUs: -1 })).toMatch(/\(2 needed\)\. No write has succeeded yet\.$/);
+    expect(sentenceOf({ writeOkAtUs: -1 }, 'en', false)).toMatch(/\(2 needed\)\.$/);
   });
 
   test('counts down what it waits for', () => {
-    expect(tell(waiting({ kind: 'delay', untilUs: KILLED_AT_US + 3_377_000 }))).toBe(
+    expect(sentenceOf(waiting({ kind: 'delay', untilUs: KILLED_AT_US + 3_377_000 }))).toBe(
       '2 of 3 masters agreed that B has failed (FAIL). B/1 (rank #0) waits another 310 ms before it asks for votes.',
     );
   });
@@ -83,13 +83,15 @@ describe('the sentence of a failover', () => {
     [{ kind: 'blocked', block: 'dataTooOld' }, /B\/1 cannot start an election.*validity-factor/],
     [{ kind: 'blocked', block: 'noReplicaFailover' }, /cluster-replica-no-failover/],
   ] as const)('names the blocker %j', (wait, pattern) => {
-    expect(tell(waiting(wait))).toMatch(pattern);
+    expect(sentenceOf(waiting(wait))).toMatch(pattern);
   });
 
   test('handles an unknown candidate and a master that returned', () => {
-    expect(tell(waiting({ kind: 'votes', candidate: -1 }))).toMatch(/^a replica asked/);
-    expect(tell({ outcome: 'returned', waitingFor: null })).toMatch(/came back/);
-    expect(tell({ outcome: 'noFailover', waitingFor: null })).toMatch(/No replica was promoted/);
+    expect(sentenceOf(waiting({ kind: 'votes', candidate: -1 }))).toMatch(/^a replica asked/);
+    expect(sentenceOf({ outcome: 'returned', waitingFor: null })).toMatch(/came back/);
+    expect(sentenceOf({ outcome: 'noFailover', waitingFor: null })).toMatch(
+      /No replica was promoted/,
+    );
   });
 
   test.each(['en', 'zh-CN'])('leaves no placeholder unfilled in %s', (language) => {
@@ -106,7 +108,7 @@ describe('the sentence of a failover', () => {
       'blocked',
     ] as const;
     for (const kind of kinds)
-      expect(tell(waiting({ kind }), language)).not.toMatch(/\{\{|anatomy\./);
-    expect(tell({}, language)).not.toMatch(/\{\{/);
+      expect(sentenceOf(waiting({ kind }), language)).not.toMatch(/\{\{|anatomy\./);
+    expect(sentenceOf({}, language)).not.toMatch(/\{\{/);
   });
 });

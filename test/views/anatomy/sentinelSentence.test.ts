@@ -13,7 +13,7 @@ const NAMES = ['A', 'A/1', 'A/2', 'S1', 'S2', 'S3'];
 
 beforeAll(startWords);
 
-function tell(change: Partial<SentinelFailover>, language = 'en') {
+function sentenceOf(change: Partial<SentinelFailover>, language = 'en') {
   const facts = {
     failover: recordedBySentinels(change),
     nameOf: (node: number) => NAMES[node] ?? '–',
@@ -30,16 +30,16 @@ function waiting(wait: Partial<SentinelWait>): Partial<SentinelFailover> {
 
 describe('the sentence of a failover by Sentinels', () => {
   test('explains why it happened', () => {
-    expect(tell({})).toBe(
+    expect(sentenceOf({})).toBe(
       'A was killed. After 5.16 s, 2 Sentinels agreed that it was down (2 needed). S1 won 3 votes (2 needed) and promoted A/1. Writes resumed after 6.28 s.',
     );
-    expect(tell({ isForced: true })).toMatch(
+    expect(sentenceOf({ isForced: true })).toMatch(
       /^An operator ran SENTINEL FAILOVER on S1 to replace A/,
     );
   });
 
   test("reports the other replicas' progress until all are done", () => {
-    expect(tell({ reconfiguredAtUs: -1, following: 0 })).toMatch(/1 at a time.*so far: 0\.$/);
+    expect(sentenceOf({ reconfiguredAtUs: -1, following: 0 })).toMatch(/1 at a time.*so far: 0\.$/);
   });
 
   test('names the reason of each replica, and what helps', () => {
@@ -47,33 +47,35 @@ describe('the sentence of a failover by Sentinels', () => {
       { node: 1, reason: 'priorityZero' },
       { node: 2, reason: 'down' },
     ] as const;
-    const told = tell(waiting({ kind: 'blocked', block: 'noGoodReplica', unfit }));
+    const sentence = sentenceOf(waiting({ kind: 'blocked', block: 'noGoodReplica', unfit }));
 
-    expect(told).toContain('A/1: its replica-priority is 0');
-    expect(told).toContain('Run CONFIG SET replica-priority 100 on A/1.');
-    expect(told).toContain('A/2: it is down too.');
+    expect(sentence).toContain('A/1: its replica-priority is 0');
+    expect(sentence).toContain('Run CONFIG SET replica-priority 100 on A/1.');
+    expect(sentence).toContain('A/2: it is down too.');
   });
 
   test('states what a forced failover can lose', () => {
-    const told = tell(waiting({ kind: 'blocked', block: 'tooFewVote', have: 1, missing: 4 }));
+    const sentence = sentenceOf(
+      waiting({ kind: 'blocked', block: 'tooFewVote', have: 1, missing: 4 }),
+    );
 
-    expect(told).toContain('Restart S2. Alternatively, run SENTINEL FAILOVER mymaster on S1');
-    expect(told).toContain('any writes that it accepts after that are lost');
+    expect(sentence).toContain('Restart S2. Alternatively, run SENTINEL FAILOVER mymaster on S1');
+    expect(sentence).toContain('any writes that it accepts after that are lost');
   });
 
   test.each(['en', 'zh-CN'])('leaves no placeholder unfilled in %s', (language) => {
     const kinds = ['sdown', 'odown', 'votes', 'choice', 'promotion'] as const;
-    const told = [
+    const sentences = [
       ...kinds.map((kind) =>
-        tell(waiting({ kind, candidate: 1, untilUs: KILLED_AT_US + 9 }), language),
+        sentenceOf(waiting({ kind, candidate: 1, untilUs: KILLED_AT_US + 9 }), language),
       ),
-      tell(
+      sentenceOf(
         { ...waiting({ kind: 'retry', block: 'waitingRetry' }), lastAbort: 'not-elected' },
         language,
       ),
-      tell({ writeOkAtUs: -1, reconfiguredAtUs: -1 }, language),
+      sentenceOf({ writeOkAtUs: -1, reconfiguredAtUs: -1 }, language),
     ];
 
-    expect(told.filter((text) => /\{\{|anatomy\.|undefined|–/.test(text))).toEqual([]);
+    expect(sentences.filter((text) => /\{\{|anatomy\.|undefined|–/.test(text))).toEqual([]);
   });
 });

@@ -4,14 +4,14 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { FailoverPhases } from '../../../src/protocol/Summary.ts';
 import { retryWords, stayWords, waveRows } from '../../../src/views/anatomy/waveWords.ts';
 import { startWords } from '../../support/startWords.ts';
-import { S, TracedCrowd } from '../../support/TracedCrowd.ts';
+import { S, TracedLargeCluster } from '../../support/TracedCrowd.ts';
 
 beforeAll(startWords);
 
 function rowsAt(seconds: number, waiting: number): readonly string[] {
-  const { made, history } = TracedCrowd.cutAndKilled();
+  const { made, history } = TracedLargeCluster.cutAndKilled();
   const wave = waveStats(history.losses.waves, seconds * S);
-  const facts = { standing: made.standing, timeoutMs: 15_000, waiting };
+  const facts = { status: made.status, timeoutMs: 15_000, waiting };
   const rows = wave === null ? [] : waveRows(wave, facts, translatorFor('en'));
   return rows.map(({ name, figure, note }) => `${name} | ${figure} | ${note}`);
 }
@@ -31,17 +31,17 @@ test('a phase shows a count until all shards finish it, then the range from fast
 });
 
 test('masters that are not replaced are named, with one sentence per reason', () => {
-  const { made } = new TracedCrowd();
+  const { made } = new TracedLargeCluster();
   const names = ['A', 'A/1', 'B', 'E', 'H', 'K', 'N'];
   made.cut(made.site(3).filter((node) => made.read(node, 'slots') === 0));
   made.kill(...names.map((name) => made.node(name)));
   const nameOf = (node: number): string => made.summary.nodes[node]?.name ?? '';
 
-  const told = stayWords(made.standing, nameOf, translatorFor('en'));
+  const sentences = stayWords(made.status, nameOf, translatorFor('en'));
 
-  expect(told.map((one) => one.names)).toEqual(['A', 'B, E, H, K and 1 more']);
-  expect(told[0]?.why).toContain('no replica is running');
-  expect(told[1]?.why).toContain('heal the partition');
+  expect(sentences.map((one) => one.names)).toEqual(['A', 'B, E, H, K and 1 more']);
+  expect(sentences[0]?.why).toContain('no replica is running');
+  expect(sentences[1]?.why).toContain('heal the partition');
 });
 
 test('replicas that split the vote retry four node timeouts after their request', () => {

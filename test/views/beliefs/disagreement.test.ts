@@ -12,14 +12,14 @@ import {
 import { formatStatement } from '../../../src/views/crowd/beliefs/formatStatement.ts';
 import { english as beliefs } from '../../../src/views/beliefs/english.ts';
 import { english as crowd } from '../../../src/views/crowd/english.ts';
-import { MadeCrowd } from '../../support/MadeCrowd.ts';
+import { FakeLargeCluster } from '../../support/MadeCrowd.ts';
 
 beforeAll(() => addStrings('en', { beliefs, crowd }));
 
 const NODES = 120;
 
 function believing(
-  made: MadeCrowd,
+  made: FakeLargeCluster,
   dead: number,
   cellOf: (observer: number, subject: number) => number,
 ): Disagreement {
@@ -31,7 +31,7 @@ function believing(
     all.map((node) => (node === dead ? null : differencesOf(matrix, NODES, node))),
   );
   return disagreementOf(
-    made.crowd,
+    made.cluster,
     made.summary.faults,
     packed,
     all.filter((node) => node !== dead),
@@ -39,9 +39,9 @@ function believing(
 }
 
 function sentences(now: Disagreement): (string | number)[][] {
-  return now.camps.map(({ nodes, statements }) => [
+  return now.groups.map(({ nodes, statements }) => [
     nodes.length,
-    ...statements.map((one) => formatStatement(translatorFor('en'), now.crowd, one)),
+    ...statements.map((one) => formatStatement(translatorFor('en'), now.cluster, one)),
   ]);
 }
 
@@ -50,7 +50,7 @@ function sentences(now: Disagreement): (string | number)[][] {
  * subject's failure.
  */
 function siteLost(knows: (observer: number, subject: number) => boolean): Disagreement {
-  const made = new MadeCrowd({ masters: 60 }, 3);
+  const made = new FakeLargeCluster({ masters: 60 }, 3);
   const [lost, dead] = [new Set(made.site(3)), made.node('B')];
   return believing(made.cut([...lost]), dead, (observer, subject) => {
     if (lost.has(observer)) return lost.has(subject) ? TRUSTED : Belief.pfail;
@@ -68,15 +68,15 @@ test('nodes with the same view form one group, and an exception keeps its name',
 
 test('while views converge the partition sides are the groups, sized by their number of pairs', () => {
   const now = siteLost((observer, subject) => (observer + subject) % 7 < 3);
-  const pairs = now.camps[0]?.counts.fail.reduce((sum, count) => sum + count, -79) ?? 0;
-  const { areas } = layoutAreas(now.bands, now.camps, { width: NODES, height: NODES - 1 });
+  const pairs = now.groups[0]?.counts.fail.reduce((sum, count) => sum + count, -79) ?? 0;
+  const { areas } = layoutAreas(now.bands, now.groups, { width: NODES, height: NODES - 1 });
   const areaOf = (verdict: string): number =>
     areas.reduce(
       (sum, one) => sum + (one.verdict === verdict && !one.isLine ? one.width * one.height : 0),
       0,
     );
 
-  expect(now.camps.map(({ nodes }) => nodes.length)).toEqual([79, 40]);
+  expect(now.groups.map(({ nodes }) => nodes.length)).toEqual([79, 40]);
   expect(sentences(now)[0]?.[1]).toMatch(/^Site 3 is FAIL, in \d\d\.\d % of the pairs$/);
   expect(areaOf('fail')).toBeCloseTo(pairs);
   expect(areaOf('pfail')).toBeCloseTo(40 * 80);
@@ -84,11 +84,11 @@ test('while views converge the partition sides are the groups, sized by their nu
 });
 
 test('a single PFAIL among all pairs is shown, and a disconnected link does not count as one', () => {
-  const now = believing(new MadeCrowd({ masters: 60 }), -1, (observer, subject) => {
+  const now = believing(new FakeLargeCluster({ masters: 60 }), -1, (observer, subject) => {
     if (subject !== 0) return TRUSTED;
     return observer === 7 ? Belief.pfail : observer === 8 ? Belief.fine : TRUSTED;
   });
-  const { areas } = layoutAreas(now.bands, now.camps, { width: 100, height: 100 });
+  const { areas } = layoutAreas(now.bands, now.groups, { width: 100, height: 100 });
 
   expect(sentences(now)).toEqual([[119], [1, 'A is PFAIL']]);
   expect(areas).toMatchObject([{ verdict: 'pfail', width: 2, height: 5 }]);

@@ -15,7 +15,7 @@ const t = ((key: string, params: Readonly<Record<string, string>> = {}) =>
     (_, name: string) => params[name] ?? '',
   )) as unknown as T;
 
-const PATH = { name: 'mymaster', node: 1, toldBy: 2, isSearching: false };
+const PATH = { name: 'mymaster', node: 1, reportedBy: 2, isSearching: false };
 
 function clients(wanted: Partial<ClientsSummary>): ClientsSummary {
   return { ...emptySummary.clients, ...wanted };
@@ -45,7 +45,7 @@ test('the discovery text names the Sentinel and the master', () => {
   expect(textOf({})).toBeNull();
   expect(textOf({ masters: [PATH] })).toBe('S1 directed them to A/1.');
   expect(textOf({ masters: [{ ...PATH, isSearching: true }] })).toBe(english.pathSearched);
-  expect(textOf({ masters: [{ ...PATH, toldBy: -1 }], hasFixedAddress: true })).toBe(
+  expect(textOf({ masters: [{ ...PATH, reportedBy: -1 }], hasFixedAddress: true })).toBe(
     'They write to A/1.',
   );
 });

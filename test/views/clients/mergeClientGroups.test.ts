@@ -3,9 +3,9 @@ import type { ExternalClientGroup } from '../../../src/protocol/ExternalClients.
 import { mergeClientGroups } from '../../../src/views/clients/mergeClientGroups.ts';
 
 test('clients in the same state at many nodes share a row, and other states have their own', () => {
-  const fates = ['replaced ', 'blocked BLPOP', 'replaced ', 'blocked WAIT', 'replaced '];
-  const groups = fates.map((fate, node) => {
-    const [state, about] = fate.split(' ');
+  const states = ['replaced ', 'blocked BLPOP', 'replaced ', 'blocked WAIT', 'replaced '];
+  const groups = states.map((text, node) => {
+    const [state, about] = text.split(' ');
     return { node, state, about } as ExternalClientGroup;
   });
 

@@ -10,8 +10,8 @@ import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
 import type { TimelineData } from '../../../src/views/failover/readTimeline.ts';
 import { headlineOf, partition, restart, timelineOf } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
-import { toldByPage } from '../../support/toldByPage.ts';
-import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { pageTextsOf } from '../../support/toldByPage.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 
 beforeAll(startWords);
@@ -21,7 +21,7 @@ const FAULT_US = 3_000_000;
 const UNMONITORED = { ...GUARDED, topology: STANDALONE_SETUP.topology };
 
 /** A run at the moment of its first fault. Both timeouts are 2 s. */
-const healthy = (options: WatchedOptions = {}): WatchedRun => new WatchedRun(options).to(3_000);
+const healthy = (options: ObservedOptions = {}): ObservedRun => new ObservedRun(options).to(3_000);
 const statesOf = ({ phases }: TimelineData) => phases.map(({ name, state }) => `${name} ${state}`);
 const marksOf = ({ marks }: TimelineData) => marks.map(({ label }) => label);
 const labelsOf = ({ requests }: TimelineData, row: number) =>
@@ -37,7 +37,7 @@ function printedMs({ phases }: TimelineData): number {
 }
 
 /** @returns the outage as the page prints it */
-function expectPhasesToBeOutage(run: WatchedRun): string {
+function expectPhasesToBeOutage(run: ObservedRun): string {
   const timeline = timelineOf(run);
   const outageUs = lengthUs(outcomeOf(run.summary, FAULT_US).outage);
   const outage = formatDuration(outageUs);
@@ -168,7 +168,7 @@ describe('in a cluster', () => {
     const run = healthy({ workload: { clients: 0 } })
       .kill(A)
       .to(3_100);
-    const { story, panel } = toldByPage(run.type(A1, 'CLUSTER FAILOVER TAKEOVER').to(4_000));
+    const { story, panel } = pageTextsOf(run.type(A1, 'CLUSTER FAILOVER TAKEOVER').to(4_000));
 
     expect(story).toBe('An operator promoted A/1. It now owns A’s slots.');
     expect(panel).toContain('An operator promoted A/1 with CLUSTER FAILOVER.');

@@ -4,22 +4,22 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import { nameOf } from '../../../src/store/nodeNames.ts';
 import { findingsOf } from '../../../src/views/overview/ownershipWords.ts';
 import { readLag } from '../../../src/views/overview/readLag.ts';
-import { readOpinions } from '../../../src/views/overview/readOpinions.ts';
+import { readSentinelReports } from '../../../src/views/overview/readOpinions.ts';
 import { readOwnership } from '../../../src/views/overview/readOwnership.ts';
 import { openOnPage, partition, restart } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
-import { WatchedRun, type WatchedOptions } from '../../support/watchedRun.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
 import { GUARDED } from '../../support/watchedSetup.ts';
 
 beforeAll(startWords);
 
 const [A, B, C, A1] = [0, 1, 2, 3];
-const healthy = (options: WatchedOptions = {}): WatchedRun =>
-  new WatchedRun({ workload: { ratePerSecond: 30 }, ...options }).to(3_000);
+const healthy = (options: ObservedOptions = {}): ObservedRun =>
+  new ObservedRun({ workload: { ratePerSecond: 30 }, ...options }).to(3_000);
 
 describe('slot ownership', () => {
-  const ownershipOf = (run: WatchedRun) => readOwnership(...openOnPage(run));
-  const findings = (run: WatchedRun) =>
+  const ownershipOf = (run: ObservedRun) => readOwnership(...openOnPage(run));
+  const findings = (run: ObservedRun) =>
     findingsOf(translatorFor('en'), ownershipOf(run).segments, nameOf).map(({ text }) => text);
 
   test('a healthy cluster has three ranges, as redis-cli --cluster create assigns them', () => {
@@ -90,8 +90,8 @@ describe('slot ownership', () => {
 });
 
 describe('the master according to each Sentinel', () => {
-  const opinionsOf = (run: WatchedRun) =>
-    readOpinions(...openOnPage(run)).all.map(
+  const opinionsOf = (run: ObservedRun) =>
+    readSentinelReports(...openOnPage(run)).all.map(
       ({ master, state, isOutdated }) => `${master} ${state}${isOutdated ? ' outdated' : ''}`,
     );
 
@@ -121,7 +121,7 @@ describe('the master according to each Sentinel', () => {
 });
 
 describe('the rows of replication lag', () => {
-  const rowsOf = (run: WatchedRun) =>
+  const rowsOf = (run: ObservedRun) =>
     readLag(...openOnPage(run)).rows.map(
       ({ letter, replica, state }) => `${letter} ${replica} ${state}`,
     );

@@ -21,11 +21,11 @@ const CAPTURED = `Reading messages... (press Ctrl-C to quit)
 4) "1"`;
 
 test('events read as redis-cli prints them', () => {
-  const told = [
+  const events = [
     { event: '+odown', text: 'master mymaster 127.0.0.1 33010 #quorum 1/1' },
     { event: '+new-epoch', text: '1' },
   ];
-  const lines = told.map((facts) => {
+  const lines = events.map((facts) => {
     const { before, name, after } = printEvent({ facts });
     return `${before}${name}"${after}`;
   });

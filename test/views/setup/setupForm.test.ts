@@ -30,13 +30,13 @@ test.each([...SCENARIOS, WATCHED_COUNTS])('$scenario survives the form', (setup)
 });
 
 test('the client library settings survive the form', () => {
-  const conduct = {
+  const clientSettings = {
     library: 'node-redis',
     timeoutMs: 700,
     waitMs: 500,
     fixedAddress: true,
   } as const;
-  const setup = { ...DEFAULT_SETUP, workload: { ...DEFAULT_SETUP.workload, ...conduct } };
+  const setup = { ...DEFAULT_SETUP, workload: { ...DEFAULT_SETUP.workload, ...clientSettings } };
 
   expect(setupOf(formOf(setup)).workload).toEqual(setup.workload);
 });
@@ -146,10 +146,10 @@ test.each([
   ['cluster', 'no', 'replication'],
   ['sentinel', 'no', 'sentinel'],
   ['replication', 'yes', 'cluster'],
-] as const)('in mode %s a redis.conf with cluster-enabled %s means %s', (mode, said, wanted) => {
+] as const)('in mode %s a redis.conf with cluster-enabled %s means %s', (mode, value, wanted) => {
   const form = { ...formOf(DEFAULT_SETUP), mode };
 
-  expect(withSettings(form, { 'cluster-enabled': said }).mode).toBe(wanted);
+  expect(withSettings(form, { 'cluster-enabled': value }).mode).toBe(wanted);
 });
 
 test('choosing another mode applies its defaults and drops the cluster settings', () => {

@@ -35,7 +35,7 @@ test('counts that are each in range and too many together are refused', () => {
   ]);
 });
 
-test.each([{ isCold: true }, { isStrangers: true }, { mode: 'sentinel' }] as const)(
+test.each([{ isCold: true }, { startsUnjoined: true }, { mode: 'sentinel' }] as const)(
   '%j is not settled',
   (rest) => {
     expect(setupOf(typed({}, rest))).not.toHaveProperty('settled');

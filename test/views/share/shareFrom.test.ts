@@ -30,7 +30,7 @@ test('a link opens a second before the first fault', () => {
 });
 
 /** A host that is paused at a fixed time, which its links record. Every reply is delayed. */
-class StandingHost implements WorkerPort {
+class PausedHost implements WorkerPort {
   onmessage: WorkerPort['onmessage'] = null;
   onerror: WorkerPort['onerror'] = null;
   atUs = 9_000_000;
@@ -48,7 +48,7 @@ class StandingHost implements WorkerPort {
 
 test('changing the start while a link is being built gives the link for the latest choice', async () => {
   vi.stubGlobal('location', { href: 'http://localhost/' });
-  const host = new StandingHost();
+  const host = new PausedHost();
   void connectHost(host);
 
   const nowUs = await pauseForSharing();
@@ -69,7 +69,7 @@ test('changing the start while a link is being built gives the link for the late
 });
 
 test('a run that was playing goes on when the last dialog closes, however quickly', async () => {
-  const host = new StandingHost();
+  const host = new PausedHost();
   void connectHost(host);
   const { transport } = runStore.getState();
   const setPlaying = (playing: boolean) =>

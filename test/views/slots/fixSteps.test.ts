@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import {
   copyWorld,
   createTraceSink,
-  operatorFate,
+  dryRunOutcome,
   runEvents,
   giveInput,
 } from '../../../src/engine/index.ts';
@@ -20,7 +20,7 @@ function clusterWithKeys(): TestCluster {
   return made;
 }
 
-function foreseenFix({ world }: TestCluster) {
+function predictedFix({ world }: TestCluster) {
   const sink = createTraceSink();
   const copy = copyWorld(world, sink);
   const [open] = openSlots(copy);
@@ -29,8 +29,8 @@ function foreseenFix({ world }: TestCluster) {
   giveInput(copy, { type: 'console.command', console: 2, node: 0, argv, follow: false });
   runEvents(copy, copy.nowUs + 5_000_000, Infinity);
   const text = sink.replies.map(({ reply }) => reply.text).join('');
-  const fate = operatorFate(copy, 2, [open.slot]);
-  return fixSteps(open, { ...fate, text, isOver: true, lastsUs: 0 });
+  const outcome = dryRunOutcome(copy, 2, [open.slot]);
+  return fixSteps(open, { ...outcome, text, isOver: true, lastsUs: 0 });
 }
 
 function migrate(made: TestCluster, ...keys: readonly string[]): void {
@@ -42,7 +42,7 @@ function migrate(made: TestCluster, ...keys: readonly string[]): void {
 test('an abandoned migration is finished or reverted, towards the node with most keys', () => {
   const begun = clusterWithKeys();
   migrate(begun, '{b}1');
-  expect(foreseenFix(begun).steps).toEqual([
+  expect(predictedFix(begun).steps).toEqual([
     { kind: 'elects', owner: 0 },
     { kind: 'carries', from: 1, to: 0, keys: 1 },
     { kind: 'tells', owner: 0 },
@@ -50,7 +50,7 @@ test('an abandoned migration is finished or reverted, towards the node with most
 
   const nearlyDone = clusterWithKeys();
   migrate(nearlyDone, '{b}1', '{b}2');
-  const { steps, after } = foreseenFix(nearlyDone);
+  const { steps, after } = predictedFix(nearlyDone);
   expect(steps).toEqual([
     { kind: 'elects', owner: 1 },
     { kind: 'carries', from: 0, to: 1, keys: 1 },
@@ -63,7 +63,7 @@ test('one that has moved nothing yet is finished', () => {
   const made = clusterWithKeys();
   migrate(made);
 
-  expect(foreseenFix(made).steps).toEqual([
+  expect(predictedFix(made).steps).toEqual([
     { kind: 'carries', from: 0, to: 1, keys: 3 },
     { kind: 'tells', owner: 1 },
   ]);
@@ -73,14 +73,14 @@ test('a slot that is open only on its source is closed there', () => {
   const made = clusterWithKeys();
   made.node('A').ask('CLUSTER', 'SETSLOT', SLOT, 'MIGRATING', made.id('B'));
 
-  expect(foreseenFix(made).steps).toEqual([{ kind: 'closes', at: 0 }]);
+  expect(predictedFix(made).steps).toEqual([{ kind: 'closes', at: 0 }]);
 });
 
 test('redis-cli says itself why it repairs nothing', () => {
   const made = clusterWithKeys();
   made.node('A').ask('CLUSTER', 'SETSLOT', SLOT, 'MIGRATING', made.id('B'));
   made.input({ type: 'node.kill', node: 2 });
-  const { steps } = foreseenFix(made);
+  const { steps } = predictedFix(made);
 
   expect(steps).toEqual([
     { kind: 'givesUp', why: expect.stringContaining('1 unreachable masters is dangerous') },

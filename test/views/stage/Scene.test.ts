@@ -5,7 +5,7 @@ import { emptySummary } from '../../support/emptySummary.ts';
 
 const alphaIn = (beat: SlowSegmentName | null, clients = 8): number =>
   clientsAlpha({
-    beat,
+    slowSegment: beat,
     summary: { ...emptySummary, clients: { ...emptySummary.clients, clients } },
   });
 

@@ -16,15 +16,15 @@ const facts = readFacts(new Float64Array(NodeField.size), 0);
 
 afterEach(() => runStore.setState({ setup: null, summary: null }));
 
-function sayOf(mode: 'cluster' | 'standalone'): string {
+function descriptionOf(mode: 'cluster' | 'standalone'): string {
   const config = { 'cluster-enabled': mode === 'cluster' ? 'yes' : 'no' };
   runStore.setState({ setup: { ...DEFAULT_RUN, config } });
   return describeNode(translatorFor('en'), 0, facts, nodes);
 }
 
 test('a cluster master is described with its slots, and a standalone server without', () => {
-  expect(sayOf('cluster')).toBe('A, master, no slots, up');
-  expect(sayOf('standalone')).toBe('A, master, up');
+  expect(descriptionOf('cluster')).toBe('A, master, no slots, up');
+  expect(descriptionOf('standalone')).toBe('A, master, up');
 });
 
 test('a Sentinel is described with its view of its least healthy master', () => {
@@ -36,6 +36,6 @@ test('a Sentinel is described with its view of its least healthy master', () => 
   ];
   const watched = fakeRun(2, 0).nodes;
   runStore.setState({ summary: { ...emptySummary, nodes: watched, sentinels } });
-  const told = describeNode(translatorFor('en'), 0, readFacts(fields, 0), nodes);
-  expect(told).toBe('A, Sentinel, up, B is down (SDOWN)');
+  const sentence = describeNode(translatorFor('en'), 0, readFacts(fields, 0), nodes);
+  expect(sentence).toBe('A, Sentinel, up, B is down (SDOWN)');
 });

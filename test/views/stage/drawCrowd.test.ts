@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { viewOf, WHOLE, zoomAt } from '../../../src/charts/crowd/camera.ts';
-import { layoutCrowd } from '../../../src/charts/crowd/crowdLayout.ts';
+import { layoutLargeCluster } from '../../../src/charts/crowd/crowdLayout.ts';
 import {
   Belief,
   ElectionPhase,
@@ -8,42 +8,46 @@ import {
   PacketKind,
   ProcessState,
 } from '../../../src/protocol/Frame.ts';
-import type { CrowdScene } from '../../../src/views/stage/crowd/CrowdScene.ts';
+import type { LargeScene } from '../../../src/views/stage/crowd/CrowdScene.ts';
 import { DotLayer } from '../../../src/views/stage/crowd/DotLayer.ts';
-import { drawCrowd } from '../../../src/views/stage/crowd/drawCrowd.ts';
+import { drawLargeCluster } from '../../../src/views/stage/crowd/drawCrowd.ts';
 import { frameFor } from '../../../src/views/stage/crowd/drawNear.ts';
 import { StageMotion } from '../../../src/views/stage/StageMotion.ts';
 import { DrawingLog } from '../../support/DrawingLog.ts';
-import { MadeCrowd } from '../../support/MadeCrowd.ts';
-import { watchedScene } from '../../support/watchedScene.ts';
+import { FakeLargeCluster } from '../../support/MadeCrowd.ts';
+import { sentinelScene } from '../../support/watchedScene.ts';
 
-const NOBODY = new Set<number>();
-const cluster = (): MadeCrowd => new MadeCrowd({ masters: 500, replicasPerMaster: 1 }, 3);
+const NO_NODES = new Set<number>();
+const cluster = (): FakeLargeCluster =>
+  new FakeLargeCluster({ masters: 500, replicasPerMaster: 1 }, 3);
 
-function sceneOf({ crowd, standing, summary, fields }: MadeCrowd, log: DrawingLog): CrowdScene {
-  const few = watchedScene({ sentinels: [] });
+function sceneOf(
+  { cluster: largeCluster, status, summary, fields }: FakeLargeCluster,
+  log: DrawingLog,
+): LargeScene {
+  const few = sentinelScene({ sentinels: [] });
   const none = new Float32Array(0);
   return {
     ...few,
     ...log.surface,
-    crowd,
-    standing,
+    cluster: largeCluster,
+    status,
     summary,
-    nodeCount: crowd.cards.length,
-    layout: viewOf(layoutCrowd(crowd, 886, 350), WHOLE),
+    nodeCount: largeCluster.cards.length,
+    layout: viewOf(layoutLargeCluster(largeCluster, 886, 350), WHOLE),
     frame: { ...few.frame, nodes: fields, packets: none, flows: none },
     motion: new StageMotion(),
-    selected: NOBODY,
-    lost: NOBODY,
+    selected: NO_NODES,
+    lost: NO_NODES,
     seenBy: -1,
-    walls: [],
+    partitionLines: [],
     stroke: null,
   };
 }
 
-function drawn(made: MadeCrowd, change = (scene: CrowdScene) => scene): DrawingLog {
+function drawn(made: FakeLargeCluster, change = (scene: LargeScene) => scene): DrawingLog {
   const log = new DrawingLog(886, 350);
-  drawCrowd(change(sceneOf(made, log)));
+  drawLargeCluster(change(sceneOf(made, log)));
   return log;
 }
 
@@ -116,8 +120,8 @@ test('a name points at its node, since it lies over the next one', () => {
 test.each(['killed', 'powerCut'] as const)(
   'zoomed in, a master that is %s stays filled until it is replaced, and a replica is never filled',
   (name) => {
-    const coloursOf = (made: MadeCrowd, node: number): readonly string[] => {
-      const layout = layoutCrowd(made.crowd, 886, 350);
+    const coloursOf = (made: FakeLargeCluster, node: number): readonly string[] => {
+      const layout = layoutLargeCluster(made.cluster, 886, 350);
       const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 3));
       const inView = view.places.slice(node, node + 1);
       const log = drawn(made, (scene) => ({ ...scene, layout: { ...view, inView, isNear: true } }));
@@ -135,7 +139,7 @@ test.each(['killed', 'powerCut'] as const)(
 
 test('zoomed in, a master that rejects writes has a dark label on its pale disc', () => {
   const made = cluster().set(3, { clusterOk: 0 });
-  const layout = layoutCrowd(made.crowd, 886, 350);
+  const layout = layoutLargeCluster(made.cluster, 886, 350);
   const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 6));
   const motion = Object.assign(new StageMotion(), { fill: new Float32Array(1_000).fill(1) });
   const names = drawn(made, (scene) => {
@@ -159,7 +163,7 @@ test('in one node’s view, failed nodes are up until it marks them FAIL', () =>
 
 test('zoomed in, votes of visible nodes are drawn but single heartbeats are not', () => {
   const scene = sceneOf(cluster(), new DrawingLog(886, 350));
-  const layout = layoutCrowd(scene.crowd, 886, 350);
+  const layout = layoutLargeCluster(scene.cluster, 886, 350);
   const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 100));
   const sent = [
     [0, 3, PacketKind.ping],
@@ -172,7 +176,7 @@ test('zoomed in, votes of visible nodes are drawn but single heartbeats are not'
   const frame = frameFor(
     { ...scene, frame: { ...scene.frame, packets } },
     { ...view, places: view.inView },
-    { hasClients: false, hasTies: false, hasBadNews: true },
+    { hasClients: false, hasReplicationLinks: false, showsFailureReports: true },
   );
   expect([...frame.packets]).toEqual([0, 998, PacketKind.vote, 0, 0, 0, 0]);
 });

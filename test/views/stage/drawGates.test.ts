@@ -3,7 +3,7 @@ import { layoutStage } from '../../../src/charts/stage/stageLayout.ts';
 import { layoutPartitionLine } from '../../../src/charts/stage/partitionLines.ts';
 import { CLIENT_END, PacketKind, type FrameView } from '../../../src/protocol/Frame.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { drawGates, type GateScene } from '../../../src/views/stage/drawGates.ts';
+import { drawPartitionGaps, type GapScene } from '../../../src/views/stage/drawGates.ts';
 
 const layout = layoutStage(
   [0, 1, 2].map((shard) => ({ shard, nodes: [shard] })),
@@ -19,18 +19,18 @@ function gates(flows: readonly (readonly [number, number, number])[], isCut = tr
   let strokes = 0;
   const nothing = (): void => {};
   const pen = { beginPath: nothing, moveTo: nothing, quadraticCurveTo: nothing };
-  const scene: GateScene = {
+  const scene: GapScene = {
     layout,
     frame: {
       flows: Float32Array.from(
         flows.flatMap(([from, to, rate]) => [from, to, PacketKind.request, rate]),
       ),
     } as FrameView,
-    walls: isCut && wall ? [{ wall, fault: {} as LinkFault }] : [],
+    partitionLines: isCut && wall ? [{ line: wall, fault: {} as LinkFault }] : [],
     palette: { colour: { paper: 'white' } },
     context: { ...pen, strokeStyle: '', lineWidth: 1, stroke: () => void strokes++ },
   };
-  drawGates(scene);
+  drawPartitionGaps(scene);
   return strokes;
 }
 

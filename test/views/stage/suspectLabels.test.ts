@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Belief, BELIEF_LINKED, NodeField, NodeRole } from '../../../src/protocol/Frame.ts';
 import { suspectLabels } from '../../../src/views/stage/suspectLabels.ts';
 import type { Scene } from '../../../src/views/stage/Scene.ts';
-import { watchedScene } from '../../support/watchedScene.ts';
+import { sentinelScene } from '../../support/watchedScene.ts';
 
 const COUNT = 6;
 
@@ -11,7 +11,7 @@ const COUNT = 6;
  * [observer, subject, flag].
  */
 function cluster(beliefs: readonly (readonly [number, number, number])[], slots = 5_461): Scene {
-  const scene = watchedScene({ sentinels: [], killed: [0] });
+  const scene = sentinelScene({ sentinels: [], killed: [0] });
   const cells = new Uint8Array(COUNT * COUNT).fill(Belief.fine | BELIEF_LINKED);
   for (const [observer, subject, belief] of beliefs) cells[observer * COUNT + subject] = belief;
   const { nodes } = scene.frame;
@@ -21,7 +21,7 @@ function cluster(beliefs: readonly (readonly [number, number, number])[], slots 
   return { ...scene, frame: { ...scene.frame, beliefs: cells }, isCluster: true, seenBy: -1 };
 }
 
-function said(scene: Scene): Readonly<Record<string, string | undefined>> {
+function labelsOf(scene: Scene): Readonly<Record<string, string | undefined>> {
   return Object.fromEntries(
     [...suspectLabels(scene)].map(([node, [label]]) => [node, label?.text]),
   );
@@ -32,7 +32,7 @@ test('labels say which nodes have marked a node PFAIL or FAIL', () => {
     [1, 0, Belief.pfail],
     [3, 0, Belief.fail],
   ] as const;
-  expect(said(cluster(beliefs))).toEqual({ 1: 'marks A PFAIL', 3: 'marks A FAIL' });
+  expect(labelsOf(cluster(beliefs))).toEqual({ 1: 'marks A PFAIL', 3: 'marks A FAIL' });
 });
 
 test('a master without a majority is labelled as rejecting writes, not with its unreachable peers', () => {
@@ -41,9 +41,9 @@ test('a master without a majority is labelled as rejecting writes, not with its 
     [3, 4, Belief.pfail],
   ]);
   scene.frame.nodes[3 * NodeField.size + NodeField.clusterOk] = 0;
-  expect(said(scene)).toEqual({ 3: 'rejects writes' });
+  expect(labelsOf(scene)).toEqual({ 3: 'rejects writes' });
 });
 
 test('a node without slots gets no failure labels', () => {
-  expect(said(cluster([[3, 0, Belief.fail]], 0))).toEqual({});
+  expect(labelsOf(cluster([[3, 0, Belief.fail]], 0))).toEqual({});
 });

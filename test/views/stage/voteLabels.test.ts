@@ -9,7 +9,7 @@ import {
 } from '../../../src/protocol/Frame.ts';
 import { voteLabels } from '../../../src/views/stage/voteLabels.ts';
 import type { Scene } from '../../../src/views/stage/Scene.ts';
-import { watchedScene } from '../../support/watchedScene.ts';
+import { sentinelScene } from '../../support/watchedScene.ts';
 
 afterEach(() => applyTrace([], true, 0));
 
@@ -18,7 +18,7 @@ afterEach(() => applyTrace([], true, 0));
  */
 /** @param belief the candidate's flag for its master */
 function election(killed = [0], belief: number = Belief.fail): Scene {
-  const scene = watchedScene({ sentinels: [], killed });
+  const scene = sentinelScene({ sentinels: [], killed });
   const { nodes } = scene.frame;
   const set = (node: number, field: number, value: number): void => {
     nodes[node * NodeField.size + field] = value;
@@ -52,9 +52,9 @@ test('labels show which nodes may vote and which have voted', () => {
   // The vote of an earlier election does not count.
   applyTrace([event(0, 'failover.voted', 4), event(1, 'failover.started', 1)], true, 0);
   applyTrace([event(2, 'failover.voted', 3)], false, 0);
-  const said = [...voteLabels(election())].map(([node, [label]]) => [node, label?.text]);
+  const labels = [...voteLabels(election())].map(([node, [label]]) => [node, label?.text]);
 
-  expect(Object.fromEntries(said)).toEqual({
+  expect(Object.fromEntries(labels)).toEqual({
     0: 'down, still counted',
     2: 'no vote',
     3: 'voted',

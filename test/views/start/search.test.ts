@@ -78,14 +78,14 @@ test.each([
 
 test('a saved run is labelled with a natural name for its day', () => {
   const at = (day: number, hour: number): number => new Date(2026, 2, day, hour, 5).getTime();
-  const say = (day: number, hour: number, language = 'en') =>
+  const format = (day: number, hour: number, language = 'en') =>
     formatWhen(at(day, hour), at(20, 0), language);
 
-  expect([say(20, 0), say(19, 23), say(16, 9), say(2, 9), say(19, 9, 'zh-CN')]).toEqual([
-    'today 00:05',
-    'yesterday 23:05',
-    'Monday 09:05',
-    'Mar 2, 2026',
-    '昨天 09:05',
-  ]);
+  expect([
+    format(20, 0),
+    format(19, 23),
+    format(16, 9),
+    format(2, 9),
+    format(19, 9, 'zh-CN'),
+  ]).toEqual(['today 00:05', 'yesterday 23:05', 'Monday 09:05', 'Mar 2, 2026', '昨天 09:05']);
 });

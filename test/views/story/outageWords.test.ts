@@ -6,12 +6,12 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { headlineOf, timelineOf } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
-import { WatchedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/watchedRun.ts';
 
 beforeAll(startWords);
 
 test('clients that only read have failed reads, not failed writes', () => {
-  const run = new WatchedRun({ workload: { readPercent: 100 } }).to(5_000).kill(0).to(15_000);
+  const run = new ObservedRun({ workload: { readPercent: 100 } }).to(5_000).kill(0).to(15_000);
 
   expect(headlineOf(run)).toMatch(/^A\/1 replaced A as master\. Reads failed for 4\.00\ss\.$/);
   expect(JSON.stringify(timelineOf(run))).toContain('Reads resume');

@@ -32,7 +32,7 @@ test('the status line names the nodes involved and the duration', () => {
 
 test('an ongoing failover says when the whole cluster is down', () => {
   const failover = recordedAnatomy();
-  const story = { ...NO_STORY, code: 'failed', failover, isNobodyServing: true } as const;
+  const story = { ...NO_STORY, code: 'failed', failover, areAllMastersRejecting: true } as const;
 
   expect(formatStory(story, cast)).toBe(
     'A majority agrees that #2 has failed (FAIL). The cluster is down (CLUSTERDOWN).',
@@ -51,7 +51,7 @@ test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (languag
   const failovers = [recordedAnatomy(), recordedBySentinels({ waitingFor })];
   const isOpen = (text: string): boolean => text === '' || /\{\{|undefined/.test(text);
   // Some codes apply to clusters, some to Sentinel deployments and some to both.
-  const untold = CODES.filter((code) =>
+  const missing = CODES.filter((code) =>
     failovers.every((failover) => {
       const about = code.startsWith('link') ? null : failover;
       const move = /^(moving|leftOpen)$/.test(code) ? { source: 0, target: 4, slot: 7 } : null;
@@ -59,7 +59,7 @@ test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (languag
     }),
   );
 
-  expect(untold).toEqual([]);
+  expect(missing).toEqual([]);
 });
 
 test('a link fault names its sides, and counts a large one', async () => {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { EventSums } from '../../../src/charts/history/EventSums.ts';
-import { layoutCrowdRows } from '../../../src/charts/history/layoutCrowdRows.ts';
+import { layoutLargeRows } from '../../../src/charts/history/layoutCrowdRows.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
 import { countAt } from '../../../src/charts/history/CrowdHistory.ts';
@@ -9,26 +9,26 @@ import { TraceList } from '../../../src/store/trace.ts';
 import { describeBand } from '../../../src/views/timeline/bandWords.ts';
 import { actionsLabel, sumText } from '../../../src/views/timeline/crowdEventText.ts';
 import { startWords } from '../../support/startWords.ts';
-import { S, TracedCrowd } from '../../support/TracedCrowd.ts';
+import { S, TracedLargeCluster } from '../../support/TracedCrowd.ts';
 
 beforeAll(startWords);
 
-const run = TracedCrowd.cutAndKilled();
+const run = TracedLargeCluster.cutAndKilled();
 const { made, history } = run;
-const { crowd } = made;
+const { cluster } = made;
 
-function labelOf({ events }: TracedCrowd): string {
+function labelOf({ events }: TracedLargeCluster): string {
   const list = new TraceList();
   list.append(events);
-  return events[0] === undefined ? '' : actionsLabel(translatorFor('en'), crowd, list, events[0]);
+  return events[0] === undefined ? '' : actionsLabel(translatorFor('en'), cluster, list, events[0]);
 }
 
-function rowsOf({ events }: TracedCrowd): readonly string[] {
-  const sums = new EventSums(crowd.siteOf);
+function rowsOf({ events }: TracedLargeCluster): readonly string[] {
+  const sums = new EventSums(cluster.siteOf);
   const firsts = events.filter((event) => sums.take(event));
   return firsts.flatMap((first) => {
     const sum = sums.of(first.seq);
-    return sum === undefined ? [] : sumText(translatorFor('en'), crowd, first, sum, first.kind);
+    return sum === undefined ? [] : sumText(translatorFor('en'), cluster, first, sum, first.kind);
   });
 }
 
@@ -38,8 +38,8 @@ describe('the faults of one moment are one mark', () => {
   });
 
   test('a site that loses its power by its name, a part of it by its number', () => {
-    const powerCut = (nodes: readonly number[]): TracedCrowd =>
-      nodes.reduce((all, node) => all.add(S, 'fault.powerCut', [node]), new TracedCrowd());
+    const powerCut = (nodes: readonly number[]): TracedLargeCluster =>
+      nodes.reduce((all, node) => all.add(S, 'fault.powerCut', [node]), new TracedLargeCluster());
 
     expect(labelOf(powerCut([...made.site(2), 0]))).toBe('power cut Site 2, A');
     expect(labelOf(powerCut(made.site(2).slice(1)))).toBe('power cut 19 nodes in Site 2');
@@ -64,7 +64,7 @@ describe('the list of events', () => {
   });
 
   test('begins a new row after a pause, and for another reason', () => {
-    const lost = new TracedCrowd()
+    const lost = new TracedLargeCluster()
       .add(S, 'repl.failed', 'A/1', { reason: 'x' })
       .add(2 * S, 'repl.failed', 'D/1', { reason: 'x' })
       .add(2 * S, 'repl.failed', 'G/1', { reason: 'y' })
@@ -92,7 +92,7 @@ test('each band shows its count and its exceptions', () => {
 
 test("the selected shard has lanes that count every node's view", () => {
   const model = createTimelineModel(made.summary, false, made.summary.shards[2]?.nodes);
-  const later = TracedCrowd.cutAndKilled().add(30 * S, 'fault.kill', 'D');
+  const later = TracedLargeCluster.cutAndKilled().add(30 * S, 'fault.kill', 'D');
 
   appendTrace(model, later.events);
 
@@ -102,8 +102,8 @@ test("the selected shard has lanes that count every node's view", () => {
 });
 
 test.each([0, 2, 6])('bands, %i lanes and the clients share the height', (lanes) => {
-  const rows = layoutCrowdRows({ heightPx: 180, sites: 3, lanes, shards: 500, scrollPx: 0 });
-  const all = [...(rows.crowd?.sites ?? []), rows.crowd?.masterless, rows.lanes, rows.clients];
+  const rows = layoutLargeRows({ heightPx: 180, sites: 3, lanes, shards: 500, scrollPx: 0 });
+  const all = [...(rows.cluster?.sites ?? []), rows.cluster?.masterless, rows.lanes, rows.clients];
 
   const edges = all.flatMap((row) => (row ? [row.yPx, row.yPx + row.heightPx] : []));
   expect(edges).toHaveLength(12);

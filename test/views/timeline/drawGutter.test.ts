@@ -20,8 +20,8 @@ function drawAt(atUs: number): DrawingLog {
     shards: 1,
     scrollPx: 0,
   });
-  const nobody = { selected: null, hovered: null };
-  drawGutter(log.surface, { model, rows, gutter: 90, atUs, clientsWord: 'clients', ...nobody });
+  const none = { selected: null, hovered: null };
+  drawGutter(log.surface, { model, rows, gutter: 90, atUs, clientsWord: 'clients', ...none });
   return log;
 }
 

@@ -16,7 +16,7 @@ const letterOf = (shard: number): string => 'ABC'[shard] ?? '–';
 
 beforeAll(startWords);
 
-function say(event: TraceEvent, language = 'en'): string {
+function sentenceOf(event: TraceEvent, language = 'en'): string {
   return eventText(event, nameOf, letterOf, translatorFor(language));
 }
 
@@ -28,36 +28,36 @@ describe('events in words', () => {
   test('a crash names the command, if there was one', () => {
     const facts = { error: 'too deep', command: 'KEYS *?' };
 
-    expect(say(event('node.crashed', NODES.B, facts))).toContain('B crashes on KEYS *?');
-    expect(say(event('node.crashed', NODES.B, { ...facts, command: '' }))).toContain(
+    expect(sentenceOf(event('node.crashed', NODES.B, facts))).toContain('B crashes on KEYS *?');
+    expect(sentenceOf(event('node.crashed', NODES.B, { ...facts, command: '' }))).toContain(
       'B crashes because',
     );
-    expect(say(event('client.crashed', -1, facts), 'zh-CN')).toContain('KEYS *?');
+    expect(sentenceOf(event('client.crashed', -1, facts), 'zh-CN')).toContain('KEYS *?');
   });
 
   test('a limit of the simulation is not called a failure', () => {
     const facts = { error: limitError('a script does not end'), command: 'EVAL' };
 
-    expect(say(event('node.crashed', NODES.B, facts))).toBe(
+    expect(sentenceOf(event('node.crashed', NODES.B, facts))).toBe(
       'B stops because it hit a simulator limit that real Redis does not have (a script does not end)',
     );
   });
 
   test('name nodes and numbers, not indices', () => {
-    const told = recordedFailover().map((one) => say(one));
+    const sentences = recordedFailover().map((one) => sentenceOf(one));
 
-    expect(told).toContain('B is killed (kill -9)');
-    expect(told).toContain('B/1 loses the link to its master B');
-    expect(say(event('repl.lost', NODES.B1, { master: -1, reason: 'closed' }))).toBe(
+    expect(sentences).toContain('B is killed (kill -9)');
+    expect(sentences).toContain('B/1 loses the link to its master B');
+    expect(sentenceOf(event('repl.lost', NODES.B1, { master: -1, reason: 'closed' }))).toBe(
       'B/1 loses the link to its master',
     );
-    expect(told).toContain('A suspects B (PFAIL)');
-    expect(told).toContain('A reports to C that B may be failing (1 of 2 reports)');
-    expect(told).toContain('B/1 schedules an election in 935 ms (rank #0, offset 51233)');
-    expect(told).toContain('C votes for B/1 in epoch 4');
-    expect(told).toContain('B/1 wins the election in epoch 4 with 2 votes and replaces B');
-    expect(told).toContain('B is restarted with its files');
-    expect(told).toContain('B becomes a replica of B/1');
+    expect(sentences).toContain('A suspects B (PFAIL)');
+    expect(sentences).toContain('A reports to C that B may be failing (1 of 2 reports)');
+    expect(sentences).toContain('B/1 schedules an election in 935 ms (rank #0, offset 51233)');
+    expect(sentences).toContain('C votes for B/1 in epoch 4');
+    expect(sentences).toContain('B/1 wins the election in epoch 4 with 2 votes and replaces B');
+    expect(sentences).toContain('B is restarted with its files');
+    expect(sentences).toContain('B becomes a replica of B/1');
   });
 
   test('a fault is marked with its nodes; of a cut those on the smaller side', () => {
@@ -80,15 +80,15 @@ describe('events in words', () => {
         epoch: 2,
         master: 'mymaster',
       };
-      const told = (Object.keys(SENTINEL_EVENTS) as SentinelEvent[]).map((one) => {
+      const sentences = (Object.keys(SENTINEL_EVENTS) as SentinelEvent[]).map((one) => {
         const text = 'master mymaster 10.0.0.1 7000 quorum 3';
         const all = { ...facts, agreed: 2, quorum: 2, event: one, text };
-        return [one, say(event('sentinel.event', NODES.B, all), language)] as const;
+        return [one, sentenceOf(event('sentinel.event', NODES.B, all), language)] as const;
       });
 
-      expect(told.filter(([one, words]) => !words.includes(one))).toEqual([]);
-      expect(told.filter(([, words]) => /\{\{|undefined|timeline\./.test(words))).toEqual([]);
-      expect(new Set(told.map(([, words]) => words)).size).toBe(told.length);
+      expect(sentences.filter(([one, words]) => !words.includes(one))).toEqual([]);
+      expect(sentences.filter(([, words]) => /\{\{|undefined|timeline\./.test(words))).toEqual([]);
+      expect(new Set(sentences.map(([, words]) => words)).size).toBe(sentences.length);
     },
   );
 
@@ -100,10 +100,10 @@ describe('events in words', () => {
     };
     const moved = { event: '+switch-master', text: '', subject: NODES.A, to: NODES.A1 };
 
-    expect(say(event('sentinel.event', NODES.B, set))).toBe(
+    expect(sentenceOf(event('sentinel.event', NODES.B, set))).toBe(
       'B has a new setting for mymaster: quorum 3 (+set)',
     );
-    expect(say(event('sentinel.event', NODES.B, moved))).toBe(
+    expect(sentenceOf(event('sentinel.event', NODES.B, moved))).toBe(
       'B now directs clients to A/1 instead of A (+switch-master)',
     );
   });
@@ -111,7 +111,7 @@ describe('events in words', () => {
   test('name the command that keeps a node silent, and for how long', () => {
     const busy = event('node.busy', NODES.B, { command: 'KEYS *', lastsUs: 2_500_000 });
 
-    expect(say(busy)).toBe('B starts KEYS * and does not respond for 2.50 s');
+    expect(sentenceOf(busy)).toBe('B starts KEYS * and does not respond for 2.50 s');
   });
 
   test('turn codes into reasons', () => {
@@ -119,9 +119,11 @@ describe('events in words', () => {
     const blocked = event('failover.blocked', 3, { reason: 'dataTooOld' });
     const lost = event('write.lost', -1, { shard: 1, writes: 3, reason: 'asyncReplication' });
 
-    expect(say(denied)).toMatch(/^A does not vote for B\/1: it voted for a replica of this master/);
-    expect(say(blocked)).toContain('cluster-replica-validity-factor');
-    expect(say(lost)).toMatch(
+    expect(sentenceOf(denied)).toMatch(
+      /^A does not vote for B\/1: it voted for a replica of this master/,
+    );
+    expect(sentenceOf(blocked)).toContain('cluster-replica-validity-factor');
+    expect(sentenceOf(lost)).toMatch(
       /^3 acknowledged writes to shard B are lost: the master stopped or was replaced/,
     );
   });
@@ -129,30 +131,30 @@ describe('events in words', () => {
   test('a clock fault shows its amount and direction', () => {
     const back = event('fault.clockJump', NODES.B, { byUs: -3_600_000_000 });
 
-    expect(say(event('fault.diskSlow', NODES.B, { addedUs: 250_000 }))).toBe(
+    expect(sentenceOf(event('fault.diskSlow', NODES.B, { addedUs: 250_000 }))).toBe(
       'the disk of B becomes slow (+0.250 s for each fsync)',
     );
-    expect(say(back)).toBe('the clock of B jumps by −1 h 0 min');
+    expect(sentenceOf(back)).toBe('the clock of B jumps by −1 h 0 min');
     expect(faultLabel(back, nameOf, translatorFor('en'))).toBe('clock B');
   });
 
   test('name every side of a cut', () => {
     const cut = event('fault.cut', -1, { fault: 1, from: '0,1', to: '2', ways: 'both' });
 
-    expect(say(cut)).toBe('the network is partitioned between A, A/1 and B');
+    expect(sentenceOf(cut)).toBe('the network is partitioned between A, A/1 and B');
     expect(faultLabel(cut, nameOf, translatorFor('en'))).toBe('isolate B');
   });
 
   test('distinguish slots taken from another node from slots first learned', () => {
-    expect(say(event('slots.taken', 0, { from: 2, to: 3, slots: 9 }))).toContain('from B');
-    expect(say(event('slots.taken', 0, { from: -1, to: 3, slots: 9 }))).toBe(
+    expect(sentenceOf(event('slots.taken', 0, { from: 2, to: 3, slots: 9 }))).toContain('from B');
+    expect(sentenceOf(event('slots.taken', 0, { from: -1, to: 3, slots: 9 }))).toBe(
       'A learns that B/1 owns 9 slots',
     );
   });
 
   test.each(['en', 'zh-CN'])('leave no placeholder or key unfilled in %s', (language) => {
     for (const one of recordedFailover()) {
-      expect(say(one, language)).not.toMatch(/\{\{|timeline\./);
+      expect(sentenceOf(one, language)).not.toMatch(/\{\{|timeline\./);
     }
   });
 });

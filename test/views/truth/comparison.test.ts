@@ -9,7 +9,7 @@ import type { RecordedFile } from '../../../tools/fidelity/Recorded.ts';
 import type { ComparedExperiment } from '../../../src/protocol/Comparison.ts';
 import { dotRows, withOnly } from '../../../src/views/truth/comparison.ts';
 import { english } from '../../../src/views/truth/english.ts';
-import { sayValue } from '../../../src/views/truth/truthWords.ts';
+import { formatMetricValue } from '../../../src/views/truth/truthWords.ts';
 
 const RECORDED = new URL('../../fidelity/recorded/', import.meta.url);
 const read = (url: URL): unknown => JSON.parse(readFileSync(url, 'utf8'));
@@ -87,7 +87,7 @@ test('each scenario, setting and figure has its words, and no words are left ove
 test('times have their unit, counts have none', () => {
   const names = ['reconf_sent', 'acked_behind_ms_med', 'fail_sent', 'acked_after_cut', 'MOVED'];
 
-  expect(names.map((name) => sayValue(name, -1.234))).toEqual([
+  expect(names.map((name) => formatMetricValue(name, -1.234))).toEqual([
     '−1.23 ms',
     '−1.23 ms',
     '−1.23',

@@ -3,7 +3,7 @@
  * this project's recordings or from a public report.
  */
 
-export interface CrowdShape {
+export interface LargeShape {
   /** `idle`: no fault. `kill`: one master is killed. `mass`: many masters are killed at once. */
   readonly kind: 'idle' | 'kill' | 'mass';
   readonly nodes: number;
@@ -22,7 +22,7 @@ export interface CrowdShape {
 /** Metrics by name, with null for an event that did not happen. */
 export type LargeClusterMetrics = Readonly<Record<string, number | null>>;
 
-export interface CrowdRecord extends CrowdShape {
+export interface LargeRecord extends LargeShape {
   /** The author of the observation, and where it is published. */
   readonly source: string;
   readonly runs: readonly LargeClusterMetrics[];

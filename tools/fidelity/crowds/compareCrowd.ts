@@ -6,9 +6,9 @@ import { phaseStats } from '../stats.ts';
 import {
   LARGE_CLUSTER_METRICS,
   type LargeClusterMetrics,
-  type CrowdRecord,
+  type LargeRecord,
 } from './CrowdRecord.ts';
-import { runCrowdTrial } from './crowdTrials.ts';
+import { runLargeTrial } from './crowdTrials.ts';
 
 const RUNS_MAX = 40;
 /**
@@ -18,19 +18,19 @@ const RUNS_MAX = 40;
 const PAIRS = 500_000;
 
 /** @param runs defaults to as many as fit in a few seconds */
-export function simulateCrowd(
-  record: CrowdRecord,
+export function simulateLargeCluster(
+  record: LargeRecord,
   runs = runsFor(record),
 ): readonly LargeClusterMetrics[] {
-  return Array.from({ length: runs }, (_, at) => runCrowdTrial(record, at + 1));
+  return Array.from({ length: runs }, (_, at) => runLargeTrial(record, at + 1));
 }
 
-function runsFor({ nodes }: CrowdRecord): number {
+function runsFor({ nodes }: LargeRecord): number {
   return Math.min(RUNS_MAX, Math.ceil(PAIRS / nodes ** 2));
 }
 
-export function crowdLines(
-  record: CrowdRecord,
+export function largeClusterLines(
+  record: LargeRecord,
   simulated: readonly LargeClusterMetrics[],
 ): readonly string[] {
   const { kind, nodes, masters, nodeTimeoutMs, killed, source, says, runs } = record;

@@ -5,7 +5,7 @@
 import { busTraffic, giveInput, inspectNode, type World } from '../../../src/engine/index.ts';
 import type { TraceKind } from '../../../src/protocol/Trace.ts';
 import { advance, startTrial, trialSetup, type Trial } from '../trialWorld.ts';
-import type { LargeClusterMetrics, CrowdShape } from './CrowdRecord.ts';
+import type { LargeClusterMetrics, LargeShape } from './CrowdRecord.ts';
 
 const WINDOW_S = 30;
 const TENTHS = 10;
@@ -16,7 +16,7 @@ const TENTHS = 10;
 const RETRY_TIMEOUTS = 4;
 const MASS_TIMEOUTS = 16;
 
-export function runCrowdTrial(shape: CrowdShape, seed: number): LargeClusterMetrics {
+export function runLargeTrial(shape: LargeShape, seed: number): LargeClusterMetrics {
   const { kind, nodes, masters, nodeTimeoutMs } = shape;
   const replicas = nodes / masters - 1;
   const setup = trialSetup({
@@ -61,7 +61,7 @@ function cpuSecondsOf(world: World): number {
   return [...times].reduce((sum, [, seconds]) => sum + Number(seconds), 0);
 }
 
-function kill(trial: Trial, { nodeTimeoutMs }: CrowdShape): LargeClusterMetrics {
+function kill(trial: Trial, { nodeTimeoutMs }: LargeShape): LargeClusterMetrics {
   const fromUs = killMasters(trial, 1);
   advance(trial.world, (nodeTimeoutMs * 2 + 3_000) * 1_000);
   const fails = msOf(trial, 'node.fail', fromUs);
@@ -69,7 +69,7 @@ function kill(trial: Trial, { nodeTimeoutMs }: CrowdShape): LargeClusterMetrics 
   return { failMs, spreadMs: failMs === null ? null : (fails.at(-1) ?? failMs) - failMs, wonMs };
 }
 
-function mass(trial: Trial, shape: CrowdShape): LargeClusterMetrics {
+function mass(trial: Trial, shape: LargeShape): LargeClusterMetrics {
   const { nodeTimeoutMs, killed = 1, withinMs = nodeTimeoutMs * MASS_TIMEOUTS } = shape;
   const { world, sink } = trial;
   const fromUs = killMasters(trial, killed);

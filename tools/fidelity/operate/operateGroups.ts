@@ -16,7 +16,7 @@ export function operateGroups(
 ): RecordedGroup[] {
   const groups = new Map<string, { options: ScenarioOptions; runs: RecordedRun[] }>();
   for (const run of runs) {
-    const options = { ...base, scenario, ...toldBy(file, run) };
+    const options = { ...base, scenario, ...optionsOf(file, run) };
     const sort = nameOfVariant(options, scenario);
     const name = sort === null ? fileName : `${fileName} ${sort}`;
     const group = groups.get(name) ?? { options, runs: [] };
@@ -31,7 +31,7 @@ export function operateGroups(
   });
 }
 
-function toldBy(file: RecordedFile, run: RecordedRun): Partial<ScenarioOptions> {
+function optionsOf(file: RecordedFile, run: RecordedRun): Partial<ScenarioOptions> {
   const mode = FAILOVER_MODES.find((one) => one === run.mode);
   const killed = KILLED.find((one) => one === run.what);
   const refresh = REFRESHES.find((one) => one === run.mode);

@@ -79,16 +79,16 @@ export function runOperateTrial(
 }
 
 /**
- * Returns the variants of an experiment to run. `told` holds the names of the options that the user
+ * Returns the variants of an experiment to run. `specified` holds the names of the options that the user
  * specified explicitly.
  */
 export function variantsOf(
   options: ScenarioOptions,
   scenario: OperateScenario,
-  told: ReadonlySet<string>,
+  specified: ReadonlySet<string>,
 ): ScenarioOptions[] {
   const { sorts } = EXPERIMENTS[scenario];
-  const isOpen = sorts.every((sort) => Object.keys(sort).every((name) => !told.has(name)));
+  const isOpen = sorts.every((sort) => Object.keys(sort).every((name) => !specified.has(name)));
   return isOpen ? sorts.map((sort) => ({ ...options, ...sort })) : [options];
 }
 

@@ -14,10 +14,14 @@ export function replicateGroups(
 ): RecordedGroup[] {
   const groups = new Map<string, RecordedGroup & { runs: RecordedRun[] }>();
   for (const run of runs) {
-    const told = { ...toldBy(run), ...toldByCrash(run, fileName) };
-    const sort = scenario.endsWith('-crash') ? wordsOf(told) : sortOf(run, scenario);
+    const recordedOptions = { ...optionsOf(run), ...crashOptionsOf(run, fileName) };
+    const sort = scenario.endsWith('-crash') ? wordsOf(recordedOptions) : sortOf(run, scenario);
     const name = `${fileName} ${sort.filter((one) => one !== undefined && one !== '').join(' ')}`;
-    const group = groups.get(name) ?? { name, options: { ...base, scenario, ...told }, runs: [] };
+    const group = groups.get(name) ?? {
+      name,
+      options: { ...base, scenario, ...recordedOptions },
+      runs: [],
+    };
     groups.set(name, group);
     group.runs.push({ ...run, phases: comparable(run, group.options) });
   }
@@ -29,11 +33,11 @@ function sortOf(run: RecordedRun, scenario: ReplicateScenario): (string | number
   return [run.cut, run.keys, mode, run.restartDelay, run.oneWayMs];
 }
 
-function wordsOf(told: Partial<ScenarioOptions>): string[] {
-  return Object.entries(told).map(([name, value]) => `${name}=${value}`);
+function wordsOf(recordedOptions: Partial<ScenarioOptions>): string[] {
+  return Object.entries(recordedOptions).map(([name, value]) => `${name}=${value}`);
 }
 
-function toldBy(run: RecordedRun): Partial<ScenarioOptions> {
+function optionsOf(run: RecordedRun): Partial<ScenarioOptions> {
   const sync = SYNCS.find((one) => one === run.mode);
   return {
     ...(run.cut === undefined ? {} : { cutMs: run.cut }),
@@ -61,7 +65,7 @@ const KEPT_WORDS: Readonly<Record<string, ScenarioOptions['kept']>> = {
   'aof no': 'no',
 };
 
-function toldByCrash(run: RecordedRun, fileName: string): Partial<ScenarioOptions> {
+function crashOptionsOf(run: RecordedRun, fileName: string): Partial<ScenarioOptions> {
   const kept = KEPT_WORDS[run.policy ?? ''];
   if (kept !== undefined) {
     const crash = run.emulatedPowerLoss === true ? 'machine' : 'process';

@@ -23,11 +23,11 @@ export function firstWriteMs(
   faultUs: number,
 ): number | null {
   const sentinels = world.processes.filter(isSentinel);
-  const news = sink.events.filter(({ facts: { event } }) => SENDS_ELSEWHERE.has(event));
+  const redirections = sink.events.filter(({ facts: { event } }) => SENDS_ELSEWHERE.has(event));
   const tryUs = PAUSE_US + (fault === 'stop' ? TIMEOUT_US : 0);
   for (let turn = 0, atUs = faultUs; atUs < world.nowUs; turn++, atUs += tryUs) {
     const asked = sentinels[turn % sentinels.length]?.index;
-    const isNew = news.some((event) => event.node === asked && event.atUs <= atUs);
+    const isNew = redirections.some((event) => event.node === asked && event.atUs <= atUs);
     if (isNew) return stampMs(atUs, faultUs);
   }
   return null;

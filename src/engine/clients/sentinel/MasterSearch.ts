@@ -29,7 +29,7 @@ export interface MasterSearch {
    * True if master discovery is backing off because no Sentinel reported a master; false if it is
    * because the reported master did not reply.
    */
-  isNameless: boolean;
+  hasNoReportedMaster: boolean;
   /** Start time of the latest master discovery. */
   beganUs: number;
   /**
@@ -55,9 +55,9 @@ export interface MasterSearch {
    * True if a Sentinel event arrived during master discovery. Discovery is then repeated as soon as
    * it finishes.
    */
-  isCalled: boolean;
+  hasPendingEvent: boolean;
   /** Endpoint of the Sentinel that reported the master, or -1 if there is none yet. */
-  toldBy: number;
+  reportedBy: number;
   replicas: readonly number[];
   /** The connection subscribed to Sentinel events, or -1 if there is none. */
   events: number;
@@ -94,7 +94,7 @@ export function createMasterSearch(place: number): MasterSearch {
     written: 0,
     sentinels: [],
     phase: 'none',
-    isNameless: false,
+    hasNoReportedMaster: false,
     beganUs: 0,
     step: 0,
     cursor: 0,
@@ -102,8 +102,8 @@ export function createMasterSearch(place: number): MasterSearch {
     tries: 0,
     rounds: 0,
     failures: 0,
-    isCalled: false,
-    toldBy: -1,
+    hasPendingEvent: false,
+    reportedBy: -1,
     replicas: [],
     events: -1,
     parked: [],

@@ -23,7 +23,7 @@ import { connectClient } from '../logins.ts';
 
 const SWITCH = '+switch-master';
 
-const SUBSCRIPTIONS: Readonly<Record<DiscoveryPolicy['hears'], Command | null>> = {
+const SUBSCRIPTIONS: Readonly<Record<DiscoveryPolicy['subscribesTo'], Command | null>> = {
   nothing: null,
   switch: asCommand(['SUBSCRIBE', SWITCH]),
   changes: asCommand([
@@ -42,12 +42,12 @@ const SUBSCRIPTIONS: Readonly<Record<DiscoveryPolicy['hears'], Command | null>> 
  */
 export function listen(world: World, search: MasterSearch): void {
   const { clients } = world;
-  const subscription = SUBSCRIPTIONS[discoveryPolicyOf(world).hears];
+  const subscription = SUBSCRIPTIONS[discoveryPolicyOf(world).subscribesTo];
   const known = clients.conns[search.events];
-  if (subscription === null || known?.endpoint === search.toldBy) return;
+  if (subscription === null || known?.endpoint === search.reportedBy) return;
   stopListening(world, search);
-  const { place, toldBy } = search;
-  const conn = connectClient(world, ConnUse.masterEvents, place, toldBy);
+  const { place, reportedBy } = search;
+  const conn = connectClient(world, ConnUse.masterEvents, place, reportedBy);
   search.events = conn.index;
   queueOn(conn, subscription, NO_TAG);
 }

@@ -54,10 +54,10 @@ function replicaFor(world: World, op: number): number {
 function onFound(world: World, search: MasterSearch, master: number): void {
   leavePreviousMasters(world, search, master);
   listen(world, search);
-  const { isCalled } = search;
-  if (!isCalled || !discoveryPolicyOf(world).holds)
+  const { hasPendingEvent } = search;
+  if (!hasPendingEvent || !discoveryPolicyOf(world).holds)
     for (const op of takeParked(search)) resume(world, op, master);
-  if (isCalled) searchMaster(world, search);
+  if (hasPendingEvent) searchMaster(world, search);
 }
 
 function resume(world: World, op: number, master: number): void {
@@ -94,7 +94,7 @@ function takeParked(search: MasterSearch): readonly number[] {
 function leavePreviousMasters(world: World, search: MasterSearch, master: number): void {
   const { clients } = world;
   const { load, conns } = clients;
-  const isAll = discoveryPolicyOf(world).hears !== 'nothing';
+  const isAll = discoveryPolicyOf(world).subscribesTo !== 'nothing';
   search.ofClient.forEach((endpoint, client) => {
     const conn = conns[load.conns[client]?.[endpoint] ?? -1];
     if (endpoint === master || conn === undefined) return;
@@ -129,7 +129,7 @@ export function stopDiscovery(world: World): readonly number[] {
     dropSearch(world, search);
     stopListening(world, search);
     search.ofClient = [];
-    search.toldBy = -1;
+    search.reportedBy = -1;
     return takeParked(search);
   });
 }
@@ -137,7 +137,7 @@ export function stopDiscovery(world: World): readonly number[] {
 endSearchesWith({ found: onFound, failed: onFailed });
 onEveryTick((world) => {
   const { searches, asksSentinels, load } = world.clients;
-  if (!asksSentinels || !load.isStarted || discoveryPolicyOf(world).hears !== 'switch')
+  if (!asksSentinels || !load.isStarted || discoveryPolicyOf(world).subscribesTo !== 'switch')
     return false;
   for (const search of searches) {
     const isDeaf = search.events < 0 && world.nowUs - search.beganUs >= RESUBSCRIBE_US;

@@ -59,9 +59,10 @@ export function searchMaster(world: World, search: MasterSearch): void {
  * unnecessary and may make a pending reply stale.
  */
 export function searchAgain(world: World, search: MasterSearch): void {
-  const isPatient = search.isNameless && discoveryPolicyOf(world).hears === 'changes';
-  if (search.phase === 'asking' || (search.phase === 'resting' && isPatient))
-    search.isCalled = true;
+  const waitsForEvent =
+    search.hasNoReportedMaster && discoveryPolicyOf(world).subscribesTo === 'changes';
+  if (search.phase === 'asking' || (search.phase === 'resting' && waitsForEvent))
+    search.hasPendingEvent = true;
   else begin(world, search);
 }
 
@@ -95,7 +96,7 @@ function askedBy(
 
 function begin(world: World, search: MasterSearch): void {
   dropSearch(world, search);
-  search.isCalled = false;
+  search.hasPendingEvent = false;
   search.beganUs = world.nowUs;
   search.tries = 0;
   if (discoveryPolicyOf(world).order !== 'next') search.cursor = 0;
@@ -128,7 +129,7 @@ function endRound(world: World, search: MasterSearch): void {
   search.cursor = 0;
   if (++search.rounds >= rounds.tries) return fail(world, search);
   pauseSearch(world, search, rounds.pause, search.rounds, FROM_START);
-  search.isNameless = true;
+  search.hasNoReportedMaster = true;
 }
 
 function fail(world: World, search: MasterSearch): void {
@@ -149,16 +150,16 @@ function pauseSearch(
   const draw = (below: number): number => nextBelow(world.random, load.stream, below);
   const at = world.nowUs + pauseUs(pause, failures, draw);
   search.phase = 'resting';
-  search.isNameless = false;
+  search.hasNoReportedMaster = false;
   const slot = timerSlot(TimerKind.search, next);
   world.wheel.push(at, EventKind.clientTimer, process, slot, search.step);
 }
 
 /** Asks a Sentinel for the healthy replicas, without searching for the master. */
 export function askReplicas(world: World, search: MasterSearch): void {
-  if (search.phase !== 'none' || search.toldBy < 0) return;
+  if (search.phase !== 'none' || search.reportedBy < 0) return;
   const owner = backgroundOwnerOf(search);
-  const conn = connectClient(world, ConnUse.masterQuestion, owner, search.toldBy);
+  const conn = connectClient(world, ConnUse.masterQuestion, owner, search.reportedBy);
   queueOn(conn, replicasQuestion(search.name), REPLICAS);
 }
 
@@ -204,14 +205,14 @@ function onNoAnswer(world: World, conn: Connection): void {
 
 /** Verifies that the reported node is a master. */
 function verifyMaster(world: World, search: MasterSearch, sentinel: number, master: number): void {
-  const { proof, order } = discoveryPolicyOf(world);
+  const { roleCheck, order } = discoveryPolicyOf(world);
   dropSearch(world, search);
-  search.toldBy = sentinel;
+  search.reportedBy = sentinel;
   if (order === 'good' || order === 'all') putFirst(search.sentinels, sentinel);
-  if (proof === 'none') return end(world, search, master);
+  if (roleCheck === 'none') return end(world, search, master);
   search.phase = 'proving';
   const conn = connectClient(world, ConnUse.masterProof, search.step, master);
-  queueOn(conn, asCommand([proof]), NO_TAG);
+  queueOn(conn, asCommand([roleCheck]), NO_TAG);
 }
 
 function putFirst(sentinels: number[], sentinel: number): void {
@@ -220,22 +221,22 @@ function putFirst(sentinels: number[], sentinel: number): void {
   sentinels[0] = sentinel;
 }
 
-function onProof(world: World, conn: Connection, reply: Reply): void {
+function onRoleCheckReply(world: World, conn: Connection, reply: Reply): void {
   const search = askedBy(world, conn);
-  if (search !== undefined && (discoveryPolicyOf(world).proof === 'HELLO' || isMaster(reply)))
+  if (search !== undefined && (discoveryPolicyOf(world).roleCheck === 'HELLO' || isMaster(reply)))
     return end(world, search, conn.endpoint);
   releaseConnection(world, world.clients, conn);
-  onUnproven(world, conn);
+  onRoleCheckFailed(world, conn);
 }
 
-function onUnproven(world: World, conn: Connection): void {
+function onRoleCheckFailed(world: World, conn: Connection): void {
   const search = askedBy(world, conn);
   if (search === undefined) return;
-  const { unproven } = discoveryPolicyOf(world);
-  if (++search.failures >= unproven.tries) return fail(world, search);
+  const { roleCheckRetry } = discoveryPolicyOf(world);
+  if (++search.failures >= roleCheckRetry.tries) return fail(world, search);
   // Add 1 to the failure count, because the loss of the connection to the previous master counts as
   // the first failure.
-  pauseSearch(world, search, unproven.pause, search.failures + 1, FROM_START);
+  pauseSearch(world, search, roleCheckRetry.pause, search.failures + 1, FROM_START);
 }
 
 function end(world: World, search: MasterSearch, master: number): void {
@@ -262,8 +263,8 @@ serveConnections(ConnUse.masterQuestion, {
   },
 });
 serveConnections(ConnUse.masterProof, {
-  onReply: (world, conn, _tag, reply) => onProof(world, conn, reply),
-  onDown: onUnproven,
+  onReply: (world, conn, _tag, reply) => onRoleCheckReply(world, conn, reply),
+  onDown: onRoleCheckFailed,
   timeoutUs: clientTimeoutUs,
 });
 searchMastersWith((world, client) => {

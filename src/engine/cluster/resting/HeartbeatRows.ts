@@ -124,7 +124,7 @@ export class HeartbeatRows {
   words = new Int32Array(0);
   times = new Float64Array(0);
   ages = new Uint8Array(0);
-  voices: (HeartbeatTemplate | null)[] = [];
+  templates: (HeartbeatTemplate | null)[] = [];
   /** Number of heartbeats in the table. */
   count = 0;
   /**
@@ -133,20 +133,20 @@ export class HeartbeatRows {
    */
   private free = NONE;
 
-  take(voice: HeartbeatTemplate): number {
+  take(template: HeartbeatTemplate): number {
     if (this.free === NONE) this.grow();
     const beat = this.free;
     this.free = this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] as number;
-    this.voices[beat] = voice;
+    this.templates[beat] = template;
     this.count++;
     return beat;
   }
 
-  giveBack(beat: number): void {
+  release(beat: number): void {
     this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage] = HeartbeatStage.free;
     this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] = this.free;
     this.free = beat;
-    if (--this.count === 0 && this.voices.length > KEPT_MAX)
+    if (--this.count === 0 && this.templates.length > KEPT_MAX)
       Object.assign(this, new HeartbeatRows());
   }
 
@@ -163,21 +163,21 @@ export class HeartbeatRows {
     twin.words = this.words.slice();
     twin.times = this.times.slice();
     twin.ages = this.ages.slice();
-    twin.voices = this.voices.slice();
+    twin.templates = this.templates.slice();
     twin.count = this.count;
     twin.free = this.free;
     return twin;
   }
 
   private grow(): void {
-    const before = this.voices.length;
+    const before = this.templates.length;
     const rows = Math.max(FEW, before + (before >> 1));
     const { words, times, ages } = this;
     (this.words = new Int32Array(rows * HEARTBEAT_FIELDS)).set(words);
     (this.times = new Float64Array(rows * HEARTBEAT_TIMES)).set(times);
     (this.ages = new Uint8Array(rows * AGES)).set(ages);
     for (let beat = before; beat < rows; beat++) {
-      this.voices.push(null);
+      this.templates.push(null);
       this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] =
         beat + 1 < rows ? beat + 1 : NONE;
     }

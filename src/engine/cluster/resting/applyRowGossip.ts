@@ -50,16 +50,16 @@ export function applyRowGossip(
   beat: number,
 ): void {
   const { bus } = world;
-  const { words, voices } = world.resting.beats;
+  const { words, templates } = world.resting.beats;
   const knowsAll = cluster.known.length === bus.identities.length;
   const isPlain = words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1;
   if (!isPlain) endQuiet(server);
-  if (knowsAll && cluster.elsewhere === 0) {
+  if (knowsAll && cluster.movedNodes === 0) {
     const latest = latestSecond(bus, serverWallUs(world, server));
     if (isPlain && !holdsReports(cluster)) return applyAges(world, server.process, beat, latest);
     if (keepsLog(cluster)) return applyWithReports(world, server, cluster, beat, latest);
   }
-  section.sender = (voices[beat] as HeartbeatTemplate).sender;
+  section.sender = (templates[beat] as HeartbeatTemplate).sender;
   expandGossip(world, beat, section, !knowsAll);
   processGossipSection(world, server, section);
 }
@@ -76,13 +76,13 @@ function applyWithReports(
   latest: number,
 ): void {
   const { gossipSec, stride } = world.bus;
-  const { words, ages, voices } = world.resting.beats;
-  const { sample, wanted, sender } = voices[beat] as HeartbeatTemplate;
+  const { words, ages, templates } = world.resting.beats;
+  const { sample, wanted, sender } = templates[beat] as HeartbeatTemplate;
   const isPlain = words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1;
   const mayReport = !isPlain || cluster.reportLog?.mayHoldOf(sender) === true;
-  const isHeeded = mayReport && isReporter(world, server, sender);
-  const isFlagged = isHeeded && sortNodes(world, beat);
-  const counts = withdrawReports(world, server, cluster, isHeeded ? sender : NONE);
+  const isValidReporter = mayReport && isReporter(world, server, sender);
+  const isFlagged = isValidReporter && sortNodes(world, beat);
+  const counts = withdrawReports(world, server, cluster, isValidReporter ? sender : NONE);
   const base = Math.imul(server.process, stride);
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
   const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
@@ -90,9 +90,9 @@ function applyWithReports(
   const ofSender = gossipSec[base + sender] as number;
   // After a partition heals, this node may hold failure reports about all other nodes. Gossiped
   // pong times of reported nodes are ignored, so in that case skip ahead to this node's own entry.
-  const isAllDoubted = cluster.reportLog?.subjects === cluster.known.length - 1;
+  const areAllSuspected = cluster.reportLog?.subjects === cluster.known.length - 1;
   let k = 0;
-  if (isAllDoubted) while (k < wanted && sample[(first + k) | 0] !== cluster.myself) k++;
+  if (areAllSuspected) while (k < wanted && sample[(first + k) | 0] !== cluster.myself) k++;
   for (; k < wanted; k = (k + 1) | 0) {
     const column = sample[(first + k) | 0] as number;
     const age = ages[(at + k) | 0] as number;
@@ -114,8 +114,8 @@ function applyWithReports(
  * @returns whether any node is flagged FAIL
  */
 function sortNodes(world: World, beat: number): boolean {
-  const { words, ages, voices } = world.resting.beats;
-  const { sample, wanted } = voices[beat] as HeartbeatTemplate;
+  const { words, ages, templates } = world.resting.beats;
+  const { sample, wanted } = templates[beat] as HeartbeatTemplate;
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
   const at = beat * AGES;
   const sets = emptySets(world);
@@ -142,8 +142,8 @@ function sortNodes(world: World, beat: number): boolean {
  */
 export function applyAges(world: World, row: number, beat: number, latest: number): void {
   const { gossipSec, stride } = world.bus;
-  const { words, ages, voices } = world.resting.beats;
-  const { sample, wanted, sender } = voices[beat] as HeartbeatTemplate;
+  const { words, ages, templates } = world.resting.beats;
+  const { sample, wanted, sender } = templates[beat] as HeartbeatTemplate;
   const base = Math.imul(row, stride);
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
   const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;

@@ -43,7 +43,7 @@ export function releaseOutLink(world: World, server: ServerState, column: number
   if (!carriesHeartbeat(link) || beats.stageOf(beat) !== HeartbeatStage.lost)
     return outSocket(world, server, column);
   if (beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.link] === Link.alone)
-    beats.giveBack(beat);
+    beats.release(beat);
   else {
     // The link is closed while its PING is being dropped. The kernel keeps retransmitting the PING,
     // and the peer does not notice the close.
@@ -57,7 +57,7 @@ export function releaseOutLink(world: World, server: ServerState, column: number
 /** Like `releaseOutLink`, for the node's inbound link to us. */
 export function releaseInLink(world: World, server: ServerState, column: number): number {
   const link = world.bus.inLink[cellOf(world.bus, server.process, column)] as number;
-  if (carriesHeartbeat(link)) world.resting.beats.giveBack(heartbeatOfLink(link));
+  if (carriesHeartbeat(link)) world.resting.beats.release(heartbeatOfLink(link));
   return carriesHeartbeat(link) || link === Link.gone ? NONE : inSocket(world, server, column);
 }
 
@@ -89,7 +89,7 @@ export function releaseAllLinks(world: World, server: ServerState, isSilent: boo
       ready >= SOCKETLESS_MESSAGE &&
       world.resting.beats.stageOf(ready - SOCKETLESS_MESSAGE) === HeartbeatStage.woken
     )
-      world.resting.beats.giveBack(ready - SOCKETLESS_MESSAGE);
+      world.resting.beats.release(ready - SOCKETLESS_MESSAGE);
 }
 
 /**

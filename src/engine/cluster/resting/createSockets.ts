@@ -140,8 +140,8 @@ export function createSocketsForHeartbeat(world: World, beat: number): number {
 }
 
 function messageOf(world: World, beat: number): Heartbeat {
-  const { words, times, voices } = world.resting.beats;
-  const { sender, heading, stateOk, bytes, messageFlags, wanted } = voices[
+  const { words, times, templates } = world.resting.beats;
+  const { sender, heading, stateOk, bytes, messageFlags, wanted } = templates[
     beat
   ] as HeartbeatTemplate;
   const message = {
@@ -185,7 +185,7 @@ function putInOutbox(world: World, beat: number, socket: number, messages: Heart
   );
   outbox[outbox.indexOf(beat)] = { socket, messages };
   words[row + SocketField.bits] = (words[row + SocketField.bits] as number) | SocketBit.owed;
-  world.resting.beats.giveBack(beat);
+  world.resting.beats.release(beat);
 }
 
 function putOnWire(world: World, beat: number, socket: number, write: Heartbeat): void {
@@ -218,5 +218,5 @@ function stallAgain(world: World, beat: number, socket: number, segment: number)
   resumeStall(world, socket, segment, sinceUs, time(HeartbeatTime.ackUs) - sinceUs);
   if (beats.stageOf(beat) === HeartbeatStage.abandoned)
     resumeFin(world, socket, time(HeartbeatTime.closedUs));
-  beats.giveBack(beat);
+  beats.release(beat);
 }

@@ -29,8 +29,8 @@ export function expandGossip(
   withRoles: boolean,
 ): void {
   const { flags, stride } = world.bus;
-  const { words, ages, voices } = world.resting.beats;
-  const { sample, wanted, sender } = voices[beat] as HeartbeatTemplate;
+  const { words, ages, templates } = world.resting.beats;
+  const { sample, wanted, sender } = templates[beat] as HeartbeatTemplate;
   const base = processOf(world, sender) * stride;
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
   const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
@@ -57,9 +57,9 @@ const ROLE_FLAGS = WIRE_FLAGS & ~(NodeFlag.pfail | NodeFlag.fail | NodeFlag.noad
  * The node-table index of the first node that a stored heartbeat flags as FAIL, or `NONE` if there
  * is none. Used for display.
  */
-export function firstFailedIn({ words, ages, voices }: HeartbeatRows, beat: number): number {
+export function firstFailedIn({ words, ages, templates }: HeartbeatRows, beat: number): number {
   if (words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1) return NONE;
-  const { sample, wanted } = voices[beat] as HeartbeatTemplate;
+  const { sample, wanted } = templates[beat] as HeartbeatTemplate;
   const at = ages.subarray(beat * AGES, beat * AGES + wanted).indexOf(Age.failed);
   return at < 0
     ? NONE

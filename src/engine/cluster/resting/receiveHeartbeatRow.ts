@@ -95,7 +95,7 @@ function arriveAsSegment(world: World, beat: number): void {
   const socket = beats.words[row + HeartbeatField.socket] as number;
   const generation = beats.words[row + HeartbeatField.generation] as number;
   const segment = beats.words[row + HeartbeatField.segment] as number;
-  beats.giveBack(beat);
+  beats.release(beat);
   onHeartbeatArrive(world, socket, generation, segment);
 }
 
@@ -106,12 +106,12 @@ function arriveAsSegment(world: World, beat: number): void {
 export function onHeartbeatRowReady(world: World, server: ServerState, beat: number): void {
   const { beats } = world.resting;
   if (beats.stageOf(beat) === HeartbeatStage.waiting) {
-    if (receiveHeartbeatRow(world, server, clusterOf(server), beat)) return beats.giveBack(beat);
+    if (receiveHeartbeatRow(world, server, clusterOf(server), beat)) return beats.release(beat);
     createSocketsForHeartbeat(world, beat);
   }
   const socket = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.socket] as number;
   const generation = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.generation] as number;
-  beats.giveBack(beat);
+  beats.release(beat);
   if (generationOf(world.net, socket) === generation) handleIfOurs(world, server, socket ^ 1);
 }
 
@@ -129,10 +129,13 @@ function receiveHeartbeatRow(
 ): boolean {
   const { bus } = world;
   const { beats } = world.resting;
-  const voice = beats.voices[beat] as HeartbeatTemplate;
-  const cell = cellOf(bus, server.process, voice.sender);
-  const isOld = isKnownHeader(world, cluster, voice, cell);
-  if (!isOrdinary(world, server, cluster) || !(isOld || isAtRecordedAddress(world, server, voice)))
+  const template = beats.templates[beat] as HeartbeatTemplate;
+  const cell = cellOf(bus, server.process, template.sender);
+  const isOld = isKnownHeader(world, cluster, template, cell);
+  if (
+    !isOrdinary(world, server, cluster) ||
+    !(isOld || isAtRecordedAddress(world, server, template))
+  )
     return false;
   const type = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] as number;
   const isPing = type === MessageType.ping;
@@ -140,7 +143,7 @@ function receiveHeartbeatRow(
   // path is abandoned later, the general path harmlessly applies the same update again.
   if (!isOld) {
     endQuiet(server);
-    learnEpochs(server, bus, cell, voice);
+    learnEpochs(server, bus, cell, template);
   }
   world.cause = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] as number;
   const pong = isPing ? writeHeartbeatRow(world, server, cluster) : beat;
@@ -157,11 +160,11 @@ function receiveHeartbeatRow(
     bus.outLink[linkCellOf(world, beat)] = beats.words[
       beat * HEARTBEAT_FIELDS + HeartbeatField.link
     ] as number;
-    onPong(world, server, voice.sender);
+    onPong(world, server, template.sender);
   }
   if (!isOld) {
-    learnOfSender(world, server, voice);
-    noteKnownHeader(world, server, voice);
+    learnOfSender(world, server, template);
+    noteKnownHeader(world, server, template);
   }
   applyRowGossip(world, server, cluster, beat);
   return true;
@@ -178,7 +181,13 @@ function isOrdinary({ bus }: World, server: ServerState, cluster: ClusterState):
 }
 
 /** Whether a heartbeat's sender still has the address that this node has on record for it. */
-function isAtRecordedAddress(world: World, server: ServerState, voice: HeartbeatTemplate): boolean {
-  const process = world.processes[world.bus.identities[voice.sender]?.process ?? NONE] as Process;
-  return isAt(world, server, voice, world.hosts[process.host]?.ip ?? '');
+function isAtRecordedAddress(
+  world: World,
+  server: ServerState,
+  template: HeartbeatTemplate,
+): boolean {
+  const process = world.processes[
+    world.bus.identities[template.sender]?.process ?? NONE
+  ] as Process;
+  return isAt(world, server, template, world.hosts[process.host]?.ip ?? '');
 }

@@ -49,12 +49,12 @@ export function receiveOnQuietNode(
   const { beats } = world.resting;
   const cluster = clusterOf(server);
   const profile = machineProfile(server.machine);
-  const voice = beats.voices[beat] as HeartbeatTemplate;
-  const cell = cellOf(bus, server.process, voice.sender);
+  const template = beats.templates[beat] as HeartbeatTemplate;
+  const cell = cellOf(bus, server.process, template.sender);
   const row = beat * HEARTBEAT_FIELDS;
-  if (bus.near[cell * NEAR + Near.heard] !== headerNote(cluster, voice)) return false;
+  if (bus.near[cell * NEAR + Near.knownHeader] !== headerNote(cluster, template)) return false;
   if (beats.words[row + HeartbeatField.isPlain] !== 1 || profile.wakeJitterUs > 0) return false;
-  if (cluster.elsewhere > 0) return false;
+  if (cluster.movedNodes > 0) return false;
   const type = beats.words[row + HeartbeatField.type] as number;
   const isPing = type === MessageType.ping;
   world.cause = beats.words[row + HeartbeatField.cause] as number;
@@ -64,23 +64,23 @@ export function receiveOnQuietNode(
   server.cpuUs = profile.wakeUs + profile.readUs + profile.busPacketUs;
   countMessage(bus, server.process, type, Traffic.received);
   const clockUs = world.startWallUs + (world.hosts[process.host] as Host).wallOffsetUs + nowUs;
-  const heardMs = Math.floor((clockUs + Math.ceil(server.cpuUs)) / 1000);
+  const lastSeenMs = Math.floor((clockUs + Math.ceil(server.cpuUs)) / 1000);
   notePacketReceived(
     bus,
     cell,
-    heardMs,
+    lastSeenMs,
     beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.offset] as number,
   );
   if (isPing) pongSocketless(world, server, beat, pong);
   else {
     bus.outLink[cell] = beats.words[row + HeartbeatField.link] as number;
-    notePong(bus, cell, heardMs);
+    notePong(bus, cell, lastSeenMs);
   }
   applyAges(world, server.process, beat, latestSecond(bus, clockUs + Math.ceil(server.cpuUs)));
   if (isPing) server.cpuUs += profile.writeUs;
   const endUs = nowUs + Math.ceil(server.cpuUs);
   if (isPing) transmitHeartbeatRow(world, server.process, pong, endUs);
-  beats.giveBack(beat);
+  beats.release(beat);
   server.stats.cpuUs += server.cpuUs;
   server.sleptUs = endUs;
   process.busyUntilUs = endUs > nowUs ? endUs : nowUs + 1;

@@ -42,7 +42,7 @@ export function onIdleCheck(
   if (generationOf(net, socket) !== generation) return;
   // If either end of the link is closed, it will never reopen, so no further idle check is needed.
   if (!isOpen(net, socket) || !isOpen(net, socket ^ 1)) return;
-  if (!isIdle(world, socket) || !isTied(world, socket))
+  if (!isIdle(world, socket) || !areEndsIdentified(world, socket))
     return scheduleIdleCheck(world, socket, Math.min(2 * waitedUs, WAIT_US_MAX));
   releaseSockets(world, socket);
 }
@@ -59,16 +59,18 @@ function isIdle({ net, nowUs }: World, socket: number): boolean {
       return false;
     if (net.stalls.size > 0 && net.stalls.has(end)) return false;
   }
-  const heardUs = times[(socket + 1) * SOCKET_TIMES + Time.lastReceivedUs] as number;
+  const lastReceivedUs = times[(socket + 1) * SOCKET_TIMES + Time.lastReceivedUs] as number;
   const isAcknowledged = (times[socket * SOCKET_TIMES + Time.ackDueUs] as number) <= nowUs;
-  return isAcknowledged && (!isUnanswered(net, socket + 1) || nowUs - heardUs >= DELAYED_ACK_US);
+  return (
+    isAcknowledged && (!isUnanswered(net, socket + 1) || nowUs - lastReceivedUs >= DELAYED_ACK_US)
+  );
 }
 
 /**
  * Whether both ends of a bus link have identified the node at the other end and have no buffered
  * messages.
  */
-function isTied(world: World, socket: number): boolean {
+function areEndsIdentified(world: World, socket: number): boolean {
   const { bus, net, servers } = world;
   for (let end = socket; end <= socket + 1; end++) {
     const process = net.words[end * SOCKET_FIELDS + SocketField.process] as number;

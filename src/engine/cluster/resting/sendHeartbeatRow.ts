@@ -102,7 +102,7 @@ function receiverOf({ resting }: World, beat: number): number {
 /** Transmits a stored heartbeat, with the same timing as the network's `send`. */
 export function transmitHeartbeatRow(world: World, from: number, beat: number, atUs: number): void {
   const { processes } = world;
-  const { words, times, voices } = world.resting.beats;
+  const { words, times, templates } = world.resting.beats;
   const row = beat * HEARTBEAT_FIELDS;
   const at = beat * HEARTBEAT_TIMES;
   const to = receiverOf(world, beat);
@@ -119,7 +119,7 @@ export function transmitHeartbeatRow(world: World, from: number, beat: number, a
       words[row + HeartbeatField.link] = Link.resting;
   }
   const arrivalUs =
-    atUs + sampleDelayUs(world, here, there, (voices[beat] as HeartbeatTemplate).bytes);
+    atUs + sampleDelayUs(world, here, there, (templates[beat] as HeartbeatTemplate).bytes);
   words[row + HeartbeatField.stage] = HeartbeatStage.flying;
   times[at + HeartbeatTime.sentUs] = atUs;
   times[at + HeartbeatTime.arrivalUs] = arrivalUs;

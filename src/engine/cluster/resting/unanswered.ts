@@ -87,7 +87,7 @@ export function onNetChanged(world: World): void {
   const { beats } = world.resting;
   world.resting.isChangePending = false;
   for (const server of world.servers) if (server?.cluster) reviewDials(world, server);
-  for (let beat = 0; beat < beats.voices.length; beat++) {
+  for (let beat = 0; beat < beats.templates.length; beat++) {
     const dueUs = passesUs(world, beat);
     if (dueUs < Infinity) world.wheel.push(dueUs, EventKind.beatRetry, beat);
   }

@@ -39,10 +39,14 @@ export function writeHeartbeatRow(
   cluster: ClusterState,
 ): number {
   const { beats } = world.resting;
-  const voice = templateOf(world, server, cluster);
-  if (voice === null) return NONE;
-  const first = firstOfSample(voice.sample, voice.wanted, peekUint32(world.random, server.random));
-  const beat = beats.take(voice);
+  const template = templateOf(world, server, cluster);
+  if (template === null) return NONE;
+  const first = firstOfSample(
+    template.sample,
+    template.wanted,
+    peekUint32(world.random, server.random),
+  );
+  const beat = beats.take(template);
   const { words } = beats;
   const row = beat * HEARTBEAT_FIELDS;
   const isPlain = areAllEligible(world, server, cluster);
@@ -55,10 +59,10 @@ export function writeHeartbeatRow(
   words[row + HeartbeatField.cause] = world.cause;
   beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.offset] = replicationOffset(server);
   const bits = isPlain
-    ? writeAges(world.bus, server.process, voice, first, second + 1, beats.ages, beat * AGES)
-    : writeEach(world, server, voice, beat);
+    ? writeAges(world.bus, server.process, template, first, second + 1, beats.ages, beat * AGES)
+    : writeEach(world, server, template, beat);
   if (bits >>> 0 > Age.most) {
-    beats.giveBack(beat);
+    beats.release(beat);
     return NONE;
   }
   nextUint32(world.random, server.random);
@@ -74,9 +78,9 @@ function templateOf(
   server: ServerState,
   cluster: ClusterState,
 ): HeartbeatTemplate | null {
-  const known = cluster.voice.shared;
+  const known = cluster.template.shared;
   if (known !== null && (server.idle & QUIET) !== 0) return known;
-  if (cluster.elsewhere > 0 || !takesSample(cluster) || cluster.manual.replica !== NONE)
+  if (cluster.movedNodes > 0 || !takesSample(cluster) || cluster.manual.replica !== NONE)
     return null;
   const isSettled = !cluster.todo.saveConfig && !cluster.todo.updateState;
   if (isSettled && known?.heading.currentEpoch === cluster.currentEpoch) return known;
@@ -85,7 +89,7 @@ function templateOf(
   const layout = freshDict(world, cluster);
   const { myself, extensionBytes } = cluster;
   const heading = headingOf(world, server);
-  return (cluster.voice.shared = {
+  return (cluster.template.shared = {
     sender: myself,
     heading,
     stateOk: cluster.state === 'ok',
@@ -157,26 +161,26 @@ function writeAges(
 function writeEach(
   world: World,
   server: ServerState,
-  voice: HeartbeatTemplate,
+  template: HeartbeatTemplate,
   beat: number,
 ): number {
   const { gossipSec, flags, stride } = world.bus;
   const { words, ages } = world.resting.beats;
-  const { sample, wanted } = voice;
+  const { sample, wanted } = template;
   const base = Math.imul(server.process, stride);
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
   const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
-  const untold = GOSSIP_SKIPPED | gossipExcludedFlags(server);
+  const excluded = GOSSIP_SKIPPED | gossipExcludedFlags(server);
   const at = beat * AGES;
   let bits = 0;
   for (let k = 0; k < wanted; k = (k + 1) | 0) {
     const cell = (base + (sample[(first + k) | 0] as number)) | 0;
     const its = flags[cell] as number;
     // Masks of all ones or all zeros avoid branches that would often be mispredicted.
-    const isUntold = (0 - (its & untold)) >> 31;
-    const hasNoAge = (0 - (its & (untold | NodeFlag.fail))) >> 31;
+    const isExcluded = (0 - (its & excluded)) >> 31;
+    const hasNoAge = (0 - (its & (excluded | NodeFlag.fail))) >> 31;
     const age = ageOf(second, gossipSec[cell] as number) & ~hasNoAge;
-    ages[(at + k) | 0] = age | (Age.failed & hasNoAge) | (Age.untold & isUntold);
+    ages[(at + k) | 0] = age | (Age.failed & hasNoAge) | (Age.untold & isExcluded);
     bits |= age;
   }
   return bits;

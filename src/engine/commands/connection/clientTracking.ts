@@ -50,16 +50,16 @@ const OFF_FIRST =
  */
 function conflictOf(
   { flags, prefixes }: TrackingOptions,
-  former: Tracker | undefined,
+  previous: Tracker | undefined,
 ): string | null {
   const [isBcast, isOptIn, isOptOut] = MODES.map((mode) => flags.has(mode));
   if (!isBcast && prefixes.length > 0) return 'PREFIX option requires BCAST mode to be enabled';
-  if (former !== undefined && (former.mode === 'bcast') !== isBcast)
+  if (previous !== undefined && (previous.mode === 'bcast') !== isBcast)
     return `You can't switch BCAST mode on/off ${OFF_FIRST}`;
   if (isBcast && (isOptIn || isOptOut)) return 'OPTIN and OPTOUT are not compatible with BCAST';
   if (isOptIn && isOptOut) return "You can't specify both OPTIN mode and OPTOUT mode";
   const isSwitched =
-    (isOptIn && former?.mode === 'optout') || (isOptOut && former?.mode === 'optin');
+    (isOptIn && previous?.mode === 'optout') || (isOptOut && previous?.mode === 'optin');
   return isSwitched ? `You can't switch OPTIN/OPTOUT mode ${OFF_FIRST}` : null;
 }
 
@@ -88,11 +88,11 @@ function collisionOf(
 }
 
 function turnOn({ server, client }: Call, asked: TrackingOptions): Reply {
-  const former = trackerOf(server, client);
-  const conflict = conflictOf(asked, former);
+  const previous = trackerOf(server, client);
+  const conflict = conflictOf(asked, previous);
   if (conflict !== null) return error(`ERR ${conflict}`);
   const { redirect, flags, prefixes } = asked;
-  const collision = collisionOf(prefixes, former?.prefixes ?? []);
+  const collision = collisionOf(prefixes, previous?.prefixes ?? []);
   if (collision?.isTaken === false) return collision.refusal;
   const mode = MODES.find((one) => flags.has(one)) ?? 'default';
   enableTracking(server, client, { redirect, mode, isNoLoop: flags.has('noloop'), prefixes });

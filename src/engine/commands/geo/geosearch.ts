@@ -46,7 +46,7 @@ function membersWithin(call: Call, zset: SortedSet, shape: Shape, most: number):
     // used in this comparison.
     if (before !== null && before[0] === range[0] && before[1] === range[1]) continue;
     const from = zset.countBelow(range[0], false);
-    const { members, scores } = zset.stretch(from, zset.countBelow(range[1], false) - from);
+    const { members, scores } = zset.range(from, zset.countBelow(range[1], false) - from);
     chargeElements(call.server, members.length);
     for (const [i, member] of members.entries()) {
       const score = scores[i] as number;

@@ -59,7 +59,7 @@ interface Found {
    * Whether loading the collection parsed an out-of-range number. In Redis that leaves `errno` set,
    * which makes SORT's later number conversions fail.
    */
-  readonly isSpoilt: boolean;
+  readonly isErrnoSet: boolean;
 }
 
 /**
@@ -68,15 +68,15 @@ interface Found {
  */
 function sortableAt(call: Call, key: string): Found | ErrorReply {
   const entry = lookupKeyRead(call, key);
-  if (entry === undefined) return { value: createList(call.server), isSpoilt: false };
+  if (entry === undefined) return { value: createList(call.server), isErrnoSet: false };
   const { value } = entry;
   if (!isSortable(value)) return Errors.wrongType;
   if (!(value instanceof SortedSet) || value.encoding === 'skiplist')
-    return { value, isSpoilt: false };
-  const { scores } = value.stretch(0, value.size);
+    return { value, isErrnoSet: false };
+  const { scores } = value.range(0, value.size);
   changeInPlace(call, key, selected(call).get(key) ?? entry, (zset: SortedSet) => zset.unpack());
   const unpacked = selected(call).get(key)?.value as SortedSet;
-  return { value: unpacked, isSpoilt: scores.some(isOutOfRange) };
+  return { value: unpacked, isErrnoSet: scores.some(isOutOfRange) };
 }
 
 /** The smallest normal double. */
@@ -92,8 +92,7 @@ function rangeOfElements(value: Sortable, isReversed: boolean, { start, end }: B
   if (value instanceof SetValue) return value.list().slice(start, end + 1);
   const count = Math.max(0, end - start + 1);
   const from = isReversed ? value.size - 1 - end : start;
-  const part =
-    value instanceof List ? value.slice(from, count) : value.stretch(from, count).members;
+  const part = value instanceof List ? value.slice(from, count) : value.range(from, count).members;
   return isReversed ? part.reverse() : part;
 }
 
@@ -107,13 +106,13 @@ interface Weighed {
 
 /**
  * Computes the sort key of each element. Returns null if a weight is not a number. Also returns
- * null if `isSpoilt` (Redis's `errno` is still set) and a weight is not stored as an integer.
+ * null if `isErrnoSet` (Redis's `errno` is still set) and a weight is not stored as an integer.
  */
 function weigh(
   call: Call,
   elements: readonly string[],
   options: SortOptions,
-  isSpoilt: boolean,
+  isErrnoSet: boolean,
 ): Weighed[] | null {
   const weightOf = options.by === null ? null : lookupBy(call, options.by);
   if (weightOf !== null) chargeElements(call.server, LOOKUP_COST * elements.length);
@@ -127,7 +126,7 @@ function weigh(
     }
     const score = weight === null ? 0 : parseSortScore(weight);
     const isRead = weight !== null && (weightOf === null || parseInteger64(weight) === null);
-    if (score === null || (isSpoilt && isRead)) isAllNumbers = false;
+    if (score === null || (isErrnoSet && isRead)) isAllNumbers = false;
     else weighed.push({ element, score, text: null });
   }
   return isAllNumbers ? weighed : null;
@@ -159,13 +158,13 @@ function compareWeighed({ isAlpha, store }: SortOptions): (a: Weighed, b: Weighe
 /** The sorted elements within the bounds, or null if a weight is not a number. */
 function sortedPart(
   call: Call,
-  { value, isSpoilt }: Found,
+  { value, isErrnoSet }: Found,
   options: SortOptions,
   { start, end }: Bounds,
 ): string[] | null {
   const { size } = value;
   const all = rangeOfElements(value, false, { start: 0, end: size - 1 });
-  const weighed = weigh(call, all, options, isSpoilt);
+  const weighed = weigh(call, all, options, isErrnoSet);
   if (weighed === null) return null;
   const ascending = compareWeighed(options);
   const compare = options.isDescending

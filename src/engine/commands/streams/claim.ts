@@ -35,22 +35,22 @@ export type Claimed = { readonly reply: Reply } | 'dropped' | 'left';
 /** @param word the ID as the client spelled it, which is what is propagated */
 export function claim(work: GroupWork, how: Claim, id: StreamId, word = idText(id)): Claimed {
   const { call, stream, group, consumer, nowMs } = work;
-  const former = group.pending.get(id);
+  const previous = group.pending.get(id);
   const entry = stream.find(id);
   if (entry === undefined) {
-    if (former === undefined) return 'left';
+    if (previous === undefined) return 'left';
     // The entry has been deleted. The propagated XCLAIM makes each replica drop its pending entry
     // too.
-    streamPropagateXCLAIM(work, word, former);
+    streamPropagateXCLAIM(work, word, previous);
     group.acknowledge(id);
     call.server.dirty++;
     return 'dropped';
   }
-  if (former === undefined && !how.isForced) return 'left';
-  if (former !== undefined && how.idleMinMs > 0 && nowMs - former.atMs < how.idleMinMs)
+  if (previous === undefined && !how.isForced) return 'left';
+  if (previous !== undefined && how.idleMinMs > 0 && nowMs - previous.atMs < how.idleMinMs)
     return 'left';
   seeConsumer(work);
-  const count = how.count ?? plus(former?.count ?? 1, how.isIdOnly ? 0 : 1);
+  const count = how.count ?? plus(previous?.count ?? 1, how.isIdOnly ? 0 : 1);
   assignPending(work, id, { consumer, atMs: how.atMs ?? nowMs, count }, word);
   call.server.dirty++;
   return { reply: how.isIdOnly ? idText(id) : entryReply(call, entry) };

@@ -106,11 +106,11 @@ export function decideTrim(
     return syntax('LIMIT cannot be used without the special ~ option');
   if (bound === null) return null;
   if (mustObey || !isApproximate) return { bound, isApproximate, limit: 0 };
-  const usual = NODES_AT_ONCE * configNumber(call.server, 'stream-node-max-entries');
+  const typical = NODES_AT_ONCE * configNumber(call.server, 'stream-node-max-entries');
   return {
     bound,
     isApproximate,
-    limit: limit ?? Math.min(usual || LIMIT_WITHOUT_NODE_SIZE, LIMIT_MAX),
+    limit: limit ?? Math.min(typical || LIMIT_WITHOUT_NODE_SIZE, LIMIT_MAX),
   };
 }
 

@@ -40,7 +40,7 @@ function performPop(
 function popOrWait(
   call: Call,
   keys: readonly string[],
-  wish: PopRequest,
+  request: PopRequest,
   timeoutWord: string,
 ): Reply | NoReply {
   const deadlineUs = readTimeout(call, timeoutWord);
@@ -49,10 +49,10 @@ function popOrWait(
     const entry = lookupKeyWrite(call, key);
     if (entry === undefined) continue;
     if (!(entry.value instanceof SortedSet)) return Errors.wrongType;
-    return performPop(call, key, entry, wish, propagateAs);
+    return performPop(call, key, entry, request, propagateAs);
   }
   if (!mayBlock(call)) return NULL_ARRAY;
-  return blockForKeys(call, 'zset', keys, deadlineUs, { ...wish });
+  return blockForKeys(call, 'zset', keys, deadlineUs, { ...request });
 }
 
 function bzpop(end: End): CommandSpec['run'] {

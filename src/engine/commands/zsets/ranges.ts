@@ -130,7 +130,7 @@ export const byLex: RangeKind = (min, max) => {
  */
 function walkPacked(zset: SortedSet, range: LexRange, window: Window): Run {
   const { offset, limit, isReverse } = window;
-  const { members } = zset.stretch(0, zset.size);
+  const { members } = zset.range(0, zset.size);
   if (!range.isAboveMin(members.at(-1) as string) || !range.isBelowMax(members[0] as string))
     return NO_RUN;
   const walk = isReverse ? members.toReversed() : members;

@@ -101,7 +101,7 @@ function shows(operation: Operation): CommandSpec['run'] {
     const operands = readOperands(call, operation, 'show');
     if ('error' in operands) return operands;
     const result = compute(call, operands);
-    const { members, scores } = result.stretch(0, result.size);
+    const { members, scores } = result.range(0, result.size);
     return operands.withScores ? pairsReply(call, members, scores) : members;
   };
 }

@@ -29,7 +29,7 @@ export function pop(call: Call, key: string, entry: Entry, end: End, count: numb
   const zset = entry.value as SortedSet;
   const taken = Math.min(count, zset.size);
   const from = end === 'min' ? 0 : zset.size - taken;
-  const popped = zset.stretch(from, taken);
+  const popped = zset.range(from, taken);
   if (end === 'max') {
     popped.members.reverse();
     popped.scores.reverse();

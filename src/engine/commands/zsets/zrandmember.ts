@@ -66,11 +66,11 @@ function zrandmember(call: Call): Reply {
   const zset = readZset(call, argv[1] as string);
   if (zset === undefined) return isSingle ? null : [];
   if (!(zset instanceof SortedSet)) return zset;
-  if (isSingle) return zset.stretch(serverRandom(call)(zset.size), 1).members[0] as string;
+  if (isSingle) return zset.range(serverRandom(call)(zset.size), 1).members[0] as string;
   const members: string[] = [];
   const scores: number[] = [];
   for (const rank of chooseRanks(serverRandom(call), zset, request.count)) {
-    const { members: found, scores: theirs } = zset.stretch(rank, 1);
+    const { members: found, scores: theirs } = zset.range(rank, 1);
     members.push(found[0] as string);
     scores.push(theirs[0] as number);
   }

@@ -96,13 +96,13 @@ function readRequest(argv: readonly string[], form: Form): Request | ErrorReply 
 /** The requested members, in the requested order. */
 function take(call: Call, zset: SortedSet, { range, window }: Request): ScoredRange {
   const { from, count } = range(zset, window);
-  const stretch = zset.stretch(from, count);
+  const entries = zset.range(from, count);
   chargeElements(call.server, count);
   if (window.isReverse) {
-    stretch.members.reverse();
-    stretch.scores.reverse();
+    entries.members.reverse();
+    entries.scores.reverse();
   }
-  return stretch;
+  return entries;
 }
 
 function ranged(form: Form): CommandSpec['run'] {

@@ -51,11 +51,11 @@ export function removeRange(
   call: Call,
   key: string,
   entry: Entry,
-  stretch: { readonly from: number; readonly count: number },
+  range: { readonly from: number; readonly count: number },
   event: string,
 ): void {
-  const { from, count } = stretch;
-  changeInPlace(call, key, entry, (zset: SortedSet) => zset.deleteStretch(from, count));
+  const { from, count } = range;
+  changeInPlace(call, key, entry, (zset: SortedSet) => zset.deleteRange(from, count));
   chargeElements(call.server, count);
   announceRemoval(call, key, count, event);
 }

@@ -90,9 +90,9 @@ export class ConsumerGroup {
    * consumer.
    */
   deliver(id: StreamId, delivery: Delivery): void {
-    const former = this.pending.get(id)?.consumer;
-    if (former !== undefined && former !== delivery.consumer)
-      this.consumers.editable(former).pending.delete(id);
+    const previous = this.pending.get(id)?.consumer;
+    if (previous !== undefined && previous !== delivery.consumer)
+      this.consumers.editable(previous).pending.delete(id);
     this.pending.set(id, delivery);
     this.consumers.editable(delivery.consumer).pending.set(id, delivery);
   }

@@ -30,7 +30,7 @@ export function whySlotsDisputed(side: Side): string | null {
  */
 function membersOf(side: Side): readonly Member[] {
   return members(side.world).filter(
-    (one) => side.has(one.process) && (!one.isStranger || one.cluster.owner.includes(one.column)),
+    (one) => side.has(one.process) && (!one.isAlone || one.cluster.owner.includes(one.column)),
   );
 }
 
@@ -54,19 +54,19 @@ function whyMisdirected(side: Side, { cluster, process, master }: Member): strin
     : `${who} still replicates from ${side.name(followed)}, which is unreachable`;
 }
 
-const DOUBTS = NodeFlag.pfail | NodeFlag.fail | NodeFlag.handshake | NodeFlag.noaddr;
+const UNSETTLED_FLAGS = NodeFlag.pfail | NodeFlag.fail | NodeFlag.handshake | NodeFlag.noaddr;
 
 function whyMistaken(side: Side, one: Member, other: Member): string | null {
   const { world } = side;
   const cell = cellOf(world.bus, one.process, other.column);
   const flags = world.bus.flags[cell] as number;
-  const say = (verb: string): string =>
+  const describe = (verb: string): string =>
     `${side.name(one.process)} ${verb} ${side.name(other.process)}`;
-  if ((flags & NodeFlag.known) === 0) return say('does not know');
-  if ((flags & DOUBTS) !== 0) return say('still suspects');
-  if (world.bus.slaveOf[cell] !== other.master) return say('has an outdated role for');
+  if ((flags & NodeFlag.known) === 0) return describe('does not know');
+  if ((flags & UNSETTLED_FLAGS) !== 0) return describe('still suspects');
+  if (world.bus.slaveOf[cell] !== other.master) return describe('has an outdated role for');
   const isListed = other.master === NONE || announcedOffset(world, one.server, other.column) > 0;
-  return isListed ? null : say('has a CLUSTER SLOTS reply that omits');
+  return isListed ? null : describe('has a CLUSTER SLOTS reply that omits');
 }
 
 /**

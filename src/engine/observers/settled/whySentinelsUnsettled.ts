@@ -34,7 +34,7 @@ function whyBusy(side: Side, view: SentinelView, all: readonly SentinelView[]): 
 
 function whyMistaken(side: Side, { node: sentinel, replicas, peers }: SentinelView): string | null {
   const who = `Sentinel ${side.name(sentinel)}`;
-  const misjudged = firstReason([...replicas, ...peers], ({ node, isDown }) => {
+  const staleView = firstReason([...replicas, ...peers], ({ node, isDown }) => {
     if (side.has(node)) return isDown ? `${who} still marks ${side.name(node)} as down` : null;
     return !isDown && side.isGone(node)
       ? `${who} has not yet detected the failure of ${side.name(node)}`
@@ -44,7 +44,7 @@ function whyMistaken(side: Side, { node: sentinel, replicas, peers }: SentinelVi
     (one) => side.has(one.node) && one.unfit !== null && one.unfit !== 'priorityZero',
   );
   return (
-    misjudged ??
+    staleView ??
     (unfit === undefined ? null : `${who} could not promote ${side.name(unfit.node)} yet`)
   );
 }

@@ -98,8 +98,8 @@ function raise(machine: Machine, { value, lacksPosition }: LuaError): void {
   const catcher = catcherOf(frame);
   if (catcher.registers.length <= HANDLER) return unwind(machine, catcher, [error, ...place]);
   const handler = catcher.registers[HANDLER];
-  const isHopeless = thread.nesting + frame.nesting >= NESTING_MAX * (9 / 8);
-  if (isHopeless || !(handler instanceof LuaFunction))
+  const isTooDeep = thread.nesting + frame.nesting >= NESTING_MAX * (9 / 8);
+  if (isTooDeep || !(handler instanceof LuaFunction))
     return unwind(machine, catcher, ['error in error handling']);
   machine.frame = new Frame(HANDLING, [handler, error], frame);
   // Lower the recorded call depth, because the `xpcall` handler needs stack space even if the error

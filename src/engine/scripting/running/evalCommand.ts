@@ -186,7 +186,7 @@ function createRun(call: Call, commandName: string, found: Script | LibraryFunct
     snapshotMs: server.commandMs,
     targets: Target.all,
     hasWritten: false,
-    isTold: false,
+    isReported: false,
     isTimedOut: false,
     isKilled: false,
     turnEndUs: startUs,

@@ -136,9 +136,9 @@ function simulateFailure({ world, server, state }: Sentinel, words: readonly str
     if (lower === 'help') return Object.keys(CRASHES);
     const crash = CRASHES[lower as keyof typeof CRASHES];
     if (crash === undefined) return error('ERR Unknown failure simulation specified');
-    const [moment, deed] = crash;
+    const [moment, action] = crash;
     state[moment] = true;
-    const text = `Failure simulation: this Sentinel will crash after ${deed}`;
+    const text = `Failure simulation: this Sentinel will crash after ${action}`;
     log(world, server, 'warning', text);
   }
   return OK;

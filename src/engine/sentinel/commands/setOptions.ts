@@ -79,8 +79,8 @@ export function setCommand(me: Sentinel, master: Master, words: readonly string[
       return refusal;
     }
     const isSecret = option.toLowerCase() === 'auth-pass';
-    const told = isSecret ? ['******'] : values;
-    sentinelEvent(me, '+set', master, [instanceText(me, master), option, ...told].join(' '));
+    const shown = isSecret ? ['******'] : values;
+    sentinelEvent(me, '+set', master, [instanceText(me, master), option, ...shown].join(' '));
     changes++;
     at += taken;
   }

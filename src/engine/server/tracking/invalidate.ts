@@ -25,10 +25,10 @@ export function trackingInvalidateKey(server: ServerState, key: string, isByServ
   if (tracking === null) return;
   const by = isByServer ? NO_CLIENT : tracking.changer;
   for (const [prefix, { keys }] of tracking.prefixes) if (key.startsWith(prefix)) keys.set(key, by);
-  tellReaders(server, tracking, key);
+  invalidateReaders(server, tracking, key);
 }
 
-function tellReaders(server: ServerState, tracking: TrackingSlice, key: string): void {
+function invalidateReaders(server: ServerState, tracking: TrackingSlice, key: string): void {
   const ids = tracking.table.get(key);
   if (ids === undefined) return;
   tracking.table.delete(key);
@@ -83,8 +83,8 @@ export function trackingBroadcastInvalidationMessages(_world: World, server: Ser
     const all = [...keys.keys()].sort();
     for (const id of clients) {
       const tracker = tracking.trackers.get(id) as Tracker;
-      const told = tracker.isNoLoop ? all.filter((key) => keys.get(key) !== id) : all;
-      if (told.length > 0) sendTrackingMessage(server, tracker, told);
+      const invalidated = tracker.isNoLoop ? all.filter((key) => keys.get(key) !== id) : all;
+      if (invalidated.length > 0) sendTrackingMessage(server, tracker, invalidated);
     }
     keys.clear();
   }
@@ -109,7 +109,7 @@ export function trackingLimitUsedSlots(world: World, server: ServerState): void 
   for (let left = EFFORT * (tracking.timeouts + 1); left > 0 && table.size > keysMax; left--) {
     const stream = randomStream(world.random, `tracking:${server.process}`);
     const key = randomKey(table, (bound) => nextBelow(world.random, stream, bound));
-    tellReaders(server, tracking, key);
+    invalidateReaders(server, tracking, key);
   }
   tracking.timeouts = table.size > keysMax ? tracking.timeouts + 1 : 0;
 }

@@ -29,7 +29,7 @@ export function enableTracking(
 ): void {
   const tracking = (server.tracking ??= createTracking());
   tracking.current = client.id;
-  const former = trackerOf(server, client);
+  const previous = trackerOf(server, client);
   const isOfAll = options.mode === 'bcast' && options.prefixes.length === 0;
   const added = isOfAll ? [''] : options.prefixes;
   for (const prefix of added) {
@@ -41,8 +41,8 @@ export function enableTracking(
     ...options,
     client: client.id,
     isRedirectBroken: false,
-    hasCaching: former?.hasCaching ?? false,
-    prefixes: [...new Set([...(former?.prefixes ?? []), ...added])].sort(),
+    hasCaching: previous?.hasCaching ?? false,
+    prefixes: [...new Set([...(previous?.prefixes ?? []), ...added])].sort(),
   });
 }
 

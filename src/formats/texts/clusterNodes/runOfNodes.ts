@@ -27,15 +27,15 @@ const SETTLED_US = 4_000_000;
 
 /**
  * @param like the setup that supplies the workload, network and machine profile
- * @param told server settings, which CLUSTER NODES does not report
+ * @param knownConfig server settings, which CLUSTER NODES does not report
  */
 export function runOfNodes(
   lines: readonly NodeLine[],
   like: RunSetup | CountedSetup,
-  told: RunSetup['config'] = {},
+  knownConfig: RunSetup['config'] = {},
   start: 'settled' | 'cold' = 'settled',
 ): RunOfNodes {
-  const config = { ...CONFIG, ...told, 'cluster-enabled': 'yes' };
+  const config = { ...CONFIG, ...knownConfig, 'cluster-enabled': 'yes' };
   // The simulated time just before the other nodes detect that the killed nodes have failed.
   const nearlyNoticedUs = SETTLED_US + Number(config['cluster-node-timeout']) * 1_000;
   const known = lines.filter(({ flags }) => !flags.has('handshake'));
@@ -71,8 +71,8 @@ export function runOfNodes(
       },
     };
   });
-  const deeds = inputsOf(lines, members);
-  const isAnyDead = deeds.some(({ type }) => type === 'node.kill');
+  const inputs = inputsOf(lines, members);
+  const isAnyDead = inputs.some(({ type }) => type === 'node.kill');
   return {
     setup: {
       ...commonOf(like),
@@ -83,7 +83,7 @@ export function runOfNodes(
       shards: masters.length,
       ...(start === 'settled' && { settled: true }),
     },
-    inputs: deeds.map((input) => ({ atUs: SETTLED_US, input })),
+    inputs: inputs.map((input) => ({ atUs: SETTLED_US, input })),
     atUs: isAnyDead ? nearlyNoticedUs : SETTLED_US,
   };
 }

@@ -26,17 +26,17 @@ export function readOffset(text: unknown): { readonly offset?: number } {
 /**
  * Returns the nodes with their replication offsets filled in.
  *
- * @param former the nodes that an earlier pasted text listed, which may have offsets
+ * @param previous the nodes that an earlier pasted text listed, which may have offsets
  */
 export function withOffsets(
   nodes: readonly NodeLine[],
-  former: readonly NodeLine[],
+  previous: readonly NodeLine[],
   stream: ReportedOffset | null,
 ): readonly NodeLine[] {
-  const known = new Map(former.map(({ id, offset }) => [id, offset]));
+  const known = new Map(previous.map(({ id, offset }) => [id, offset]));
   return nodes.map((node) => {
-    const told = stream !== null && isMasterOf(node, stream) ? stream.offset : undefined;
-    const offset = node.offset ?? told ?? known.get(node.id);
+    const reported = stream !== null && isMasterOf(node, stream) ? stream.offset : undefined;
+    const offset = node.offset ?? reported ?? known.get(node.id);
     return offset === undefined ? node : { ...node, offset };
   });
 }

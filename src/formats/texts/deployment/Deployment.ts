@@ -22,20 +22,20 @@ export class Deployment {
   }
 
   /** @param copies the number of instances of the enclosing service or workload */
-  look(value: unknown, copies: number): void {
-    if (typeof value === 'string') this.#lookAtFile(value);
-    else if (Array.isArray(value)) for (const one of value) this.look(one, copies);
-    else if (isEntries(value)) this.#lookAtEntries(value, copies);
+  visit(value: unknown, copies: number): void {
+    if (typeof value === 'string') this.#visitFile(value);
+    else if (Array.isArray(value)) for (const one of value) this.visit(one, copies);
+    else if (isEntries(value)) this.#visitEntries(value, copies);
   }
 
-  #lookAtFile(text: string): void {
+  #visitFile(text: string): void {
     const lines = text.split('\n');
     const first = this.#lineOf(text);
     if (isRedisConf(lines))
       this.files.push(lines.map((one, at) => ({ line: first + at, text: one })));
   }
 
-  #lookAtEntries(entries: Entries, copies: number): void {
+  #visitEntries(entries: Entries, copies: number): void {
     const chart = chartOf(entries);
     this.counts ??= chart?.counts ?? null;
     if (chart !== null && chart.lines.length > 0) {
@@ -45,7 +45,7 @@ export class Deployment {
     const command = this.#commandOf(entries, own);
     this.commands.push(...command);
     for (const [name, value] of Object.entries(entries))
-      if (command.length === 0 || !COMMAND_KEYS.includes(name)) this.look(value, own);
+      if (command.length === 0 || !COMMAND_KEYS.includes(name)) this.visit(value, own);
   }
 
   /** Returns a container's command. A Redis image with no command starts a server. */
@@ -90,6 +90,6 @@ function wordsOf(command: unknown): readonly string[] {
 
 /** Returns the instance count of a Deployment, a StatefulSet or a Compose service. */
 function copiesOf({ replicas, scale, deploy }: Entries): number {
-  const told = replicas ?? scale ?? (isEntries(deploy) && deploy['replicas']);
-  return Math.max(1, parseCount(told) ?? 1);
+  const stated = replicas ?? scale ?? (isEntries(deploy) && deploy['replicas']);
+  return Math.max(1, parseCount(stated) ?? 1);
 }

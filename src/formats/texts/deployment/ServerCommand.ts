@@ -100,8 +100,8 @@ export function countServers(commands: readonly ServerCommand[], text: string): 
   const sentinels = count(commands.filter(({ isSentinel }) => isSentinel));
   const total = count(servers);
   if (commands.some(has(/^cluster-enabled ["']?yes/i))) {
-    const told = /--(?:cluster-)?replicas[ =](\d)/.exec(text)?.[1];
-    const replicas = Number(told ?? (total >= 2 * DEFAULT_MASTERS ? 1 : 0));
+    const stated = /--(?:cluster-)?replicas[ =](\d)/.exec(text)?.[1];
+    const replicas = Number(stated ?? (total >= 2 * DEFAULT_MASTERS ? 1 : 0));
     const masters = Math.floor(total / (1 + replicas));
     return { mode: 'cluster', ...(masters >= DEFAULT_MASTERS && { masters, replicas }) };
   }

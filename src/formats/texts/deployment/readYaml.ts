@@ -35,7 +35,7 @@ export async function readYaml(
       const { line } = counter.linePos(offset);
       if (!places.has(value)) places.set(value, from - 1 + line + (isBlock ? 1 : 0));
     });
-    found.look(valueOf(document), 1);
+    found.visit(valueOf(document), 1);
   }
   const confs = await confsOf(knowledge, found.commands, found.files);
   const counts = found.counts ?? countServers(found.commands, text);

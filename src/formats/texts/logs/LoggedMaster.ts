@@ -30,9 +30,9 @@ export class LoggedMaster {
   /** @param more the rest of the line: `quorum 2` for +monitor, `2/2` for +odown */
   note(event: string, address: string, more: string): void {
     this.#address = address;
-    const told = event === '+odown' ? /^\d+\/(\d+)/.exec(more)?.[1] : undefined;
+    const stated = event === '+odown' ? /^\d+\/(\d+)/.exec(more)?.[1] : undefined;
     const monitored = event === '+monitor' ? /^(\d+)$/.exec(more)?.[1] : undefined;
-    const quorum = told ?? monitored;
+    const quorum = stated ?? monitored;
     if (quorum !== undefined) this.#quorum = Number(quorum);
   }
 

@@ -31,12 +31,12 @@ export async function readSentinelConf(
   );
   const verdicts = await knowledge.checkDirectives(lines.map((line) => asked(line, hasNames)));
   const seen = new Set<string>();
-  const judged = lines.flatMap((line, at): CheckedLine[] => {
+  const checked = lines.flatMap((line, at): CheckedLine[] => {
     const verdict = verdicts[at];
-    return verdict === undefined ? [] : [{ line, verdict: judge(line, verdict, seen) }];
+    return verdict === undefined ? [] : [{ line, verdict: classify(line, verdict, seen) }];
   });
-  const taken = judged.filter(({ verdict: { kind } }) => kind === 'taken' || kind === 'idle');
-  const directives = [...server.directives, ...judged.map(({ verdict }) => verdict)];
+  const taken = checked.filter(({ verdict: { kind } }) => kind === 'taken' || kind === 'idle');
+  const directives = [...server.directives, ...checked.map(({ verdict }) => verdict)];
   return {
     config: {},
     directives: directives.toSorted((a, b) => a.line - b.line),
@@ -60,7 +60,7 @@ function asked({ name, value, words }: FileLine, hasNames: boolean) {
     : { name: `sentinel ${option} ${master} ${at}`, value };
 }
 
-function judge(line: FileLine, verdict: DirectiveVerdict, seen: Set<string>): ConfDirective {
+function classify(line: FileLine, verdict: DirectiveVerdict, seen: Set<string>): ConfDirective {
   const { name, value, words } = line;
   if (words === null) return { name, kind: 'wrong', reason: QUOTES, line: line.line };
   const [option = ''] = words;

@@ -35,8 +35,8 @@ export function runOfFile(counted: CountedSetup, file: SentinelFile): FileRun {
     if (!places.has(address))
       places.set(address, add({ name: shardLetter(places.size), shard: places.size }));
   const shards = places.size;
-  const addressOf = (node: number, told: string): string =>
-    `${isNamed(told) ? hostnameOf(nodes[node]?.name ?? '') : hostIp(node)} ${FIRST_PORT + node}`;
+  const addressOf = (node: number, stated: string): string =>
+    `${isNamed(stated) ? hostnameOf(nodes[node]?.name ?? '') : hostIp(node)} ${FIRST_PORT + node}`;
   const watched = file.masters.map((master): MonitoredMaster => {
     const at = places.get(master.address) ?? 0;
     const known =
@@ -44,8 +44,8 @@ export function runOfFile(counted: CountedSetup, file: SentinelFile): FileRun {
         ? master.replicas
         : undiscoveredReplicas(topology.replicasPerMaster);
     const replicas = known.map((address, place) => {
-      const former = places.get(address);
-      if (former !== undefined) return former;
+      const previous = places.get(address);
+      if (previous !== undefined) return previous;
       const config = { replicaof: addressOf(at, master.address) };
       const node = add({ name: `${shardLetter(at)}/${place + 1}`, shard: at, config });
       if (master.replicas.length > 0) places.set(address, node);

@@ -73,7 +73,7 @@ export class OpeningPort implements WorkerPort {
 
   constructor(worker: WorkerPort, opening: Promise<Opening | null>) {
     this.#worker = worker;
-    worker.onmessage = ({ data }) => this.#hear(data);
+    worker.onmessage = ({ data }) => this.#receive(data);
     worker.onerror = (event) => {
       this.#playback?.stop();
       this.onerror?.(event);
@@ -81,7 +81,7 @@ export class OpeningPort implements WorkerPort {
     void opening.then((come) => {
       if (come === null || this.#isWorkerReady) return;
       this.#opening = come;
-      this.#tell(come.ready);
+      this.#deliver(come.ready);
     });
   }
 
@@ -112,7 +112,7 @@ export class OpeningPort implements WorkerPort {
       this.#worker.postMessage(message, []);
       return;
     }
-    this.#playback = new Playback(opening, (told) => this.#tell(told));
+    this.#playback = new Playback(opening, (event) => this.#deliver(event));
     this.#answer(message, opening.answer);
     this.#catchUp();
   }
@@ -129,21 +129,21 @@ export class OpeningPort implements WorkerPort {
     if (this.#hasArrived) this.#catchUp();
   }
 
-  #hear(message: ToPage): void {
+  #receive(message: ToPage): void {
     if (message.kind === 'event' && message.name === 'host.ready') this.#isWorkerReady = true;
     if (message.kind === 'event' && message.name === 'transport.state' && this.#isStarting) return;
     if (message.kind === 'answer' && message.id < 0) this.#onAnswer(message.id);
-    else if (this.#playback === null || message.kind === 'answer') this.#tell(message);
+    else if (this.#playback === null || message.kind === 'answer') this.#deliver(message);
     else if (message.name === 'host.ready') this.#catchUp();
-    else this.#hearEarly(message);
+    else this.#receiveEarly(message);
   }
 
-  #hearEarly(message: EventMessage): void {
+  #receiveEarly(message: EventMessage): void {
     if (message.name === 'frame') {
       const { buffer } = message.payload;
       this.#worker.postMessage({ name: 'frame.return', buffer }, [buffer]);
     } else if (message.name === 'crashed') {
-      this.#tell(message);
+      this.#deliver(message);
       this.#end();
     } else if (message.name !== 'transport.state') this.#early.push(message);
   }
@@ -182,7 +182,7 @@ export class OpeningPort implements WorkerPort {
   /** Switches from the recording to the engine, which has reached the displayed time. */
   #handOver(playback: Playback): void {
     playback.stop();
-    for (const message of this.#early) this.#tell(message);
+    for (const message of this.#early) this.#deliver(message);
     this.#isStarting = playback.hasBegun;
     if (playback.hasBegun) this.#order({ id: PLAY, name: 'transport.play', payload: null });
     this.#end();
@@ -204,10 +204,10 @@ export class OpeningPort implements WorkerPort {
   }
 
   #answer({ id }: Request, value: unknown): void {
-    this.#tell({ kind: 'answer', id, answer: { ok: true, value } });
+    this.#deliver({ kind: 'answer', id, answer: { ok: true, value } });
   }
 
-  #tell(message: ToPage): void {
+  #deliver(message: ToPage): void {
     this.onmessage?.({ data: message } as MessageEvent<ToPage>);
   }
 }

@@ -7,19 +7,19 @@ export class Playback {
   shownUs: number;
   hasBegun = false;
   isPlaying = false;
-  readonly #tell: (message: EventMessage) => void;
-  readonly #told: Opening['told'];
+  readonly #deliver: (message: EventMessage) => void;
+  readonly #messages: Opening['messages'];
   readonly #frames: readonly { readonly atMs: number; readonly nowUs: number }[];
   #next = 0;
   #startMs = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #stop: { readonly atUs: number; readonly onStop: () => void } | null = null;
 
-  constructor({ answer, told }: Opening, tell: (message: EventMessage) => void) {
-    this.#told = told;
-    this.#tell = tell;
+  constructor({ answer, messages }: Opening, deliver: (message: EventMessage) => void) {
+    this.#messages = messages;
+    this.#deliver = deliver;
     this.shownUs = answer.nowUs;
-    this.#frames = told.flatMap(({ atMs, message }) => {
+    this.#frames = messages.flatMap(({ atMs, message }) => {
       const nowUs = momentOf(message);
       return nowUs === null ? [] : [{ atMs, nowUs }];
     });
@@ -54,20 +54,20 @@ export class Playback {
   #turn(): void {
     const nowMs = performance.now() - this.#startMs;
     while (this.isPlaying && this.#isDue(nowMs)) this.#show();
-    const next = this.#told[this.#next];
+    const next = this.#messages[this.#next];
     if (next === undefined) this.stop();
     else if (this.isPlaying)
       this.#timer = setTimeout(() => this.#turn(), Math.max(0, next.atMs - nowMs));
   }
 
   #isDue(nowMs: number): boolean {
-    return (this.#told[this.#next]?.atMs ?? Infinity) <= nowMs;
+    return (this.#messages[this.#next]?.atMs ?? Infinity) <= nowMs;
   }
 
   #show(): void {
-    const message = this.#told[this.#next++]?.message;
+    const message = this.#messages[this.#next++]?.message;
     if (message === undefined) return;
-    this.#tell(message);
+    this.#deliver(message);
     this.shownUs = momentOf(message) ?? this.shownUs;
     if (this.#stop === null || this.shownUs < this.#stop.atUs) return;
     this.stop();

@@ -6,15 +6,15 @@ const LENGTH_BYTES = 4;
 export function readOpening(bytes: ArrayBuffer): Opening {
   let at = LENGTH_BYTES + new DataView(bytes).getUint32(0, true);
   const json = new TextDecoder().decode(bytes.slice(LENGTH_BYTES, at));
-  const { told, ...rest } = JSON.parse(json) as OpeningJson;
+  const { messages, ...rest } = JSON.parse(json) as OpeningJson;
   const frameOf = (byteLength: number): EventMessage => {
     const buffer = bytes.slice(at, at + byteLength);
     at += byteLength;
     return { kind: 'event', name: 'frame', payload: { buffer } };
   };
-  const whole = told.map(({ atMs, message }) => ({
+  const whole = messages.map(({ atMs, message }) => ({
     atMs,
     message: typeof message === 'number' ? frameOf(message) : message,
   }));
-  return { ...rest, told: whole };
+  return { ...rest, messages: whole };
 }

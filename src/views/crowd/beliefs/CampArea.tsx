@@ -1,4 +1,4 @@
-import type { DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
+import type { DescribedGroup } from '../../../charts/beliefs/layoutAreas.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
 import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
@@ -6,13 +6,13 @@ import { describeGroup } from '../describeGroup.ts';
 import type { Disagreement } from './disagreement.ts';
 import { drawAreas } from './drawAreas.ts';
 
-interface CampAreaProps {
+interface GroupAreaProps {
   readonly now: Disagreement;
   /**
    * If set, the chart draws only this row, which shows one node's view. Otherwise it draws column
    * labels and a row for each group of nodes with the same view.
    */
-  readonly row?: DescribedCamp;
+  readonly row?: DescribedGroup;
   readonly className: string | undefined;
 }
 
@@ -20,15 +20,15 @@ interface CampAreaProps {
  * Draws an area chart of which nodes have marked which other nodes as failing. The text beside the
  * chart gives the same information.
  */
-export function CampArea({ now, row, className }: CampAreaProps) {
+export function GroupArea({ now, row, className }: GroupAreaProps) {
   const t = useT();
-  const labels = row ? [] : now.bands.map((band) => describeGroup(t, now.crowd, band));
+  const labels = row ? [] : now.bands.map((band) => describeGroup(t, now.cluster, band));
   return (
     <LiveCanvas
       className={className}
       subscribe={onFrame}
       stamp={() => `${now.version}/${row?.nodes[0]}/${labels.join()}`}
-      draw={(surface) => drawAreas(surface, now.bands, row ? [row] : now.camps, labels)}
+      draw={(surface) => drawAreas(surface, now.bands, row ? [row] : now.groups, labels)}
     />
   );
 }

@@ -1,5 +1,5 @@
 import { useT } from '../../../i18n/useT.ts';
-import { CampArea } from './CampArea.tsx';
+import { GroupArea } from './CampArea.tsx';
 import styles from './CrowdBeliefs.module.css';
 import type { Disagreement } from './disagreement.ts';
 
@@ -12,7 +12,7 @@ export function LabelledArea({ now }: { readonly now: Disagreement }) {
   return (
     <div className={styles.labelled}>
       <span className={styles.rowAxis}>{t('beliefs.axisObservers')}</span>
-      <CampArea now={now} className={styles.area} />
+      <GroupArea now={now} className={styles.area} />
       <span>{t('beliefs.axisObserved')}</span>
       <span>
         <i /> {t('beliefs.keyHealthy')}

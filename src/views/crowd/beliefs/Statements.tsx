@@ -1,4 +1,4 @@
-import type { DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
+import type { DescribedGroup } from '../../../charts/beliefs/layoutAreas.ts';
 import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
@@ -11,8 +11,8 @@ import { drawSwatch } from './drawAreas.ts';
 import { formatStatement } from './formatStatement.ts';
 
 interface StatementsProps {
-  readonly crowd: LargeCluster;
-  readonly camp: DescribedCamp;
+  readonly cluster: LargeCluster;
+  readonly group: DescribedGroup;
   /**
    * Expands this group of nodes with the same view, so that each of its nodes gets a separate row.
    */
@@ -26,14 +26,14 @@ const NAMES_MAX = 3;
  * Shows the size of a group of nodes with the same view, and statements that describe that view.
  * Clicking a node's name selects the node.
  */
-export function Statements({ crowd, camp, onOpen, isOpen }: StatementsProps) {
+export function Statements({ cluster, group, onOpen, isOpen }: StatementsProps) {
   const t = useT();
-  const count = camp.nodes.length;
+  const count = group.nodes.length;
   const who =
     count <= NAMES_MAX
-      ? describeNodes(t, crowd, camp.nodes)
+      ? describeNodes(t, cluster, group.nodes)
       : t('proof.nodes', { count: formatInteger(count) });
-  const isContent = camp.statements.length === 0;
+  const isContent = group.statements.length === 0;
   return (
     <div className={styles.camp}>
       <button
@@ -47,10 +47,10 @@ export function Statements({ crowd, camp, onOpen, isOpen }: StatementsProps) {
       </button>
       {!isContent && (
         <ul>
-          {camp.statements.map((statement) => {
+          {group.statements.map((statement) => {
             const { verdict, scope, subjects } = statement;
             const isNamed = scope === 'named';
-            const text = formatStatement(t, crowd, statement);
+            const text = formatStatement(t, cluster, statement);
             return (
               <li key={`${verdict}/${isNamed ? subjects[0] : ''}`}>
                 <LiveCanvas

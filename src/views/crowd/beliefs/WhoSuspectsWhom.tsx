@@ -3,7 +3,7 @@ import { showCentreTab, showSheetTab } from '../../../store/layout.ts';
 import styles from './CrowdBeliefs.module.css';
 import { useDisagreement } from './disagreement.ts';
 import { LabelledArea } from './LabelledArea.tsx';
-import { openCamp } from './openCamp.ts';
+import { expandGroup } from './openCamp.ts';
 import { Statements } from './Statements.tsx';
 
 /**
@@ -15,7 +15,7 @@ export function WhoSuspectsWhom() {
   const now = useDisagreement();
   if (now === null) return null;
   const open = (place: number): void => {
-    openCamp(place);
+    expandGroup(place);
     showCentreTab('beliefs');
     showSheetTab('beliefs');
   };
@@ -24,11 +24,11 @@ export function WhoSuspectsWhom() {
       <h3 title={t('beliefs.areaHint')}>{t('beliefs.whoWhom')}</h3>
       <LabelledArea now={now} />
       <div className={styles.camps}>
-        {now.camps.map((camp, place) => (
+        {now.groups.map((group, place) => (
           <Statements
-            key={camp.nodes[0]}
-            crowd={now.crowd}
-            camp={camp}
+            key={group.nodes[0]}
+            cluster={now.cluster}
+            group={group}
             onOpen={() => open(place)}
           />
         ))}

@@ -7,8 +7,8 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Beliefs } from '../../../base/Beliefs.ts';
 import { isObserving } from '../../../charts/beliefs/beliefMatrix.ts';
-import { campsOf, type Camp } from '../../../charts/beliefs/campsOf.ts';
-import { orderBands, type DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
+import { groupObservers, type ObserverGroup } from '../../../charts/beliefs/campsOf.ts';
+import { orderBands, type DescribedGroup } from '../../../charts/beliefs/layoutAreas.ts';
 import { statementsOf } from '../../../charts/beliefs/statementsOf.ts';
 import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { sidesOf } from '../../../charts/crowd/sidesOf.ts';
@@ -17,15 +17,15 @@ import type { LinkFault } from '../../../protocol/WorldInput.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { runStore } from '../../../store/run.ts';
-import { crowdNow } from '../crowdNow.ts';
+import { largeClusterNow } from '../crowdNow.ts';
 
 export interface Disagreement {
-  readonly crowd: LargeCluster;
+  readonly cluster: LargeCluster;
   readonly faults: readonly LinkFault[];
   readonly beliefs: Beliefs;
   /** The running nodes. */
   readonly observers: readonly number[];
-  readonly camps: readonly DescribedCamp[];
+  readonly groups: readonly DescribedGroup[];
   /**
    * The nodes in the chart's columns from left to right, grouped by partition side and then by
    * site.
@@ -54,45 +54,45 @@ export function useDisagreement(): Disagreement | null {
 function sample(frame: FrameView | null, timeMs: number): void {
   if (timeMs - lastMs < PERIOD_MS) return;
   lastMs = timeMs;
-  const [crowd, faults] = [crowdNow(), runStore.getState().summary?.faults ?? []];
+  const [cluster, faults] = [largeClusterNow(), runStore.getState().summary?.faults ?? []];
   const { now } = store.getState();
-  const fits = crowd !== null && frame?.nodes.length === crowd.cards.length * NodeField.size;
+  const fits = cluster !== null && frame?.nodes.length === cluster.cards.length * NodeField.size;
   if (!fits || frame.beliefs.length === 0) {
-    if (now !== null && now.crowd !== crowd) store.setState({ now: null });
+    if (now !== null && now.cluster !== cluster) store.setState({ now: null });
     return;
   }
-  const observers = [...crowd.cards.keys()].filter((node) => isObserving(frame.nodes, node));
+  const observers = [...cluster.cards.keys()].filter((node) => isObserving(frame.nodes, node));
   const isKnown =
-    now?.crowd === crowd &&
+    now?.cluster === cluster &&
     now.faults === faults &&
     isSame(now.observers, observers) &&
     isSame(now.beliefs, frame.beliefs);
   if (!isKnown)
-    store.setState({ now: disagreementOf(crowd, faults, frame.beliefs.slice(), observers) });
+    store.setState({ now: disagreementOf(cluster, faults, frame.beliefs.slice(), observers) });
 }
 
 export function disagreementOf(
-  crowd: LargeCluster,
+  cluster: LargeCluster,
   faults: readonly LinkFault[],
   beliefs: Beliefs,
   observers: readonly number[],
 ): Disagreement {
-  const { count, sideOf } = sidesOf(crowd.cards.length, faults);
+  const { count, sideOf } = sidesOf(cluster.cards.length, faults);
   const sides = Array.from({ length: count }, (_, side) =>
-    crowd.sites.map(({ nodes }) => nodes.filter((node) => sideOf[node] === side)),
+    cluster.sites.map(({ nodes }) => nodes.filter((node) => sideOf[node] === side)),
   ).toSorted((a, b) => b.flat().length - a.flat().length);
-  const camps = campsOf(beliefs, observers, count > 1 ? sideOf : crowd.siteOf).map((camp) =>
-    spoken(camp, crowd),
+  const groups = groupObservers(beliefs, observers, count > 1 ? sideOf : cluster.siteOf).map(
+    (group) => withStatements(group, cluster),
   );
   const bands = orderBands(
     sides.flat().filter(({ length }) => length > 0),
-    camps,
+    groups,
   );
-  return { crowd, faults, beliefs, observers, camps, bands, version: ++version };
+  return { cluster, faults, beliefs, observers, groups, bands, version: ++version };
 }
 
-export function spoken(camp: Camp, crowd: LargeCluster): DescribedCamp {
-  return { ...camp, statements: statementsOf(camp, crowd) };
+export function withStatements(group: ObserverGroup, cluster: LargeCluster): DescribedGroup {
+  return { ...group, statements: statementsOf(group, cluster) };
 }
 
 function isSame(a: ArrayLike<number>, b: ArrayLike<number>): boolean {

@@ -3,7 +3,7 @@
  * dotted for PFAIL, and a line where only a single node is flagged.
  */
 import type { Verdict } from '../../../charts/beliefs/campsOf.ts';
-import { layoutAreas, type DescribedCamp } from '../../../charts/beliefs/layoutAreas.ts';
+import { layoutAreas, type DescribedGroup } from '../../../charts/beliefs/layoutAreas.ts';
 import type { Surface } from '../../../ui/LiveCanvas.tsx';
 import { patternFill } from '../../../ui/patternFill.ts';
 
@@ -27,13 +27,13 @@ function verdictFill(
 export function drawAreas(
   surface: Surface,
   bands: readonly (readonly number[])[],
-  camps: readonly DescribedCamp[],
+  groups: readonly DescribedGroup[],
   labels: readonly string[],
 ): void {
   const { context: c, palette, width } = surface;
   const top = labels.length > 0 ? LABELS_PX : 0;
   const height = surface.height - top;
-  const layout = layoutAreas(bands, camps, { width, height });
+  const layout = layoutAreas(bands, groups, { width, height });
   c.fillStyle = palette.colour['paper-3'];
   c.fillRect(0, top, width, height);
   const paint = (isLine: boolean): void => {

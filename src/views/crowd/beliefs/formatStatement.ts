@@ -8,22 +8,22 @@ import { describeGroup } from '../describeGroup.ts';
  * Formats a statement about what a group of observer nodes has flagged: which sites or nodes, with
  * which flag, and what fraction of the observers did so.
  */
-export function formatStatement(t: T, crowd: LargeCluster, statement: Statement): string {
+export function formatStatement(t: T, cluster: LargeCluster, statement: Statement): string {
   const { verdict, subjects, scope, share } = statement;
   const isSite =
-    crowd.by !== 'none' &&
-    crowd.sites.some(
+    cluster.by !== 'none' &&
+    cluster.sites.some(
       ({ nodes }) =>
         nodes.length === subjects.length &&
         nodes[0] === subjects[0] &&
         nodes.at(-1) === subjects.at(-1),
     );
-  const who = scope === 'rest' ? t('beliefs.rest') : describeGroup(t, crowd, subjects);
+  const who = scope === 'rest' ? t('beliefs.rest') : describeGroup(t, cluster, subjects);
   const count = scope === 'rest' || isSite ? 1 : subjects.length;
-  const said = t('beliefs.said', { who, count, verdict: t(`beliefs.${verdict}`) });
-  if (share === 1) return said;
+  const sentence = t('beliefs.said', { who, count, verdict: t(`beliefs.${verdict}`) });
+  if (share === 1) return sentence;
   return t(scope === 'named' ? 'beliefs.bySome' : 'beliefs.inPart', {
-    said,
+    said: sentence,
     share: formatPercent(share),
   });
 }

@@ -7,11 +7,11 @@ import { createStore } from 'zustand/vanilla';
 
 const store = createStore<{ readonly place: number }>()(() => ({ place: 0 }));
 
-export function openCamp(place: number): void {
+export function expandGroup(place: number): void {
   store.setState({ place });
 }
 
 /** @param count the current number of observer groups; the index is clamped to the last group */
-export function useOpenCamp(count: number): number {
+export function useExpandedGroup(count: number): number {
   return useStore(store, ({ place }) => Math.min(place, count - 1));
 }

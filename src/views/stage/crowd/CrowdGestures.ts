@@ -1,6 +1,6 @@
 import type { MouseEvent, PointerEvent } from 'react';
-import { panBy, zoomAt, type CrowdView } from '../../../charts/crowd/camera.ts';
-import type { CrowdLayout } from '../../../charts/crowd/crowdLayout.ts';
+import { panBy, zoomAt, type LargeView } from '../../../charts/crowd/camera.ts';
+import type { LargeLayout } from '../../../charts/crowd/crowdLayout.ts';
 import { nearestNode, tappedNode } from '../../../charts/crowd/exceptions.ts';
 import type { Point } from '../../../charts/stage/stagePick.ts';
 import { layoutStore } from '../../../store/layout.ts';
@@ -12,7 +12,7 @@ import {
 } from '../../../store/selection.ts';
 import { clusterStatusNow } from '../../crowd/crowdNow.ts';
 import type { MenuTarget } from '../StageMenu.tsx';
-import type { StagePen } from '../StagePen.ts';
+import type { StageInteraction } from '../StagePen.ts';
 import {
   continueDrag,
   DRAG_MIN_PX,
@@ -30,9 +30,9 @@ import type { MoveCamera } from './useCamera.ts';
  * move, even during a gesture.
  */
 export interface GestureContext {
-  readonly layout: CrowdLayout;
-  readonly view: CrowdView;
-  readonly pen: StagePen;
+  readonly layout: LargeLayout;
+  readonly view: LargeView;
+  readonly interaction: StageInteraction;
   readonly move: MoveCamera;
   readonly showTip: (tip: StageTipAt | null) => void;
 }
@@ -44,25 +44,25 @@ type Pointer = PointerEvent<HTMLElement>;
  * node, and a pinch zooms. A drag draws a lasso or a partition, as in a small cluster; when zoomed
  * in, it pans instead, and Shift draws the lasso.
  */
-export class CrowdGestures {
+export class LargeGestures {
   readonly #down = new Map<number, Point>();
   #drag: Drag | null = null;
   #isPanning = false;
 
-  onDown({ pen, view, showTip }: GestureContext, event: Pointer): void {
+  onDown({ interaction, view, showTip }: GestureContext, event: Pointer): void {
     if (event.button !== 0) return;
     const start = pointOf(event);
     this.#down.set(event.pointerId, start);
     event.currentTarget.setPointerCapture(event.pointerId);
     showTip(null);
-    pen.draw(null);
+    interaction.draw(null);
     this.#isPanning = false;
     this.#drag =
-      this.#down.size > 1 ? null : { start, node: null, fault: faultAt(pen, view, start) };
+      this.#down.size > 1 ? null : { start, node: null, fault: faultAt(interaction, view, start) };
   }
 
   onMove(ground: GestureContext, event: Pointer): void {
-    const { layout, view, pen, move } = ground;
+    const { layout, view, interaction, move } = ground;
     const [at, before, drag] = [pointOf(event), this.#down.get(event.pointerId), this.#drag];
     if (before === undefined) return hover(ground, at);
     this.#down.set(event.pointerId, at);
@@ -73,31 +73,33 @@ export class CrowdGestures {
       return move((camera) => zoomAt(layout, camera, other, factor));
     }
     if (drag === null) return undefined;
-    const isDrawing = event.shiftKey || layoutStore.getState().isDrawingWall || pen.stroke !== null;
+    const isDrawing =
+      event.shiftKey || layoutStore.getState().isDrawingPartition || interaction.stroke !== null;
     if (view.pitch === layout.pitch || isDrawing || drag.fault !== null)
-      return continueDrag(pen, drag, at);
+      return continueDrag(interaction, drag, at);
     this.#isPanning ||= distance(at, drag.start) >= DRAG_MIN_PX;
     if (this.#isPanning) move((camera) => panBy(layout, camera, at.x - before.x, at.y - before.y));
     return undefined;
   }
 
-  onUp({ pen, view }: GestureContext, event: Pointer): void {
+  onUp({ interaction, view }: GestureContext, event: Pointer): void {
     const [drag, at] = [this.#drag, pointOf(event)];
     this.#down.delete(event.pointerId);
     this.#drag = null;
     if (drag === null || this.#isPanning) return;
-    if (pen.stroke !== null || drag.fault !== null) return endDrag(pen, view, drag, at, false);
-    const standing = clusterStatusNow();
-    const isTap = event.pointerType === 'touch' && !view.isNear && standing !== null;
-    const node = isTap ? tappedNode(view.places, standing, at) : nodeAt(view, at);
+    if (interaction.stroke !== null || drag.fault !== null)
+      return endDrag(interaction, view, drag, at, false);
+    const status = clusterStatusNow();
+    const isTap = event.pointerType === 'touch' && !view.isNear && status !== null;
+    const node = isTap ? tappedNode(view.places, status, at) : nodeAt(view, at);
     chooseNode(node, event.shiftKey);
     if (node !== null && !event.shiftKey) selectClickedNode(node);
   }
 
-  onLeave({ pen, showTip }: GestureContext, event: Pointer): void {
+  onLeave({ interaction, showTip }: GestureContext, event: Pointer): void {
     this.#down.delete(event.pointerId);
     this.#drag = null;
-    pen.draw(null);
+    interaction.draw(null);
     hoverNode(null);
     showTip(null);
   }
@@ -110,13 +112,13 @@ export class CrowdGestures {
  * @returns the link or fault under the pointer
  */
 export function menuTargetAt(
-  { pen, view }: GestureContext,
+  { interaction, view }: GestureContext,
   event: MouseEvent<HTMLElement>,
 ): MenuTarget {
   // When opened by keyboard, the menu applies to the focused node, which is already selected.
   const isByKey = event.target instanceof Element && event.target.closest('[data-node]') !== null;
   const at = pointOf(event);
-  const fault = isByKey ? null : faultAt(pen, view, at);
+  const fault = isByKey ? null : faultAt(interaction, view, at);
   const node = isByKey || fault !== null ? null : nodeAt(view, at);
   if (node !== null && !selectionStore.getState().group.includes(node)) selectNode(node);
   return { fault, link: null };
@@ -126,7 +128,7 @@ function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-function nodeAt({ inView, pitch }: CrowdView, at: Point): number | null {
+function nodeAt({ inView, pitch }: LargeView, at: Point): number | null {
   return nearestNode(inView, at, Math.max(6, Math.min(44, pitch * 0.72)));
 }
 
@@ -134,15 +136,22 @@ function nodeAt({ inView, pitch }: CrowdView, at: Point): number | null {
  * Returns the fault under the pointer. Partition lines run close to the nodes' dots, so a pointer
  * directly on a dot targets the node instead.
  */
-function faultAt(pen: StagePen, { inView, pitch }: CrowdView, at: Point): number | null {
-  const isOnHandle = pen.scene?.walls.some(({ wall }) => distance(wall.handle, at) <= 10) === true;
-  return isOnHandle || nearestNode(inView, at, pitch * 0.4) === null ? pickFault(pen, at) : null;
+function faultAt(
+  interaction: StageInteraction,
+  { inView, pitch }: LargeView,
+  at: Point,
+): number | null {
+  const isOnHandle =
+    interaction.scene?.partitionLines.some(({ line }) => distance(line.handle, at) <= 10) === true;
+  return isOnHandle || nearestNode(inView, at, pitch * 0.4) === null
+    ? pickFault(interaction, at)
+    : null;
 }
 
-function hover({ pen, view, showTip }: GestureContext, at: Point): void {
-  const fault = faultAt(pen, view, at);
+function hover({ interaction, view, showTip }: GestureContext, at: Point): void {
+  const fault = faultAt(interaction, view, at);
   const node = fault === null ? nodeAt(view, at) : null;
-  pen.hover(fault);
+  interaction.hover(fault);
   if (node === selectionStore.getState().hoverNode) return;
   hoverNode(node);
   showTip(node === null ? null : { ...at, node, packet: null, link: null });

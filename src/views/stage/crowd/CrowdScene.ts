@@ -2,17 +2,17 @@
  * The scene for drawing a large cluster: the topology's scene plus the cluster's grouping and
  * status.
  */
-import type { CrowdView } from '../../../charts/crowd/camera.ts';
+import type { LargeView } from '../../../charts/crowd/camera.ts';
 import { tintOf, type LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import type { ClusterStatus } from '../../../charts/crowd/ClusterStatus.ts';
 import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
 import { memoizeLast } from '../../crowd/crowdNow.ts';
 import type { Scene } from '../Scene.ts';
 
-export interface CrowdScene extends Scene {
-  readonly layout: CrowdView;
-  readonly crowd: LargeCluster;
-  readonly standing: ClusterStatus;
+export interface LargeScene extends Scene {
+  readonly layout: LargeView;
+  readonly cluster: LargeCluster;
+  readonly status: ClusterStatus;
 }
 
 const keepCards = memoizeLast<readonly NodeSummary[]>();
@@ -22,9 +22,13 @@ const keepSummaries = memoizeLast<readonly [RunSummary, RunSummary]>();
  * Returns a copy of the run summary for drawing a large cluster. Its nodes have the colours of the
  * large-cluster display, and it has clients only if they should be drawn.
  */
-export function tinted(crowd: LargeCluster, summary: RunSummary, hasClients: boolean): RunSummary {
-  const nodes = keepCards([crowd], () =>
-    crowd.cards.map((card) => ({ ...card, shard: tintOf(crowd, card.index) })),
+export function tinted(
+  cluster: LargeCluster,
+  summary: RunSummary,
+  hasClients: boolean,
+): RunSummary {
+  const nodes = keepCards([cluster], () =>
+    cluster.cards.map((card) => ({ ...card, shard: tintOf(cluster, card.index) })),
   );
   const [withClients, without] = keepSummaries([nodes, summary], () => [
     { ...summary, nodes },

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { viewOf } from '../../../charts/crowd/camera.ts';
-import { layoutCrowd } from '../../../charts/crowd/crowdLayout.ts';
+import { layoutLargeCluster } from '../../../charts/crowd/crowdLayout.ts';
 import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { TEXT_SCALES } from '../../../charts/stage/forPresentation.ts';
 import { useT } from '../../../i18n/useT.ts';
@@ -8,15 +8,15 @@ import { useLayout } from '../../../store/layout.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useRun } from '../../../store/run.ts';
 import { useSize } from '../../../ui/useSize.ts';
-import { useCrowd } from '../../crowd/crowdNow.ts';
+import { useLargeCluster } from '../../crowd/crowdNow.ts';
 import { NextPacket } from '../NextPacket.tsx';
 import { StageMenu, type MenuTarget } from '../StageMenu.tsx';
 import { StageTip } from '../StageTip.tsx';
 import stage from '../StageView.module.css';
 import { useStageCanvas } from '../useStageCanvas.ts';
 import type { StageTipAt } from '../useStagePointer.ts';
-import { CrowdGestures, menuTargetAt } from './CrowdGestures.ts';
-import { crowdPainter } from './crowdPainter.ts';
+import { LargeGestures, menuTargetAt } from './CrowdGestures.ts';
+import { largePainter } from './crowdPainter.ts';
 import styles from './CrowdStage.module.css';
 import { ExceptionButtons } from './ExceptionButtons.tsx';
 import { Legend } from './Legend.tsx';
@@ -30,46 +30,49 @@ import { ZoomButtons } from './ZoomButtons.tsx';
  * The topology of a large cluster. The nodes are drawn as dots grouped by site, with the legend and
  * a detail view of one shard below. Each run starts zoomed out.
  */
-export function CrowdStage() {
-  const crowd = useCrowd();
+export function LargeStage() {
+  const cluster = useLargeCluster();
   const generation = useRun((run) => run.generation);
-  return crowd && <CrowdField key={generation} crowd={crowd} />;
+  return cluster && <LargeField key={generation} cluster={cluster} />;
 }
 
-function CrowdField({ crowd }: { readonly crowd: LargeCluster }) {
+function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
   const t = useT();
   const field = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(field);
-  const layout = useMemo(() => layoutCrowd(crowd, width, height), [crowd, width, height]);
+  const layout = useMemo(
+    () => layoutLargeCluster(cluster, width, height),
+    [cluster, width, height],
+  );
   const [camera, move] = useCamera(layout, field);
   const wordScale = useLayout(({ isPresenting }) => (isPresenting ? TEXT_SCALES.room : 1));
   const view = useMemo(
     () => ({ ...viewOf(layout, camera), wordScale }),
     [layout, camera, wordScale],
   );
-  const painter = useMemo(() => crowdPainter(crowd, view), [crowd, view]);
-  const pen = useStageCanvas(canvas, view, painter);
+  const painter = useMemo(() => largePainter(cluster, view), [cluster, view]);
+  const interaction = useStageCanvas(canvas, view, painter);
   // When nodes are drawn as dots, only the per-node fields of a frame are needed.
-  const isEye = useLayout(({ seenBy }) => seenBy >= 0);
+  const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
   useEffect(
-    () => subscribeToSections({ slots: isEye, beliefs: isEye, packets: view.isNear }),
-    [isEye, view.isNear],
+    () => subscribeToSections({ slots: isNodeView, beliefs: isNodeView, packets: view.isNear }),
+    [isNodeView, view.isNear],
   );
-  const isDrawingWall = useLayout((state) => state.isDrawingWall);
+  const isDrawingPartition = useLayout((state) => state.isDrawingPartition);
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
   const [tip, showTip] = useState<StageTipAt | null>(null);
-  const [hands] = useState(() => new CrowdGestures());
-  const ground = { layout, view, pen, move, showTip };
+  const [hands] = useState(() => new LargeGestures());
+  const ground = { layout, view, interaction, move, showTip };
 
   return (
     <div className={styles.crowd}>
-      {crowd.by !== 'none' && <SiteHeads crowd={crowd} view={view} />}
-      <StageMenu target={target} endsOf={(group) => linkEnds(t, crowd, group)}>
+      {cluster.by !== 'none' && <SiteHeads cluster={cluster} view={view} />}
+      <StageMenu target={target} endsOf={(group) => linkEnds(t, cluster, group)}>
         <div
           ref={field}
           className={`${stage.stage} ${styles.field}`}
-          data-drawing={isDrawingWall || undefined}
+          data-drawing={isDrawingPartition || undefined}
           data-over={tip !== null || undefined}
           onPointerDown={(event) => hands.onDown(ground, event)}
           onPointerMove={(event) => hands.onMove(ground, event)}
@@ -91,8 +94,8 @@ function CrowdField({ crowd }: { readonly crowd: LargeCluster }) {
         </div>
       </StageMenu>
       <div className={styles.foot}>
-        <Legend crowd={crowd} isNear={view.isNear} />
-        <Lens crowd={crowd} />
+        <Legend cluster={cluster} isNear={view.isNear} />
+        <Lens cluster={cluster} />
         <ZoomButtons ground={ground} camera={camera} />
       </div>
     </div>

@@ -1,5 +1,5 @@
-import type { CrowdScene } from './CrowdScene.ts';
-import { drawDots, isLoud, styleKey } from './drawDots.ts';
+import type { LargeScene } from './CrowdScene.ts';
+import { drawDots, isEmphasized, styleKey } from './drawDots.ts';
 
 type Surface = Pick<OffscreenCanvas, 'getContext'>;
 
@@ -18,7 +18,7 @@ export class DotLayer {
   }
 
   /** @param ratio the device pixel ratio */
-  draw(scene: CrowdScene, ratio: number): void {
+  draw(scene: LargeScene, ratio: number): void {
     const { width, height, pitch, inView } = scene.layout;
     const key = `${ratio} ${scene.palette.version}`;
     const pixels = (length: number): number => Math.max(1, Math.round(length * ratio));
@@ -29,22 +29,22 @@ export class DotLayer {
     if (context === null) return drawDots(scene, inView);
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     const changed = inView.filter(({ index, x, y }) => {
-      const [former, look] = [looks[index], styleKey(scene, index)];
-      if (former !== undefined && former !== look)
+      const [previous, look] = [looks[index], styleKey(scene, index)];
+      if (previous !== undefined && previous !== look)
         context.clearRect(x - pitch / 2, y - pitch / 2, pitch, pitch);
       looks[index] = look;
-      return former !== look;
+      return previous !== look;
     });
     // Emphasized dots are not cached, because they overlap their neighbours' cells, where they
     // would never be erased.
     drawDots(
       { ...scene, context },
-      changed.filter(({ index }) => !isLoud(scene, index)),
+      changed.filter(({ index }) => !isEmphasized(scene, index)),
     );
     scene.context.drawImage(surface as OffscreenCanvas, 0, 0, width, height);
     drawDots(
       scene,
-      inView.filter(({ index }) => isLoud(scene, index)),
+      inView.filter(({ index }) => isEmphasized(scene, index)),
     );
   }
 }

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import type { CrowdView } from '../../../charts/crowd/camera.ts';
+import type { LargeView } from '../../../charts/crowd/camera.ts';
 import { exceptionsOf, nextException } from '../../../charts/crowd/exceptions.ts';
 import { neighbour } from '../../../charts/stage/stagePick.ts';
 import { useT } from '../../../i18n/useT.ts';
@@ -17,11 +17,11 @@ const LISTED_MAX = 20;
  * An accessible list of the selected node and the worst abnormal nodes, overlaid on the canvas. It
  * is one tab stop and avoids rendering a thousand buttons.
  */
-export function ExceptionButtons({ view }: { readonly view: CrowdView }) {
+export function ExceptionButtons({ view }: { readonly view: LargeView }) {
   const t = useT();
-  const standing = useClusterStatus();
+  const status = useClusterStatus();
   const selected = useSelection((selection) => selection.node);
-  const exceptions = standing === null ? [] : exceptionsOf(standing);
+  const exceptions = status === null ? [] : exceptionsOf(status);
   const current = selected ?? exceptions[0] ?? 0;
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -48,7 +48,7 @@ export function ExceptionButtons({ view }: { readonly view: CrowdView }) {
             key={place.index}
             place={place}
             isCurrent={place.index === current}
-            note={standing === null ? '' : describeMark(t, standing, place.index)}
+            note={status === null ? '' : describeMark(t, status, place.index)}
             onKeyDown={onKeyDown}
           />
         ))}

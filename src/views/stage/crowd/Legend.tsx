@@ -3,7 +3,7 @@ import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
 import styles from './Legend.module.css';
 
-const TRUTHS = ['serves', 'copy', 'waits', 'out', 'replaced', 'stuck', 'candidate'] as const;
+const ACTUAL_STATES = ['serves', 'copy', 'waits', 'out', 'replaced', 'stuck', 'candidate'] as const;
 const BELIEFS = ['owner', 'fine', 'pfail', 'fail'] as const;
 /**
  * Legend entries that are omitted on a phone, where each legend line takes the space of a row of
@@ -12,7 +12,7 @@ const BELIEFS = ['owner', 'fine', 'pfail', 'fail'] as const;
 const RARE: readonly string[] = ['out', 'replaced', 'candidate', 'fine'];
 
 interface LegendProps {
-  readonly crowd: LargeCluster;
+  readonly cluster: LargeCluster;
   /**
    * Whether nodes are drawn as full symbols rather than dots. The legend's size must not depend on
    * this flag, because the flag itself depends on the space that the legend leaves.
@@ -24,19 +24,19 @@ interface LegendProps {
  * The legend for the node dots of a large cluster, either for the actual state or from one node's
  * point of view.
  */
-export function Legend({ crowd, isNear }: LegendProps) {
+export function Legend({ cluster, isNear }: LegendProps) {
   const t = useT();
-  const isGod = useLayout(({ seenBy }) => seenBy < 0);
+  const isActualState = useLayout(({ seenBy }) => seenBy < 0);
   return (
     <ul className={styles.legend} aria-label={t('crowd.legend')} data-near={isNear || undefined}>
-      {(isGod ? TRUTHS : BELIEFS).map((look) => (
+      {(isActualState ? ACTUAL_STATES : BELIEFS).map((look) => (
         <li key={look} data-rare={RARE.includes(look) || undefined}>
           <span className={styles.mark} data-look={look} aria-hidden />
           {t(`crowd.look_${look}`)}
         </li>
       ))}
-      {(crowd.by !== 'none' || hasShardColours(crowd)) && (
-        <li className={styles.note}>{t(`crowd.colour_${crowd.by}`)}</li>
+      {(cluster.by !== 'none' || hasShardColours(cluster)) && (
+        <li className={styles.note}>{t(`crowd.colour_${cluster.by}`)}</li>
       )}
     </ul>
   );

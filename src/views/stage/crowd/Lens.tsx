@@ -12,7 +12,7 @@ import { pointOf } from '../useStagePointer.ts';
 import { chooseNode } from './chooseNode.ts';
 import styles from './CrowdStage.module.css';
 import { lensPainter } from './lensPainter.ts';
-import { sayGroup, describeShard } from './lensWords.ts';
+import { describeNodes, describeShard } from './lensWords.ts';
 import { useRun } from '../../../store/run.ts';
 import { currentFailover } from '../../../analysis/story/currentFailover.ts';
 
@@ -20,31 +20,31 @@ import { currentFailover } from '../../../analysis/story/currentFailover.ts';
  * Shows the selected node's shard, or else the latest failover's shard, with full node symbols and
  * a description of its status.
  */
-export function Lens({ crowd }: { readonly crowd: LargeCluster }) {
+export function Lens({ cluster }: { readonly cluster: LargeCluster }) {
   const t = useT();
-  const standing = useClusterStatus();
+  const status = useClusterStatus();
   const group = useSelection((selection) => selection.group);
-  const isGod = useLayout(({ seenBy }) => seenBy < 0);
+  const isActualState = useLayout(({ seenBy }) => seenBy < 0);
   const failed = useRun(({ summary }) => currentFailover(summary?.failovers ?? [])?.master);
   const [selected = failed] = group;
-  if (standing === null || selected === undefined)
+  if (status === null || selected === undefined)
     return <p className={styles.hint}>{t('crowd.hint')}</p>;
-  const members = membersOf(crowd, standing, selected);
+  const members = membersOf(cluster, status, selected);
   const isOneShard = group.every((node) => members.includes(node));
   const { head, why, isRed } = isOneShard
-    ? describeShard(t, crowd, standing, selected)
-    : sayGroup(t, crowd, group);
-  const cutOff = members.filter((node) => standing.cutOff[node] === 1);
+    ? describeShard(t, cluster, status, selected)
+    : describeNodes(t, cluster, group);
+  const cutOff = members.filter((node) => status.cutOff[node] === 1);
   return (
     <section className={styles.lens} aria-label={t('crowd.lens')}>
       {isOneShard && (
         <LensCanvas
-          crowd={crowd}
-          isRed={isRed && isGod}
+          cluster={cluster}
+          isRed={isRed && isActualState}
           cast={JSON.stringify({ members, selected, cutOff })}
         />
       )}
-      {(isGod || !isOneShard) && (
+      {(isActualState || !isOneShard) && (
         <p className={styles.verdict}>
           <b data-tone={isRed ? 'failed' : undefined}>{head}</b> <span>{why}</span>
         </p>
@@ -54,7 +54,7 @@ export function Lens({ crowd }: { readonly crowd: LargeCluster }) {
 }
 
 interface LensCanvasProps {
-  readonly crowd: LargeCluster;
+  readonly cluster: LargeCluster;
   /**
    * The nodes to show, as a serialized `LensCast`. A string is used so that an unchanged cluster
    * status does not trigger a new layout.
@@ -63,7 +63,7 @@ interface LensCanvasProps {
   readonly isRed: boolean;
 }
 
-function LensCanvas({ crowd, cast, isRed }: LensCanvasProps) {
+function LensCanvas({ cluster, cast, isRed }: LensCanvasProps) {
   const frame = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(frame);
@@ -74,7 +74,7 @@ function LensCanvas({ crowd, cast, isRed }: LensCanvasProps) {
   useStageCanvas(
     canvas,
     layout,
-    useMemo(() => lensPainter(crowd, layout, isRed), [crowd, layout, isRed]),
+    useMemo(() => lensPainter(cluster, layout, isRed), [cluster, layout, isRed]),
   );
   const onPointerUp = (event: MouseEvent<HTMLElement>): void => {
     const node = nearestNode(layout.places, pointOf(event), height / 2);

@@ -1,4 +1,4 @@
-import type { CrowdView } from '../../../charts/crowd/camera.ts';
+import type { LargeView } from '../../../charts/crowd/camera.ts';
 import type { LargeCluster } from '../../../charts/crowd/groupCrowd.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
@@ -14,27 +14,28 @@ const WIDTH_MIN_PX = 24;
 
 /** Shows each site's name and status above it. A click selects all of its nodes. */
 export function SiteHeads({
-  crowd,
+  cluster,
   view,
 }: {
-  readonly crowd: LargeCluster;
-  readonly view: CrowdView;
+  readonly cluster: LargeCluster;
+  readonly view: LargeView;
 }) {
   const t = useT();
-  const standing = useClusterStatus();
-  const chosen = useSelection(({ group }) => siteOfGroup(crowd, group));
-  const isGod = useLayout(({ seenBy }) => seenBy < 0);
+  const status = useClusterStatus();
+  const chosen = useSelection(({ group }) => siteOfGroup(cluster, group));
+  const isActualState = useLayout(({ seenBy }) => seenBy < 0);
   const faults = useRun(({ summary }) => summary?.faults) ?? [];
   const second = useRun(({ summary }) =>
     summary?.faults.length ? Math.floor(summary.nowUs / 1_000_000) : 0,
   );
   return (
     <div className={styles.heads}>
-      {crowd.sites.map((site) => {
+      {cluster.sites.map((site) => {
         const left = Math.max(0, view.columns[site.index]?.left ?? 0);
         const width = Math.min(view.width, view.columns[site.index]?.right ?? 0) - left;
         if (width < WIDTH_MIN_PX) return null;
-        const note = standing && isGod ? describeSite(t, site, standing, { faults, second }) : null;
+        const note =
+          status && isActualState ? describeSite(t, site, status, { faults, second }) : null;
         return (
           <button
             key={site.index}
@@ -45,7 +46,7 @@ export function SiteHeads({
             aria-pressed={chosen === site}
             onClick={() => selectGroup(site.nodes)}
           >
-            <b>{siteName(t, crowd, site)}</b> <span data-tone={note?.tone}>{note?.text}</span>
+            <b>{siteName(t, cluster, site)}</b> <span data-tone={note?.tone}>{note?.text}</span>
           </button>
         );
       })}

@@ -4,7 +4,7 @@ import { NodeMark } from '../../../charts/crowd/ClusterStatus.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
 import { ringWidth, type NodePosition } from '../../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField } from '../../../protocol/Frame.ts';
-import { drawBeatWords, drawMessages } from '../drawBeat.ts';
+import { drawMessageLabels, drawMessages } from '../drawBeat.ts';
 import { drawClients } from '../drawClients.ts';
 import { drawFlows } from '../drawFlows.ts';
 import { drawNextPacket } from '../drawNextPacket.ts';
@@ -15,7 +15,7 @@ import { drawPartitionPreview } from '../drawPartitionPreview.ts';
 import { drawHandles, drawStroke, drawPartitions } from '../drawPartitions.ts';
 import { field, type Scene } from '../Scene.ts';
 import { StageMotion } from '../StageMotion.ts';
-import { tinted, type CrowdScene } from './CrowdScene.ts';
+import { tinted, type LargeScene } from './CrowdScene.ts';
 import { dotRadius, drawDots, PALE } from './drawDots.ts';
 import { drawFlags } from './drawFlags.ts';
 import { drawAroundNodes, drawShortLabels, frameFor, withoutRed } from './drawNear.ts';
@@ -36,9 +36,9 @@ const CORE = 0.7;
  * @param paintDots replaces the default function that draws the node dots, for example with a
  *   cached version
  */
-export function drawCrowd(
-  given: CrowdScene,
-  paintDots: (scene: CrowdScene) => void = drawDots,
+export function drawLargeCluster(
+  given: LargeScene,
+  paintDots: (scene: LargeScene) => void = drawDots,
 ): void {
   const scene = { ...given, lost: given.lost.size > 0 ? given.lost : dimmedOf(given) };
   const { context: c, layout } = scene;
@@ -49,7 +49,7 @@ export function drawCrowd(
   drawPartitions(scene);
   if (layout.isNear) drawMarks(scene);
   else paintDots(scene);
-  drawHandles({ ...scene, words: { ...scene.words, wall: wallWords(scene) } });
+  drawHandles({ ...scene, words: { ...scene.words, partition: partitionTexts(scene) } });
   drawFlags(scene);
   drawStroke(scene);
   drawPartitionPreview(scene);
@@ -59,18 +59,14 @@ export function drawCrowd(
 /**
  * Returns the labels of link faults. A partition gets no label, because the label would hide nodes.
  */
-function wallWords({ words }: Scene): Scene['words']['wall'] {
-  return (kind, amount) => (kind === 'cut' ? '' : words.wall(kind, amount));
+function partitionTexts({ words }: Scene): Scene['words']['partition'] {
+  return (kind, amount) => (kind === 'cut' ? '' : words.partition(kind, amount));
 }
 
 /**
  * Returns the nodes to dim: masters that reject commands, and nodes partitioned from the majority.
  */
-function dimmedOf({
-  standing: { cutOff, marks },
-  layout,
-  seenBy,
-}: CrowdScene): ReadonlySet<number> {
+function dimmedOf({ status: { cutOff, marks }, layout, seenBy }: LargeScene): ReadonlySet<number> {
   if (seenBy >= 0) return NO_NODES;
   const nodes = layout.inView.map(({ index }) => index);
   return new Set(
@@ -80,7 +76,7 @@ function dimmedOf({
   );
 }
 
-function drawSelection(scene: CrowdScene): void {
+function drawSelection(scene: LargeScene): void {
   const { context: c, palette, layout, selected, hovered } = scene;
   const isFramed = selected.size <= FRAMED_MAX;
   const half = isFramed ? Math.max(5, dotRadius(scene) + 3) : layout.pitch / 2;
@@ -94,38 +90,42 @@ function drawSelection(scene: CrowdScene): void {
   if (isFramed) c.stroke();
 }
 
-function drawMarks(whole: CrowdScene): void {
-  const { layout: view, palette, standing, crowd } = whole;
+function drawMarks(whole: LargeScene): void {
+  const { layout: view, palette, status, cluster } = whole;
   const layout = { ...view, places: view.inView, byNode: view.places };
   const { hasClients } = view;
   // Draw replication links only if the cluster has no sites. A link between sites would cross a
   // hundred unrelated nodes, so only the shard detail view shows it.
-  const hasTies = crowd.by === 'none';
-  const summary = tinted(crowd, whole.summary, hasClients);
-  const frame = frameFor(whole, layout, { hasClients, hasTies, hasBadNews: whole.beat !== null });
-  const loud: Scene = { ...whole, layout, frame, summary };
-  const scene = withoutRed(loud);
+  const hasReplicationLinks = cluster.by === 'none';
+  const summary = tinted(cluster, whole.summary, hasClients);
+  const frame = frameFor(whole, layout, {
+    hasClients,
+    hasReplicationLinks,
+    showsFailureReports: whole.slowSegment !== null,
+  });
+  const full: Scene = { ...whole, layout, frame, summary };
+  const scene = withoutRed(full);
   const isStuck = ({ index }: NodePosition): boolean =>
-    whole.seenBy < 0 && standing.marks[index] === NodeMark.stuck;
+    whole.seenBy < 0 && status.marks[index] === NodeMark.stuck;
   const stuck = layout.places.filter(isStuck);
   drawFlows(scene);
-  if (hasTies) drawReplication(scene);
-  if (hasClients) drawClients(loud);
+  if (hasReplicationLinks) drawReplication(scene);
+  if (hasClients) drawClients(full);
   drawNodes({ ...scene, layout: { ...layout, places: layout.places.filter((p) => !isStuck(p)) } });
-  drawNodes({ ...loud, layout: { ...layout, places: stuck } });
+  drawNodes({ ...full, layout: { ...layout, places: stuck } });
   if (whole.seenBy < 0) drawAwaited(whole);
   drawAroundNodes(scene);
-  encircle(loud, stuck, palette.colour.failed, []);
+  encircle(full, stuck, palette.colour.failed, []);
   const isReplaced = ({ index }: NodePosition): boolean =>
-    whole.seenBy < 0 && standing.marks[index] === NodeMark.replaced;
-  encircle(loud, layout.places.filter(isReplaced), palette.colour['ink-2'], [3, 3]);
-  drawPackets(loud);
-  drawMessages(loud);
+    whole.seenBy < 0 && status.marks[index] === NodeMark.replaced;
+  encircle(full, layout.places.filter(isReplaced), palette.colour['ink-2'], [3, 3]);
+  drawPackets(full);
+  drawMessages(full);
   // When the nodes are too small to contain their names, callouts show the names of the selected
   // nodes.
   drawShortLabels({ ...scene, motion: paleAsHollow(scene), selected: NO_NODES, hovered: null });
-  if (whole.beat === null && hasClients) drawNextPacket({ ...loud, frame: whole.frame });
-  drawBeatWords(loud);
+  if (whole.slowSegment === null && hasClients) drawNextPacket({ ...full, frame: whole.frame });
+  drawMessageLabels(full);
 }
 
 /** Treats faded nodes as hollow, so that their names are drawn in a readable colour. */
@@ -138,15 +138,15 @@ function paleAsHollow({ motion, lost }: Scene): StageMotion {
  * Draws a faded inner dot in each dead master whose shard is still waiting for a failover, as in
  * the zoomed-out view. Other dead nodes stay hollow.
  */
-function drawAwaited(scene: CrowdScene): void {
-  const { context: c, palette, layout, standing, crowd } = scene;
+function drawAwaited(scene: LargeScene): void {
+  const { context: c, palette, layout, status, cluster } = scene;
   c.globalAlpha = PALE;
   for (const { index, x, y, radius } of layout.inView) {
-    if (standing.marks[index] !== NodeMark.waits) continue;
+    if (status.marks[index] !== NodeMark.waits) continue;
     if (!ENDED.includes(field(scene, index, NodeField.state))) continue;
     c.beginPath();
     c.arc(x, y, radius * CORE, 0, Math.PI * 2);
-    c.fillStyle = palette.shard[shardMark(tintOf(crowd, index)).hue] ?? palette.colour.ink;
+    c.fillStyle = palette.shard[shardMark(tintOf(cluster, index)).hue] ?? palette.colour.ink;
     c.fill();
   }
   c.globalAlpha = 1;

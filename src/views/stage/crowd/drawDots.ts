@@ -11,7 +11,7 @@ import type { ColourName } from '../../../ui/palette.ts';
 import { beliefOf, isSeenByOther } from '../pointOfView.ts';
 import { cross } from '../packetStyle.ts';
 import { field } from '../Scene.ts';
-import type { CrowdScene } from './CrowdScene.ts';
+import type { LargeScene } from './CrowdScene.ts';
 
 interface DotStyle {
   readonly shape: 'disc' | 'ring' | 'dashes' | 'cross' | 'square';
@@ -22,7 +22,7 @@ interface DotStyle {
    * Whether the dot is emphasized, which means that it is drawn bolder than the others and is never
    * dimmed.
    */
-  readonly isLoud?: true;
+  readonly isEmphasized?: true;
 }
 
 /** Dot styles in drawing order, with the most important on top. */
@@ -37,9 +37,9 @@ const DOT_STYLES = {
   out: { shape: 'cross', colour: 'ink' },
   pfail: { shape: 'dashes', colour: 'suspect-mark' },
   fail: { shape: 'cross', colour: 'ink' },
-  candidate: { shape: 'ring', colour: 'vote', isLoud: true },
+  candidate: { shape: 'ring', colour: 'vote', isEmphasized: true },
   down: { shape: 'cross', colour: 'failed' },
-  stuck: { shape: 'cross', colour: 'failed', isLoud: true },
+  stuck: { shape: 'cross', colour: 'failed', isEmphasized: true },
 } as const satisfies Readonly<Record<string, DotStyle>>;
 
 type LookName = keyof typeof DOT_STYLES;
@@ -76,28 +76,28 @@ interface Batch {
   readonly places: NodePosition[];
 }
 
-export function dotRadius({ layout }: Pick<CrowdScene, 'layout'>): number {
+export function dotRadius({ layout }: Pick<LargeScene, 'layout'>): number {
   return Math.max(1, layout.pitch * 0.36);
 }
 
 const NAMES = Object.keys(DOT_STYLES);
 
 /** Returns a number that changes whenever a node's dot would look different. */
-export function styleKey(scene: CrowdScene, node: number): number {
+export function styleKey(scene: LargeScene, node: number): number {
   const dimmed = Number(isDimmed(scene, node));
   return (
     stylesOf(scene, node).reduce((sum, name) => sum * 32 + NAMES.indexOf(name) * 2 + 2, 0) + dimmed
   );
 }
 
-export function isLoud(scene: CrowdScene, node: number): boolean {
+export function isEmphasized(scene: LargeScene, node: number): boolean {
   return stylesOf(scene, node).some((name) => 'isLoud' in DOT_STYLES[name]);
 }
 
-export function drawDots(scene: CrowdScene, places = scene.layout.inView): void {
+export function drawDots(scene: LargeScene, places = scene.layout.inView): void {
   const batches = new Map<number, Batch>();
   for (const place of places) {
-    const hue = shardMark(tintOf(scene.crowd, place.index)).hue;
+    const hue = shardMark(tintOf(scene.cluster, place.index)).hue;
     const isFaint = isDimmed(scene, place.index);
     for (const name of stylesOf(scene, place.index)) {
       const key = (NAMES.indexOf(name) * 8 + hue) * 2 + Number(isFaint);
@@ -122,22 +122,22 @@ const troubledShards = new WeakMap<ClusterStatus, ReadonlySet<number | undefined
  * Whether to dim a node. While the user draws a partition line, the nodes that it would cut off are
  * dimmed. Otherwise a node is dimmed if its shard is healthy and another shard is not.
  */
-function isDimmed({ lost, standing, crowd, seenBy }: CrowdScene, node: number): boolean {
+function isDimmed({ lost, status, cluster, seenBy }: LargeScene, node: number): boolean {
   if (lost.size > 0 || seenBy >= 0) return lost.has(node);
-  let troubled = troubledShards.get(standing);
+  let troubled = troubledShards.get(status);
   if (troubled === undefined) {
-    const nodes = crowd.cards.filter(({ index }) => !HEALTHY.includes(standing.marks[index]));
-    troubledShards.set(standing, (troubled = new Set(nodes.map(({ shard }) => shard))));
+    const nodes = cluster.cards.filter(({ index }) => !HEALTHY.includes(status.marks[index]));
+    troubledShards.set(status, (troubled = new Set(nodes.map(({ shard }) => shard))));
   }
-  return troubled.size > 0 && !troubled.has(crowd.cards[node]?.shard);
+  return troubled.size > 0 && !troubled.has(cluster.cards[node]?.shard);
 }
 
-function stylesOf(scene: CrowdScene, node: number): readonly LookName[] {
+function stylesOf(scene: LargeScene, node: number): readonly LookName[] {
   if (isSeenByOther(scene, node)) {
     const hasSlots = (scene.slotsSeen?.[node] ?? field(scene, node, NodeField.slots)) > 0;
     return [BY_BELIEF[beliefOf(scene, node)] ?? (hasSlots ? 'serves' : 'copy')];
   }
-  const mark = scene.standing.marks[node] ?? NodeMark.copy;
+  const mark = scene.status.marks[node] ?? NodeMark.copy;
   // When the cluster is shown from one node's point of view, replaced masters and partitions get no
   // special style.
   if (scene.seenBy >= 0) return [field(scene, node, NodeField.slots) > 0 ? 'serves' : 'copy'];
@@ -145,9 +145,9 @@ function stylesOf(scene: CrowdScene, node: number): readonly LookName[] {
   return isGone ? ['pale', 'down'] : [BY_MARK[mark] ?? 'copy'];
 }
 
-function drawBatch(scene: CrowdScene, { look, hue, isFaint, places }: Batch): void {
+function drawBatch(scene: LargeScene, { look, hue, isFaint, places }: Batch): void {
   const { context: c, palette } = scene;
-  const { shape, isLoud: isLarge = false } = look;
+  const { shape, isEmphasized: isLarge = false } = look;
   const radius = dotRadius(scene);
   // Only crosses are enlarged for emphasis. Candidates get thicker rings instead, because all
   // replicas in a site may start elections at once and larger rings would overlap.

@@ -11,7 +11,7 @@ import { nameAt } from '../../../protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../../protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
 import { field } from '../Scene.ts';
-import type { CrowdScene } from './CrowdScene.ts';
+import type { LargeScene } from './CrowdScene.ts';
 
 /**
  * Maximum number of callouts of one kind, because more would hide the cluster. The node list on the
@@ -27,7 +27,7 @@ interface Flag {
   readonly tone: ColourName;
 }
 
-export function drawFlags(scene: CrowdScene): void {
+export function drawFlags(scene: LargeScene): void {
   const { context: c, palette, layout } = scene;
   const flags = flagsOf(scene);
   const half = layout.pitch / 2;
@@ -69,9 +69,9 @@ function drawTip(c: CanvasRenderingContext2D, box: Box, { x, y }: NodePosition):
   c.fill();
 }
 
-function flagsOf(scene: CrowdScene): readonly Flag[] {
-  const { standing, summary, selected, words, layout, seenBy } = scene;
-  const marked = (mark: number) => (seenBy < 0 ? nodesMarked(standing, mark) : []);
+function flagsOf(scene: LargeScene): readonly Flag[] {
+  const { status, summary, selected, words, layout, seenBy } = scene;
+  const marked = (mark: number) => (seenBy < 0 ? nodesMarked(status, mark) : []);
   const few = (nodes: readonly number[], most = FEW) => (nodes.length > most ? [] : nodes);
   const named = (nodes: readonly number[], tone: ColourName): Flag[] =>
     nodes.map((node) => ({ node, tone, text: nameAt(summary.nodes, node) }));
@@ -80,7 +80,7 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
     .filter((node) => field(scene, node, NodeField.election) === ElectionPhase.votes)
     .slice(0, 1)
     .map((node): Flag => {
-      const text = words.say('crowd.asks', { name: nameAt(summary.nodes, node) });
+      const text = words.translate('crowd.asks', { name: nameAt(summary.nodes, node) });
       return { node, tone: 'vote', text };
     });
   // No callouts are needed if the node circles are large enough to contain their names.
@@ -99,7 +99,7 @@ function flagsOf(scene: CrowdScene): readonly Flag[] {
  * Finds a free position for a callout: above the node if possible, otherwise beside or below it.
  */
 function freeBox(
-  { layout }: CrowdScene,
+  { layout }: LargeScene,
   { x, y }: NodePosition,
   { halfX, halfY }: Pick<Box, 'halfX' | 'halfY'>,
   taken: readonly Box[],

@@ -35,7 +35,10 @@ export function withoutRed(scene: Scene): Scene {
 /** Draws shortened labels below the nodes, because nodes are closer together in a large cluster. */
 export function drawShortLabels(scene: Scene): void {
   const { words } = scene;
-  const short = { noLink: words.say('shards.noLink'), clusterDown: words.say('stage.rejects') };
+  const short = {
+    noLink: words.translate('shards.noLink'),
+    clusterDown: words.translate('stage.rejects'),
+  };
   drawLabels({ ...scene, words: { ...words, ...short } });
 }
 
@@ -89,9 +92,9 @@ function drawFailureArcs(scene: Scene): void {
 export interface Traffic {
   readonly hasClients: boolean;
   /** Whether replication links are drawn. Replication traffic is drawn only along them. */
-  readonly hasTies: boolean;
+  readonly hasReplicationLinks: boolean;
   /** Whether to draw heartbeats that report a failure. Other heartbeats are never drawn. */
-  readonly hasBadNews: boolean;
+  readonly showsFailureReports: boolean;
 }
 
 /** Returns the frame with only the relevant messages between the displayed nodes. */
@@ -99,17 +102,22 @@ export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): F
   const { frame } = scene;
   const shown = new Set(layout.places.map(({ index }) => index));
   if (traffic.hasClients) shown.add(CLIENT_END);
-  const isBeat = (kind: number): boolean => kind === PacketKind.ping || kind === PacketKind.pong;
-  const isStray = (kind: number): boolean => !traffic.hasTies && kind === PacketKind.replication;
+  const isHeartbeat = (kind: number): boolean =>
+    kind === PacketKind.ping || kind === PacketKind.pong;
+  const isStray = (kind: number): boolean =>
+    !traffic.hasReplicationLinks && kind === PacketKind.replication;
   const isPacketShown = (read: (field: number) => number): boolean => {
     const ends = [read(PacketField.from), read(PacketField.to)];
     if (!traffic.hasClients && ends.includes(CLIENT_END)) return false;
     if (isStray(read(PacketField.kind))) return false;
-    const isNews = traffic.hasBadNews && read(PacketField.flagged) === 1;
-    return (isNews || !isBeat(read(PacketField.kind))) && ends.some((end) => shown.has(end));
+    const isFailureReport = traffic.showsFailureReports && read(PacketField.flagged) === 1;
+    return (
+      (isFailureReport || !isHeartbeat(read(PacketField.kind))) &&
+      ends.some((end) => shown.has(end))
+    );
   };
   const isFlowShown = (read: (field: number) => number): boolean =>
-    (layout.detail === 'full' || !isBeat(read(FlowField.kind))) &&
+    (layout.detail === 'full' || !isHeartbeat(read(FlowField.kind))) &&
     !isStray(read(FlowField.kind)) &&
     shown.has(read(FlowField.from)) &&
     shown.has(read(FlowField.to));

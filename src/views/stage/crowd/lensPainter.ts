@@ -8,14 +8,14 @@ import { tinted } from './CrowdScene.ts';
 import { drawAroundNodes, drawShortLabels, withoutMessages, withoutRed } from './drawNear.ts';
 
 export function lensPainter(
-  crowd: LargeCluster,
-  { width, height, wallX }: LensLayout,
+  cluster: LargeCluster,
+  { width, height, partitionX }: LensLayout,
   isRed: boolean,
 ): StagePainter {
   return {
-    wallsOf: () => [],
+    partitionLinesOf: () => [],
     draw: (whole) => {
-      const summary = tinted(crowd, whole.summary, false);
+      const summary = tinted(cluster, whole.summary, false);
       // The shard detail view does not show individual packets such as votes, so remove them from
       // the scene.
       const scene = {
@@ -28,10 +28,10 @@ export function lensPainter(
       c.clearRect(0, 0, width, height);
       c.lineJoin = 'round';
       drawReplication(scene);
-      if (wallX !== null) {
+      if (partitionX !== null) {
         c.beginPath();
-        c.moveTo(wallX, 0);
-        c.lineTo(wallX, height);
+        c.moveTo(partitionX, 0);
+        c.lineTo(partitionX, height);
         strokeCut(scene);
       }
       drawNodes(scene);

@@ -18,23 +18,23 @@ export interface Verdict {
 
 export function describeShard(
   t: T,
-  crowd: LargeCluster,
-  standing: ClusterStatus,
+  cluster: LargeCluster,
+  status: ClusterStatus,
   node: number,
 ): Verdict {
-  const shard = shardOfNode(crowd, standing, node);
+  const shard = shardOfNode(cluster, status, node);
   if (shard === null)
-    return { head: nameAt(crowd.cards, node), why: t('crowd.lens_noShard'), isRed: false };
+    return { head: nameAt(cluster.cards, node), why: t('crowd.lens_noShard'), isRed: false };
   const { master, reason, replicas, slots } = shard;
-  const site = crowd.sites[crowd.siteOf[master] ?? 0];
+  const site = cluster.sites[cluster.siteOf[master] ?? 0];
   const facts = [
-    crowd.isCluster ? t('stage.slots', { count: slots }) : '',
+    cluster.isCluster ? t('stage.slots', { count: slots }) : '',
     t('crowd.copies', { count: replicas.length }),
-    crowd.by === 'none' || site === undefined ? '' : siteName(t, crowd, site),
+    cluster.by === 'none' || site === undefined ? '' : siteName(t, cluster, site),
   ];
-  const votes = { have: standing.voters, need: standing.votersNeeded };
+  const votes = { have: status.voters, need: status.votersNeeded };
   return {
-    head: t(`crowd.lens_${shard.standing}`, { name: nameAt(crowd.cards, master) }),
+    head: t(`crowd.lens_${shard.availability}`, { name: nameAt(cluster.cards, master) }),
     why:
       reason === null
         ? facts.filter(Boolean).join(' · ')
@@ -43,9 +43,9 @@ export function describeShard(
   };
 }
 
-export function sayGroup(t: T, crowd: LargeCluster, group: readonly number[]): Verdict {
-  const site = siteOfGroup(crowd, group);
+export function describeNodes(t: T, cluster: LargeCluster, group: readonly number[]): Verdict {
+  const site = siteOfGroup(cluster, group);
   const count = t('stage.group', { count: group.length });
-  const head = site === null ? count : `${siteName(t, crowd, site)} · ${count}`;
+  const head = site === null ? count : `${siteName(t, cluster, site)} · ${count}`;
   return { head, why: t('crowd.lens_group'), isRed: false };
 }

@@ -6,7 +6,7 @@ import {
   zoomAt,
   type Camera,
 } from '../../../charts/crowd/camera.ts';
-import type { CrowdLayout } from '../../../charts/crowd/crowdLayout.ts';
+import type { LargeLayout } from '../../../charts/crowd/crowdLayout.ts';
 import { EMBEDDING } from '../../../store/embedding.ts';
 import { selectionStore } from '../../../store/selection.ts';
 
@@ -20,12 +20,12 @@ const PINCH_GAIN = 3;
 
 /** Manages a large cluster's camera. The wheel zooms, and the selection is always kept in view. */
 export function useCamera(
-  layout: CrowdLayout,
+  layout: LargeLayout,
   field: RefObject<HTMLElement | null>,
 ): readonly [Camera, MoveCamera] {
   const [wanted, setWanted] = useState(WHOLE);
   const move = useCallback<MoveCamera>(
-    (to) => setWanted((former) => to(bounded(layout, former))),
+    (to) => setWanted((previous) => to(bounded(layout, previous))),
     [layout],
   );
   useEffect(() => {
@@ -42,8 +42,8 @@ export function useCamera(
       move((camera) => zoomAt(layout, camera, at, factor));
     };
     element?.addEventListener('wheel', onWheel, { passive: false });
-    const stop = selectionStore.subscribe(({ node }, former) => {
-      if (node !== null && node !== former.node) move((now) => bringIntoView(layout, now, node));
+    const stop = selectionStore.subscribe(({ node }, previous) => {
+      if (node !== null && node !== previous.node) move((now) => bringIntoView(layout, now, node));
     });
     return () => {
       element?.removeEventListener('wheel', onWheel);

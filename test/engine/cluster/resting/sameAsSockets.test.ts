@@ -42,7 +42,7 @@ const on = (type: string, node: number, more = {}) => ({ type, node, ...more }) 
 const idOf = (world: World, node: number): string => world.bus.identities[node]?.id ?? '';
 
 function fliesAtFirst({ resting: { beats } }: World): boolean {
-  return beats.voices.some((_, beat) => {
+  return beats.templates.some((_, beat) => {
     const ends = [HeartbeatField.initiator, HeartbeatField.acceptor].map(
       (end) => beats.words[beat * HEARTBEAT_FIELDS + end],
     );
@@ -64,7 +64,7 @@ function expectSame(options: SettledOptions, steps: readonly Step[]): World {
     if (typeof step !== 'number') continue;
     expect(livedBy(bare)).toEqual(livedBy(twin));
   }
-  expect(told(bare)).toEqual(told(twin));
+  expect(sortedEvents(bare)).toEqual(sortedEvents(twin));
   const running = bare.servers.flatMap((server) => (server === null ? [] : [server]));
   expect(running.map((server) => censusOf(bare, server))).toEqual(
     running.map((server) => takeCensus(bare, server)),
@@ -73,7 +73,7 @@ function expectSame(options: SettledOptions, steps: readonly Step[]): World {
 }
 
 /** Events in the same µs at different nodes may occur in any order. */
-function told({ trace }: World): string[] {
+function sortedEvents({ trace }: World): string[] {
   return trace.events
     .map(({ atUs, node, kind, facts }) => JSON.stringify([atUs, node, kind, facts]))
     .sort();

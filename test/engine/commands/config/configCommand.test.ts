@@ -238,14 +238,15 @@ describe('CONFIG SET', () => {
     const why = 'simulated connections do not use it';
     const c = strangers(1, { config: { 'tcp-backlog': '100' } });
     const node = c.node('A');
-    const said = (): string[] => node.log().filter((line) => line.includes('changes nothing here'));
+    const warnings = (): string[] =>
+      node.log().filter((line) => line.includes('changes nothing here'));
     const atStart = remark('tcp-backlog', why);
-    expect(said()).toEqual([atStart]);
+    expect(warnings()).toEqual([atStart]);
 
     expect(node.ask('CONFIG', 'SET', 'tcp-keepalive', '9', 'timeout', '30')).toBe('OK');
     expect(node.ask('CONFIG', 'SET', 'tcp-keepalive', '9')).toBe('OK');
     expect(node.ask('CONFIG', 'SET', 'tcp-keepalive', '300')).toBe('OK');
-    expect(said()).toEqual([atStart, remark('tcp-keepalive', why)]);
+    expect(warnings()).toEqual([atStart, remark('tcp-keepalive', why)]);
   });
 
   test('a class that client-output-buffer-limit does not name keeps its limits', () => {

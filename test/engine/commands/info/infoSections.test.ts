@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LiveBench, type OutsideProgram } from '../../../support/liveWorld.ts';
+import { LiveBench, type ExternalClient } from '../../../support/liveWorld.ts';
 import { cluster } from '../../../support/cluster.ts';
 
 /** The values of the named INFO fields. */
@@ -7,7 +7,7 @@ function fieldsOf(text: string, ...names: string[]): string[] {
   return names.map((name) => new RegExp(`(?<=^${name}:)[^\\r]*`, 'm').exec(text)?.[0] ?? 'none');
 }
 
-function infoOf(program: OutsideProgram, ...names: string[]): string[] {
+function infoOf(program: ExternalClient, ...names: string[]): string[] {
   return fieldsOf(program.ask('INFO everything\r\n'), ...names);
 }
 

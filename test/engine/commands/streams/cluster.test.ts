@@ -100,18 +100,18 @@ test.each([
   ask(c, 'A', 'XGROUP CREATECONSUMER b g idle');
   ask(c, 'A', 'XGROUP CREATE {b}empty g $ MKSTREAM');
   ask(c, 'A', 'XDEL b 3');
-  const told = (): unknown[] =>
+  const replies = (): unknown[] =>
     ['XINFO STREAM b', 'XPENDING b g', 'XINFO STREAM {b}empty'].map((line) =>
       c.node('A').look(...line.split(' ')),
     );
-  const before = told();
+  const before = replies();
   ask(c, 'A', last);
   c.run(1500);
   c.node('A').kill();
   c.node('A').restart();
   c.run(3000);
 
-  expect(told()).toEqual(before);
+  expect(replies()).toEqual(before);
   expect(ask(c, 'A', 'XINFO CONSUMERS b g')).toContain('"idle"\n   3) "pending"');
 });
 

@@ -41,8 +41,8 @@ test('[AO19] an old server had one file: it becomes the base, and commands behin
   const s = startedWith({ [OLD]: PREAMBLE + TAIL });
   expect(s.ask(0, 'MGET before after')).toEqual(['2', '2']);
   expect(aofBytes(s, MANIFEST)).toBe(`file ${OLD} seq 1 type b\nfile ${INCR} seq 1 type i\n`);
-  const told = s.log(0).slice(-9);
-  expect(told.map((line) => line.replace(/\d\.\d{3}/, 'some'))).toEqual([
+  const lines = s.log(0).slice(-9);
+  expect(lines.map((line) => line.replace(/\d\.\d{3}/, 'some'))).toEqual([
     `Successfully migrated an old-style AOF file (${OLD}) into the AOF directory (appendonlydir).`,
     'Reading RDB preamble from AOF file...',
     'RDB has an AOF tail',

@@ -36,7 +36,7 @@ describe('SENTINEL SET', () => {
       'SENTINEL SET mymaster quorum 3 auth-pass secret rename-command INFO HIDDEN parallel-syncs 0',
     );
 
-    expect(d.told('+set').map(({ text }) => text)).toEqual([
+    expect(d.published('+set').map(({ text }) => text)).toEqual([
       'master mymaster 10.0.0.1 22001 quorum 3',
       'master mymaster 10.0.0.1 22001 auth-pass ******',
       'master mymaster 10.0.0.1 22001 rename-command INFO HIDDEN',
@@ -107,7 +107,7 @@ describe('monitored masters', () => {
 
     expect(d.resp(S1, 'SENTINEL REMOVE mymaster')).toBe('+OK\r\n');
     d.run(3_000);
-    expect(d.told().map(({ event, text }) => `${event} ${text}`)).toEqual([
+    expect(d.published().map(({ event, text }) => `${event} ${text}`)).toEqual([
       '-monitor master mymaster 10.0.0.1 22001',
     ]);
     expect([d.state(S1).instances.size, d.state(S1).links.size]).toEqual([0, 0]);

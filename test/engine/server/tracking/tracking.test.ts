@@ -10,15 +10,15 @@ import { Servers } from '../../../support/replicationPair.ts';
 
 const [READER, WRITER, LISTENER] = [0, 1, 2];
 
-function say(server: OneServer, client: number, ...lines: string[]): unknown[] {
+function send(server: OneServer, client: number, ...lines: string[]): unknown[] {
   for (const line of lines) server.run(client, ...line.split(' '));
-  return server.heard(client);
+  return server.received(client);
 }
 
 /** A server whose first client speaks RESP3 and tracks keys. */
 function tracked(options = '', more: OneServerOptions = {}): OneServer {
   const server = oneServer(more);
-  say(server, READER, 'HELLO 3', `CLIENT TRACKING ON ${options}`.trim());
+  send(server, READER, 'HELLO 3', `CLIENT TRACKING ON ${options}`.trim());
   return server;
 }
 
@@ -31,12 +31,12 @@ function info(server: OneServer): string {
 
 test('[TK1] a key that was read is invalidated once, whether or not it existed, in any database', () => {
   const server = tracked();
-  say(server, READER, 'MGET a b', 'GET a', 'SET c 1');
+  send(server, READER, 'MGET a b', 'GET a', 'SET c 1');
   expect(info(server)).toBe('1 2 2 0');
 
-  say(server, WRITER, 'SET a 1', 'SET a 2', 'SET c 2', 'SELECT 3', 'SET b 1');
+  send(server, WRITER, 'SET a 1', 'SET a 2', 'SET c 2', 'SELECT 3', 'SET b 1');
 
-  expect(server.heard(READER)).toEqual([invalidate('a'), invalidate('b')]);
+  expect(server.received(READER)).toEqual([invalidate('a'), invalidate('b')]);
   expect(info(server)).toBe('1 0 0 0');
 });
 
@@ -57,10 +57,10 @@ test('[TK1] reads on the fast path are tracked too', () => {
 
 test('[TK1] a copy of the world has a table of its own', () => {
   const server = tracked();
-  say(server, READER, 'GET a');
+  send(server, READER, 'GET a');
   const copy = copyState(server.server);
 
-  say(server, WRITER, 'SET a 1');
+  send(server, WRITER, 'SET a 1');
 
   expect([copy.tracking?.table.size, server.server.tracking?.table.size]).toEqual([1, 0]);
 });
@@ -69,31 +69,31 @@ test('[TK2] a message about its own transaction follows the reply, and NOLOOP sp
   const lines = ['MULTI', 'GET a', 'SET a 1', 'GET a', 'EXEC'];
   const replies = [OK, QUEUED, QUEUED, QUEUED, [null, OK, '1']];
 
-  expect(say(tracked(), READER, ...lines)).toEqual([...replies, invalidate('a')]);
-  expect(say(tracked('NOLOOP'), READER, ...lines)).toEqual(replies);
+  expect(send(tracked(), READER, ...lines)).toEqual([...replies, invalidate('a')]);
+  expect(send(tracked('NOLOOP'), READER, ...lines)).toEqual(replies);
 });
 
 test('[TK3] in RESP2 only another connection that has subscribed gets messages', () => {
   const server = oneServer();
-  say(server, READER, `CLIENT TRACKING ON REDIRECT ${server.client(LISTENER).id}`, 'MGET a b');
-  say(server, WRITER, 'SET a 1');
-  expect(say(server, LISTENER, 'SUBSCRIBE any')).toEqual([['subscribe', 'any', 1]]);
+  send(server, READER, `CLIENT TRACKING ON REDIRECT ${server.client(LISTENER).id}`, 'MGET a b');
+  send(server, WRITER, 'SET a 1');
+  expect(send(server, LISTENER, 'SUBSCRIBE any')).toEqual([['subscribe', 'any', 1]]);
 
-  say(server, WRITER, 'SET b 1');
+  send(server, WRITER, 'SET b 1');
 
-  expect(server.heard(LISTENER)).toEqual([['message', '__redis__:invalidate', ['b']]]);
-  expect(server.heard(READER)).toEqual([]);
+  expect(server.received(LISTENER)).toEqual([['message', '__redis__:invalidate', ['b']]]);
+  expect(server.received(READER)).toEqual([]);
 });
 
 test('[TK3] a client whose redirect target is gone is notified and flagged', () => {
   const server = tracked();
   const { id } = server.client(LISTENER);
-  say(server, READER, `CLIENT TRACKING ON REDIRECT ${id}`, 'GET a');
+  send(server, READER, `CLIENT TRACKING ON REDIRECT ${id}`, 'GET a');
   closeClient(server.world, server.server, server.client(LISTENER));
 
-  say(server, WRITER, 'SET a 1');
+  send(server, WRITER, 'SET a 1');
 
-  expect(server.heard(READER)).toEqual([['tracking-redir-broken', id]]);
+  expect(server.received(READER)).toEqual([['tracking-redir-broken', id]]);
   expect(bulkText(server.command('CLIENT', 'INFO'))).toMatch(`flags=tR `);
   expect(bulkText(server.command('CLIENT', 'INFO'))).toMatch(` redir=${id} `);
 });
@@ -101,22 +101,22 @@ test('[TK3] a client whose redirect target is gone is notified and flagged', () 
 test.each([
   ['OPTIN', 'YES', ['b', 'd', 'e']],
   ['OPTOUT', 'NO', ['a', 'c', 'f']],
-])('[TK4] %s with CACHING %s', (mode, word, told) => {
+])('[TK4] %s with CACHING %s', (mode, word, expected) => {
   const server = tracked(mode);
   const caching = `CLIENT CACHING ${word}`;
-  say(server, READER, 'GET a', caching, 'CLIENT ID', 'GET b', 'GET c');
-  say(server, READER, caching, 'MULTI', 'GET d', 'GET e', 'EXEC', 'GET f');
+  send(server, READER, 'GET a', caching, 'CLIENT ID', 'GET b', 'GET c');
+  send(server, READER, caching, 'MULTI', 'GET d', 'GET e', 'EXEC', 'GET f');
 
-  say(server, WRITER, 'MSET a 1 b 1 c 1 d 1 e 1 f 1');
+  send(server, WRITER, 'MSET a 1 b 1 c 1 d 1 e 1 f 1');
 
-  expect(server.heard(READER)).toEqual(told.map((key) => invalidate(key)));
+  expect(server.received(READER)).toEqual(expected.map((key) => invalidate(key)));
 });
 
 test('[TK4] CACHING outlasts a pause of the command that it is for', () => {
   const server = tracked('OPTIN');
-  say(server, READER, 'CLIENT CACHING YES');
-  say(server, WRITER, 'CLIENT PAUSE 50');
-  say(server, READER, 'GET a');
+  send(server, READER, 'CLIENT CACHING YES');
+  send(server, WRITER, 'CLIENT PAUSE 50');
+  send(server, READER, 'GET a');
 
   server.advance(300);
 
@@ -141,10 +141,10 @@ test('[TK5] a broadcast gathers the keys of each prefix until the loop sleeps', 
 test('[TK5] with NOLOOP a client is still notified of a key that its own read expires', () => {
   const server = tracked('BCAST NOLOOP');
   server.server.keyspace.expiry.isOn = false;
-  say(server, READER, 'SET a 1 PX 10');
+  send(server, READER, 'SET a 1 PX 10');
   server.advance(20);
 
-  say(server, READER, 'GET a');
+  send(server, READER, 'GET a');
 
   expect([...(server.server.tracking?.prefixes.get('')?.keys ?? [])]).toEqual([['a', -1]]);
 });
@@ -161,9 +161,15 @@ test('[TK6] a key that expires without being accessed is invalidated', () => {
 
 test("[TK6] a key evicted for a command is invalidated before that command's reply", () => {
   const server = tracked('', { extensions: [evictionExtension] });
-  say(server, READER, 'SET a 1', 'GET a', 'CONFIG SET maxmemory-policy allkeys-random maxmemory 1');
+  send(
+    server,
+    READER,
+    'SET a 1',
+    'GET a',
+    'CONFIG SET maxmemory-policy allkeys-random maxmemory 1',
+  );
 
-  expect(say(server, READER, 'GET a')).toEqual([invalidate('a'), null]);
+  expect(send(server, READER, 'GET a')).toEqual([invalidate('a'), null]);
 });
 
 test.each(['disabled', 'swapdb'])(
@@ -189,29 +195,29 @@ test.each(['disabled', 'swapdb'])(
 
 test('[TK7] a flush sends one null, and neither SWAPDB nor a lost slot sends anything', () => {
   const server = tracked();
-  say(server, READER, 'GET a');
-  expect(say(server, READER, 'SWAPDB 0 1', 'FLUSHALL')).toEqual([OK, OK, ['invalidate', null]]);
+  send(server, READER, 'GET a');
+  expect(send(server, READER, 'SWAPDB 0 1', 'FLUSHALL')).toEqual([OK, OK, ['invalidate', null]]);
   expect(info(server)).toBe('1 0 0 0');
 
   const node = tracked('', { config: { 'cluster-enabled': 'yes' } });
-  say(node, READER, 'SET a 1', 'GET a');
+  send(node, READER, 'SET a 1', 'GET a');
   expect(delKeysInSlot(node.server, keySlot('a'))).toBe(1);
-  expect(node.heard(READER)).toEqual([]);
+  expect(node.received(READER)).toEqual([]);
 });
 
 test('[TK8] a table that is too large loses keys, more with each command', () => {
   const server = tracked();
   server.run(READER, 'EXISTS', ...Array.from({ length: 500 }, (_, at) => `k${at}`));
-  say(server, READER, 'CONFIG SET tracking-table-max-keys 10');
+  send(server, READER, 'CONFIG SET tracking-table-max-keys 10');
 
-  const told = [1, 2, 3, 4].map(() => say(server, READER, 'PING').length - 1);
+  const counts = [1, 2, 3, 4].map(() => send(server, READER, 'PING').length - 1);
 
-  expect(told).toEqual([100, 200, 190, 0]);
+  expect(counts).toEqual([100, 200, 190, 0]);
 });
 
 test('[TK8] the cron trims the table on a server without commands', () => {
   const server = tracked('', { config: { 'tracking-table-max-keys': '1' } });
-  say(server, READER, 'MGET a b c');
+  send(server, READER, 'MGET a b c');
 
   server.advance(200);
 
@@ -220,8 +226,8 @@ test('[TK8] the cron trims the table on a server without commands', () => {
 
 test('[TK9] tracking ends with OFF, RESET and the connection', () => {
   const ends = [
-    (server: OneServer) => say(server, READER, 'CLIENT TRACKING OFF'),
-    (server: OneServer) => say(server, READER, 'RESET'),
+    (server: OneServer) => send(server, READER, 'CLIENT TRACKING OFF'),
+    (server: OneServer) => send(server, READER, 'RESET'),
     (server: OneServer) => closeClient(server.world, server.server, server.client(READER)),
   ];
   for (const end of ends) {

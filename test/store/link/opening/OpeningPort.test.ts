@@ -21,7 +21,7 @@ class SlowWorker implements WorkerPort {
   isTerminated = false;
   bench: HostBench | null = null;
   #queue: ToHost[] = [];
-  #told = 0;
+  #sentCount = 0;
 
   postMessage(message: ToHost): void {
     this.#queue.push(message);
@@ -42,14 +42,14 @@ class SlowWorker implements WorkerPort {
     if (bench === null) return;
     for (const message of this.#queue.splice(0)) bench.host.receive(message);
     bench.wait(STEP_MS);
-    while (this.#told < bench.told.length)
-      this.onmessage?.({ data: bench.told[this.#told++] } as MessageEvent<ToPage>);
+    while (this.#sentCount < bench.messages.length)
+      this.onmessage?.({ data: bench.messages[this.#sentCount++] } as MessageEvent<ToPage>);
   }
 }
 
 let worker: SlowWorker;
 let port: OpeningPort;
-let heard: ToPage[];
+let messages: ToPage[];
 /** The virtual times of the frames that the page received. */
 let moments: number[];
 let lastId: number;
@@ -57,7 +57,7 @@ let lastId: number;
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   worker = new SlowWorker();
-  heard = [];
+  messages = [];
   moments = [];
   lastId = 0;
 });
@@ -66,7 +66,7 @@ afterEach(() => vi.useRealTimers());
 async function open(opening: Opening | null): Promise<void> {
   port = new OpeningPort(worker, Promise.resolve(opening));
   port.onmessage = ({ data }) => {
-    heard.push(data);
+    messages.push(data);
     if (data.kind === 'answer' || data.name !== 'frame') return;
     moments.push(readFrame(data.payload.buffer).header[FrameHeader.nowUs] ?? 0);
     // The real page holds each frame until the next arrives. This test returns it immediately.
@@ -80,7 +80,7 @@ function ask(name: string, payload: unknown = null): () => unknown {
   const id = ++lastId;
   port.postMessage({ id, name, payload } as ToHost, []);
   return () =>
-    heard.flatMap((one) => (one.kind === 'answer' && one.id === id ? [one.answer] : []))[0];
+    messages.flatMap((one) => (one.kind === 'answer' && one.id === id ? [one.answer] : []))[0];
 }
 
 function pass(ms: number): void {
@@ -90,14 +90,14 @@ function pass(ms: number): void {
   }
 }
 
-const told = <K extends EventName>(name: K): HostEvents[K][] =>
-  heard.flatMap((one) =>
+const payloadsOf = <K extends EventName>(name: K): HostEvents[K][] =>
+  messages.flatMap((one) =>
     one.kind === 'event' && one.name === name ? [one.payload as HostEvents[K]] : [],
   );
 
 test('the run is shown before the worker loads, and continues in the worker seamlessly', async () => {
   await open(OPENING);
-  expect(told('host.ready')).toEqual([{ protocolVersion: 1, engineVersion: ENGINE_VERSION }]);
+  expect(payloadsOf('host.ready')).toEqual([{ protocolVersion: 1, engineVersion: ENGINE_VERSION }]);
   const opened = ask('run.open', FIRST_RUN);
   const played = ask('transport.play');
   pass(300);
@@ -111,10 +111,10 @@ test('the run is shown before the worker loads, and continues in the worker seam
   expect(Math.min(...steps)).toBeGreaterThanOrEqual(0);
   expect(Math.max(...steps)).toBeLessThan(40_000);
   expect(moments.at(-1)).toBeGreaterThan(5_700_000);
-  expect(told('transport.state').every(({ playing }) => playing)).toBe(true);
+  expect(payloadsOf('transport.state').every(({ playing }) => playing)).toBe(true);
 
   // The page's trace must equal the engine's complete trace.
-  const traces = told('trace');
+  const traces = payloadsOf('trace');
   const known = traces.slice(traces.findLastIndex(({ reset }) => reset));
   const alone = new HostBench(engineApi);
   alone.get('run.open', { ...FIRST_RUN, atUs: moments.at(-1) ?? 0 });
@@ -127,12 +127,12 @@ test('the run is shown before the worker loads, and continues in the worker seam
 const DONE = { ok: true, value: { branched: false, branch: 0 } };
 
 function expectKilledAt(atUs: number): void {
-  expect(told('branches').at(-1)?.[0]?.inputs).toEqual([
+  expect(payloadsOf('branches').at(-1)?.[0]?.inputs).toEqual([
     { atUs, input: { type: 'node.kill', node: 0 } },
   ]);
   expect(moments.at(-1)).toBeGreaterThan(atUs + 200_000);
   // The run never appears paused.
-  expect(told('transport.state').every(({ playing }) => playing)).toBe(true);
+  expect(payloadsOf('transport.state').every(({ playing }) => playing)).toBe(true);
 }
 
 test('an input before the engine loads applies at the displayed time', async () => {
@@ -176,7 +176,7 @@ test('pausing before the engine loads pauses at the displayed time', async () =>
   pass(300);
 
   expect(paused()).toEqual({ ok: true, value: null });
-  expect(told('transport.state').at(-1)).toMatchObject({ playing: false, nowUs: shownUs });
+  expect(payloadsOf('transport.state').at(-1)).toMatchObject({ playing: false, nowUs: shownUs });
 });
 
 test('a query waits for the engine while playback continues', async () => {
@@ -210,21 +210,21 @@ test('a run other than the recorded one runs in the worker from the start', asyn
   await open(OPENING);
   const opened = ask('run.open', { ...FIRST_RUN, atUs: 0 });
   pass(100);
-  expect(heard.filter(({ kind }) => kind === 'answer')).toEqual([]);
+  expect(messages.filter(({ kind }) => kind === 'answer')).toEqual([]);
   worker.load();
   pass(300);
 
   expect(opened()).toMatchObject({ ok: true, value: { nowUs: 0 } });
-  expect(told('trace')[0]?.reset).toBe(true);
+  expect(payloadsOf('trace')[0]?.reset).toBe(true);
 });
 
 test('without a recording the page waits for the worker', async () => {
   await open(null);
-  expect(heard).toEqual([]);
+  expect(messages).toEqual([]);
   worker.load();
   pass(50);
 
-  expect(told('host.ready')).toHaveLength(1);
+  expect(payloadsOf('host.ready')).toHaveLength(1);
 });
 
 test('a worker that fails to load is reported, and a released worker is terminated', async () => {

@@ -8,7 +8,7 @@ import type { FunctionBody, Variable } from './syntax.ts';
 
 export class Emitter {
   /** The register of each local variable. */
-  readonly homes = new Map<Variable, number>();
+  readonly registerOfVariable = new Map<Variable, number>();
   /** The targets of `break`, innermost last. */
   readonly exits: Label[] = [];
   readonly body: FunctionBody;

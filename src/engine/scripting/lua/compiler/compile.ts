@@ -7,7 +7,7 @@ import {
   compileInto,
   compileList,
   copied,
-  homeOf,
+  registerOf,
   operand,
 } from './compileExpression.ts';
 import { Emitter } from './Emitter.ts';
@@ -49,7 +49,7 @@ function compileFunction(body: FunctionBody, source: string): Proto {
 function settle(out: Emitter, variables: readonly Variable[], registers: readonly number[]): void {
   for (const [at, variable] of variables.entries()) {
     const register = registers[at] as number;
-    out.homes.set(variable, register);
+    out.registerOfVariable.set(variable, register);
     if (variable.isCaptured) out.emit(make.makeCell(register));
   }
 }
@@ -111,7 +111,7 @@ function compileAssignment(out: Emitter, { places, values, line }: Assignment): 
   const [place, value] = [places[0] as AssignmentTarget, values[0] as Expression];
   if (places.length === 1 && values.length === 1) {
     if (place.kind === 'local' && !place.variable.isCaptured && writesLast(value))
-      return compileInto(out, homeOf(out, place.variable), value);
+      return compileInto(out, registerOf(out, place.variable), value);
     const store = prepareStore(out, place, operand);
     return out.emit(store(operand(out, value)), line);
   }
@@ -147,12 +147,13 @@ function prepareStore(
   const { variable } = place;
   if (place.kind === 'upvalue')
     return (from) => make.writeUpvalue(out.body.upvalues.indexOf(variable), from);
-  return (from) => (variable.isCaptured ? make.writeCell : make.move)(homeOf(out, variable), from);
+  return (from) =>
+    (variable.isCaptured ? make.writeCell : make.move)(registerOf(out, variable), from);
 }
 
-function isAlways(condition: Expression, truth: boolean): boolean {
+function isAlways(condition: Expression, truthValue: boolean): boolean {
   if (condition.kind !== 'constant') return false;
-  return (condition.value !== undefined && condition.value !== false) === truth;
+  return (condition.value !== undefined && condition.value !== false) === truthValue;
 }
 
 function jumpUnless(out: Emitter, condition: Expression, label: Label): void {

@@ -12,8 +12,8 @@ import type { FunctionBody, Variable } from './syntax.ts';
 /** LFIELDS_PER_FLUSH: the number of a table constructor's items that are stored at once. */
 const ITEMS_AT_ONCE = 50;
 
-export function homeOf(out: Emitter, variable: Variable): number {
-  return out.homes.get(variable) as number;
+export function registerOf(out: Emitter, variable: Variable): number {
+  return out.registerOfVariable.get(variable) as number;
 }
 
 /**
@@ -23,7 +23,7 @@ export function homeOf(out: Emitter, variable: Variable): number {
 export function operand(out: Emitter, expression: Expression): number {
   if (expression.kind === 'constant') return out.constant(expression.value);
   if (expression.kind === 'local' && !expression.variable.isCaptured)
-    return homeOf(out, expression.variable);
+    return registerOf(out, expression.variable);
   return copied(out, expression);
 }
 
@@ -54,7 +54,7 @@ function compileValue(out: Emitter, to: number, e: Expression): void {
       return out.emit(make.move(to, out.constant(e.value)));
     case 'local':
       return out.emit(
-        (e.variable.isCaptured ? make.readCell : make.move)(to, homeOf(out, e.variable)),
+        (e.variable.isCaptured ? make.readCell : make.move)(to, registerOf(out, e.variable)),
       );
     case 'upvalue':
       return out.emit(make.readUpvalue(to, out.body.upvalues.indexOf(e.variable)));
@@ -173,7 +173,7 @@ export function compileCall(
 
 function compileClosure(out: Emitter, to: number, body: FunctionBody): void {
   const cells = body.upvalues.map(
-    (variable) => out.homes.get(variable) ?? ~out.body.upvalues.indexOf(variable),
+    (variable) => out.registerOfVariable.get(variable) ?? ~out.body.upvalues.indexOf(variable),
   );
   out.emit(make.makeFunction(to, out.compile(body), cells));
 }

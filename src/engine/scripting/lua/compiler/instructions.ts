@@ -182,9 +182,9 @@ export function jump(label: Label): Instruction {
   return (_r, frame) => (frame.pc = label.pc);
 }
 
-export function jumpIf(register: number, truth: boolean, label: Label): Instruction {
+export function jumpIf(register: number, truthValue: boolean, label: Label): Instruction {
   return (r, frame) => {
-    if (isTrue(r[register]) === truth) frame.pc = label.pc;
+    if (isTrue(r[register]) === truthValue) frame.pc = label.pc;
   };
 }
 
@@ -217,11 +217,11 @@ export function invoke(to: number, callee: number, args: List, what: string): In
  * followed by a return.
  */
 export function invokeLast(callee: number, args: List, what: string): Instruction {
-  const usual = invoke(ALL_RESULTS, callee, args, what);
+  const typical = invoke(ALL_RESULTS, callee, args, what);
   return (r, frame, m) => {
     const next = r[callee];
     if (!(next instanceof LuaFunction) || typeof next.code === 'function')
-      return usual(r, frame, m);
+      return typical(r, frame, m);
     m.frame = frame.caller as Frame;
     call(m, next, gather(r, frame, args), frame.nesting, what);
     m.frame.tailCalls = frame.tailCalls + 1;

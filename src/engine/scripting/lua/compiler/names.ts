@@ -5,18 +5,18 @@
 import type { Binary, Expression } from './syntax.ts';
 
 /** Whether Lua's compiler can see that an expression always has this truth value. */
-function isSurely(truth: boolean, whole: Expression): boolean {
+function isSurely(truthValue: boolean, whole: Expression): boolean {
   let e = whole;
   // Use a loop, because a chain of `and` and `or` may have any length. The parser limits all other
   // nesting.
   for (; e.kind === 'binary'; e = e.left) {
-    if (!isSurely(truth, e.right)) return false;
-    if (e.operator === (truth ? 'or' : 'and')) return true;
+    if (!isSurely(truthValue, e.right)) return false;
+    if (e.operator === (truthValue ? 'or' : 'and')) return true;
     if (e.operator !== 'and' && e.operator !== 'or') return false;
   }
-  if (e.kind === 'parentheses') return isSurely(truth, e.inner);
-  if (e.kind === 'constant') return (e.value !== undefined && e.value !== false) === truth;
-  return e.kind === 'unary' && e.operator === 'not' && isSurely(!truth, e.operand);
+  if (e.kind === 'parentheses') return isSurely(truthValue, e.inner);
+  if (e.kind === 'constant') return (e.value !== undefined && e.value !== false) === truthValue;
+  return e.kind === 'unary' && e.operator === 'not' && isSurely(!truthValue, e.operand);
 }
 
 /** Whether an expression reduces to its right operand, like `true and x`. */
