@@ -7,7 +7,7 @@
 const SLOW_UNIT_TESTS = [
   'test/analysis/diagnosis/',
   'test/analysis/experiments/',
-  'test/engine/clients/watchedConduct.test.ts',
+  'test/engine/clients/sentinelPolicies.test.ts',
   'test/engine/cluster/resting/sameAsSockets.test.ts',
   'test/engine/observers/causes.test.ts',
   'test/engine/observers/electionCauses.test.ts',
@@ -18,7 +18,7 @@ const SLOW_UNIT_TESTS = [
   'test/lessons/large.test.ts',
   'test/lessons/LessonPlayer.test.ts',
   'test/lessons/lessons.test.ts',
-  'test/lessons/wall.test.ts',
+  'test/lessons/textMatchesScreen.test.ts',
   'test/realServer.test.ts',
   'test/scenarios/incidents.test.ts',
   'test/scenarios/operate.test.ts',

@@ -10,7 +10,7 @@ import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
 import { deflateRawSync, gzipSync, inflateRawSync } from 'node:zlib';
 import { measureCheckpoint, measureIdle, measureLoad } from './benchmarks/engineBenchmarks.ts';
-import { measureLargeCluster } from './benchmarks/crowdBenchmark.ts';
+import { measureLargeCluster } from './benchmarks/largeHostBenchmark.ts';
 import { measureLostShard, measureScenarios } from './benchmarks/diagnosisBenchmark.ts';
 import { measureComplexity, measureExecution } from './benchmarks/executionBenchmarks.ts';
 import { measureFrame, measureSeek } from './benchmarks/hostBenchmarks.ts';

@@ -10,8 +10,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { comparedFile } from './fidelity/comparedFile.ts';
-import { largeClusterLines, simulateLargeCluster } from './fidelity/crowds/compareCrowd.ts';
-import type { LargeRecord } from './fidelity/crowds/CrowdRecord.ts';
+import { largeClusterLines, simulateLargeCluster } from './fidelity/large/compareLarge.ts';
+import type { LargeRecord } from './fidelity/large/LargeRecord.ts';
 import {
   CRASHES,
   CUTS,

@@ -1,5 +1,5 @@
 /** All commands of the command palette. Their keys are bound in shortcuts.ts. */
-import { isLargeCluster } from '../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../charts/large/isLargeCluster.ts';
 import type { T } from '../i18n/useT.ts';
 import { isSentinel } from '../protocol/deployment.ts';
 import { addSentinel, addServer } from '../store/addServer.ts';

@@ -66,7 +66,7 @@ export { linkFaults } from './network/faults.ts';
 export { nodeCountOf as nodeCount } from './topology/identity.ts';
 export { inspectNode } from './observers/inspectNode.ts';
 export { inspectSlot } from './observers/inspectSlot.ts';
-export { dryRunOutcome } from './observers/operatorFate.ts';
+export { dryRunOutcome } from './observers/dryRunOutcome.ts';
 export { openSlots } from './observers/openSlots.ts';
 export { outcomeOf } from './observers/outcome.ts';
 export {

@@ -1,6 +1,6 @@
 /** Builds a `TimelineModel` from the trace list, and keeps it up to date. */
 import { isolate } from '../base/isolate.ts';
-import { isLargeCluster } from '../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../charts/large/isLargeCluster.ts';
 import { appendTrace } from '../charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../charts/timeline/TimelineModel.ts';
 import type { TimelineModel } from '../charts/timeline/TimelineModel.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { byShard } from '../charts/byShard.ts';
-import { isLargeCluster } from '../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../charts/large/isLargeCluster.ts';
 import { lazyComponent } from '../ui/lazy.tsx';
 import type { NodeSelectProps } from './NodeSearch.tsx';
 

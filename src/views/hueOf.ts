@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { runStore } from '../store/run.ts';
-import { markOf } from './crowd/markOf.ts';
+import { markOf } from './large/markOf.ts';
 
 /** A style that sets `--hue` to the colour of a shard. */
 export function hueOfShard(shard: number): CSSProperties {

@@ -1,4 +1,4 @@
-import { isLargeCluster } from '../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../charts/large/isLargeCluster.ts';
 import { useRun } from '../store/run.ts';
 
 /** Whether the open run has too many nodes to show each by name. */

@@ -3,7 +3,7 @@ import type { RunSummary } from '../protocol/Summary.ts';
 import { factsOfNow, useNodeFacts, type NodeFacts } from '../store/nodeFacts.ts';
 import { useRun, type RunState } from '../store/run.ts';
 import { shareUnchanged } from '../store/shareUnchanged.ts';
-import { memoizeLast } from './crowd/crowdNow.ts';
+import { memoizeLast } from './large/largeClusterNow.ts';
 
 type Derive<T> = (summary: RunSummary, nodes: readonly NodeFacts[]) => T;
 

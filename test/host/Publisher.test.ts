@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
-import { largeSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
+import { largeSetup } from '../../tools/benchmarks/largeHostBenchmark.ts';
 import { withCards } from '../../src/store/link/withCards.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';

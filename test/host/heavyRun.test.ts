@@ -1,7 +1,7 @@
 /** A large run with expensive checkpoints. Its toy world reports a size of 200 MB. */
 import { expect, test } from 'vitest';
 import type { Engine } from '../../src/engine/Engine.ts';
-import { largeSetup } from '../../tools/benchmarks/crowdBenchmark.ts';
+import { largeSetup } from '../../tools/benchmarks/largeHostBenchmark.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { toyEngine } from '../support/toyEngine.ts';
 

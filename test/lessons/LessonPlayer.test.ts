@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { MOVING } from '../../src/lessons/cluster/moving.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
-import { NODE_TIMEOUT } from '../../src/lessons/failover/patience.ts';
+import { NODE_TIMEOUT } from '../../src/lessons/failover/nodeTimeout.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
 const ELECTION = 4;

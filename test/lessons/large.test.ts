@@ -1,6 +1,6 @@
 /** Plays each lesson with hundreds of nodes once, and checks its sentences against the run. */
 import { expect, test } from 'vitest';
-import { NodeFields } from '../../src/charts/crowd/CrowdNodes.ts';
+import { NodeFields } from '../../src/charts/large/NodeFields.ts';
 import { GOSSIP } from '../../src/lessons/large/gossip.ts';
 import { RACK } from '../../src/lessons/large/rack.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';

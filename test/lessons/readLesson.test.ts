@@ -8,7 +8,7 @@ import { LESSONS } from '../../src/lessons/courses.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { PLAIN } from '../../src/lessons/replication/plain.ts';
 import { RETURNER } from '../../src/lessons/replication/returner.ts';
-import { WHO_DECIDES } from '../../src/lessons/sentinel/witness.ts';
+import { WHO_DECIDES } from '../../src/lessons/sentinel/whoDecides.ts';
 import { TRACE_FACTS } from '../../src/protocol/traceFacts.table.ts';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';

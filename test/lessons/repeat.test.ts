@@ -1,7 +1,7 @@
 /** Tests replaying a lesson with another seed or at real speed. */
 import { expect, test } from 'vitest';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
-import { NODE_TIMEOUT } from '../../src/lessons/failover/patience.ts';
+import { NODE_TIMEOUT } from '../../src/lessons/failover/nodeTimeout.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { canRepeat, failedOverSince, correctOptionOf } from '../../src/lessons/LessonState.ts';
 import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';

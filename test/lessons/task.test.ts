@@ -1,7 +1,7 @@
 /** Tests the steps that ask the user to type a command, and the recap at the end of a lesson. */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import { REPLICA_TAKEOVER } from '../../src/lessons/failover/anybody.ts';
+import { REPLICA_TAKEOVER } from '../../src/lessons/failover/replicaTakeover.ts';
 import { ONE_SERVER } from '../../src/lessons/failover/oneServer.ts';
 import { reviewPredictions } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';

@@ -5,7 +5,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import { readCard } from '../../src/store/kept/readCard.ts';
+import { readCard } from '../../src/store/saved/readCard.ts';
 import { lessonProgress } from '../../src/store/lesson/lessonsDone.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { KEPT_BROWSER } from './keptRuns.ts';

@@ -8,7 +8,7 @@ import { drawStorm } from '../../tools/simulation/drawStorm.ts';
 import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
-import { WATCHED } from '../support/watchedSetup.ts';
+import { WATCHED } from '../support/sentinelSetup.ts';
 
 /** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 120_000;

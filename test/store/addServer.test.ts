@@ -3,7 +3,7 @@ import { engineApi } from '../../src/engine/engineApi.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { SENTINEL_SETUP as OFFERED } from '../../src/scenarios/watched.ts';
-import { WATCHED } from '../support/watchedSetup.ts';
+import { WATCHED } from '../support/sentinelSetup.ts';
 import { newSentinel, newServer } from '../../src/store/addServer.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 

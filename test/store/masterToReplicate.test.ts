@@ -5,7 +5,7 @@ import { newServer } from '../../src/store/addServer.ts';
 import { masterToReplicate } from '../../src/store/masterToReplicate.ts';
 import { readFacts } from '../../src/store/nodeFacts.ts';
 import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
-import { ObservedRun } from '../support/watchedRun.ts';
+import { ObservedRun } from '../support/observedRun.ts';
 
 const QUICK = { 'cluster-enabled': 'no', 'repl-diskless-sync-delay': '0' };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { SavedRun } from '../../src/store/kept/SavedRun.ts';
-import { readCard } from '../../src/store/kept/readCard.ts';
+import type { SavedRun } from '../../src/store/saved/SavedRun.ts';
+import { readCard } from '../../src/store/saved/readCard.ts';
 
 const CARD = {
   key: 'k',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { NodeFacts } from '../../src/store/nodeFacts.ts';
 import { removalOf } from '../../src/store/removeNode.ts';
 import { ProcessState } from '../../src/protocol/Frame.ts';
-import { ObservedRun } from '../support/watchedRun.ts';
+import { ObservedRun } from '../support/observedRun.ts';
 
 /** The state of a running node, as CLUSTER INFO and similar commands would report it. */
 function facts(change: Partial<NodeFacts>): NodeFacts {

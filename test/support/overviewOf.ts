@@ -12,7 +12,7 @@ import { readTimeline, type TimelineData } from '../../src/views/failover/readTi
 import { AUTOMATIC, type TimelineChoice } from '../../src/views/failover/timelineChoice.ts';
 import { CAST } from '../../src/views/story/cast.ts';
 import { formatStory } from '../../src/views/story/storyWords.ts';
-import type { ObservedRun } from './watchedRun.ts';
+import type { ObservedRun } from './observedRun.ts';
 
 /**
  * The run generation number. The stores are reset between test files, but the views' caches are

@@ -10,7 +10,7 @@ import { copyWorld, createTraceSink, createWorld, runEvents } from '../../src/en
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { Host } from '../../src/host/Host.ts';
 import type { Codec } from '../../src/formats/runs/Codec.ts';
-import { largeSetup } from './crowdBenchmark.ts';
+import { largeSetup } from './largeHostBenchmark.ts';
 import { benchWorld, best } from './engineBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
 

@@ -34,7 +34,7 @@ import type { NodeIndex, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { readFacts, type NodeFacts } from '../../src/store/readFacts.ts';
 import { chooseStory, type Story } from '../../src/analysis/story/story.ts';
 import { isMasterUp, isUp } from '../../src/analysis/story/storyNodes.ts';
-import { isBreaking, faultKindIn } from '../../src/analysis/story/troubleIn.ts';
+import { isBreaking, faultKindIn } from '../../src/analysis/story/faultKindIn.ts';
 
 const SECOND_US = 1_000_000;
 /**

@@ -9,7 +9,7 @@ import { drawStrain } from '../simulation/drawStrain.ts';
 import { drawSwarm, type Swarm } from '../simulation/drawSwarm.ts';
 import { drawTrees } from '../simulation/drawTrees.ts';
 import { checkDiagnosis } from './checkDiagnosis.ts';
-import { checkHeadline } from './judges.ts';
+import { checkHeadline } from './headlineChecks.ts';
 import { formatHeadline } from './formatHeadline.ts';
 import { Scene } from './Scene.ts';
 

@@ -5,7 +5,7 @@
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { holdsData } from '../../src/protocol/deployment.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type RandomSource } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './RandomSource.ts';
 import type { Swarm } from './drawSwarm.ts';
 
 /**

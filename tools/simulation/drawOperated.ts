@@ -4,7 +4,7 @@
  */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type RandomSource } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './RandomSource.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
 
 /** The earliest time for an operation. All nodes are serving by this time. */

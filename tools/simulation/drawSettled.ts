@@ -10,7 +10,7 @@ import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { ProcessSetup, RunSetup } from '../../src/protocol/RunSetup.ts';
 import { nodesBySite, overSites } from '../../src/formats/setup/sites.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type RandomSource } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './RandomSource.ts';
 import { drawOperated } from './drawOperated.ts';
 import { addMachineFaults, drawStorm, type Storm } from './drawStorm.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';

@@ -14,7 +14,7 @@ import {
 } from '../../src/protocol/faults/faults.table.ts';
 import { NEEDS, type Field, type NodeState } from '../../src/protocol/faults/FaultRow.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type RandomSource } from './Dice.ts';
+import { below, chance, pick, type RandomSource } from './RandomSource.ts';
 
 /**
  * Earliest time of a fault, in µs. By then the cluster is healthy and serving, after the 2 s delay

@@ -7,7 +7,7 @@ import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, pick, type RandomSource } from './Dice.ts';
+import { below, pick, type RandomSource } from './RandomSource.ts';
 import type { Swarm } from './drawSwarm.ts';
 
 const MASTERS = 3;

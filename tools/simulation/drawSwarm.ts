@@ -9,7 +9,7 @@ import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { ENGINE_VERSION, type RunSetup, type WorkloadSetup } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { chance, pick, type RandomSource } from './Dice.ts';
+import { chance, pick, type RandomSource } from './RandomSource.ts';
 import { addMachineFaults, drawStorm } from './drawStorm.ts';
 
 export interface Swarm {

@@ -13,7 +13,7 @@ import type { EngineWorld } from '../../src/engine/Engine.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
-import { below, chance, type RandomSource } from './Dice.ts';
+import { below, chance, type RandomSource } from './RandomSource.ts';
 import type { Swarm } from './drawSwarm.ts';
 import { withIds } from './repairSlots.ts';
 

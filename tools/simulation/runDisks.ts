@@ -18,7 +18,7 @@ import {
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { chance, pick, type RandomSource } from './Dice.ts';
+import { chance, pick, type RandomSource } from './RandomSource.ts';
 import type { SwarmResult } from './runSwarm.ts';
 
 const ROUNDS = 6;

@@ -4,7 +4,7 @@
  */
 import { writeOf } from '../../src/engine/clients/keys.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
-import { below, chance, pick, type RandomSource } from '../simulation/Dice.ts';
+import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import type { ExternalClients, Reply } from './ExternalClients.ts';
 import { JOBS, type JobCommand, type Step } from './jobs.ts';
 

@@ -1,7 +1,7 @@
 /** Injects random faults and operator actions into a deployment, and repairs it at the end. */
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { chance, pick, type RandomSource } from '../simulation/Dice.ts';
+import { chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { TAGS } from './Application.ts';
 import type { Deployment } from './drawDeployment.ts';
 import type { ExternalClients } from './ExternalClients.ts';

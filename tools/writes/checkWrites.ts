@@ -14,7 +14,7 @@ import { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { Run } from '../../src/host/Run.ts';
 import type { LedgerSummary } from '../../src/protocol/Summary.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { below, chance, pick, type RandomSource } from '../simulation/Dice.ts';
+import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { Application } from './Application.ts';
 import { compareWithData, type Scene } from './compareWithData.ts';
 import { drawDeployment, TIMEOUT_MS } from './drawDeployment.ts';

@@ -2,7 +2,7 @@
 import { liveSetup, type LiveOptions } from '../../src/host/live/liveSetup.ts';
 import { holdsData } from '../../src/protocol/deployment.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
-import { below, chance, pick, type RandomSource } from '../simulation/Dice.ts';
+import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 
 export interface Deployment {
   readonly mode: LiveOptions['mode'];

@@ -1,5 +1,5 @@
 /**
- * Identifies each sentence that the UI's status headline can show. `tools/sentences/judges.ts`
+ * Identifies each sentence that the UI's status headline can show. `tools/sentences/headlineChecks.ts`
  * checks that each sentence is true when it is shown.
  */
 import type { MoveTopic } from './moveStory.ts';

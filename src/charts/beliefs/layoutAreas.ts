@@ -4,7 +4,7 @@
  * marked area is proportional to the number of node pairs that it represents, but is widened if it
  * would be too thin to see.
  */
-import { VERDICTS, type ObserverGroup, type Verdict } from './campsOf.ts';
+import { VERDICTS, type ObserverGroup, type Verdict } from './groupObservers.ts';
 import type { Statement } from './statementsOf.ts';
 
 interface Box {

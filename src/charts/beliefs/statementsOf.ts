@@ -2,8 +2,8 @@
  * Summarizes the view of a group of nodes in a few statements. Large sets of flagged nodes are
  * described by site, and exceptions by name.
  */
-import type { LargeCluster } from '../crowd/groupCrowd.ts';
-import { VERDICTS, type ObserverGroup, type Verdict } from './campsOf.ts';
+import type { LargeCluster } from '../large/groupLargeCluster.ts';
+import { VERDICTS, type ObserverGroup, type Verdict } from './groupObservers.ts';
 
 export interface Statement {
   readonly verdict: Verdict;

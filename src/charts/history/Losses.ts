@@ -4,7 +4,7 @@
  * master.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import type { ShardStatus } from '../crowd/ClusterStatus.ts';
+import type { ShardStatus } from '../large/ClusterStatus.ts';
 
 /** The failure of one master. Times are in µs, or Infinity if they have not been reached. */
 export interface Loss {

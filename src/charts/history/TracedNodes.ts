@@ -10,7 +10,7 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { CutPlane, LinkFault } from '../../protocol/WorldInput.ts';
-import type { LargeCluster } from '../crowd/groupCrowd.ts';
+import type { LargeCluster } from '../large/groupLargeCluster.ts';
 import { numberFact } from '../timeline/beliefs.ts';
 
 /** Reasons for not starting an election that do not go away with time. */

@@ -3,8 +3,8 @@
  * over to.
  */
 import { NodeField, ReplLink } from '../../protocol/Frame.ts';
-import type { NodeFields } from '../crowd/CrowdNodes.ts';
-import type { ClusterStatus } from '../crowd/ClusterStatus.ts';
+import type { NodeFields } from '../large/NodeFields.ts';
+import type { ClusterStatus } from '../large/ClusterStatus.ts';
 
 export const REPLICA_STATES = ['inStep', 'behind', 'copying', 'unlinked', 'down'] as const;
 

@@ -10,7 +10,7 @@ import type { World } from '../kernel/World.ts';
 import type { Exposure } from './Exposure.ts';
 import { isAlive, isMasterNode, everyNode } from '../topology/identity.ts';
 import { bestOf, quorumMissing, deadSentinel } from './sentinelWait.ts';
-import { ineligibleReplicas } from './unfitReplicas.ts';
+import { ineligibleReplicas } from './ineligibleReplicas.ts';
 
 const NONE = -1;
 

@@ -14,7 +14,7 @@ import { configText } from '../server/config.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
 import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from '../topology/identity.ts';
 import { abortOf, type SentinelCase } from './SentinelCase.ts';
-import { ineligibleReplicas } from './unfitReplicas.ts';
+import { ineligibleReplicas } from './ineligibleReplicas.ts';
 
 const NONE = -1;
 const NEVER = -1;

@@ -23,7 +23,7 @@ import { Sentence } from './Sentence.tsx';
 import { ActiveCauses } from './ActiveCauses.tsx';
 
 const LargeFailovers = lazyComponent(() =>
-  import('./CrowdAnatomy.tsx').then((part) => part.LargeFailovers),
+  import('./LargeFailovers.tsx').then((part) => part.LargeFailovers),
 );
 
 export function Anatomy() {

@@ -1,10 +1,10 @@
-import { mastersThat } from '../../charts/crowd/slotShares.ts';
-import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
+import { mastersThat } from '../../charts/large/slotShares.ts';
+import type { ClusterStatus } from '../../charts/large/ClusterStatus.ts';
 import type { WaveStats } from '../../charts/history/waveStats.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
-import { NameList } from '../crowd/NameList.tsx';
+import { NameList } from '../large/NameList.tsx';
 import styles from './Anatomy.module.css';
 import { ActiveCauses } from './ActiveCauses.tsx';
 import own from './Wave.module.css';

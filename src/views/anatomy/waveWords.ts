@@ -2,13 +2,13 @@
  * Describes a group of overlapping failovers, with a row for each phase and a sentence for each
  * reason why some masters have not been replaced.
  */
-import { isCounted } from '../../charts/crowd/isCounted.ts';
-import type { ClusterStatus } from '../../charts/crowd/ClusterStatus.ts';
+import { isCounted } from '../../charts/large/isCounted.ts';
+import type { ClusterStatus } from '../../charts/large/ClusterStatus.ts';
 import type { Step, WaveStats } from '../../charts/history/waveStats.ts';
 import { formatDuration, formatRange } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
-import { firstNames } from '../crowd/firstNames.ts';
+import { firstNames } from '../large/firstNames.ts';
 import { PHASE_WORDS } from '../phaseWords.ts';
 
 export interface WaveRow {

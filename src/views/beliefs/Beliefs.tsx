@@ -11,7 +11,7 @@ import { BeliefMatrix } from './BeliefMatrix.tsx';
 import { beliefRows } from './beliefRows.ts';
 import styles from './Beliefs.module.css';
 import { forgetBeliefs, sampleBeliefs, useBeliefTable } from './beliefTable.ts';
-import { LargeClusterViews } from './CrowdBeliefs.tsx';
+import { LargeClusterViews } from './LargeClusterViews.tsx';
 import { Disputes } from './Disputes.tsx';
 
 /** Shows each node's view of every other node, and where the views disagree. */

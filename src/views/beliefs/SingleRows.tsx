@@ -1,13 +1,13 @@
-import { observerGroupOf, verdictAbout, VERDICTS } from '../../charts/beliefs/campsOf.ts';
+import { observerGroupOf, verdictAbout, VERDICTS } from '../../charts/beliefs/groupObservers.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
-import { NameList } from '../crowd/NameList.tsx';
+import { NameList } from '../large/NameList.tsx';
 import { useFirstRows } from '../useFirstRows.tsx';
-import { GroupArea } from '../crowd/beliefs/CampArea.tsx';
-import styles from '../crowd/beliefs/CrowdBeliefs.module.css';
-import { withStatements, type Disagreement } from '../crowd/beliefs/disagreement.ts';
-import { formatStatement } from '../crowd/beliefs/formatStatement.ts';
+import { GroupArea } from '../large/beliefs/GroupArea.tsx';
+import styles from '../large/beliefs/LargeClusterViews.module.css';
+import { withStatements, type Disagreement } from '../large/beliefs/disagreement.ts';
+import { formatStatement } from '../large/beliefs/formatStatement.ts';
 
 const FIRST_ROWS = 8;
 

@@ -9,7 +9,7 @@ import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import styles from './Counters.module.css';
 
 const LargeOutcomes = lazyComponent(() =>
-  import('./CrowdOutcomes.tsx').then((part) => part.LargeOutcomes),
+  import('./LargeOutcomes.tsx').then((part) => part.LargeOutcomes),
 );
 
 /** Shows totals since the start, and the result of each shard's last operation. */

@@ -3,7 +3,7 @@ import { useT, type T } from '../../i18n/useT.ts';
 import type { ExternalClientGroup } from '../../protocol/ExternalClients.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
-import { NameList } from '../crowd/NameList.tsx';
+import { NameList } from '../large/NameList.tsx';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { mergeClientGroups } from './mergeClientGroups.ts';
 import styles from './Clients.module.css';

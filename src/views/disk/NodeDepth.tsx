@@ -4,7 +4,7 @@ import { shapeOf, useFactsOf } from '../../store/nodeFacts.ts';
 import { useRun } from '../../store/run.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 import { axisPositionOf, type Durability } from './depths.ts';
 import styles from './Disk.module.css';
 

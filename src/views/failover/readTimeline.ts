@@ -1,6 +1,6 @@
 /** Collects all the data that the failover timeline shows. */
 import { outageDuringUs } from '../../analysis/outcome.ts';
-import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { episodeKey, type Episode } from '../../charts/failover/Episode.ts';
 import { frameEpisode, leadingEpisode } from '../../charts/failover/frameEpisode.ts';
 import type { AxisTick } from '../../charts/time/placeTicks.ts';

@@ -9,7 +9,7 @@ import { selectionStore } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
-import { PartitionSide, describeSide } from './CrowdSide.tsx';
+import { PartitionSide, describeSide } from './PartitionSide.tsx';
 import styles from './PartitionDialog.module.css';
 
 /**

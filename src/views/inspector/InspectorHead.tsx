@@ -7,7 +7,7 @@ import { openConsole } from '../../store/console/openConsole.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 import styles from './InspectorHead.module.css';
 
 /**

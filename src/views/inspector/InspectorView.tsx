@@ -24,7 +24,7 @@ import { StreamsTab } from './streams/StreamsTab.tsx';
 import { TextTab } from './TextTab.tsx';
 
 const LargeColumn = lazyComponent(() =>
-  import('./CrowdColumn.tsx').then((part) => part.LargeColumn),
+  import('./LargeColumn.tsx').then((part) => part.LargeColumn),
 );
 
 /**

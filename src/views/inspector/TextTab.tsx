@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { InspectTopic } from '../../protocol/messages.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';

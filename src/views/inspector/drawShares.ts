@@ -3,10 +3,10 @@
  * and coloured by status.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
-import type { ShardStatus } from '../../charts/crowd/ClusterStatus.ts';
+import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
+import type { ShardStatus } from '../../charts/large/ClusterStatus.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { statusFill } from '../crowd/statusFill.ts';
+import { statusFill } from '../large/statusFill.ts';
 
 export interface ShareRun {
   readonly homeSite: number;

@@ -1,4 +1,4 @@
-import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { useT } from '../../i18n/useT.ts';
 import { lessonAfter } from '../../lessons/courses.ts';
 import {

@@ -15,7 +15,7 @@ export function Overview() {
   return (
     <div className={styles.overview}>
       <div className={styles.left}>
-        <div className={styles.topology} data-crowd={isLarge || undefined}>
+        <div className={styles.topology} data-large={isLarge || undefined}>
           <Topology />
         </div>
         <div className={styles.foot}>

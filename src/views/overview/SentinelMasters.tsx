@@ -2,7 +2,11 @@ import { useT, type T } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useSummarized } from '../useSummarized.ts';
 import { Chart } from '../Chart.tsx';
-import { readSentinelReports, type SentinelReport, type ReportedState } from './readOpinions.ts';
+import {
+  readSentinelReports,
+  type SentinelReport,
+  type ReportedState,
+} from './readSentinelReports.ts';
 import { RoleCards, type RoleCard } from './RoleCards.tsx';
 
 type NameOf = (node: number) => string;

@@ -10,7 +10,7 @@ import { useT } from '../../i18n/useT.ts';
 import type { SlotRange } from '../../protocol/SlotOwnership.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useWidthEm } from '../../ui/useSize.ts';
-import { firstNames } from '../crowd/firstNames.ts';
+import { firstNames } from '../large/firstNames.ts';
 import { useSummarized } from '../useSummarized.ts';
 import { Chart } from '../Chart.tsx';
 import { captionOf, findingsOf } from './ownershipWords.ts';

@@ -6,7 +6,7 @@ import {
   type SlotState,
 } from '../../charts/slots/slotSegments.ts';
 import type { T } from '../../i18n/useT.ts';
-import { firstNames } from '../crowd/firstNames.ts';
+import { firstNames } from '../large/firstNames.ts';
 import { describeSlots } from '../slotWords.ts';
 
 type NameOf = (node: number) => string;

@@ -7,10 +7,10 @@ export const panel: Panel = {
   place: { at: 'centre', key: '1' },
   render: () => <Overview />,
   keys: (t) => ({
-    title: t('crowd.keys'),
+    title: t('large.keys'),
     rows: [
-      ['← →', t('crowd.keyNext')],
-      ['Shift →', t('crowd.keyNeighbour')],
+      ['← →', t('large.keyNext')],
+      ['Shift →', t('large.keyNeighbour')],
     ],
   }),
   hasControls: true,

@@ -12,7 +12,7 @@ import { selectNode, useSelection } from '../../store/selection.ts';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 import { drawLag } from './drawLag.ts';
 import { lagSeries } from '../lagSamples.ts';
 import styles from './Replication.module.css';

@@ -15,7 +15,7 @@ import { lazyComponent } from '../../ui/lazy.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 import { SaveChart } from '../SaveChart.tsx';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { lagRows } from './lagRows.ts';
@@ -24,7 +24,7 @@ import styles from './Replication.module.css';
 import { StreamSection } from './StreamSection.tsx';
 
 const LargeReplicas = lazyComponent(() =>
-  import('./CrowdReplicas.tsx').then((part) => part.LargeReplicas),
+  import('./LargeReplicas.tsx').then((part) => part.LargeReplicas),
 );
 
 /**

@@ -4,7 +4,7 @@ import { giveTogether } from '../../store/actions.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { describeRisk, describeRow, describeVerdict } from '../surveyWords.ts';
+import { describeRisk, describeRow, describeVerdict } from '../resilienceWords.ts';
 import { WhatIfColumn, TriedNote } from '../WhatIfColumn.tsx';
 import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
 

@@ -31,7 +31,7 @@ export function Comparison() {
     <table className={styles.comparison}>
       {isLarge && (
         <caption>
-          {t('sentinels.ofCrowd')} {more}
+          {t('sentinels.ofLarge')} {more}
         </caption>
       )}
       <thead>

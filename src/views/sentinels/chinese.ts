@@ -82,5 +82,5 @@ export const chinese: Translated<typeof english> = {
   hintTimeout: '故障转移各步骤的时限。哨兵要等待该时限的两倍才会重试。',
   hintNextTry: '上一次尝试开始后要过 2 × failover-timeout 才能重试，即使那次尝试由其他哨兵发起。',
   hintTilt: '该哨兵的时钟发生跳变或进程曾被暂停，因此 30 秒内只监控，不采取行动。',
-  ofCrowd: '此列表显示所选分片的主节点，以及所有被哨兵判定为下线的主节点。',
+  ofLarge: '此列表显示所选分片的主节点，以及所有被哨兵判定为下线的主节点。',
 };

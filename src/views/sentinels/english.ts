@@ -86,7 +86,7 @@ export const english = {
     'A Sentinel can retry 2 × failover-timeout after the last attempt began, even if another Sentinel started that attempt.',
   hintTilt:
     'This Sentinel’s clock jumped or its process was paused, so for 30 s it monitors but takes no action.',
-  ofCrowd:
+  ofLarge:
     'This list shows the selected shard’s master, and every master that a Sentinel has marked as down.',
 } as const;
 

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
-import { findNodes, slotIn } from '../../charts/crowd/findNodes.ts';
-import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
+import { findNodes, slotIn } from '../../charts/large/findNodes.ts';
+import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { subscribeToSections } from '../../store/link/subscriptions.ts';
-import styles from './CrowdList.module.css';
-import { NodeRows, Section } from './CrowdRows.tsx';
+import styles from './LargeNodeList.module.css';
+import { NodeRows, Section } from './LargeRows.tsx';
 
 const ROWS_MAX = 8;
 
@@ -23,12 +23,12 @@ export function Found({
   const nodes = findNodes(cluster.cards, text, { length: slot + 1, [slot]: owner });
   const noteOf = (node: number): string => {
     const { ip, port } = cluster.cards[node] ?? {};
-    return node === owner ? t('crowd.ownsSlot', { slot }) : `${ip}:${port}`;
+    return node === owner ? t('large.ownsSlot', { slot }) : `${ip}:${port}`;
   };
   return (
     <div data-found>
-      <Section title={t('crowd.found')} count={nodes.length}>
-        {nodes.length === 0 && <p className={styles.none}>{t('crowd.notFound')}</p>}
+      <Section title={t('large.found')} count={nodes.length}>
+        {nodes.length === 0 && <p className={styles.none}>{t('large.notFound')}</p>}
         <NodeRows cluster={cluster} nodes={nodes} noteOf={noteOf} rowsMax={ROWS_MAX} />
       </Section>
     </div>

@@ -17,7 +17,7 @@ import {
   useNodeFacts,
 } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import { sentinelStateOf } from '../../store/story/sentinelOpinion.ts';
+import { sentinelStateOf } from '../../store/story/sentinelState.ts';
 import { hoverNode, selectGroup, selectNode, useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

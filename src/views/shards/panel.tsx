@@ -4,7 +4,7 @@ import { BySize } from '../BySize.tsx';
 import { ShardsView } from './ShardsView.tsx';
 
 const LargeNodeList = lazyComponent(() =>
-  import('./CrowdList.tsx').then((part) => part.LargeNodeList),
+  import('./LargeNodeList.tsx').then((part) => part.LargeNodeList),
 );
 
 export const panel: Panel = {

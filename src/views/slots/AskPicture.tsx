@@ -1,5 +1,5 @@
 import type { NodeSummary } from '../../protocol/Summary.ts';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 import styles from './AskPicture.module.css';
 
 interface Disc {

@@ -1,7 +1,7 @@
 import type { SlotSide } from '../../protocol/SlotMigration.ts';
 import { useRun } from '../../store/run.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 import styles from './KeyRow.module.css';
 
 /** Maximum number of keys to draw. The remaining keys are shown as a count. */

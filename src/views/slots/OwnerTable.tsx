@@ -7,7 +7,7 @@ import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 import { useFirstRows } from '../useFirstRows.tsx';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import styles from './OwnerTable.module.css';

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { moveSlot } from '../../charts/slots/slotGrid.ts';
 import { rangeText } from '../../charts/slots/slotRanges.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -12,15 +12,15 @@ import { selectionStore, selectSlot, useSelection } from '../../store/selection.
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { largeClusterNow, memoizeLast, clusterStatusNow } from '../crowd/crowdNow.ts';
+import { largeClusterNow, memoizeLast, clusterStatusNow } from '../large/largeClusterNow.ts';
 import { carryOut } from './carryOut.ts';
-import { largeSlotPaint, outlinedOwners } from './crowdPaint.ts';
+import { largeSlotPaint, outlinedOwners } from './largeSlotPaint.ts';
 import { drawMoves, type MoveMarks } from './drawMoves.ts';
 import { drawCells, drawSlots } from './drawSlots.ts';
 import { beginSpan, extendSpan, forgetChoice, useSlotChoice } from './slotChoice.ts';
 import styles from './SlotMap.module.css';
 import { slotTableStore, useSlotTables } from './slotTable.ts';
-import { usePreviousOwners } from './useFormerOwners.ts';
+import { usePreviousOwners } from './usePreviousOwners.ts';
 import { useMarks } from './useMarks.ts';
 import type { Moves } from './useMoves.ts';
 import { useOwnerWords } from './useOwnerWords.ts';

@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 import { useRun } from '../../store/run.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 import styles from './SlotSides.module.css';
 
 /** Number of keys listed by name. Two columns of them must fit side by side on a phone. */

@@ -18,7 +18,7 @@ import { useMoves } from './useMoves.ts';
 import { usePlan } from './usePlan.ts';
 
 const LargeOwners = lazyComponent(() =>
-  import('./CrowdOwners.tsx').then((part) => part.LargeOwners),
+  import('./LargeOwners.tsx').then((part) => part.LargeOwners),
 );
 
 /**

@@ -3,7 +3,7 @@ import { BySize } from '../BySize.tsx';
 import { StageView } from './StageView.tsx';
 
 const LargeStage = lazyComponent(() =>
-  import('./crowd/CrowdStage.tsx').then((part) => part.LargeStage),
+  import('./large/LargeStage.tsx').then((part) => part.LargeStage),
 );
 
 /** The drawing of the nodes and their links. It fills its parent. */

@@ -3,7 +3,7 @@ import { ProcessState, ReplLink } from '../../protocol/Frame.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import { isClusterRun, runStore } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
-import { sentinelStateOf } from '../../store/story/sentinelOpinion.ts';
+import { sentinelStateOf } from '../../store/story/sentinelState.ts';
 
 /** Describes a node in one line, for screen readers and the tooltip. */
 export function describeNode(

@@ -19,7 +19,7 @@ import { countSlots, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { field, type Scene } from './Scene.ts';
 import { StageMotion } from './StageMotion.ts';
-import { StageInteraction } from './StagePen.ts';
+import { StageInteraction } from './StageInteraction.ts';
 import { stageWords } from './stageWords.ts';
 
 /** A single instance, so that animation state survives while another tab hides the topology. */

@@ -24,7 +24,7 @@ import {
 import { pickPacket } from './drawPackets.ts';
 import { laterMarks } from './laterMarks.ts';
 import type { MenuTarget } from './StageMenu.tsx';
-import type { StageInteraction } from './StagePen.ts';
+import type { StageInteraction } from './StageInteraction.ts';
 
 export interface StageTipAt {
   readonly x: number;

@@ -2,7 +2,7 @@ import { Search } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES } from '../../lessons/courses.ts';
-import { changeSavedRuns, followOtherTabs } from '../../store/kept/savedRuns.ts';
+import { changeSavedRuns, followOtherTabs } from '../../store/saved/savedRuns.ts';
 import { layoutStore, openDialog, openStart, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { runStore } from '../../store/run.ts';

@@ -4,7 +4,7 @@
  */
 import type { Miniature } from '../../protocol/Miniature.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { changeSavedRuns, saver } from '../../store/kept/savedRuns.ts';
+import { changeSavedRuns, saver } from '../../store/saved/savedRuns.ts';
 import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
 import { askHost } from '../../store/link/link.ts';
 import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../../store/run.ts';

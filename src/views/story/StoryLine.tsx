@@ -32,7 +32,7 @@ const SuggestionWarning = lazyComponent(() =>
 );
 const Warning = lazyComponent(() => import('./Warning.tsx').then((part) => part.Warning));
 const LargeHeadline = lazyComponent(() =>
-  import('./CrowdSentence.tsx').then((part) => part.LargeHeadline),
+  import('./LargeHeadline.tsx').then((part) => part.LargeHeadline),
 );
 const SlowMotion = lazyComponent(() => import('./SlowMotion.tsx').then((part) => part.SlowMotion));
 const SlowMotionWatch = lazyComponent(() =>

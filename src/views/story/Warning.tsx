@@ -5,7 +5,7 @@ import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { warningOf } from '../../analysis/story/findings.ts';
 import { Button } from '../../ui/Button.tsx';
-import { describeLoss, describeWarning } from '../surveyWords.ts';
+import { describeLoss, describeWarning } from '../resilienceWords.ts';
 import { Headline } from './Headline.tsx';
 
 /**

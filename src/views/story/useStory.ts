@@ -10,7 +10,7 @@ import { useSelection } from '../../store/selection.ts';
 import { areClientsFailing } from '../../analysis/story/service.ts';
 import { NO_STORY, chooseStory, type Story } from '../../analysis/story/story.ts';
 import type { StoryFacts } from '../../analysis/story/StoryFacts.ts';
-import { isBreaking, faultKindIn } from '../../analysis/story/troubleIn.ts';
+import { isBreaking, faultKindIn } from '../../analysis/story/faultKindIn.ts';
 import { firstWriteAtUs, outageDuringUs } from '../../analysis/outcome.ts';
 
 export interface PageStory extends Story {

@@ -7,7 +7,7 @@ import { runStore } from '../../store/run.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { patternFill } from '../../ui/patternFill.ts';
 import { withAlpha } from '../../ui/withAlpha.ts';
-import { markOf } from '../crowd/markOf.ts';
+import { markOf } from '../large/markOf.ts';
 
 type Fill = CanvasPattern | string;
 

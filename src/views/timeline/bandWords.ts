@@ -3,12 +3,16 @@
  * master) at a given time.
  */
 import { formatInteger } from '../../charts/formatQuantity.ts';
-import { countAt, stuckAt, type LargeClusterHistory } from '../../charts/history/CrowdHistory.ts';
+import {
+  countAt,
+  stuckAt,
+  type LargeClusterHistory,
+} from '../../charts/history/LargeClusterHistory.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
-import { firstNames, NAMES_MAX } from '../crowd/firstNames.ts';
-import { siteName } from '../crowd/siteName.ts';
+import { firstNames, NAMES_MAX } from '../large/firstNames.ts';
+import { siteName } from '../large/siteName.ts';
 
 export interface BandMoment {
   readonly history: LargeClusterHistory;

@@ -1,7 +1,7 @@
 /** The timeline's camera: its time range, its scroll position, and whether it follows playback. */
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
-import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import {
   FOLLOWED_SPAN_US,
   fitView,

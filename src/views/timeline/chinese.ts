@@ -1,6 +1,6 @@
 import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
-import { sentinelEventsChinese } from './toldChinese.ts';
+import { sentinelEventsChinese } from './sentinelEventsChinese.ts';
 
 export const chinese: Translated<typeof english> = {
   ...sentinelEventsChinese,

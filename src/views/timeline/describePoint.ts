@@ -16,7 +16,7 @@ import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineMode
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { T } from '../../i18n/useT.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
-import { largePart } from './crowdPart.ts';
+import { largePart } from './largePart.ts';
 
 export interface PointFacts {
   readonly model: TimelineModel;

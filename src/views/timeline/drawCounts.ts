@@ -4,13 +4,13 @@
  * in their original site's colour. Shards that are waiting for a failover are pale, and shards that
  * cannot fail over are red.
  */
-import type { LargeClusterHistory } from '../../charts/history/CrowdHistory.ts';
+import type { LargeClusterHistory } from '../../charts/history/LargeClusterHistory.ts';
 import { stackCounts } from '../../charts/history/stackCounts.ts';
 import type { Row } from '../../charts/timeline/layoutRows.ts';
 import type { TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
-import { statusFill, type Fill } from '../crowd/statusFill.ts';
+import { statusFill, type Fill } from '../large/statusFill.ts';
 
 interface Layer {
   readonly track: SpanTrack;

@@ -13,7 +13,7 @@ import { futureStore, type ShownFuture } from '../../store/time/future.ts';
 import { traceStore } from '../../store/trace.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { withAlpha } from '../../ui/withAlpha.ts';
-import { largePart } from './crowdPart.ts';
+import { largePart } from './largePart.ts';
 import { drawBands } from './drawBands.ts';
 import { traceModel } from './traceModel.ts';
 import { emptyModel } from '../FollowedModel.ts';

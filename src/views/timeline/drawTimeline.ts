@@ -8,7 +8,7 @@ import { runClock } from '../../store/time/runClock.ts';
 import { runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { currentView } from './camera.ts';
-import { largePart } from './crowdPart.ts';
+import { largePart } from './largePart.ts';
 import { drawAxis } from './drawAxis.ts';
 import { drawBands } from './drawBands.ts';
 import { drawFaults } from './drawFaults.ts';

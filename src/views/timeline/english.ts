@@ -1,4 +1,4 @@
-import { sentinelEventsEnglish } from './toldEnglish.ts';
+import { sentinelEventsEnglish } from './sentinelEventsEnglish.ts';
 
 export const english = {
   ...sentinelEventsEnglish,

@@ -1,5 +1,5 @@
 /** The `[` and `]` keys, which move from the selected event to its cause or its effect. */
-import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { subjectOf } from '../../charts/history/EventSums.ts';
 import { indexAtTime, nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts';

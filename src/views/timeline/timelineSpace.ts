@@ -6,7 +6,7 @@ import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { cameraStore, clampScroll } from './camera.ts';
-import { largePart } from './crowdPart.ts';
+import { largePart } from './largePart.ts';
 
 /**
  * Returns the width of the label column (gutter) on the left of the timeline, which is narrower on

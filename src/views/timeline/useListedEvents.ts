@@ -3,7 +3,7 @@ import { EventSums } from '../../charts/history/EventSums.ts';
 import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useTrace } from '../../store/trace.ts';
-import { useLargeCluster } from '../crowd/crowdNow.ts';
+import { useLargeCluster } from '../large/largeClusterNow.ts';
 import { useIsLargeCluster } from '../useIsLargeCluster.ts';
 import { usePicked } from '../usePicked.ts';
 import type { RunWords } from './useRunWords.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { LargeCluster } from '../../charts/crowd/groupCrowd.ts';
-import { isLargeCluster } from '../../charts/crowd/isLargeCluster.ts';
+import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import type { EventSum } from '../../charts/history/EventSums.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -8,9 +8,9 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { traceStore } from '../../store/trace.ts';
-import { largeClusterNow } from '../crowd/crowdNow.ts';
-import { describeGroup } from '../crowd/describeGroup.ts';
-import { actionsLabel, sumText } from './crowdEventText.ts';
+import { largeClusterNow } from '../large/largeClusterNow.ts';
+import { describeGroup } from '../large/describeGroup.ts';
+import { actionsLabel, sumText } from './largeEventText.ts';
 import type { TimelineWords } from './drawTimeline.ts';
 import { eventText, faultLabel } from './eventText.ts';
 

@@ -5,7 +5,7 @@ import { SaveChart } from '../SaveChart.tsx';
 import { dotRows } from './comparison.ts';
 import { MetricRow } from './MetricRow.tsx';
 import styles from './FidelityReport.module.css';
-import { describeExperiment, describeSettings } from './truthWords.ts';
+import { describeExperiment, describeSettings } from './fidelityWords.ts';
 
 /** Shows one experiment: its description, and a row for each metric. */
 export function Experiment({ experiment }: { readonly experiment: ComparedExperiment }) {

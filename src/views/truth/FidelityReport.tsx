@@ -6,7 +6,7 @@ import { Button } from '../../ui/Button.tsx';
 import { countFigures, countRuns, fetchComparison, withOnly } from './comparison.ts';
 import { Experiment } from './Experiment.tsx';
 import styles from './FidelityReport.module.css';
-import { describeExperiment } from './truthWords.ts';
+import { describeExperiment } from './fidelityWords.ts';
 
 type Experiments = readonly ComparedExperiment[];
 

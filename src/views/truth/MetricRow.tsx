@@ -6,7 +6,7 @@ import type { Agreement, ComparedMetric } from '../../protocol/Comparison.ts';
 import { distributionOf } from '../../formats/questions/metrics.ts';
 import { useSize } from '../../ui/useSize.ts';
 import styles from './FidelityReport.module.css';
-import { describeMetric, formatMetricValue } from './truthWords.ts';
+import { describeMetric, formatMetricValue } from './fidelityWords.ts';
 
 const ICONS = {
   differs: TriangleAlert,

@@ -1,7 +1,7 @@
 /** Fetches and queries the comparison that `npm run fidelity -- --write` generates. */
 import type { Rows } from '../../base/csv.ts';
 import type { Agreement, ComparedExperiment } from '../../protocol/Comparison.ts';
-import { unitOf } from './truthWords.ts';
+import { unitOf } from './fidelityWords.ts';
 
 export async function fetchComparison(): Promise<readonly ComparedExperiment[]> {
   const answer = await fetch(new URL('./comparison.json', import.meta.url));

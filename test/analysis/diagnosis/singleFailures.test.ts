@@ -6,7 +6,7 @@ import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import { overSites } from '../../../src/formats/setup/sites.ts';
 import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
-import { FakeLargeCluster } from '../../support/MadeCrowd.ts';
+import { FakeLargeCluster } from '../../support/FakeLargeCluster.ts';
 import { at, cluster, watched } from './incidents.ts';
 
 function surveyed(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FORM_STEPS, formCommands } from '../../../src/analysis/story/formCommands.ts';
 import { inspectNode } from '../../../src/engine/index.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const TOPOLOGY = { masters: 3, replicasPerMaster: 1, emptyNodes: 1, start: 'strangers' } as const;
 

@@ -1,10 +1,10 @@
 /** The status line never reports that all is well while slots are not served, even if no client has failed yet. */
 import { beforeAll, expect, test } from 'vitest';
 import { Scene } from '../../../tools/sentences/Scene.ts';
-import { checkHeadline } from '../../../tools/sentences/judges.ts';
+import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
 import { formatStory } from '../../../src/views/story/storyWords.ts';
 import { startWords } from '../../support/startWords.ts';
-import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 
 beforeAll(startWords);
 

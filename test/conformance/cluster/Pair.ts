@@ -6,11 +6,11 @@ import { differenceOf, type Difference } from './Difference.ts';
 import { freePorts } from './freePorts.ts';
 import { RealCluster } from './RealCluster.ts';
 import { replyText } from './replyText.ts';
-import { Rest } from './Rest.ts';
+import { Convergence } from './Convergence.ts';
 import { NODE_TIMEOUT_MS, type Scene } from './Scene.ts';
 import type { NodeAction, Side } from './Side.ts';
 import { SimulatedCluster } from './SimulatedCluster.ts';
-import type { ClusterSnapshot, State } from './Standing.ts';
+import type { ClusterSnapshot, State } from './ClusterSnapshot.ts';
 import { readStep } from './Step.ts';
 import { lineText, QUESTIONS, readLines, readTable, type Table } from './Table.ts';
 
@@ -34,7 +34,7 @@ export class Pair {
   readonly #states: State[];
   /** For each node, every node ID that it has had, oldest first. */
   readonly #ids: string[][];
-  readonly #rest = new Rest();
+  readonly #rest = new Convergence();
   #passedAtMs = performance.now();
 
   private constructor(firstPort: number, real: RealCluster, simulated: SimulatedCluster) {

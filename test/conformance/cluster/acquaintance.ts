@@ -2,8 +2,8 @@
  * Determines which nodes a script may join with CLUSTER MEET, based on their views when the cluster
  * last converged.
  */
-import { myself } from './openMatters.ts';
-import type { ClusterSnapshot } from './Standing.ts';
+import { myself } from './openDisagreements.ts';
+import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 import type { Table } from './Table.ts';
 
 /**

@@ -7,7 +7,7 @@
  * - offsets, as long as both are zero or both are nonzero (`Table.ts`);
  * - the current link state of a PFAIL node (`Table.ts`), and its failure report count
  *   (`replyText.ts`);
- * - the number of epochs that failed elections have used (`Rest.ts`).
+ * - the number of epochs that failed elections have used (`Convergence.ts`).
  *
  * These are never generated: the failure of a master with several replicas, because any could be
  * elected; a meeting of clusters that share several epochs (`acquaintance.ts`); and slot migration,

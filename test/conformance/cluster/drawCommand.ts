@@ -5,9 +5,9 @@
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';
 import type { Draw } from '../Draw.ts';
 import { strangersOf } from './acquaintance.ts';
-import { myself } from './openMatters.ts';
+import { myself } from './openDisagreements.ts';
 import type { Scene } from './Scene.ts';
-import type { ClusterSnapshot } from './Standing.ts';
+import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 import type { Table } from './Table.ts';
 
 export interface Moment {

@@ -2,9 +2,9 @@
 import type { Draw } from '../Draw.ts';
 import { strangersOf } from './acquaintance.ts';
 import { drawCommand } from './drawCommand.ts';
-import { myself } from './openMatters.ts';
+import { myself } from './openDisagreements.ts';
 import type { Scene } from './Scene.ts';
-import type { ClusterSnapshot } from './Standing.ts';
+import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 import type { Table } from './Table.ts';
 
 export function drawStep(draw: Draw, scene: Scene, clusterState: ClusterSnapshot): string {

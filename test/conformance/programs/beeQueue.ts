@@ -8,7 +8,7 @@ import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import BeeQueue from 'bee-queue';
 import type { Redis } from 'ioredis';
 import { expect, vi } from 'vitest';
-import { WorkerScript, ignore, STALL_MS, WORKED } from './Desk.ts';
+import { WorkerScript, ignore, STALL_MS, WORKED } from './WorkerScript.ts';
 import { POLLING, type Program, type Site } from './Program.ts';
 
 const HOST = '127.0.0.1';

@@ -6,7 +6,7 @@ import Bull from 'bull';
 import * as BullMq from 'bullmq';
 import * as Resque from 'node-resque';
 import { expect, vi } from 'vitest';
-import { WorkerScript, ignore, STALL_MS, WORKED } from './Desk.ts';
+import { WorkerScript, ignore, STALL_MS, WORKED } from './WorkerScript.ts';
 import { POLLING, TAG, type Program } from './Program.ts';
 
 export const bull: Program = {

@@ -3,7 +3,7 @@ import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import type { ClientLibrary } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 
 /** Loading takes about 3 s, and the server answers between keys meanwhile. */
 const SLOW_LOAD = {

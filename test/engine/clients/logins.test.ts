@@ -5,7 +5,7 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { CLIENT_LIBRARIES, type RunSetup } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 type Directives = Readonly<Record<string, string>>;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const PLAIN = {
   topology: { mode: 'standalone', masters: 1, replicasPerMaster: 2 },

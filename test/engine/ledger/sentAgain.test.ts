@@ -1,7 +1,7 @@
 /** Client libraries resend unanswered commands, so an older write can execute after a newer one. */
 import { expect, test } from 'vitest';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 test('a write that executes twice causes no other write to count as lost', () => {
   const run = new ObservedRun({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { addressNamed, resolveName } from '../../../src/engine/network/names.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 
 const [A, A1, S1] = [0, 1, 3];
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { copyWorld } from '../../../src/engine/index.ts';
 import { addFault, isReachable } from '../../../src/engine/network/faults.ts';
 import { ClusterSnapshot } from '../../../src/engine/observers/ClusterSnapshot.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 test('counting by partition sides equals checking each pair, for any partitions', () => {
   const whole = new ObservedRun({ topology: { masters: 5 } }).to(1_000).kill(1).world;

@@ -4,7 +4,7 @@ import { fillFrame, runEvents } from '../../../src/engine/index.ts';
 import { ballotKind } from '../../../src/engine/observers/ballots.ts';
 import { PacketField, PacketKind, readFrame } from '../../../src/protocol/Frame.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const MASTER = 0;
 /** The sampling interval, which is shorter than the latency of any packet. */

@@ -13,7 +13,7 @@ import {
 import { fillBeliefs } from '../../../src/engine/observers/beliefs.ts';
 import { columnAt } from '../../../src/engine/topology/identity.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
-import { largeSetup } from '../../../tools/benchmarks/crowdBenchmark.ts';
+import { largeSetup } from '../../../tools/benchmarks/largeHostBenchmark.ts';
 import {
   Belief,
   BELIEF_LINKED,
@@ -22,7 +22,7 @@ import {
   readFrame,
   type FrameView,
 } from '../../../src/protocol/Frame.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const WANTS = { beliefs: true, slots: false, packets: false, seenBy: -1 };
 

@@ -6,9 +6,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { sha256 } from '../../../src/base/sha256.ts';
 import { CAUSE_IDS, CAUSE_ROWS, type CauseId } from '../../../src/protocol/causes/causes.table.ts';
 import { ENGLISH_CAUSES } from '../../../src/i18n/causes/english.table.ts';
-import { pageTextsOf } from '../../support/toldByPage.ts';
-import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { pageTextsOf } from '../../support/pageTextsOf.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 import { startWords } from '../../support/startWords.ts';
 
 beforeAll(startWords);

@@ -3,7 +3,7 @@
  * uses.
  */
 import { expect, test } from 'vitest';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 /** A's disk is full; its replica A/1 comes back without files, and its own disk may be full, too. */
 function copyWithFullDisk(diskless: 'yes' | 'no', isTargetFull: boolean): readonly string[] {

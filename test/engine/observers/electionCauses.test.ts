@@ -10,8 +10,8 @@ import {
   type VoteDenial,
 } from '../../../src/protocol/causes/causes.table.ts';
 import { ENGLISH_CAUSES } from '../../../src/i18n/causes/english.table.ts';
-import { pageTextsOf } from '../../support/toldByPage.ts';
-import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
+import { pageTextsOf } from '../../support/pageTextsOf.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 import { startWords } from '../../support/startWords.ts';
 
 beforeAll(startWords);

@@ -4,9 +4,9 @@
  */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { PredictableCause } from '../../../src/protocol/causes/causes.table.ts';
-import { pageTextsOf } from '../../support/toldByPage.ts';
-import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { pageTextsOf } from '../../support/pageTextsOf.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 import { startWords } from '../../support/startWords.ts';
 
 beforeAll(startWords);

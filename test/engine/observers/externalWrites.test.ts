@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const [A, B, A1] = [0, 1, 3];
 /** The slot of `bar` is 5061, in shard A. That of `c` is 7365, in shard B. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterFailover, FailoverWait } from '../../../src/protocol/Summary.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 
 test.each([
   ['in a cluster', {}],

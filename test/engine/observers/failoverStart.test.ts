@@ -7,7 +7,7 @@ import { FailoverCases } from '../../../src/engine/observers/failoverCases.ts';
 import { sinceUs } from '../../../src/engine/observers/activeFaults.ts';
 import { formCommands } from '../../../src/analysis/story/formCommands.ts';
 import { TraceWriter } from '../../support/traceFixtures.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const SHAPE = { masters: 3, replicasPerMaster: 1 };
 

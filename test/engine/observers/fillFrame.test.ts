@@ -23,7 +23,7 @@ import {
   type FrameView,
 } from '../../../src/protocol/Frame.ts';
 import type { ViewSubscription } from '../../../src/protocol/messages.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const ALL: ViewSubscription = { beliefs: true, slots: true, packets: true, seenBy: -1 };
 const CLOCK = { headUs: 9_000_000, pace: 2.5, behind: true, playing: false };

@@ -1,9 +1,9 @@
 /** A failover starts at the fault that caused it, regardless of other active faults. */
 import { beforeAll, expect, test } from 'vitest';
 import { startWords } from '../../support/startWords.ts';
-import { pageTextsOf } from '../../support/toldByPage.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { pageTextsOf } from '../../support/pageTextsOf.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 
 beforeAll(startWords);
 

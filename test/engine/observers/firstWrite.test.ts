@@ -2,9 +2,9 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { startWords } from '../../support/startWords.ts';
-import { pageTextsOf } from '../../support/toldByPage.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { pageTextsOf } from '../../support/pageTextsOf.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 
 beforeAll(startWords);
 

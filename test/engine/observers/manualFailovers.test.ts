@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { handoverPhases, waitedUs } from '../../../src/charts/anatomy/handoverPhases.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const [A, A1] = [0, 3];
 

@@ -5,7 +5,7 @@ import { LiveBench } from '../../support/liveWorld.ts';
 import { startWords } from '../../support/startWords.ts';
 import { chooseStory } from '../../../src/analysis/story/story.ts';
 import { formatStory } from '../../../src/views/story/storyWords.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 beforeAll(startWords);

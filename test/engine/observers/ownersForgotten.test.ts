@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 function afterForget(): ObservedRun {
   const run = new ObservedRun().to(8_000);

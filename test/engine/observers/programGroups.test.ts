@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LiveBench } from '../../support/liveWorld.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const programsOf = ({ world }: LiveBench) => world.engine.look.summarize(world.world, []).programs;
 

@@ -9,8 +9,8 @@ import { readTrace } from '../../../src/engine/observers/readTrace.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../../src/protocol/TracePast.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 
 /** A fake trace log that drops its oldest events as it grows. */
 class Log implements TracePast {

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { TraceList } from '../../../src/store/trace.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 function namesOf(events: readonly TraceEvent[]): readonly (string | number)[] {
   return events.map(({ kind, facts }) => facts['event'] ?? kind);

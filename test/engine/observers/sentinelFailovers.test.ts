@@ -1,8 +1,8 @@
 /** Tests how Sentinel failovers are reported to the page, in runs with faults. */
 import { describe, expect, test } from 'vitest';
 import type { SentinelWait } from '../../../src/protocol/Summary.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 /**
  * A is node 0, its replicas are 1 and 2, and the Sentinels are 3, 4 and 5. Discovery is complete by

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { SentinelView } from '../../../src/protocol/sentinel/SentinelView.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const MASTER = 0;
 const KILLED_MS = 14_000;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { partition } from '../../support/overviewOf.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const [A, B, C, A1] = [0, 1, 2, 3];
 const idle = (): ObservedRun => new ObservedRun({ workload: { clients: 0 } }).to(3_000);

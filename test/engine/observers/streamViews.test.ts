@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { summarize } from '../../../src/engine/index.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const PLAIN = {
   topology: { mode: 'standalone', masters: 1, replicasPerMaster: 2 },

@@ -3,7 +3,7 @@ import { listsExtension } from '../../../src/engine/commands/lists/listsExtensio
 import { inspectNode } from '../../../src/engine/index.ts';
 import { topKeys } from '../../../src/engine/observers/topKeys.ts';
 import { oneServer } from '../../support/oneServer.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 test('the hottest keys are those of the last 500 commands with a key, inside transactions too', () => {
   const server = oneServer({ config: { 'cluster-enabled': 'yes' } });

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { startWords } from '../../support/startWords.ts';
-import { pageTextsOf } from '../../support/toldByPage.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { pageTextsOf } from '../../support/pageTextsOf.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 beforeAll(startWords);
 

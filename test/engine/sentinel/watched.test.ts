@@ -19,7 +19,7 @@ import {
 } from '../../../src/engine/index.ts';
 import { NodeField, NodeRole, ProcessState, readFrame } from '../../../src/protocol/Frame.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { WATCHED } from '../../support/watchedSetup.ts';
+import { WATCHED } from '../../support/sentinelSetup.ts';
 
 const MASTER = 0;
 const SENTINEL = 3;

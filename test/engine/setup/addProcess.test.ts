@@ -12,7 +12,7 @@ import type { ProcessAddInput, WorldInput } from '../../../src/protocol/WorldInp
 import { HostBench } from '../../support/hostBench.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const S = 1_000_000;
 

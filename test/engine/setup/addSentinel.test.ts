@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProcessAddInput } from '../../../src/protocol/WorldInput.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 const [MASTER, FIRST] = [0, 3];
 const NEWCOMER = 6;

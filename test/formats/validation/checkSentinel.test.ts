@@ -7,7 +7,7 @@ import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { DirectiveValidator } from '../../../src/protocol/Directives.ts';
 import type { ProcessSetup } from '../../../src/protocol/RunSetup.ts';
-import { WATCHED } from '../../support/watchedSetup.ts';
+import { WATCHED } from '../../support/sentinelSetup.ts';
 
 const refuse: DirectiveValidator = (...directive) => engineApi.look.refuseConfig(...directive);
 

@@ -4,7 +4,7 @@ import {
   rebalanceLine,
   reshardLine,
 } from '../../../src/store/console/operatorLines.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 /** The slot counts of A, B and C after the command. */
 function slotsAfter(

@@ -176,14 +176,14 @@ function checkSibling(from: string, path: string, target: string): string | unde
 }
 
 /**
- * Code shared by all panels lives directly in src/views, or in `crowd` for large clusters, and must
+ * Code shared by all panels lives directly in src/views, or in `large` for large clusters, and must
  * not import any panel.
  */
 function checkBetweenPanels(
   inner: string | undefined,
   target: string | undefined,
 ): string | undefined {
-  const isOwnOrShared = target === inner || target === undefined || target === 'crowd';
+  const isOwnOrShared = target === inner || target === undefined || target === 'large';
   const isPart = inner === 'overview' && OVERVIEW_PARTS.has(target);
   return isOwnOrShared || isPart ? undefined : `only the app may import a panel: ${target}`;
 }

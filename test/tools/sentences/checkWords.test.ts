@@ -4,12 +4,12 @@
  */
 import { expect, test } from 'vitest';
 import { checkWords, drawHeadlineRun } from '../../../tools/sentences/checkWords.ts';
-import { checkHeadline } from '../../../tools/sentences/judges.ts';
+import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
 import { Scene } from '../../../tools/sentences/Scene.ts';
 import type { Story } from '../../../src/analysis/story/story.ts';
 import { NO_STORY } from '../../../src/analysis/story/story.ts';
 import { recordedAnatomy } from '../../support/traceFixtures.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 /** Enough seeds for two runs of each kind. */
 const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);

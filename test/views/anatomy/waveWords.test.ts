@@ -4,7 +4,7 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { FailoverPhases } from '../../../src/protocol/Summary.ts';
 import { retryWords, stayWords, waveRows } from '../../../src/views/anatomy/waveWords.ts';
 import { startWords } from '../../support/startWords.ts';
-import { S, TracedLargeCluster } from '../../support/TracedCrowd.ts';
+import { S, TracedLargeCluster } from '../../support/TracedLargeCluster.ts';
 
 beforeAll(startWords);
 

@@ -8,13 +8,13 @@ import { differingRows } from '../../../src/views/beliefs/beliefRows.ts';
 import {
   disagreementOf,
   type Disagreement,
-} from '../../../src/views/crowd/beliefs/disagreement.ts';
-import { formatStatement } from '../../../src/views/crowd/beliefs/formatStatement.ts';
+} from '../../../src/views/large/beliefs/disagreement.ts';
+import { formatStatement } from '../../../src/views/large/beliefs/formatStatement.ts';
 import { english as beliefs } from '../../../src/views/beliefs/english.ts';
-import { english as crowd } from '../../../src/views/crowd/english.ts';
-import { FakeLargeCluster } from '../../support/MadeCrowd.ts';
+import { english as large } from '../../../src/views/large/english.ts';
+import { FakeLargeCluster } from '../../support/FakeLargeCluster.ts';
 
-beforeAll(() => addStrings('en', { beliefs, crowd }));
+beforeAll(() => addStrings('en', { beliefs, large }));
 
 const NODES = 120;
 

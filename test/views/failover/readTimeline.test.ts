@@ -10,9 +10,9 @@ import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
 import type { TimelineData } from '../../../src/views/failover/readTimeline.ts';
 import { headlineOf, partition, restart, timelineOf } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
-import { pageTextsOf } from '../../support/toldByPage.ts';
-import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { pageTextsOf } from '../../support/pageTextsOf.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 
 beforeAll(startWords);
 

@@ -4,12 +4,12 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import { nameOf } from '../../../src/store/nodeNames.ts';
 import { findingsOf } from '../../../src/views/overview/ownershipWords.ts';
 import { readLag } from '../../../src/views/overview/readLag.ts';
-import { readSentinelReports } from '../../../src/views/overview/readOpinions.ts';
+import { readSentinelReports } from '../../../src/views/overview/readSentinelReports.ts';
 import { readOwnership } from '../../../src/views/overview/readOwnership.ts';
 import { openOnPage, partition, restart } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
-import { ObservedRun, type ObservedOptions } from '../../support/watchedRun.ts';
-import { GUARDED } from '../../support/watchedSetup.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 
 beforeAll(startWords);
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { countSetup } from '../../../src/formats/setup/countSetup.ts';
 import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
-import { WATCHED } from '../../support/watchedSetup.ts';
+import { WATCHED } from '../../support/sentinelSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { SENTINEL_SETUP as WATCHED_COUNTS } from '../../../src/scenarios/watched.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { viewOf, WHOLE, zoomAt } from '../../../src/charts/crowd/camera.ts';
-import { layoutLargeCluster } from '../../../src/charts/crowd/crowdLayout.ts';
+import { viewOf, WHOLE, zoomAt } from '../../../src/charts/large/camera.ts';
+import { layoutLargeCluster } from '../../../src/charts/large/largeLayout.ts';
 import {
   Belief,
   ElectionPhase,
@@ -8,14 +8,14 @@ import {
   PacketKind,
   ProcessState,
 } from '../../../src/protocol/Frame.ts';
-import type { LargeScene } from '../../../src/views/stage/crowd/CrowdScene.ts';
-import { DotLayer } from '../../../src/views/stage/crowd/DotLayer.ts';
-import { drawLargeCluster } from '../../../src/views/stage/crowd/drawCrowd.ts';
-import { frameFor } from '../../../src/views/stage/crowd/drawNear.ts';
+import type { LargeScene } from '../../../src/views/stage/large/LargeScene.ts';
+import { DotLayer } from '../../../src/views/stage/large/DotLayer.ts';
+import { drawLargeCluster } from '../../../src/views/stage/large/drawLargeCluster.ts';
+import { frameFor } from '../../../src/views/stage/large/drawNear.ts';
 import { StageMotion } from '../../../src/views/stage/StageMotion.ts';
 import { DrawingLog } from '../../support/DrawingLog.ts';
-import { FakeLargeCluster } from '../../support/MadeCrowd.ts';
-import { sentinelScene } from '../../support/watchedScene.ts';
+import { FakeLargeCluster } from '../../support/FakeLargeCluster.ts';
+import { sentinelScene } from '../../support/sentinelScene.ts';
 
 const NO_NODES = new Set<number>();
 const cluster = (): FakeLargeCluster =>

@@ -3,7 +3,7 @@ import { directionsOf } from '../../../src/charts/stage/sentinelWatch.ts';
 import type { MasterPath } from '../../../src/protocol/Summary.ts';
 import { waysOf } from '../../../src/views/stage/drawDirections.ts';
 import { sentinelView } from '../../support/sentinelView.ts';
-import { sentinelScene } from '../../support/watchedScene.ts';
+import { sentinelScene } from '../../support/sentinelScene.ts';
 
 const S1 = 3;
 

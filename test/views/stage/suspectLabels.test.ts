@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Belief, BELIEF_LINKED, NodeField, NodeRole } from '../../../src/protocol/Frame.ts';
 import { suspectLabels } from '../../../src/views/stage/suspectLabels.ts';
 import type { Scene } from '../../../src/views/stage/Scene.ts';
-import { sentinelScene } from '../../support/watchedScene.ts';
+import { sentinelScene } from '../../support/sentinelScene.ts';
 
 const COUNT = 6;
 

@@ -9,7 +9,7 @@ import {
 } from '../../../src/protocol/Frame.ts';
 import { voteLabels } from '../../../src/views/stage/voteLabels.ts';
 import type { Scene } from '../../../src/views/stage/Scene.ts';
-import { sentinelScene } from '../../support/watchedScene.ts';
+import { sentinelScene } from '../../support/sentinelScene.ts';
 
 afterEach(() => applyTrace([], true, 0));
 

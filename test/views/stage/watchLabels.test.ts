@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { watchLabels } from '../../../src/views/stage/watchLabels.ts';
 import { peerView, sentinelView } from '../../support/sentinelView.ts';
-import { sentinelScene } from '../../support/watchedScene.ts';
+import { sentinelScene } from '../../support/sentinelScene.ts';
 
 const MASTER = 0;
 const S1 = 3;

@@ -6,7 +6,7 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { headlineOf, timelineOf } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
-import { ObservedRun } from '../../support/watchedRun.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
 
 beforeAll(startWords);
 

@@ -9,7 +9,7 @@ import type { RecordedFile } from '../../../tools/fidelity/Recorded.ts';
 import type { ComparedExperiment } from '../../../src/protocol/Comparison.ts';
 import { dotRows, withOnly } from '../../../src/views/truth/comparison.ts';
 import { english } from '../../../src/views/truth/english.ts';
-import { formatMetricValue } from '../../../src/views/truth/truthWords.ts';
+import { formatMetricValue } from '../../../src/views/truth/fidelityWords.ts';
 
 const RECORDED = new URL('../../fidelity/recorded/', import.meta.url);
 const read = (url: URL): unknown => JSON.parse(readFileSync(url, 'utf8'));

@@ -1,0 +1,90 @@
+/**
+ * Computes the actual status of a large cluster from a frame's nodes and the summary's partitions,
+ * in time linear in the node count.
+ */
+import { ElectionPhase, NodeField } from '../../protocol/Frame.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { NodeFields } from './NodeFields.ts';
+import type { LargeCluster, SiteGroup } from './groupLargeCluster.ts';
+import { isCounted } from './isCounted.ts';
+import { evaluateShards, type ShardFacts } from './evaluateShards.ts';
+import { majorityOf } from './majorityOf.ts';
+import { ownersOf } from './ownersOf.ts';
+import { NodeMark, type SiteStatus, type ClusterStatus } from './ClusterStatus.ts';
+
+const MASTER_MARKS = {
+  served: NodeMark.serves,
+  refused: NodeMark.refuses,
+  waits: NodeMark.waits,
+  stuck: NodeMark.stuck,
+} as const;
+
+/** @param fields `FrameView.nodes` */
+export function clusterStatusOf(
+  cluster: LargeCluster,
+  fields: Float64Array,
+  summary: Pick<RunSummary, 'faults' | 'failovers' | 'nowUs'>,
+): ClusterStatus {
+  const nodes = new NodeFields(fields, cluster.cards.length);
+  const voters = cluster.isCluster
+    ? ownersOf(cluster, nodes, summary.failovers)
+    : nodes.all.filter((node) => nodes.isSentinel(node));
+  const majority = majorityOf(nodes, voters, summary.faults);
+  const failovers = new Map(summary.failovers.map((one) => [one.master, one]));
+  const followers = nodes.followers();
+  const facts = { cluster, nodes, majority, followers, failovers, isWatched: voters.length > 0 };
+  const shards = evaluateShards(facts, voters);
+  const marks = Uint8Array.from(nodes.all, (node) => markOf(facts, node, summary.nowUs));
+  for (const { master, availability } of shards) marks[master] = MASTER_MARKS[availability];
+  const masters = new Set(shards.map(({ master }) => master));
+  const held = new Set(shards.map(({ master }) => cluster.cards[master]?.shard));
+  const replaced = nodes.all.filter(
+    (node) =>
+      !masters.has(node) &&
+      (marks[node] === NodeMark.replaced ||
+        (nodes.isOut(node) && nodes.isMaster(node) && held.has(cluster.cards[node]?.shard))),
+  );
+  const { cutOff, have, need } = majority;
+  const sites = cluster.sites.map((site) => countSite(facts, site, marks, replaced));
+  return { marks, cutOff, shards, sites, replaced, voters: have, votersNeeded: need };
+}
+
+/** Returns the `NodeMark` of a node that is not a shard's master. */
+function markOf({ cluster, nodes, failovers }: ShardFacts, node: number, nowUs: number): number {
+  if (nodes.isOut(node)) return NodeMark.out;
+  if (nodes.isSentinel(node)) return NodeMark.sentinel;
+  if (nodes.isMaster(node))
+    return cluster.isCluster && nodes.slots(node) === 0 ? NodeMark.idle : NodeMark.replaced;
+  const failover = failovers.get(nodes.read(node, NodeField.master));
+  const isChosen = failover?.by === 'sentinels' && failover.waitingFor?.kind === 'promotion';
+  const isCandidate = isChosen
+    ? failover.waitingFor?.candidate === node
+    : isElectionPending(nodes, node, nowUs);
+  return isCandidate ? NodeMark.candidate : NodeMark.copy;
+}
+
+/** Whether a replica is about to request votes or may still receive them. */
+function isElectionPending(nodes: NodeFields, node: number, nowUs: number): boolean {
+  const phase = nodes.read(node, NodeField.election);
+  if (phase !== ElectionPhase.votes) return phase === ElectionPhase.delay;
+  return !isCounted(nodes.read(node, NodeField.electionStartsAtUs), nowUs);
+}
+
+function countSite(
+  { cluster, nodes, majority }: ShardFacts,
+  site: SiteGroup,
+  marks: Uint8Array,
+  replaced: readonly number[],
+): SiteStatus {
+  const marked = (mark: number) => site.nodes.filter((node) => marks[node] === mark);
+  const masters = [...marked(NodeMark.serves), ...marked(NodeMark.refuses)];
+  return {
+    out: site.nodes.filter((node) => nodes.isOut(node)).length,
+    cutOff: site.nodes.filter((node) => majority.cutOff[node] === 1).length,
+    masters: masters.length,
+    gained: masters.filter((node) => cluster.homeSiteOf[node] !== site.index).length,
+    waiting: marked(NodeMark.waits).length,
+    stuck: marked(NodeMark.stuck).length,
+    replaced: replaced.filter((node) => cluster.siteOf[node] === site.index).length,
+  };
+}

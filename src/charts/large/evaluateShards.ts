@@ -1,0 +1,107 @@
+/**
+ * Determines each shard's current master, and whether the shard is served, will recover on its own,
+ * or needs manual action.
+ */
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { NodeField } from '../../protocol/Frame.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import type { NodeFields } from './NodeFields.ts';
+import type { LargeCluster } from './groupLargeCluster.ts';
+import type { Majority } from './majorityOf.ts';
+import type { ShardStatus, StuckReason } from './ClusterStatus.ts';
+
+export interface ShardFacts {
+  readonly cluster: LargeCluster;
+  readonly nodes: NodeFields;
+  readonly majority: Majority;
+  readonly isWatched: boolean;
+  readonly followers: ReadonlyMap<number, readonly number[]>;
+  /**
+   * The most recent failover of each master, keyed by node index. Only failovers in the run summary
+   * are included.
+   */
+  readonly failovers: ReadonlyMap<number, FailoverPhases>;
+}
+
+/** @param owners in a Cluster, the masters with slots */
+export function evaluateShards(facts: ShardFacts, owners: readonly number[]): ShardStatus[] {
+  const masters = facts.cluster.isCluster ? owners : standaloneMasters(facts);
+  const shards = masters.map((master) => evaluateShard(facts, master));
+  return [...shards, ...forgotten(facts, shards)].toSorted((a, b) => a.master - b.master);
+}
+
+/**
+ * Picks each shard's master when Cluster is not enabled. In order of priority, it prefers a master
+ * that is running, has not been replaced, is reachable, and has replicas.
+ */
+function standaloneMasters({
+  cluster,
+  nodes,
+  majority,
+  followers,
+  failovers,
+}: ShardFacts): number[] {
+  const worth = (node: number): number =>
+    (nodes.isOut(node) ? 0 : 8) +
+    (failovers.get(node)?.outcome === 'won' && !followers.has(node) ? 0 : 4) +
+    (majority.cutOff[node] === 1 ? 0 : 2) +
+    (followers.has(node) ? 1 : 0);
+  return cluster.shards.flatMap((shard) =>
+    shard.nodes
+      .filter((node) => node < nodes.all.length && nodes.isMaster(node))
+      .toSorted((a, b) => worth(b) - worth(a))
+      .slice(0, 1),
+  );
+}
+
+function evaluateShard(facts: ShardFacts, master: number): ShardStatus {
+  const { cluster, nodes, majority, isWatched } = facts;
+  const replicas = facts.followers.get(master) ?? [];
+  const shard = { master, replicas, slots: nodes.slots(master), reason: null };
+  if (nodes.isOut(master) || (isWatched && majority.cutOff[master] === 1)) {
+    const reason = whyStuck(facts, master, replicas);
+    return { ...shard, reason, availability: reason === null ? 'waits' : 'stuck' };
+  }
+  const isOk = !cluster.isCluster || nodes.read(master, NodeField.clusterOk) === 1;
+  return { ...shard, availability: isOk && nodes.isUp(master) ? 'served' : 'refused' };
+}
+
+function whyStuck(
+  { nodes, majority, isWatched, failovers }: ShardFacts,
+  master: number,
+  replicas: readonly number[],
+): StuckReason | null {
+  if (isWatched && majority.have < majority.need) return 'noMajority';
+  if (replicas.length === 0) return 'noReplica';
+  if (!isWatched) return 'unwatched';
+  const reachable = replicas.filter((node) => majority.reaches(node));
+  if (reachable.length === 0) return 'apart';
+  const failover = failovers.get(master);
+  const wait = failover?.waitingFor;
+  if (failover?.by === 'sentinels') return wait?.kind === 'blocked' ? 'unfit' : null;
+  const isMisled = wait?.kind === 'blocked' && wait.block === 'masterTakenForReplica';
+  const isBarred = reachable.every((node) => nodes.read(node, NodeField.isBarred) === 1);
+  return isMisled || isBarred ? 'unfit' : null;
+}
+
+/**
+ * Attributes unclaimed slots to the shards that started with slots but whose master has since
+ * restarted without its files.
+ */
+function forgotten({ cluster, nodes }: ShardFacts, known: readonly ShardStatus[]): ShardStatus[] {
+  const unclaimed = SLOT_COUNT - known.reduce((sum, { slots }) => sum + slots, 0);
+  if (!cluster.isCluster || unclaimed <= 0 || known.length === 0) return [];
+  const owned = new Set(known.map(({ master }) => cluster.cards[master]?.shard));
+  const isNew = (node: number): boolean =>
+    nodes.isUp(node) && nodes.isMaster(node) && nodes.read(node, NodeField.currentEpoch) === 0;
+  const masters = cluster.shards
+    .filter(({ index }) => index < cluster.shardsWithSlots && !owned.has(index))
+    .flatMap((shard) => shard.nodes.find(isNew) ?? []);
+  return masters.map((master) => ({
+    master,
+    availability: 'stuck',
+    reason: 'forgotten',
+    slots: Math.round(unclaimed / masters.length),
+    replicas: [],
+  }));
+}

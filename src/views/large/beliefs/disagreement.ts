@@ -1,0 +1,102 @@
+/**
+ * The failure detection state of the open large cluster, with nodes grouped by their view. It is
+ * sampled from frames a few times a second while it is displayed.
+ */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { Beliefs } from '../../../base/Beliefs.ts';
+import { isObserving } from '../../../charts/beliefs/beliefMatrix.ts';
+import { groupObservers, type ObserverGroup } from '../../../charts/beliefs/groupObservers.ts';
+import { orderBands, type DescribedGroup } from '../../../charts/beliefs/layoutAreas.ts';
+import { statementsOf } from '../../../charts/beliefs/statementsOf.ts';
+import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
+import { sidesOf } from '../../../charts/large/sidesOf.ts';
+import { NodeField, type FrameView } from '../../../protocol/Frame.ts';
+import type { LinkFault } from '../../../protocol/WorldInput.ts';
+import { onFrame } from '../../../store/link/frameLoop.ts';
+import { subscribeToSections } from '../../../store/link/subscriptions.ts';
+import { runStore } from '../../../store/run.ts';
+import { largeClusterNow } from '../largeClusterNow.ts';
+
+export interface Disagreement {
+  readonly cluster: LargeCluster;
+  readonly faults: readonly LinkFault[];
+  readonly beliefs: Beliefs;
+  /** The running nodes. */
+  readonly observers: readonly number[];
+  readonly groups: readonly DescribedGroup[];
+  /**
+   * The nodes in the chart's columns from left to right, grouped by partition side and then by
+   * site.
+   */
+  readonly bands: readonly (readonly number[])[];
+  /** A version number that is unique to each sample. */
+  readonly version: number;
+}
+
+const PERIOD_MS = 250;
+
+const store = createStore<{ readonly now: Disagreement | null }>()(() => ({ now: null }));
+let lastMs = -Infinity;
+let version = 0;
+
+/**
+ * Returns the latest sample, or null until a frame with failure detection data has arrived for this
+ * run.
+ */
+export function useDisagreement(): Disagreement | null {
+  useEffect(() => subscribeToSections({ beliefs: true }), []);
+  useEffect(() => onFrame((frame, timeMs) => sample(frame, timeMs)), []);
+  return useStore(store, ({ now }) => now);
+}
+
+function sample(frame: FrameView | null, timeMs: number): void {
+  if (timeMs - lastMs < PERIOD_MS) return;
+  lastMs = timeMs;
+  const [cluster, faults] = [largeClusterNow(), runStore.getState().summary?.faults ?? []];
+  const { now } = store.getState();
+  const fits = cluster !== null && frame?.nodes.length === cluster.cards.length * NodeField.size;
+  if (!fits || frame.beliefs.length === 0) {
+    if (now !== null && now.cluster !== cluster) store.setState({ now: null });
+    return;
+  }
+  const observers = [...cluster.cards.keys()].filter((node) => isObserving(frame.nodes, node));
+  const isKnown =
+    now?.cluster === cluster &&
+    now.faults === faults &&
+    isSame(now.observers, observers) &&
+    isSame(now.beliefs, frame.beliefs);
+  if (!isKnown)
+    store.setState({ now: disagreementOf(cluster, faults, frame.beliefs.slice(), observers) });
+}
+
+export function disagreementOf(
+  cluster: LargeCluster,
+  faults: readonly LinkFault[],
+  beliefs: Beliefs,
+  observers: readonly number[],
+): Disagreement {
+  const { count, sideOf } = sidesOf(cluster.cards.length, faults);
+  const sides = Array.from({ length: count }, (_, side) =>
+    cluster.sites.map(({ nodes }) => nodes.filter((node) => sideOf[node] === side)),
+  ).toSorted((a, b) => b.flat().length - a.flat().length);
+  const groups = groupObservers(beliefs, observers, count > 1 ? sideOf : cluster.siteOf).map(
+    (group) => withStatements(group, cluster),
+  );
+  const bands = orderBands(
+    sides.flat().filter(({ length }) => length > 0),
+    groups,
+  );
+  return { cluster, faults, beliefs, observers, groups, bands, version: ++version };
+}
+
+export function withStatements(group: ObserverGroup, cluster: LargeCluster): DescribedGroup {
+  return { ...group, statements: statementsOf(group, cluster) };
+}
+
+function isSame(a: ArrayLike<number>, b: ArrayLike<number>): boolean {
+  if (a.length !== b.length) return false;
+  for (let at = 0; at < a.length; at++) if (a[at] !== b[at]) return false;
+  return true;
+}

@@ -1,0 +1,81 @@
+/**
+ * Describes a mass failure in one line: what is affected, how far it has recovered, and whether it
+ * needs manual action.
+ */
+import type {
+  MassFailureAftermath,
+  RecoveryAction,
+  MassFailure,
+} from '../../charts/large/massFailure.ts';
+import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
+import type { T } from '../../i18n/useT.ts';
+import { nameAt } from '../../protocol/deployment.ts';
+import { siteOfGroup } from './describeSite.ts';
+import { siteName } from './siteName.ts';
+
+export function formatMassFailure(
+  t: T,
+  cluster: LargeCluster,
+  story: MassFailure | MassFailureAftermath,
+): string {
+  if (story.kind === 'back') {
+    const count = story.unaware > 0 ? story.unaware : story.moved;
+    return t(story.unaware > 0 ? 'large.backUnaware' : 'large.back', { count });
+  }
+  const [who, masters] = [describeAffected(t, cluster, story), describeMasters(t, story)];
+  return [
+    masters === null ? t('large.told', { who }) : t('large.toldWith', { who, masters }),
+    story.others > 0 ? t('large.others', { count: story.others }) : '',
+    describeOutcome(t, cluster, story),
+    story.areAllMastersRejecting ? t('large.nobodyServes') : '',
+  ].join('');
+}
+
+function describeAffected(
+  t: T,
+  cluster: LargeCluster,
+  { kind, sites, nodes }: MassFailure,
+): string {
+  const [first, second] = sites.map((site) => siteName(t, cluster, site));
+  if (first === undefined || sites.length > 2 || sites.length === cluster.sites.length)
+    return t(`large.nodes_${kind}`, { count: nodes });
+  return t(second === undefined ? `large.site_${kind}` : `large.sites_${kind}`, { first, second });
+}
+
+/**
+ * Describes the masters that a mass failure affected. Returns null if the rest of the headline
+ * already covers them.
+ */
+function describeMasters(t: T, { masters, replaced, waiting, sites }: MassFailure): string | null {
+  if (masters === 0) return t('large.noMasters');
+  if (replaced === 0 && waiting === 0) return null;
+  const whose = t(sites.length === 1 ? 'large.its' : 'large.their');
+  const how = replaced === 0 ? 'noneReplaced' : replaced === masters ? 'allReplaced' : null;
+  return how === null
+    ? t('large.someReplaced', { whose, masters, count: replaced })
+    : t(`large.${how}`, { whose, count: masters });
+}
+
+function describeOutcome(t: T, { cards }: LargeCluster, { stuck, minority }: MassFailure): string {
+  if (stuck.length === 0) return t('large.noHelp');
+  const [first, second] = stuck.map((node) => nameAt(cards, node));
+  const many = stuck.length > 2 ? t('large.masters', { count: stuck.length }) : null;
+  const names = many ?? (second === undefined ? first : t('large.either', { first, second }));
+  return t(minority === null ? 'large.stuck' : 'large.minority', { names, ...minority });
+}
+
+/**
+ * Returns the label of the headline's recovery button, which heals a partition or restores several
+ * nodes at once.
+ */
+export function formatRecoveryAction(
+  t: T,
+  cluster: LargeCluster,
+  { action, nodes }: RecoveryAction,
+): string {
+  if (action === 'heal') return t('story.offerHeal');
+  const site = siteOfGroup(cluster, nodes);
+  return site === null
+    ? t(`large.deed_${action}`, { count: nodes.length })
+    : t('large.deed_site', { site: siteName(t, cluster, site) });
+}

@@ -1,0 +1,57 @@
+import type { KeyboardEvent } from 'react';
+import type { LargeView } from '../../../charts/large/camera.ts';
+import { exceptionsOf, nextException } from '../../../charts/large/exceptions.ts';
+import { neighbour } from '../../../charts/stage/stagePick.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { useSelection } from '../../../store/selection.ts';
+import { useClusterStatus } from '../../large/largeClusterNow.ts';
+import { describeMark } from '../../large/describeMark.ts';
+import { DIRECTIONS, NodeButton } from '../NodeButtons.tsx';
+import styles from '../NodeButtons.module.css';
+import { chooseNode } from './chooseNode.ts';
+
+/** Maximum number of abnormal nodes that get a button. The arrow keys reach the others. */
+const LISTED_MAX = 20;
+
+/**
+ * An accessible list of the selected node and the worst abnormal nodes, overlaid on the canvas. It
+ * is one tab stop and avoids rendering a thousand buttons.
+ */
+export function ExceptionButtons({ view }: { readonly view: LargeView }) {
+  const t = useT();
+  const status = useClusterStatus();
+  const selected = useSelection((selection) => selection.node);
+  const exceptions = status === null ? [] : exceptionsOf(status);
+  const current = selected ?? exceptions[0] ?? 0;
+
+  function onKeyDown(event: KeyboardEvent): void {
+    const direction = DIRECTIONS[event.key];
+    if (direction === undefined) return;
+    event.preventDefault();
+    const step = direction === 'right' || direction === 'down' ? 1 : -1;
+    const exception = event.shiftKey ? null : nextException(exceptions, current, step);
+    const next = exception ?? neighbour(view.places, current, direction);
+    if (next !== null) chooseNode(next);
+  }
+
+  // Sort the buttons by node index to keep their order stable, because a button loses the focus if
+  // React moves it.
+  const listed = [...new Set([current, ...exceptions.slice(0, LISTED_MAX)])].toSorted(
+    (a, b) => a - b,
+  );
+  return (
+    <ul className={styles.list} aria-label={t('large.list', { count: exceptions.length })}>
+      {listed
+        .flatMap((node) => view.places[node] ?? [])
+        .map((place) => (
+          <NodeButton
+            key={place.index}
+            place={place}
+            isCurrent={place.index === current}
+            note={status === null ? '' : describeMark(t, status, place.index)}
+            onKeyDown={onKeyDown}
+          />
+        ))}
+    </ul>
+  );
+}

@@ -1,0 +1,106 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { viewOf } from '../../../charts/large/camera.ts';
+import { layoutLargeCluster } from '../../../charts/large/largeLayout.ts';
+import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
+import { TEXT_SCALES } from '../../../charts/stage/forPresentation.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { useLayout } from '../../../store/layout.ts';
+import { subscribeToSections } from '../../../store/link/subscriptions.ts';
+import { useRun } from '../../../store/run.ts';
+import { useSize } from '../../../ui/useSize.ts';
+import { useLargeCluster } from '../../large/largeClusterNow.ts';
+import { NextPacket } from '../NextPacket.tsx';
+import { StageMenu, type MenuTarget } from '../StageMenu.tsx';
+import { StageTip } from '../StageTip.tsx';
+import stage from '../StageView.module.css';
+import { useStageCanvas } from '../useStageCanvas.ts';
+import type { StageTipAt } from '../useStagePointer.ts';
+import { LargeGestures, menuTargetAt } from './LargeGestures.ts';
+import { largePainter } from './largePainter.ts';
+import styles from './LargeStage.module.css';
+import { ExceptionButtons } from './ExceptionButtons.tsx';
+import { Legend } from './Legend.tsx';
+import { Lens } from './Lens.tsx';
+import { linkEnds } from './linkEnds.ts';
+import { SiteHeads } from './SiteHeads.tsx';
+import { useCamera } from './useCamera.ts';
+import { ZoomButtons } from './ZoomButtons.tsx';
+
+/**
+ * The topology of a large cluster. The nodes are drawn as dots grouped by site, with the legend and
+ * a detail view of one shard below. Each run starts zoomed out.
+ */
+export function LargeStage() {
+  const cluster = useLargeCluster();
+  const generation = useRun((run) => run.generation);
+  return cluster && <LargeField key={generation} cluster={cluster} />;
+}
+
+function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
+  const t = useT();
+  const field = useRef<HTMLDivElement>(null);
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const { width, height } = useSize(field);
+  const layout = useMemo(
+    () => layoutLargeCluster(cluster, width, height),
+    [cluster, width, height],
+  );
+  const [camera, move] = useCamera(layout, field);
+  const wordScale = useLayout(({ isPresenting }) => (isPresenting ? TEXT_SCALES.room : 1));
+  const view = useMemo(
+    () => ({ ...viewOf(layout, camera), wordScale }),
+    [layout, camera, wordScale],
+  );
+  const painter = useMemo(() => largePainter(cluster, view), [cluster, view]);
+  const interaction = useStageCanvas(canvas, view, painter);
+  // When nodes are drawn as dots, only the per-node fields of a frame are needed.
+  const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
+  useEffect(
+    () => subscribeToSections({ slots: isNodeView, beliefs: isNodeView, packets: view.isNear }),
+    [isNodeView, view.isNear],
+  );
+  const isDrawingPartition = useLayout((state) => state.isDrawingPartition);
+  const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
+  const [tip, showTip] = useState<StageTipAt | null>(null);
+  const [hands] = useState(() => new LargeGestures());
+  const ground = { layout, view, interaction, move, showTip };
+
+  return (
+    <div className={styles.large}>
+      {cluster.by !== 'none' && <SiteHeads cluster={cluster} view={view} />}
+      <StageMenu target={target} endsOf={(group) => linkEnds(t, cluster, group)}>
+        <div
+          ref={field}
+          className={`${stage.stage} ${styles.field}`}
+          data-drawing={isDrawingPartition || undefined}
+          data-over={tip !== null || undefined}
+          onPointerDown={(event) => hands.onDown(ground, event)}
+          onPointerMove={(event) => hands.onMove(ground, event)}
+          onPointerUp={(event) => hands.onUp(ground, event)}
+          onPointerCancel={(event) => hands.onLeave(ground, event)}
+          onPointerLeave={(event) => hands.onLeave(ground, event)}
+          onContextMenu={(event) => setTarget(menuTargetAt(ground, event))}
+        >
+          <canvas
+            ref={canvas}
+            id="stage"
+            className={stage.canvas}
+            aria-hidden
+            style={{ width, height }}
+          />
+          <ExceptionButtons view={view} />
+          {view.hasClients && <NextPacket />}
+          <StageTip tip={tip && { ...tip, y: Math.min(tip.y, height - TIP_PX) }} width={width} />
+        </div>
+      </StageMenu>
+      <div className={styles.foot}>
+        <Legend cluster={cluster} isNear={view.isNear} />
+        <Lens cluster={cluster} />
+        <ZoomButtons ground={ground} camera={camera} />
+      </div>
+    </div>
+  );
+}
+
+/** Space that a tooltip needs below the pointer. */
+const TIP_PX = 76;

@@ -1,0 +1,43 @@
+import { hasShardColours, type LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { useLayout } from '../../../store/layout.ts';
+import styles from './Legend.module.css';
+
+const ACTUAL_STATES = ['serves', 'copy', 'waits', 'out', 'replaced', 'stuck', 'candidate'] as const;
+const BELIEFS = ['owner', 'fine', 'pfail', 'fail'] as const;
+/**
+ * Legend entries that are omitted on a phone, where each legend line takes the space of a row of
+ * nodes.
+ */
+const RARE: readonly string[] = ['out', 'replaced', 'candidate', 'fine'];
+
+interface LegendProps {
+  readonly cluster: LargeCluster;
+  /**
+   * Whether nodes are drawn as full symbols rather than dots. The legend's size must not depend on
+   * this flag, because the flag itself depends on the space that the legend leaves.
+   */
+  readonly isNear: boolean;
+}
+
+/**
+ * The legend for the node dots of a large cluster, either for the actual state or from one node's
+ * point of view.
+ */
+export function Legend({ cluster, isNear }: LegendProps) {
+  const t = useT();
+  const isActualState = useLayout(({ seenBy }) => seenBy < 0);
+  return (
+    <ul className={styles.legend} aria-label={t('large.legend')} data-near={isNear || undefined}>
+      {(isActualState ? ACTUAL_STATES : BELIEFS).map((look) => (
+        <li key={look} data-rare={RARE.includes(look) || undefined}>
+          <span className={styles.mark} data-look={look} aria-hidden />
+          {t(`large.look_${look}`)}
+        </li>
+      ))}
+      {(cluster.by !== 'none' || hasShardColours(cluster)) && (
+        <li className={styles.note}>{t(`large.colour_${cluster.by}`)}</li>
+      )}
+    </ul>
+  );
+}

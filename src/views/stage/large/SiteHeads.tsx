@@ -1,0 +1,55 @@
+import type { LargeView } from '../../../charts/large/camera.ts';
+import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { useLayout } from '../../../store/layout.ts';
+import { useRun } from '../../../store/run.ts';
+import { selectGroup, useSelection } from '../../../store/selection.ts';
+import { useClusterStatus } from '../../large/largeClusterNow.ts';
+import { describeSite, siteOfGroup } from '../../large/describeSite.ts';
+import { siteName } from '../../large/siteName.ts';
+import styles from './LargeStage.module.css';
+
+/** Minimum visible width of a site, in px, for its name to be shown. */
+const WIDTH_MIN_PX = 24;
+
+/** Shows each site's name and status above it. A click selects all of its nodes. */
+export function SiteHeads({
+  cluster,
+  view,
+}: {
+  readonly cluster: LargeCluster;
+  readonly view: LargeView;
+}) {
+  const t = useT();
+  const status = useClusterStatus();
+  const chosen = useSelection(({ group }) => siteOfGroup(cluster, group));
+  const isActualState = useLayout(({ seenBy }) => seenBy < 0);
+  const faults = useRun(({ summary }) => summary?.faults) ?? [];
+  const second = useRun(({ summary }) =>
+    summary?.faults.length ? Math.floor(summary.nowUs / 1_000_000) : 0,
+  );
+  return (
+    <div className={styles.heads}>
+      {cluster.sites.map((site) => {
+        const left = Math.max(0, view.columns[site.index]?.left ?? 0);
+        const width = Math.min(view.width, view.columns[site.index]?.right ?? 0) - left;
+        if (width < WIDTH_MIN_PX) return null;
+        const note =
+          status && isActualState ? describeSite(t, site, status, { faults, second }) : null;
+        return (
+          <button
+            key={site.index}
+            type="button"
+            className={styles.head}
+            style={{ left, width }}
+            title={t('large.selectSite')}
+            aria-pressed={chosen === site}
+            onClick={() => selectGroup(site.nodes)}
+          >
+            <b>{siteName(t, cluster, site)}</b> <span data-tone={note?.tone}>{note?.text}</span>
+          </button>
+        );
+      })}
+    </div>
+  );
+}

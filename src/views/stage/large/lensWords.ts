@@ -1,0 +1,51 @@
+/**
+ * The text of the shard detail view: a headline about the shard's status, followed by the reason or
+ * the fix.
+ */
+import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
+import { shardOfNode } from '../../../charts/large/lensLayout.ts';
+import type { ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
+import type { T } from '../../../i18n/useT.ts';
+import { nameAt } from '../../../protocol/deployment.ts';
+import { siteOfGroup } from '../../large/describeSite.ts';
+import { siteName } from '../../large/siteName.ts';
+
+export interface Verdict {
+  readonly head: string;
+  readonly why: string;
+  readonly isRed: boolean;
+}
+
+export function describeShard(
+  t: T,
+  cluster: LargeCluster,
+  status: ClusterStatus,
+  node: number,
+): Verdict {
+  const shard = shardOfNode(cluster, status, node);
+  if (shard === null)
+    return { head: nameAt(cluster.cards, node), why: t('large.lens_noShard'), isRed: false };
+  const { master, reason, replicas, slots } = shard;
+  const site = cluster.sites[cluster.siteOf[master] ?? 0];
+  const facts = [
+    cluster.isCluster ? t('stage.slots', { count: slots }) : '',
+    t('large.copies', { count: replicas.length }),
+    cluster.by === 'none' || site === undefined ? '' : siteName(t, cluster, site),
+  ];
+  const votes = { have: status.voters, need: status.votersNeeded };
+  return {
+    head: t(`large.lens_${shard.availability}`, { name: nameAt(cluster.cards, master) }),
+    why:
+      reason === null
+        ? facts.filter(Boolean).join(' · ')
+        : [t(`large.why_${reason}`, votes), facts[0]].filter(Boolean).join(' · '),
+    isRed: reason !== null,
+  };
+}
+
+export function describeNodes(t: T, cluster: LargeCluster, group: readonly number[]): Verdict {
+  const site = siteOfGroup(cluster, group);
+  const count = t('stage.group', { count: group.length });
+  const head = site === null ? count : `${siteName(t, cluster, site)} · ${count}`;
+  return { head, why: t('large.lens_group'), isRed: false };
+}

@@ -1,0 +1,142 @@
+/**
+ * Tests the topology, the node list and the status line of a cluster too large to label every node.
+ */
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Page } from '@playwright/test';
+import {
+  centreOf,
+  chooseFault,
+  command,
+  nodeOf,
+  openPage,
+  pause,
+  speedUp,
+  storyOf,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+import { t } from './strings.ts';
+
+/** Opens a cluster of 33 shards with two nodes each. */
+async function openLargeCluster(page: Page, sites = 3): Promise<void> {
+  await openPage(page);
+  await command(page, 'New cluster…');
+  const form = page.getByRole('dialog', { name: 'New cluster' });
+  await form.getByLabel('Masters', { exact: true }).fill('33');
+  await form.locator('summary', { hasText: 'Network' }).click();
+  await form.getByLabel('Sites (data centres)').fill(String(sites));
+  await form.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(
+    page.getByRole('main').getByRole('button', { name: `Site 3 ${Math.ceil(33 / sites)} masters` }),
+  ).toBeVisible();
+}
+
+/**
+ * In a large cluster the partition dialog takes sites and node names, instead of showing a checkbox
+ * for each node.
+ */
+async function cutSelectedSite(page: Page): Promise<void> {
+  await chooseFault(page, 'Partition the network', 'Choose the sides…');
+  const dialog = page.getByRole('dialog', { name: 'Partition the network' });
+  await expect(dialog.getByLabel('Selected: Site 3')).toBeChecked();
+  await dialog.getByLabel('More nodes').fill('A zebra');
+  await expect(dialog).toContainText(t('large.partitionUnknown', { name: 'zebra' }));
+  await dialog.getByLabel('More nodes').fill('A');
+  await expect(dialog).toContainText(t('large.partitionCount', { count: 23, all: 66 }));
+  await dialog.getByLabel('More nodes').clear();
+  await dialog.getByRole('button', { name: 'Partition', exact: true }).click();
+}
+
+test('with a site partitioned and a master killed, the page names the shard that needs manual action', async ({
+  page,
+}) => {
+  await openLargeCluster(page);
+  const list = page.getByRole('navigation', { name: 'Nodes' });
+  const lens = page.getByRole('region', { name: 'Shard detail' });
+  await expect(page.locator('[data-node]')).toHaveCount(1);
+
+  await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
+  await cutSelectedSite(page);
+  await speedUp(page);
+  await expect(storyOf(page)).toContainText(
+    'Site 3 is partitioned; all its 11 masters have failed over',
+    {
+      timeout: 90_000,
+    },
+  );
+  await pause(page);
+  await expect(list.getByRole('heading', { name: 'Recent failovers 11' })).toBeVisible();
+
+  // Slot 600 belongs to B, whose replica is in site 3.
+  const search = list.getByRole('searchbox', { name: 'Find a node' });
+  await search.fill('600');
+  await expect(list.getByRole('button', { name: 'B slot 600' })).toBeVisible();
+  await search.press('Enter');
+  await page.keyboard.press('k');
+  await expect(storyOf(page)).toContainText('No replica can replace B.');
+  await expect(list.getByRole('button', { name: 'B replicas partitioned' })).toBeVisible();
+  await expect(lens).toContainText(t('large.why_apart'));
+  const axe = new AxeBuilder({ page }).include('main').include('nav');
+  expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
+
+  await nodeOf(page, 'B').focus();
+  await page.keyboard.press('ArrowRight');
+  await expect(nodeOf(page, 'C')).toBeFocused();
+  await expect(nodeOf(page, 'C')).toContainText('replaced master');
+
+  // Zooming keeps the node under the pointer in place, and moves the other nodes away from it.
+  const [b, c] = [await centreOf(page, 'B'), await centreOf(page, 'C')];
+  await page.mouse.move(b.x, b.y);
+  await page.mouse.wheel(0, -240);
+  await expect.poll(async () => (await centreOf(page, 'C')).x).toBeGreaterThan(c.x + 100);
+  await page.mouse.click(b.x, b.y);
+  await expect(lens).toContainText('B cannot fail over');
+
+  await storyOf(page)
+    .getByRole('button', { name: /^Restart B/ })
+    .click();
+  await expect(list.getByRole('heading', { name: 'Needs attention', exact: true })).toBeVisible();
+});
+
+test('five sites keep their counts in a small window, and on a phone an empty lens is low', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openLargeCluster(page, 5);
+  const head = page.getByRole('main').getByRole('button', { name: 'Site 1 7 masters' });
+  await expect(head.locator('span')).toHaveCSS('display', 'block');
+  await expect(head.locator('span')).toBeInViewport({ ratio: 0.9 });
+
+  await page.setViewportSize({ width: 390, height: 700 });
+  await expect(page.getByText(t('large.hint'))).toHaveCSS('height', '32px');
+});
+
+test('failure detection is shown as groups of nodes, which expand to single rows', async ({
+  page,
+}) => {
+  await openLargeCluster(page);
+  const list = page.getByRole('navigation', { name: 'Nodes' });
+  await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
+  await page.keyboard.press('x');
+  await page.keyboard.press('Escape');
+  const column = page.getByRole('region', { name: t('beliefs.whoWhom') });
+  await expect(column).toHaveText(
+    /44 nodes report:Site 3 is FAIL22 nodes report:the rest is PFAIL$/,
+    {
+      timeout: 90_000,
+    },
+  );
+  await pause(page);
+
+  await column.getByRole('button', { name: '22 nodes report:' }).click();
+  const beliefs = page.getByRole('region', { name: 'Failure detection', exact: true });
+  await expect(beliefs).toContainText(t('beliefs.rows', { count: 22 }));
+  await beliefs.getByRole('button', { name: 'C', exact: true }).click();
+  await expect(beliefs.getByRole('group', { name: 'Marked PFAIL by C 44' })).toBeVisible();
+  await expect(
+    beliefs.getByRole('group', {
+      name: `${t('beliefs.heldBy', { name: 'C', verdict: 'FAIL' })} 44`,
+    }),
+  ).toBeVisible();
+  const axe = new AxeBuilder({ page }).include('main');
+  expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
+});

@@ -1,0 +1,88 @@
+/** Checks the reason recorded for each acknowledged write that a Sentinel deployment loses. */
+import { expect, test } from 'vitest';
+import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
+import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { cleanWorkload } from '../../support/engine/workloads.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
+
+const [MASTER, REPLICAS, SENTINELS] = [0, [1, 2], [3, 4, 5]] as const;
+const CUT = { type: 'link.cut', ways: 'both', clients: false } as const;
+const HEAL: WorldInput = { type: 'link.heal', fault: 'all' };
+const FAILOVER: WorldInput = {
+  type: 'console.command',
+  console: 0,
+  node: SENTINELS[0],
+  argv: ['SENTINEL', 'FAILOVER', 'mymaster'],
+  follow: false,
+};
+
+/** Applies the inputs at their times, with clients that keep their existing connections. */
+function lossesOf(story: readonly (readonly [second: number, input: WorldInput])[]): object {
+  const run = new ObservedRun({
+    topology: SENTINEL_SETUP.topology,
+    config: { 'cluster-enabled': 'no', save: '' },
+    workload: cleanWorkload({
+      clients: 4,
+      ratePerSecond: 200,
+      keySpace: 1000,
+      library: 'ioredis',
+    }),
+  });
+  for (const [second, input] of story) run.to(second * 1_000).give(input);
+  const { ledger } = run.to(70_000).summary;
+  expect(ledger.acked - ledger.safe - ledger.lost).toBeLessThan(250);
+  return Object.fromEntries(
+    Object.entries(ledger.lostByReason).map(([reason, lost]) => [reason, lost > 100]),
+  );
+}
+
+test('a healthy master is replaced without its clients knowing', () => {
+  expect(lossesOf([[15, FAILOVER]])).toEqual({ replacedMaster: true });
+});
+
+test('the new master is replaced too before the old one is demoted', () => {
+  const again: readonly [number, WorldInput] = [19, FAILOVER];
+
+  expect(lossesOf([[15, FAILOVER], again])).toEqual({ replacedMaster: true });
+});
+
+test('a pause long ago is not blamed for a later loss', () => {
+  const story = [
+    [8, { type: 'node.pause', node: MASTER }],
+    [9, { type: 'node.resume', node: MASTER }],
+    [20, FAILOVER],
+  ] as const;
+
+  expect(lossesOf(story)).toEqual({ replacedMaster: true });
+});
+
+// After the partition heals, the old master accepts writes until the Sentinels demote it.
+test('a master is partitioned from everything but its clients', () => {
+  const others = [...REPLICAS, ...SENTINELS];
+
+  expect(
+    lossesOf([
+      [15, { ...CUT, from: [MASTER], to: others }],
+      [25, HEAL],
+    ]),
+  ).toEqual({ minorityMaster: true, replacedMaster: true });
+});
+
+test('a machine fails while a partition blocks its replication stream', () => {
+  expect(
+    lossesOf([
+      [15, { ...CUT, from: [MASTER], to: REPLICAS }],
+      [17, { type: 'host.powerCut', node: MASTER }],
+      [18, HEAL],
+    ]),
+  ).toEqual({ asyncReplication: true });
+});
+
+test('a master restarts empty before it is marked down', () => {
+  expect(
+    lossesOf([
+      [15, { type: 'node.kill', node: MASTER }],
+      [15.3, { type: 'node.restart', node: MASTER, files: 'lost' }],
+    ]),
+  ).toEqual({ emptyRestart: true });
+});

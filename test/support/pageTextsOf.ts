@@ -1,0 +1,49 @@
+/** The page's current text for a run: the status line, the failover panel and the event list. */
+import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
+import { NodeField } from '../../src/protocol/Frame.ts';
+import { currentFailover } from '../../src/analysis/story/currentFailover.ts';
+import { readFacts } from '../../src/store/nodeFacts.ts';
+import { chooseStory } from '../../src/analysis/story/story.ts';
+import { exposedSentence } from '../../src/views/anatomy/exposedSentence.ts';
+import { failoverSentence } from '../../src/views/anatomy/failoverSentence.ts';
+import { activeCauseSentence } from '../../src/views/anatomy/activeCauseSentence.ts';
+import { formatStory } from '../../src/views/story/storyWords.ts';
+import { eventText } from '../../src/views/timeline/eventText.ts';
+import type { ObservedRun } from './observedRun.ts';
+import { translatorFor } from '../../src/i18n/translate.ts';
+
+export interface PageTexts {
+  readonly story: string;
+  readonly panel: string;
+  readonly events: string;
+  /** The panel's warnings about conditions that would prevent a failover. */
+  readonly warnings: readonly string[];
+}
+
+export function pageTextsOf({ world, summary, sink }: ObservedRun): PageTexts {
+  const t = translatorFor('en');
+  const count = summary.nodes.length;
+  const fields = new Float64Array(count * NodeField.size);
+  fillNodes(world, fields);
+  const nodes = Array.from({ length: count }, (_, node) => readFacts(fields, node));
+  const nameOf = (node: number): string => summary.nodes[node]?.name ?? '–';
+  const isCluster = world.shared.setup.config['cluster-enabled'] === 'yes';
+  const past = {
+    selected: null,
+    isScripted: false,
+    wasBroken: true,
+    wasCut: false,
+    formation: null,
+  };
+  const story = chooseStory({ summary, nodes, isCluster, ...past });
+  const failover = currentFailover(summary.failovers);
+  const about = { nameOf, nowUs: world.nowUs, hasClients: summary.clients.clients > 0 };
+  const sentence = failover === null ? '' : failoverSentence({ failover, ...about }, t);
+  const causes = summary.causes.map((cause) => activeCauseSentence(cause, nameOf, t));
+  return {
+    story: formatStory(story, { nameOf }),
+    panel: [sentence, ...causes].join('\n'),
+    warnings: summary.exposed.map((one) => exposedSentence(one, nameOf, t)),
+    events: sink.events.map((event) => eventText(event, nameOf, nameOf, t)).join('\n'),
+  };
+}
