@@ -39,7 +39,7 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
       (letter, at) =>
         `> ${letter.repeat(40)} 10.4.0.${at + 1}:6379@16379 master - 0 0 ${at + 1} connected ${at * 8192}-${at * 8192 + 8191}`,
     );
-    await dropFile(page, `On Monday somebody wrote:\n${nodes.join('\n')}\n`);
+    await dropFile(page, `On Monday the operator wrote:\n${nodes.join('\n')}\n`);
     await expect(page.locator('[data-node]')).toHaveCount(2);
   });
 });

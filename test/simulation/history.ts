@@ -47,10 +47,10 @@ const EVENTS_MAX = 50_000_000;
 const MESSAGE_TYPES = 11;
 
 function historyOf(seed: number): readonly string[] {
-  const { setup, inputs, faultsEndUs, nodeTimeoutMs } = drawSwarm(seed);
+  const { setup, inputs, nodeTimeoutMs } = drawSwarm(seed);
   const sink = createTraceSink();
   const world = createWorld(setup, sink);
-  const endUs = faultsEndUs + nodeTimeoutMs * 10_000;
+  const endUs = (inputs.at(-1)?.atUs ?? 0) + nodeTimeoutMs * 10_000;
   const nodes = nodeStatuses(world).length;
   const questions = Array.from({ length: Math.floor(endUs / ASK_EVERY_US) }, (_, at) => ({
     atUs: (at + 1) * ASK_EVERY_US,

@@ -237,7 +237,7 @@ export class Scene {
   }
 
   nameOf(node: NodeIndex): string {
-    return this.summary.nodes[node]?.name ?? 'nobody';
+    return this.summary.nodes[node]?.name ?? 'no node';
   }
 }
 

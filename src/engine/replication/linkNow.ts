@@ -79,7 +79,7 @@ function sourceNow(
 
 function stateOf(world: World, server: ServerState, master: number): ReplicaLinkState['master'] {
   const process = world.processes[master];
-  if (process === undefined) return 'nobody';
+  if (process === undefined) return 'none';
   if (master === server.process) return 'itself';
   if (process.state === 'paused') return 'paused';
   if (process.state !== 'running' || world.hosts[process.host]?.isUp === false) return 'down';

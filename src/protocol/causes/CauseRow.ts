@@ -7,10 +7,10 @@
 /** The current state of an out-of-sync replica and its master. */
 export interface ReplicaLinkState {
   /**
-   * The master's state. `nobody` means that no server has the address, and `itself` that it is the
+   * The master's state. `none` means that no server has the address, and `itself` that it is the
    * replica's own address.
    */
-  readonly master: 'nobody' | 'itself' | 'down' | 'paused' | 'busy' | 'loading' | 'up';
+  readonly master: 'none' | 'itself' | 'down' | 'paused' | 'busy' | 'loading' | 'up';
   /**
    * Whether the network between the replica and its master is partitioned in at least one
    * direction.

@@ -20,7 +20,7 @@ const CAUSES = {
   nobodyThere: {
     stops: 'sync',
     // Source: replication.c, connectWithMaster: Unable to connect to MASTER; syncWithMaster: Error condition on socket
-    holds: ({ master }) => master === 'nobody',
+    holds: ({ master }) => master === 'none',
   },
   masterDown: {
     stops: 'sync',

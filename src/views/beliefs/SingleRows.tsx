@@ -50,7 +50,7 @@ function Row({ now, node }: NodeProps) {
         {nameOf(node)}
       </button>
       <GroupArea now={now} row={row} className={styles.strip} />
-      <span>{sentences.length > 0 ? sentences.join(' · ') : t('beliefs.nobody')}</span>
+      <span>{sentences.length > 0 ? sentences.join(' · ') : t('beliefs.suspectsNone')}</span>
     </li>
   );
 }

@@ -33,7 +33,7 @@ export const chinese: Translated<typeof english> = {
   areaHint: '行是观察者，列是被观察节点。每块的面积与其包含的“观察者—被观察节点”组合数成正比。',
   say_other: '{{who}}认为：',
   trust_other: '{{who}}不怀疑任何节点',
-  nobody: '不怀疑任何节点',
+  suspectsNone: '不怀疑任何节点',
   said_other: '{{who}} 为 {{verdict}}',
   rest: '其余节点',
   bySome: '{{said}}（{{share}} 的观察者这样认为）',

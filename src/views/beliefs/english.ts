@@ -35,7 +35,7 @@ export const english = {
   say_other: '{{who}} report:',
   trust_one: '{{who}} suspects no node',
   trust_other: '{{who}} suspect no node',
-  nobody: 'suspects no node',
+  suspectsNone: 'suspects no node',
   said_one: '{{who}} is {{verdict}}',
   said_other: '{{who}} are {{verdict}}',
   rest: 'the rest',

@@ -96,7 +96,7 @@ function OwnerRow({ owner: { owner, count, runs }, change }: OwnerRowProps) {
     <tr data-selected={(change === null ? isSelected : change !== 0) || undefined}>
       <th scope="row">
         {card === undefined ? (
-          <span className={styles.nobody}>{t('slots.nobody')}</span>
+          <span className={styles.noOwner}>{t('slots.noOwner')}</span>
         ) : (
           <button type="button" className={styles.owner} onClick={() => selectNode(owner)}>
             <ShardSwatch hue={hue} pattern={pattern} />

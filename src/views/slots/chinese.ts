@@ -11,7 +11,7 @@ export const chinese: Translated<typeof english> = {
   map: '16384 个哈希槽的分布图；用方向键逐槽移动',
   mapHelp:
     '每行 128 个槽。方向键每次移动一个槽或一行，翻页键每次移动八行；按住 Shift 可选择要迁移的槽。Enter 迁移所选的槽，Escape 取消选择。',
-  nobody: '未分配',
+  noOwner: '未分配',
   cell: '槽 {{slot}} · {{owner}}',
   cellHint: '拖动以选择槽',
   cellOf: '在 {{seer}} 看来归 {{owner}} 所有',

@@ -9,7 +9,7 @@ export const english = {
   map: 'Map of the 16384 hash slots; arrow keys move from slot to slot',
   mapHelp:
     'Rows of 128 slots. Arrow keys move by one slot or one row, page keys by eight rows; with Shift they select slots to migrate. Enter migrates the selection, and Escape clears it.',
-  nobody: 'unassigned',
+  noOwner: 'unassigned',
   cell: 'slot {{slot}} · {{owner}}',
   cellHint: 'drag to select slots',
   cellOf: 'owned by {{owner}}, according to {{seer}}',

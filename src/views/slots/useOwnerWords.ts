@@ -9,7 +9,7 @@ export function useOwnerWords() {
   const names = useNameOf();
   const table = useSlotTables((tables) => tables.now);
   return useMemo(() => {
-    const nameOf = (node: number): string => (node < 0 ? t('slots.nobody') : names(node));
+    const nameOf = (node: number): string => (node < 0 ? t('slots.noOwner') : names(node));
     const seerOf = (node: number): string => (node < 0 ? t('slots.everyone') : nameOf(node));
     const ownerOf = (slot: number): number => table?.owners[slot] ?? -1;
     const ownerText = (slot: number): string => {

@@ -1,4 +1,4 @@
-import { previousOwners } from '../../charts/slots/formerOwners.ts';
+import { previousOwners } from '../../charts/slots/ownerHistory.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { runClock } from '../../store/time/runClock.ts';

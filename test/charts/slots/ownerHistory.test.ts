@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
-import { previousOwners } from '../../../src/charts/slots/formerOwners.ts';
+import { previousOwners } from '../../../src/charts/slots/ownerHistory.ts';
 
 function owned(atUs: number, from: number, ranges: string): TraceEvent {
   return { seq: atUs, atUs, node: 9, kind: 'slots.owned', cause: -1, facts: { from, ranges } };
