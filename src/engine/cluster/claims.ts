@@ -2,7 +2,7 @@
  * Handles heartbeats and UPDATE messages that claim slots that this node has assigned to a
  * different owner.
  *
- * Source: redis 7.0.15, cluster.c, clusterUpdateSlotsConfigWith. Rules SL2-SL8.
+ * Source: redis 7.0.15, cluster.c, clusterUpdateSlotsConfigWith. Rules SL2-SL8 in cluster/SPEC.md.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -122,7 +122,8 @@ function rebindClaimed(
 
 /**
  * Clears the mark that says that a slot's owner no longer claims it. Only another node's claim
- * clears this mark, so it survives manual slot assignment and removal (rule SL4).
+ * clears this mark, so it survives manual slot assignment and removal (rule SL4 in
+ * cluster/SPEC.md).
  */
 function clearNotClaiming({ notClaiming }: ClusterState, slot: number): void {
   notClaiming[slot >> 3] = (notClaiming[slot >> 3] as number) & ~(1 << (slot & 7));

@@ -189,7 +189,8 @@ function onExit(world: World, server: ServerState, isSilent: boolean): void {
 
 /**
  * Runs at the end of each event loop iteration: advances the election, updates the cluster state
- * and saves the configuration, in this order (rule LK5). Source: cluster.c, clusterBeforeSleep.
+ * and saves the configuration, in this order (rule LK5 in cluster/SPEC.md). Source: cluster.c,
+ * clusterBeforeSleep.
  */
 function clusterBeforeSleep(world: World, server: ServerState): void {
   const { cluster } = server;

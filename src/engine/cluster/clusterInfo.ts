@@ -2,7 +2,8 @@
  * Replies to CLUSTER INFO, SHARDS and LINKS, from one node's view of the cluster.
  *
  * Source: redis 7.0.15, cluster.c, clusterCommand, clusterGenNodesSlotsInfo,
- * addNodeDetailsToShardReply, addReplyClusterLinkDescription. Rules CQ1, CQ4, CQ5.
+ * addNodeDetailsToShardReply, addReplyClusterLinkDescription. Rules CQ1, CQ4, CQ5 in
+ * cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { allocated } from '../keyspace/memory.ts';

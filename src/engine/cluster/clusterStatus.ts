@@ -2,7 +2,7 @@
  * The cluster state as one node sees it: ok or fail. In state fail the node rejects commands with
  * keys.
  *
- * Source: redis 7.0.15, cluster.c, clusterUpdateState. Rules ST1-ST6.
+ * Source: redis 7.0.15, cluster.c, clusterUpdateState. Rules ST1-ST6 in cluster/SPEC.md.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { emit } from '../kernel/trace.ts';

@@ -5,7 +5,7 @@
  * deadline, and a tick visits only chunks whose bound has passed. This is exact, not an
  * approximation: every change that could make a deadline earlier resets the bound (`touchDue`).
  *
- * Source: redis 7.0.15, cluster.c, clusterCron. Rules CR1-CR8, FD1-FD3, LK4.
+ * Source: redis 7.0.15, cluster.c, clusterCron. Rules CR1-CR8, FD1-FD3, LK4 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';

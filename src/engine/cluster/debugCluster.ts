@@ -1,7 +1,7 @@
 /**
  * DEBUG CLUSTERLINK KILL: closes bus links to imitate a network failure.
  *
- * Source: redis 7.0.15, debug.c, debugCommand. Rule LK10.
+ * Source: redis 7.0.15, debug.c, debugCommand. Rule LK10 in cluster/SPEC.md.
  */
 import { isOption } from '../server/table/arguments.ts';
 import type { DebugCommand } from '../server/DebugCommand.ts';

@@ -3,7 +3,7 @@
  * side effects.
  *
  * Source: redis 7.0.15, cluster.c, clusterGenNodeDescription, representClusterNodeFlags. Rules CQ2,
- * RD4.
+ * RD4 in cluster/SPEC.md.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';

@@ -5,7 +5,7 @@
  * A random node is chosen by picking a random non-empty bucket and then a random entry of its chain
  * (`dictGetRandomKey`). Nodes that share a bucket are therefore sampled less often, and the bias
  * differs for each process. CLUSTER NODES prints in bucket order. Source: redis 7.0.15, dict.c,
- * dictGetRandomKey, _dictExpandIfNeeded. Rule GO8.
+ * dictGetRandomKey, _dictExpandIfNeeded. Rule GO8 in cluster/SPEC.md.
  *
  * Differs from Redis: in a large cluster, processes use one of 32 seeds so that they can share
  * layouts. The layout during an incremental rehash (a few operations long) is not modelled. The

@@ -3,11 +3,12 @@
  *
  * Each step gathers its inputs, decides (`decideElection`, a pure function) and acts. As in Redis,
  * the vote count is not reset after a win or a demotion, so a node that needs another election
- * within the auth timeout "wins" it with the old votes (rule FO9, Redis's stale-vote bug).
+ * within the auth timeout "wins" it with the old votes (rule FO9 in cluster/SPEC.md, Redis's
+ * stale-vote bug).
  *
  * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover, clusterGetSlaveRank,
  * clusterRequestFailoverAuth, clusterSendFailoverAuthIfNeeded, clusterFailoverReplaceYourMaster.
- * Rules FO1-FO11.
+ * Rules FO1-FO11 in cluster/SPEC.md.
  */
 import { nextBelow } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -72,7 +73,7 @@ export interface ElectionInputs {
 
 /**
  * Decides the next step of an election. A new attempt is scheduled once the previous attempt is two
- * auth timeouts old. Rules FO4-FO8.
+ * auth timeouts old. Rules FO4-FO8 in cluster/SPEC.md.
  */
 export function decideElection(facts: ElectionInputs): ElectionDecision {
   if (facts.ageMs > facts.authTimeoutMs * 2) return { kind: 'schedule' };
@@ -293,7 +294,7 @@ export function failoverReplaceYourMaster(
 
 /**
  * Handles AUTH_REQUEST: votes for the sender if every condition holds, and otherwise sends no reply
- * (rule FO6). Source: cluster.c, clusterSendFailoverAuthIfNeeded.
+ * (rule FO6 in cluster/SPEC.md). Source: cluster.c, clusterSendFailoverAuthIfNeeded.
  */
 export function sendFailoverAuthIfNeeded(
   world: World,

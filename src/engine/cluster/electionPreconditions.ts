@@ -3,7 +3,7 @@
  * order.
  *
  * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover (first half), clusterLogCantFailover,
- * clusterSendFailoverAuthIfNeeded. Rules FO2, FO3, FO6, FO12.
+ * clusterSendFailoverAuthIfNeeded. Rules FO2, FO3, FO6, FO12 in cluster/SPEC.md.
  */
 import { keyCount } from '../persistence/dataset.ts';
 import type { VoteDenial } from '../../protocol/causes/causes.table.ts';

@@ -3,7 +3,7 @@
  * (configEpoch).
  *
  * Source: redis 7.0.15, cluster.c, clusterHandleConfigEpochCollision,
- * clusterBumpConfigEpochWithoutConsensus, clusterGetMaxEpoch. Rules EP1-EP4.
+ * clusterBumpConfigEpochWithoutConsensus, clusterGetMaxEpoch. Rules EP1-EP4 in cluster/SPEC.md.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';

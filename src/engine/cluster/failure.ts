@@ -2,7 +2,7 @@
  * Failure detection: PFAIL, failure reports, FAIL, and clearing these flags.
  *
  * Source: redis 7.0.15, cluster.c, clusterNodeAddFailureReport, markNodeAsFailingIfNeeded,
- * clearNodeFailureIfNeeded. Rules FD4-FD10.
+ * clearNodeFailureIfNeeded. Rules FD4-FD10 in cluster/SPEC.md.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';

@@ -3,7 +3,7 @@
  *
  * It contains a tenth of the known nodes (at least 3), sampled with replacement from the dictionary
  * and possibly including the destination, followed by every PFAIL node. Source: redis 7.0.15,
- * cluster.c, clusterSendPing. Rules GO1-GO5.
+ * cluster.c, clusterSendPing. Rules GO1-GO5 in cluster/SPEC.md.
  */
 import { nextBelow, nextUint32 } from '../../base/random.ts';
 import { freshDict } from './dict.ts';

@@ -2,7 +2,7 @@
  * Cluster membership: MEET by address, discovery through gossip, FORGET, and changed node IDs.
  *
  * Source: redis 7.0.15, cluster.c, clusterStartHandshake, clusterProcessGossipSection,
- * clusterAddNode, clusterDelNode, clusterBlacklist*. Rules HS1-HS9.
+ * clusterAddNode, clusterDelNode, clusterBlacklist*. Rules HS1-HS9 in cluster/SPEC.md.
  */
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { nextHex } from '../../base/random.ts';

@@ -3,7 +3,7 @@
  * every peer.
  *
  * Source: redis 7.0.15, cluster.c, clusterNodeCronHandleReconnect, clusterLinkConnectHandler,
- * freeClusterLink, clusterAcceptHandler. Rules LK1-LK8, LK11.
+ * freeClusterLink, clusterAcceptHandler. Rules LK1-LK8, LK11 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import type { Process } from '../kernel/Process.ts';

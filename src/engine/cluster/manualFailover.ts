@@ -3,7 +3,7 @@
  * that offset, it is elected without delay.
  *
  * Source: redis 7.0.15, cluster.c, manualFailoverCheckTimeout, clusterHandleManualFailover;
- * clusterProcessPacket, MFSTART. Rules MF1-MF4.
+ * clusterProcessPacket, MFSTART. Rules MF1-MF4 in cluster/SPEC.md.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';

@@ -1,6 +1,6 @@
 /**
  * Starts and aborts a manual failover. Source: redis 7.0.15, cluster.c, resetManualFailover. Rule
- * MF4.
+ * MF4 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { emit } from '../kernel/trace.ts';

@@ -1,7 +1,8 @@
 /**
  * Cluster bus messages. They are structured objects that record their exact size on the wire.
  *
- * Source: redis 7.0.15, cluster.h, clusterMsg and clusterMsgData. Rules GO5, PK1.
+ * Source: redis 7.0.15, cluster.h, clusterMsg and clusterMsgData. Rules GO5, PK1 in
+ * cluster/SPEC.md.
  */
 import { NO_ADDRESS } from './addresses.ts';
 

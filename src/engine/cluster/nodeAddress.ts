@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, cluster.c, nodeIp2String, nodeUpdateAddressIfNeeded,
  * clusterProcessGossipSection, clusterProcessPingExtensions, deriveAnnouncedPorts,
- * getHostnamePingExtSize. Rules AD1-AD7.
+ * getHostnamePingExtSize. Rules AD1-AD7 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { isOpen, peerHost, peerSocket } from '../network/sockets.ts';

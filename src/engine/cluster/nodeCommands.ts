@@ -1,7 +1,7 @@
 /**
  * CLUSTER subcommands that change membership, roles and epochs.
  *
- * Source: redis 7.0.15, cluster.c, clusterCommand, clusterReset. Rules CC5-CC10.
+ * Source: redis 7.0.15, cluster.c, clusterCommand, clusterReset. Rules CC5-CC10 in cluster/SPEC.md.
  */
 import { nextHex } from '../../base/random.ts';
 import { isIp } from '../network/ip.ts';

@@ -1,7 +1,8 @@
 /**
  * Processes cluster bus packets, with the steps in the same order as in Redis.
  *
- * Source: redis 7.0.15, cluster.c, clusterProcessPacket. Rules PK2-PK6, HS2-HS8, RO1, SL8.
+ * Source: redis 7.0.15, cluster.c, clusterProcessPacket. Rules PK2-PK6, HS2-HS8, RO1, SL8 in
+ * cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { SocketBit, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
@@ -145,7 +146,7 @@ export function processPacket(
  * Finds the sender of a packet. The sender is the node that the link belongs to, regardless of the
  * ID in the packet; that ID is used only on handshake links and on links that are not yet
  * associated with a node. As a result, the epochs of an unknown node at a known address are
- * accepted (rule HS6). Source: redis 7.0.15, cluster.c, getNodeFromLinkAndMsg.
+ * accepted (rule HS6 in cluster/SPEC.md). Source: redis 7.0.15, cluster.c, getNodeFromLinkAndMsg.
  */
 function getNodeFromLinkAndMsg({ net }: World, socket: number, message: BusMessage): number {
   const ref = net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;

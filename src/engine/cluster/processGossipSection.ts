@@ -3,7 +3,7 @@
  * we have a ping pending, failure reports count if they come from a master, and unknown nodes are
  * added.
  *
- * Source: redis 7.0.15, cluster.c, clusterProcessGossipSection. Rules GO6-GO7.
+ * Source: redis 7.0.15, cluster.c, clusterProcessGossipSection. Rules GO6-GO7 in cluster/SPEC.md.
  */
 import { serverWallUs } from '../server/clock.ts';
 import type { World } from '../kernel/World.ts';

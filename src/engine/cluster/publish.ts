@@ -4,7 +4,7 @@
  * drops the message.
  *
  * Source: redis 7.0.15, cluster.c, clusterPropagatePublish, clusterBroadcastMessage,
- * clusterProcessPacket. Rules PB1-PB3.
+ * clusterProcessPacket. Rules PB1-PB3 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { deliver, deliverToShard } from '../pubsub/deliver.ts';

@@ -1,7 +1,8 @@
 /**
  * Read-only CLUSTER subcommands, and ASKING, READONLY and READWRITE.
  *
- * Source: redis 7.0.15, cluster.c, clusterCommand, readonlyCommand. Rules CQ6-CQ9, RD7, RD8.
+ * Source: redis 7.0.15, cluster.c, clusterCommand, readonlyCommand. Rules CQ6-CQ9, RD7, RD8 in
+ * cluster/SPEC.md.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { readInteger } from '../server/table/arguments.ts';

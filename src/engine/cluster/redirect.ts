@@ -1,7 +1,8 @@
 /**
  * Decides whether a command runs on this node, is redirected, or is rejected.
  *
- * Source: redis 7.0.15, cluster.c, getNodeByQuery, clusterRedirectClient. Rules RD1-RD10.
+ * Source: redis 7.0.15, cluster.c, getNodeByQuery, clusterRedirectClient. Rules RD1-RD10 in
+ * cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { NO_EXPIRE } from '../keyspace/Entry.ts';

@@ -5,7 +5,7 @@
  * Each cron run checks a fraction of the clients, at least five, so that every client is checked
  * within a second. Differs from Redis: the clients to check are derived from the cron counter, not
  * from a rotating list. Source: redis 7.0.15, cluster.c, clusterRedirectBlockedClientIfNeeded;
- * server.c, clientsCron. Rule RD11.
+ * server.c, clientsCron. Rule RD11 in cluster/SPEC.md.
  */
 import { keysWaitedFor } from '../database/blockedOnKeys.ts';
 import { keySlot } from '../keyspace/keySlot.ts';

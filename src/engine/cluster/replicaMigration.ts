@@ -5,7 +5,7 @@
  * Among the replicas of the masters with the most replicas, the one with the smallest ID moves. It
  * waits until the master has been orphaned for five seconds, by which time that master's own
  * replicas would have announced themselves. Source: redis 7.0.15, cluster.c, clusterCron,
- * clusterHandleSlaveMigration, clusterCountNonFailingSlaves. Rules MI1-MI5.
+ * clusterHandleSlaveMigration, clusterCountNonFailingSlaves. Rules MI1-MI5 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';

@@ -2,7 +2,7 @@
  * Role changes between master and replica, for this node and in its records of other nodes.
  *
  * Source: redis 7.0.15, cluster.c, clusterSetMaster, clusterSetNodeAsMaster, clusterNodeAddSlave,
- * clusterNodeRemoveSlave. Rules RO1-RO4.
+ * clusterNodeRemoveSlave. Rules RO1-RO4 in cluster/SPEC.md.
  */
 import { assert } from '../../base/assert.ts';
 import { emit } from '../kernel/trace.ts';

@@ -5,7 +5,8 @@
  * rewrites the file on nearly every change, so it reflects the process's view at the last save. The
  * simulation captures the data when the process exits, with the epochs from the last save.
  *
- * Source: redis 7.0.15, cluster.c, clusterSaveConfig, clusterLoadConfig. Rules NC1-NC5.
+ * Source: redis 7.0.15, cluster.c, clusterSaveConfig, clusterLoadConfig. Rules NC1-NC5 in
+ * cluster/SPEC.md.
  */
 import { nextHex } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';

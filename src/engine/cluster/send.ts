@@ -1,7 +1,7 @@
 /**
  * Builds and queues bus messages. They are sent just before the event loop sleeps, after the
  * configuration is saved, so that a vote or epoch is on disk before the packet that announces it
- * (write barrier, rule LK5).
+ * (write barrier, rule LK5 in cluster/SPEC.md).
  *
  * Source: redis 7.0.15, cluster.c, clusterBuildMessageHdr, clusterSendPing, clusterBroadcastPong,
  * clusterBroadcastMessage, clusterSendFail, clusterSendUpdate.
@@ -90,8 +90,8 @@ function buildMessageHdr(world: World, server: ServerState, message: Writable<Bu
 }
 
 /**
- * Queues a message on an outbound or inbound link. It counts as sent immediately (rule PK5).
- * Source: cluster.c, clusterSendMessage.
+ * Queues a message on an outbound or inbound link. It counts as sent immediately (rule PK5 in
+ * cluster/SPEC.md). Source: cluster.c, clusterSendMessage.
  */
 export function sendMessage(
   world: World,

@@ -5,7 +5,7 @@
  *
  * Differs from Redis: the buffered messages are sent in one write, and a fast-path heartbeat may
  * overtake them. Source: redis 7.0.15, cluster.c, clusterSendMessage, clusterWriteHandler; sds.c,
- * sdsMakeRoomFor. Rule LK11.
+ * sdsMakeRoomFor. Rule LK11 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { isOpen } from '../network/sockets.ts';

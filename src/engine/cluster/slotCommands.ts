@@ -1,7 +1,7 @@
 /**
  * CLUSTER subcommands that assign and unassign slots manually.
  *
- * Source: redis 7.0.15, cluster.c, clusterCommand. Rules CC1-CC4.
+ * Source: redis 7.0.15, cluster.c, clusterCommand. Rules CC1-CC4 in cluster/SPEC.md.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { commandRow } from '../server/table/commandRow.ts';

@@ -1,7 +1,7 @@
 /**
  * The owner of each slot in one node's view. `claims.ts` handles other nodes' claims.
  *
- * Source: redis 7.0.15, cluster.c, clusterAddSlot, clusterDelSlot. Rule SL4.
+ * Source: redis 7.0.15, cluster.c, clusterAddSlot, clusterDelSlot. Rule SL4 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';

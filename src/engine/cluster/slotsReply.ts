@@ -1,7 +1,7 @@
 /**
  * CLUSTER SLOTS, from which clients load their slot map.
  *
- * Source: redis 7.0.15, cluster.c, clusterReplyMultiBulkSlots. Rule CQ3.
+ * Source: redis 7.0.15, cluster.c, clusterReplyMultiBulkSlots. Rule CQ3 in cluster/SPEC.md.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';

@@ -2,7 +2,7 @@
  * Reconciles the slot table with the keys loaded at startup, so that no key is lost because
  * nodes.conf does not assign its slot to this node.
  *
- * Source: redis 7.0.15, cluster.c, verifyClusterConfigWithData. Rule NC7.
+ * Source: redis 7.0.15, cluster.c, verifyClusterConfigWithData. Rule NC7 in cluster/SPEC.md.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';

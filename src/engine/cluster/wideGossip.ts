@@ -4,8 +4,8 @@
  *
  * Sampling a hundred nodes with replacement requires tracking which were already chosen. Instead,
  * one random number selects them all from a precomputed sample (`gossipSample.ts`). Every node
- * keeps the probability given by its bucket and chain (rule GO8), within a heartbeat and from one
- * heartbeat to the next.
+ * keeps the probability given by its bucket and chain (rule GO8 in cluster/SPEC.md), within a
+ * heartbeat and from one heartbeat to the next.
  *
  * Most entries are no newer than the receiver's own pong time. They are counted but not stored,
  * because a recorded pong time never gets older and the receiver would ignore them.

@@ -3,7 +3,7 @@
  * key.
  *
  * Differs from Redis: it is rejected inside a transaction. Source: redis 7.0.15, cluster.c,
- * migrateCommand. Rules MG1-MG5.
+ * migrateCommand. Rules MG1-MG5 in migrate/SPEC.md.
  */
 import { isIp } from '../network/ip.ts';
 import { SocketBit } from '../network/Network.ts';

@@ -1,6 +1,6 @@
 /**
  * Parses the arguments of MIGRATE. Source: redis 7.0.15, cluster.c, migrateCommand, its first half.
- * Rule MG1.
+ * Rule MG1 in migrate/SPEC.md.
  */
 import { resolveName } from '../network/names.ts';
 import type { Call } from '../server/CommandSpec.ts';

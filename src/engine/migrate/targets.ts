@@ -3,7 +3,7 @@
  * use.
  *
  * Source: redis 7.0.15, cluster.c, migrateGetSocket, migrateCloseSocket,
- * migrateCloseTimedoutSockets. Rule MG3.
+ * migrateCloseTimedoutSockets. Rule MG3 in migrate/SPEC.md.
  */
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { createConnectionTable } from '../connections/ConnectionTable.ts';

@@ -7,7 +7,8 @@
  * 1.036 s after the first SYN, and then every 1.024 s. A retry therefore just misses a link that
  * Redis's cron drops after 1, 2 or 5 s.
  *
- * Source: Linux, kernel/time/timer.c, calc_wheel_index; measured on 6.18. Rule NT20.
+ * Source: Linux, kernel/time/timer.c, calc_wheel_index; measured on 6.18. Rule NT20 in
+ * network/SPEC.md.
  */
 
 /** The length of a jiffy. Debian builds its kernels with HZ = 250. */

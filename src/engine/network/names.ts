@@ -1,7 +1,7 @@
 /**
  * Host name resolution. All hosts use the same resolver, and a lookup blocks its caller, like
  * getaddrinfo. A name can stop resolving whether or not its machine is running (`name.lose`). Rule
- * NT22.
+ * NT22 in network/SPEC.md.
  */
 import { hostnameOf } from '../../formats/setup/hostnameOf.ts';
 import { hostOf } from '../kernel/Host.ts';

@@ -1,4 +1,7 @@
-/** Routes connections: finds the host that currently has a given IP and port. Rule NT21. */
+/**
+ * Routes connections: finds the host that currently has a given IP and port. Rule NT21 in
+ * network/SPEC.md.
+ */
 import type { Host } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { NONE, type Network } from './Network.ts';

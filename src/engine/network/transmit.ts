@@ -237,8 +237,8 @@ function getsThrough(world: World, socket: number, seg: number): boolean {
 
 /**
  * Whether a sender that receives no ACKs can still transmit. It can until its congestion window is
- * full or its first timeout expires (rule NT14). With Nagle's algorithm, it waits for the first ACK
- * instead.
+ * full or its first timeout expires (rule NT14 in network/SPEC.md). With Nagle's algorithm, it
+ * waits for the first ACK instead.
  */
 function isWithinWindow(net: Network, socket: number): boolean {
   const stalled = net.stalls.get(socket);

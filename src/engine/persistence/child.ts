@@ -24,8 +24,9 @@ import { captureRdb, saveWorkUs } from './rdbImage.ts';
 /**
  * The time in µs that a child spends releasing its memory, from its last instruction until it
  * becomes a zombie. It is tuned so that a replica's first ACK arrives after the child has exited
- * (the race in rule RP22) as often as on real servers. There, the ACK arrived too early in 9 of 12
- * runs with an empty dataset, in 6 of 12 with 1000 keys, and never with 100,000 keys.
+ * (the race in rule RP22 in replication/SPEC.md) as often as on real servers. There, the ACK
+ * arrived too early in 9 of 12 runs with an empty dataset, in 6 of 12 with 1000 keys, and never
+ * with 100,000 keys.
  */
 const EXIT_MIN_US = 50;
 const EXIT_SPREAD_US = 2_400;

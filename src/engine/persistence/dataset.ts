@@ -90,7 +90,10 @@ export function duplicatedKey(key: string, db: number): string {
   return `RDB has duplicated key '${key}' in DB ${db}`;
 }
 
-/** Drops the keys that had already expired, as a master does while loading (rule PS10). */
+/**
+ * Drops the keys that had already expired, as a master does while loading (rule PS10 in
+ * persistence/SPEC.md).
+ */
 export function dropExpired(world: World, server: ServerState): ExpiredKey[] {
   const nowMs = serverMs(world, server);
   const found: ExpiredKey[] = [];

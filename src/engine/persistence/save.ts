@@ -56,7 +56,10 @@ export function rdbSaveBackground(world: World, server: ServerState): boolean {
   return true;
 }
 
-/** Hook that saves after FLUSHALL, so that the RDB file cannot restore the old data (rule PS9). */
+/**
+ * Hook that saves after FLUSHALL, so that the RDB file cannot restore the old data (rule PS9 in
+ * persistence/SPEC.md).
+ */
 export function saveAfterFlush({ world, server, argv }: Call, spec: CommandSpec): void {
   if (spec.name !== 'flushall' || !isFlush(argv)) return;
   killRdbChild(world, server);

@@ -71,7 +71,7 @@ export interface ReplicaOfUs {
   skipBytes: number;
   /**
    * Whether the replica is online after a diskless transfer, but the master holds back the
-   * replication stream until the replica's first ACK (rule RP22).
+   * replication stream until the replica's first ACK (rule RP22 in replication/SPEC.md).
    */
   isHeld: boolean;
   /** The RDB file being sent, and how much of it has been sent. */
@@ -208,7 +208,10 @@ export interface ReplicationState {
   master: Client | null;
   /** The replication ID of our master's stream. +CONTINUE can replace it. */
   masterId: string;
-  /** Offsets up to which the master's stream has been received and executed (rule RP29). */
+  /**
+   * Offsets up to which the master's stream has been received and executed (rule RP29 in
+   * replication/SPEC.md).
+   */
   readOffset: number;
   appliedOffset: number;
   masterIoUnix: number;

@@ -4,7 +4,7 @@
  * is what promotes the replica.
  *
  * Source: redis 7.0.15, replication.c, failoverCommand, updateFailoverStatus, abortFailover,
- * clearFailoverState. Rules FV1-FV9.
+ * clearFailoverState. Rules FV1-FV9 in replication/SPEC.md.
  */
 import { isOption, readInteger } from '../server/table/arguments.ts';
 import { emit } from '../kernel/trace.ts';

@@ -2,9 +2,9 @@
  * Feeds the replication stream: appends a master's commands, forwards a replica's, and sends them.
  *
  * The stream exists only while there is a backlog, so a master that never had a replica stays at
- * offset 0 (rule RP1). It is sent when the event loop sleeps, in segments of about 16 KB that
- * replicas at the same offset share. Source: redis 7.0.15, replication.c, replicationFeedSlaves;
- * networking.c, writeToClient.
+ * offset 0 (rule RP1 in replication/SPEC.md). It is sent when the event loop sleeps, in segments of
+ * about 16 KB that replicas at the same offset share. Source: redis 7.0.15, replication.c,
+ * replicationFeedSlaves; networking.c, writeToClient.
  */
 import type { World } from '../kernel/World.ts';
 import { canSend, send } from '../network/transmit.ts';

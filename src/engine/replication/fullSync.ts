@@ -236,7 +236,8 @@ export function sendBulk(
 
 /**
  * Handles an ACK from a replica that is not online yet. The child that sent its RDB may already
- * have exited, so check for that now instead of at the next cron tick (rule RP22).
+ * have exited, so check for that now instead of at the next cron tick (rule RP22 in
+ * replication/SPEC.md).
  */
 export function onAckBeforeOnline(world: World, server: ServerState): void {
   checkChildrenDone(world, server);

@@ -130,7 +130,7 @@ export function onReplicaClosed(world: World, server: ServerState, client: Clien
 
 /**
  * Stops a disk save that no other replica needs, unless save rules would use the file anyway (rule
- * RP25).
+ * RP25 in replication/SPEC.md).
  */
 function killUselessSave(world: World, server: ServerState): void {
   const isWanted = server.replication.replicas.some(

@@ -23,7 +23,7 @@ import { removeRdbUsedToSyncReplicas } from './syncFiles.ts';
 import { NEWLINE, PING } from './wire.ts';
 
 export const REPLICATION_CRON_MS = 1_000;
-/** The cron's period while a FAILOVER is in progress (rule FV4). */
+/** The cron's period while a FAILOVER is in progress (rule FV4 in replication/SPEC.md). */
 const FAILOVER_CRON_MS = 100;
 
 /** The replication task of serverCron. */
@@ -113,7 +113,7 @@ function replicasCron(world: World, server: ServerState): void {
 /**
  * Whether the master must stop its pings to keep the offset fixed. This applies during a Cluster
  * manual failover, and during a FAILOVER with a timeout. A FAILOVER without a timeout keeps
- * pinging, ten times as often (rule FV5).
+ * pinging, ten times as often (rule FV5 in replication/SPEC.md).
  */
 function mustFreezeOffset(server: ServerState): boolean {
   const { failover } = server.replication;

@@ -93,8 +93,8 @@ export function tracePromotion(world: World, server: ServerState, isByHand = tru
 }
 
 /**
- * Unblocks and closes the clients that were blocked on this server while it was a master (rule
- * RP15).
+ * Unblocks and closes the clients that were blocked on this server while it was a master (rule RP15
+ * in replication/SPEC.md).
  */
 function unblockAll(server: ServerState): void {
   for (const client of blockedClients(server)) {

@@ -5,7 +5,7 @@
  *
  * `on-empty-db` loads in place. `swapdb` loads alongside the old data, which is served meanwhile if
  * it has the same replication history. Source: redis 7.0.15, replication.c, readSyncBulkPayload;
- * rdb.c, rdbLoadProgressCallback. Rules RP53-RP56.
+ * rdb.c, rdbLoadProgressCallback. Rules RP53-RP56 in replication/SPEC.md.
  */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';

@@ -1,5 +1,6 @@
 /**
- * The payloads of a replication link, with their exact sizes (rules RP3, RP8, RP47).
+ * The payloads of a replication link, with their exact sizes (rules RP3, RP8, RP47 in
+ * replication/SPEC.md).
  *
  * The replica receives handshake replies, keep-alive newlines, parts of an RDB, and the command
  * stream. The master receives commands, and newlines while the replica loads.

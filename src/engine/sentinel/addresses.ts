@@ -3,7 +3,7 @@
  *
  * Source: redis 7.0.15, sentinel.c, createSentinelAddr, sentinelAddrOrHostnameEqual,
  * sentinelAddrEqualsHostname, announceSentinelAddr, sentinelGetCurrentMasterAddress; anet.c,
- * anetResolve. Rules SA1-SA3.
+ * anetResolve. Rules SA1-SA3 in sentinel/SPEC.md.
  */
 import { listenerAt } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';

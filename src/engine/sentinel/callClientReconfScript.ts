@@ -1,6 +1,6 @@
 /**
  * Calls client-reconfig-script, which tells clients the master's new address. Source: sentinel.c,
- * sentinelCallClientReconfScript. Rule SE6.
+ * sentinelCallClientReconfScript. Rule SE6 in sentinel/SPEC.md.
  */
 import { announceAddress, type Address } from './addresses.ts';
 import { scheduleScriptExecution } from './scripts.ts';

@@ -4,7 +4,7 @@
  *
  * A line that can occur several times is stored with the whole line as the directive's name; see
  * `directives.ts`. Source: redis 7.0.15, sentinel.c, rewriteConfigSentinelOption,
- * sentinelFlushConfig. Rule SP1.
+ * sentinelFlushConfig. Rule SP1 in sentinel/SPEC.md.
  */
 import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';

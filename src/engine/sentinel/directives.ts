@@ -4,7 +4,7 @@
  * (`known-replica`, `known-sentinel`), the whole line is the name and there is no value.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelHandleConfiguration, queueSentinelConfig. Rules SC5,
- * SP2.
+ * SP2 in sentinel/SPEC.md.
  */
 import { atoi } from '../../base/atoi.ts';
 import { argumentsOf, isSentinelDirective } from './directiveName.ts';

@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, sentinel.c, sentinelCheckSubjectivelyDown, sentinelCheckObjectivelyDown,
  * sentinelAskMasterStateToOtherSentinels, sentinelReceiveIsMasterDownReply. Rules SD1-SD6, SO1-SO4,
- * SN4, SN5.
+ * SN4, SN5 in sentinel/SPEC.md.
  */
 import { asCommand } from '../server/Command.ts';
 import type { Reply } from '../server/Reply.ts';

@@ -1,5 +1,6 @@
 /**
- * The epoch that all Sentinels share. A Sentinel adopts any greater epoch that it sees. Rule SV1.
+ * The epoch that all Sentinels share. A Sentinel adopts any greater epoch that it sees. Rule SV1 in
+ * sentinel/SPEC.md.
  */
 import { flushConfig } from './configFile.ts';
 import { sentinelEvent } from './events.ts';

@@ -2,7 +2,7 @@
  * Sentinel events. Each is logged and published on the channel with its name. A warning about a
  * master also calls that master's notification-script.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelEvent. Rules SE3-SE5.
+ * Source: redis 7.0.15, sentinel.c, sentinelEvent. Rules SE3-SE5 in sentinel/SPEC.md.
  */
 import { SENTINEL_EVENTS, type SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import { emit } from '../kernel/trace.ts';

@@ -3,7 +3,7 @@
  * replica, promote it, reconfigure the other replicas, and switch to the new master.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelStartFailoverIfNeeded, sentinelFailoverStateMachine and
- * what it calls. Rules SV5, SF1-SF3, SF10-SF12.
+ * what it calls. Rules SV5, SF1-SF3, SF10-SF12 in sentinel/SPEC.md.
  */
 import { nextBelow } from '../../base/random.ts';
 import { log } from '../server/ServerState.ts';

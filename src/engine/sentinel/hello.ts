@@ -3,7 +3,7 @@
  * configurations.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelProcessHelloMessage,
- * sentinelUpdateSentinelAddressInAllMasters. Rules SH3-SH6.
+ * sentinelUpdateSentinelAddressInAllMasters. Rules SH3-SH6 in sentinel/SPEC.md.
  */
 import { atoi } from '../../base/atoi.ts';
 import { isIp } from '../network/ip.ts';

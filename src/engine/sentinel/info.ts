@@ -2,7 +2,8 @@
  * Parses an instance's INFO for a Sentinel: its run ID, role, replicas, and the state of its master
  * link.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelRefreshInstanceInfo, its first half. Rules SI1-SI3.
+ * Source: redis 7.0.15, sentinel.c, sentinelRefreshInstanceInfo, its first half. Rules SI1-SI3 in
+ * sentinel/SPEC.md.
  */
 import { flushConfig } from './configFile.ts';
 import { instanceText, sentinelEvent } from './events.ts';

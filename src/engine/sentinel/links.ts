@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, sentinel.c, createInstanceLink, sentinelTryConnectionSharing,
  * sentinelReconnectInstance, sentinelSendAuthIfNeeded, sentinelInstanceMapCommand. Rules SN1, SN3,
- * SN6, SN7, SN10.
+ * SN6, SN7, SN10 in sentinel/SPEC.md.
  */
 import { createAddress } from './addresses.ts';
 import { HELLO_CHANNEL } from './helloChannel.ts';

@@ -3,7 +3,7 @@
  * which Sentinels discover each other.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelSendPeriodicCommands, sentinelSendHello. Rules SN2,
- * SN8, SN9, SH1.
+ * SN8, SN9, SH1 in sentinel/SPEC.md.
  */
 import { HELLO_CHANNEL } from './helloChannel.ts';
 import { hostOf } from '../kernel/Host.ts';

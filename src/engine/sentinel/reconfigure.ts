@@ -2,7 +2,7 @@
  * Points the remaining replicas at the new master, as many at a time as parallel-syncs allows.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelFailoverReconfNextSlave, sentinelFailoverDetectEnd.
- * Rules SF7-SF9.
+ * Rules SF7-SF9 in sentinel/SPEC.md.
  */
 import { sentinelEvent } from './events.ts';
 import { sendSlaveOf } from './sendSlaveOf.ts';

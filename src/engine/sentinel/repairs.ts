@@ -3,7 +3,7 @@
  * the new master, and corrects a node whose role or master differs from our configuration.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelRefreshInstanceInfo, its second half. Rules SF5, SF6,
- * SR3, SR4.
+ * SR3, SR4 in sentinel/SPEC.md.
  */
 import { addressEqualsHostname } from './addresses.ts';
 import { flushConfig } from './configFile.ts';

@@ -3,7 +3,7 @@
  *
  * Source: redis 7.0.15, sentinel.c, sentinelPingReplyCallback, sentinelInfoReplyCallback,
  * sentinelPublishReplyCallback, sentinelReceiveHelloMessages, instanceLinkConnectionError. Rules
- * SD3, SD5, SH2.
+ * SD3, SD5, SH2 in sentinel/SPEC.md.
  */
 import { HELLO_CHANNEL } from './helloChannel.ts';
 import { must } from '../../base/assert.ts';

@@ -2,7 +2,7 @@
  * Resets a master's record, after SENTINEL RESET and when its address changes.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelResetMaster, sentinelResetMasterAndChangeAddress. Rules
- * SR1, SR2.
+ * SR1, SR2 in sentinel/SPEC.md.
  */
 import { createAddress, addressOrHostnameEqual, type Address } from './addresses.ts';
 import { flushConfig } from './configFile.ts';

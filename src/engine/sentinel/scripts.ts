@@ -4,7 +4,7 @@
  *
  * Differs from Redis: scripts are not executed, only recorded as trace events. A script always
  * exists, finishes by the next tick, and succeeds. Source: redis 7.0.15, sentinel.c,
- * sentinelScheduleScriptExecution, sentinelRunPendingScripts. Rule SE7.
+ * sentinelScheduleScriptExecution, sentinelRunPendingScripts. Rule SE7 in sentinel/SPEC.md.
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';

@@ -2,7 +2,8 @@
  * Selects the replica to promote. Among the replicas that are reachable and have recent enough
  * data, it prefers the lowest priority number, then the highest offset, then the lowest run ID.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelSelectSlave, compareSlavesForPromotion. Rules SS1, SS2.
+ * Source: redis 7.0.15, sentinel.c, sentinelSelectSlave, compareSlavesForPromotion. Rules SS1, SS2
+ * in sentinel/SPEC.md.
  */
 import type { IneligibleReason } from '../../protocol/sentinel/SentinelView.ts';
 import { Flag, has, nowMs, type Master, type Replica, type Sentinel } from './SentinelState.ts';

@@ -3,7 +3,7 @@
  * its clients, so that they look up the master again.
  *
  * The replies are ignored, and the Sentinel sees the result in the next INFO. Source: redis 7.0.15,
- * sentinel.c, sentinelSendSlaveOf. Rule SF4.
+ * sentinel.c, sentinelSendSlaveOf. Rule SF4 in sentinel/SPEC.md.
  */
 import { asCommand } from '../server/Command.ts';
 import { announceAddress, type Address } from './addresses.ts';

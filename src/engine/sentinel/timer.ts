@@ -3,7 +3,7 @@
  * advances failovers.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelTimer, sentinelCheckTiltCondition,
- * sentinelHandleDictOfRedisInstances. Rules SM1-SM4.
+ * sentinelHandleDictOfRedisInstances. Rules SM1-SM4 in sentinel/SPEC.md.
  */
 import { nextBelow } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';

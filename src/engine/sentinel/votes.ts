@@ -2,7 +2,8 @@
  * Leader election. In each epoch, a Sentinel votes for the first candidate that requests its vote.
  * This module also counts the votes.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelVoteLeader, sentinelGetLeader. Rules SV1-SV4.
+ * Source: redis 7.0.15, sentinel.c, sentinelVoteLeader, sentinelGetLeader. Rules SV1-SV4 in
+ * sentinel/SPEC.md.
  */
 import { nextBelow } from '../../base/random.ts';
 import { flushConfig } from './configFile.ts';

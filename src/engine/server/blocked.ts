@@ -2,9 +2,9 @@
  * Blocked clients. Their commands are queued until they get a reply or their deadline passes.
  *
  * Deadlines are checked when the loop runs, so an idle server replies up to one cron period late
- * (rule TB10). The queued commands of an unblocked client run before the event loop sleeps. Source:
- * redis 7.0.15, blocked.c, blockClient, unblockClient, processUnblockedClients,
- * handleBlockedClientsTimeout.
+ * (rule TB10 in server/SPEC.md). The queued commands of an unblocked client run before the event
+ * loop sleeps. Source: redis 7.0.15, blocked.c, blockClient, unblockClient,
+ * processUnblockedClients, handleBlockedClientsTimeout.
  */
 import { NOT_WAITING } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';

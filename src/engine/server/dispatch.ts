@@ -2,7 +2,8 @@
  * Dispatches a received command: looks it up, checks its arity, runs the pre-command checks in
  * Redis's order, queues or executes it, and propagates its changes.
  *
- * Source: redis 7.0.15, server.c, processCommand, call, propagatePendingCommands. Rules DI1-DI4.
+ * Source: redis 7.0.15, server.c, processCommand, call, propagatePendingCommands. Rules DI1-DI4 in
+ * server/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
 import { markActive, isOrdinary } from './activity.ts';
@@ -224,7 +225,7 @@ function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
   beginUnit(call.argv);
   const reply = callCommand(call, spec, startCpuUs);
   // Queue the reply before propagating the command. The client that is queued last is written to
-  // first, so replicas get the write before the client gets its reply (rule TB6).
+  // first, so replicas get the write before the client gets its reply (rule TB6 in server/SPEC.md).
   if (reply !== NO_REPLY) addReply(server, client, reply as Reply);
   endCommand(call, spec);
   const { onCommandDone, afterReply } = kitOf(server);

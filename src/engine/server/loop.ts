@@ -277,8 +277,8 @@ function beginTick(world: World, server: ServerState): void {
 }
 
 /**
- * Re-arms the timer after the callback (rule TB1), so the period is 100 ms plus the callback's
- * cost.
+ * Re-arms the timer after the callback (rule TB1 in server/SPEC.md), so the period is 100 ms plus
+ * the callback's cost.
  */
 function endTick(world: World, server: ServerState, process: Process): void {
   server.cronLoops++;
@@ -349,7 +349,7 @@ export function onServerTimer(world: World, index: number, incarnation: number):
 
 /**
  * Whether a job with this period is due in this tick, like Redis's `run_with_period(ms)`. It counts
- * cron ticks instead of comparing times (rule TB2).
+ * cron ticks instead of comparing times (rule TB2 in server/SPEC.md).
  */
 export function isPeriod({ cronLoops, tickMs }: ServerState, periodMs: number): boolean {
   // Test the period first, because most callers run on every tick and the modulo would cost more

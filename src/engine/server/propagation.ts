@@ -3,7 +3,7 @@
  *
  * A unit is one top-level command, an EXEC, a script, or the wake-up of one blocked client. Several
  * effects are wrapped in MULTI/EXEC, a single effect is sent on its own, and a unit without effects
- * sends nothing (rule DI4). Source: redis 7.0.15, server.c, alsoPropagate,
+ * sends nothing (rule DI4 in server/SPEC.md). Source: redis 7.0.15, server.c, alsoPropagate,
  * propagatePendingCommands.
  */
 import { afterFailure } from '../kernel/failure.ts';

@@ -16,7 +16,7 @@ export const Link = {
   resting: -2,
   /**
    * The link is established and idle, but the last message got no reply, so the next message is
-   * acknowledged immediately (rule NT4).
+   * acknowledged immediately (rule NT4 in network/SPEC.md).
    */
   cool: -3,
   /** The link is established and idle at our end, but the process that accepted it has exited. */

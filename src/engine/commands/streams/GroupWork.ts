@@ -4,7 +4,7 @@
  * Reads and claims depend on the clock and on the pending entries, so they are not propagated
  * verbatim. Each delivery is propagated as an XCLAIM that sets the resulting state. Source: redis
  * 7.0.15, t_stream.c, streamReplyWithRange, streamPropagateXCLAIM, streamPropagateGroupID. Rules
- * XS8, XS14.
+ * XS8, XS14 in streams/SPEC.md.
  */
 import type { ConsumerGroup, Delivery } from '../../keyspace/stream/ConsumerGroup.ts';
 import type { Stream } from '../../keyspace/stream/Stream.ts';

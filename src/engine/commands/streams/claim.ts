@@ -1,7 +1,7 @@
 /**
  * Claims one pending entry, for XCLAIM and XAUTOCLAIM.
  *
- * Source: redis 7.0.15, t_stream.c, xclaimCommand, xautoclaimCommand. Rule XS12.
+ * Source: redis 7.0.15, t_stream.c, xclaimCommand, xautoclaimCommand. Rule XS12 in streams/SPEC.md.
  */
 import { plus, type Counter } from '../../keyspace/stream/Counter.ts';
 import { idText, type StreamId } from '../../keyspace/stream/streamId.ts';

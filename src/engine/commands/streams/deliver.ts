@@ -3,7 +3,7 @@
  * consumer's own pending entries.
  *
  * Source: redis 7.0.15, t_stream.c, streamReplyWithRange, streamReplyWithRangeFromConsumerPEL.
- * Rules XS8, XS9.
+ * Rules XS8, XS9 in streams/SPEC.md.
  */
 import { plus } from '../../keyspace/stream/Counter.ts';
 import { advanceGroup } from '../../keyspace/stream/lag.ts';

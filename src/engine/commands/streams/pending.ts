@@ -1,7 +1,7 @@
 /**
  * XACK and XPENDING: entries that were delivered but not yet acknowledged.
  *
- * Source: redis 7.0.15, t_stream.c, xackCommand, xpendingCommand. Rule XS9.
+ * Source: redis 7.0.15, t_stream.c, xackCommand, xpendingCommand. Rule XS9 in streams/SPEC.md.
  */
 import type { ConsumerGroup } from '../../keyspace/stream/ConsumerGroup.ts';
 import { idText, type StreamId } from '../../keyspace/stream/streamId.ts';

@@ -2,7 +2,7 @@
  * Parses stream IDs and counters in command arguments.
  *
  * Source: redis 7.0.15, t_stream.c, streamGenericParseIDOrReply, streamParseIntervalIDOrReply;
- * util.c, string2ull. Rule XS1.
+ * util.c, string2ull. Rule XS1 in streams/SPEC.md.
  */
 import { cString } from '../../../base/cString.ts';
 import { isInteger64, parseInteger64 } from '../../keyspace/integers.ts';

@@ -1,7 +1,8 @@
 /**
  * XTRIM and XDEL. Neither changes the groups' pending entries or deletes the key.
  *
- * Source: redis 7.0.15, t_stream.c, xtrimCommand, xdelCommand. Rules XS4, XS6, XS7.
+ * Source: redis 7.0.15, t_stream.c, xtrimCommand, xdelCommand. Rules XS4, XS6, XS7 in
+ * streams/SPEC.md.
  */
 import { selected } from '../../database/keyspaceSlice.ts';
 import { signalModifiedKey } from '../../database/lookup.ts';

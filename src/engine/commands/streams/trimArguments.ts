@@ -2,7 +2,7 @@
  * The trimming options of XADD and XTRIM, and how they are propagated.
  *
  * Source: redis 7.0.15, t_stream.c, streamParseAddOrTrimArgsOrReply, streamRewriteTrimArgument.
- * Rules XS6, XS7.
+ * Rules XS6, XS7 in streams/SPEC.md.
  */
 import type { Stream } from '../../keyspace/stream/Stream.ts';
 import { ID_MAX, idText, type StreamId } from '../../keyspace/stream/streamId.ts';

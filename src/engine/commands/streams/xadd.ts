@@ -1,7 +1,8 @@
 /**
  * XADD. It is propagated with the generated ID.
  *
- * Source: redis 7.0.15, t_stream.c, xaddCommand, streamAppendItem. Rules XS2, XS7.
+ * Source: redis 7.0.15, t_stream.c, xaddCommand, streamAppendItem. Rules XS2, XS7 in
+ * streams/SPEC.md.
  */
 import { cString } from '../../../base/cString.ts';
 import { selected } from '../../database/keyspaceSlice.ts';

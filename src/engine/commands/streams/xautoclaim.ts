@@ -1,7 +1,7 @@
 /**
  * XAUTOCLAIM: a consumer claims long-pending entries, one batch at a time.
  *
- * Source: redis 7.0.15, t_stream.c, xautoclaimCommand. Rule XS12.
+ * Source: redis 7.0.15, t_stream.c, xautoclaimCommand. Rule XS12 in streams/SPEC.md.
  */
 import { parseInteger64 } from '../../keyspace/integers.ts';
 import { ID_MIN, idText, type StreamId } from '../../keyspace/stream/streamId.ts';

@@ -1,6 +1,6 @@
 /**
  * XCLAIM: a consumer claims the named entries. Source: redis 7.0.15, t_stream.c, xclaimCommand.
- * Rule XS12.
+ * Rule XS12 in streams/SPEC.md.
  */
 import { ID_MIN, type StreamId } from '../../keyspace/stream/streamId.ts';
 import { serverMs } from '../../server/clock.ts';

@@ -2,7 +2,7 @@
  * XGROUP: creates and deletes groups and consumers. None of this counts as a modification for
  * WATCH.
  *
- * Source: redis 7.0.15, t_stream.c, xgroupCommand. Rules XS11, XS15.
+ * Source: redis 7.0.15, t_stream.c, xgroupCommand. Rules XS11, XS15 in streams/SPEC.md.
  */
 import { cString } from '../../../base/cString.ts';
 import { signalKeyAsReady } from '../../database/waitingKeys.ts';

@@ -1,7 +1,8 @@
 /**
  * XINFO: information about a stream, its consumer groups and their consumers.
  *
- * Source: redis 7.0.15, t_stream.c, xinfoCommand, xinfoReplyWithStreamInfo. Rules XS5, XS13.
+ * Source: redis 7.0.15, t_stream.c, xinfoCommand, xinfoReplyWithStreamInfo. Rules XS5, XS13 in
+ * streams/SPEC.md.
  */
 import {
   UNKNOWN_READ,

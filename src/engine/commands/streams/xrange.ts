@@ -1,4 +1,7 @@
-/** XRANGE, XREVRANGE, XLEN. Source: redis 7.0.15, t_stream.c, xrangeGenericCommand. Rule XS1. */
+/**
+ * XRANGE, XREVRANGE, XLEN. Source: redis 7.0.15, t_stream.c, xrangeGenericCommand. Rule XS1 in
+ * streams/SPEC.md.
+ */
 import type { Call } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
 import { NULL_ARRAY, type Reply } from '../../server/Reply.ts';

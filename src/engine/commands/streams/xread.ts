@@ -3,7 +3,7 @@
  * the streams has such entries.
  *
  * Source: redis 7.0.15, t_stream.c, xreadCommand; blocked.c, serveClientsBlockedOnStreamKey,
- * unblockDeletedStreamReadgroupClients. Rules XS8 to XS11.
+ * unblockDeletedStreamReadgroupClients. Rules XS8 to XS11 in streams/SPEC.md.
  */
 import { cString } from '../../../base/cString.ts';
 import { blockForKeys, mayBlock, serveWaiting } from '../../database/blockedOnKeys.ts';

@@ -3,7 +3,7 @@
  * groups.
  *
  * Copies share nodes and groups until one side modifies them. Source: redis 7.0.15, t_stream.c,
- * streamAppendItem, streamIteratorGetID, streamDeleteItem. Rules XS3, XS4.
+ * streamAppendItem, streamIteratorGetID, streamDeleteItem. Rules XS3, XS4 in streams/SPEC.md.
  */
 import type { Collection } from '../Collection.ts';
 import { OrderedMap } from '../OrderedMap.ts';

@@ -4,7 +4,8 @@
  * It is stored decoded but tracks its encoded size. The encoding starts with the counts and the
  * first entry's fields. Each entry then has flags, its ID as a delta from the first, its fields
  * (unless they match the first entry's), its values, and the number of these elements. Source:
- * redis 7.0.15, t_stream.c, streamAppendItem, streamValidateListpackIntegrity. Rules XS3, XS4.
+ * redis 7.0.15, t_stream.c, streamAppendItem, streamValidateListpackIntegrity. Rules XS3, XS4 in
+ * streams/SPEC.md.
  */
 import { isInteger64 } from '../integers.ts';
 import { encodeListpack, LISTPACK_FRAME_BYTES, listpackEntryBytes } from '../listpack.ts';

@@ -2,7 +2,7 @@
  * Computes how many entries a group has read, and its lag. Both are derived from the stream's
  * counters, unless XDEL has left a gap in the relevant range.
  *
- * Source: redis 7.0.15, t_stream.c, whose function names are kept. Rule XS13.
+ * Source: redis 7.0.15, t_stream.c, whose function names are kept. Rule XS13 in streams/SPEC.md.
  */
 import { UNKNOWN_READ, type ConsumerGroup } from './ConsumerGroup.ts';
 import { minus, plus, type Counter } from './Counter.ts';

@@ -3,7 +3,7 @@
  * same tree, regardless of insertion and deletion order: a leaf for each key, a node at each
  * branching point, and a node for each run of bytes in between.
  *
- * Source: redis 7.0.15, rax.c, raxGenericInsert, raxRemove. Rule XS5.
+ * Source: redis 7.0.15, rax.c, raxGenericInsert, raxRemove. Rule XS5 in streams/SPEC.md.
  */
 import type { OrderedMap } from '../OrderedMap.ts';
 import { ID_BYTES, type StreamId } from './streamId.ts';

@@ -2,7 +2,8 @@
  * A consumer group in an RDB file: its read position, its pending entries, and then each consumer
  * with its pending IDs.
  *
- * Source: redis 7.0.15, rdb.c, rdbSaveStreamPEL, rdbSaveStreamConsumers, rdbLoadObject. Rule XS16.
+ * Source: redis 7.0.15, rdb.c, rdbSaveStreamPEL, rdbSaveStreamConsumers, rdbLoadObject. Rule XS16
+ * in streams/SPEC.md.
  */
 import { littleEndian } from '../listpack.ts';
 import type { RdbReader } from '../RdbReader.ts';

@@ -2,7 +2,7 @@
  * A stream in an RDB file: its nodes as listpacks, its counters and its groups.
  *
  * Redis 5 and 6 wrote fewer counters, so the missing ones are derived where possible. Source: redis
- * 7.0.15, rdb.c, rdbSaveObject, rdbLoadObject. Rule XS16.
+ * 7.0.15, rdb.c, rdbSaveObject, rdbLoadObject. Rule XS16 in streams/SPEC.md.
  */
 import { decodeListpack } from '../listpack.ts';
 import type { RdbReader } from '../RdbReader.ts';

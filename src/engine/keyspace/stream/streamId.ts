@@ -3,7 +3,7 @@
  *
  * It is stored as 16 big-endian bytes, like Redis's radix tree keys, so IDs compare with `<` and
  * are written to RDB files unchanged. Source: redis 7.0.15, t_stream.c, streamEncodeID,
- * streamIncrID, streamDecrID, streamNextID. Rule XS1.
+ * streamIncrID, streamDecrID, streamNextID. Rule XS1 in streams/SPEC.md.
  */
 
 export type StreamId = string;

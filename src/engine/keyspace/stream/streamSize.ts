@@ -1,4 +1,7 @@
-/** Redis's estimates of a stream's memory usage and of the effort to free it. Rule XS18. */
+/**
+ * Redis's estimates of a stream's memory usage and of the effort to free it. Rule XS18 in
+ * streams/SPEC.md.
+ */
 import type { OrderedMap } from '../OrderedMap.ts';
 import { radixNodes } from './radixNodes.ts';
 import type { Stream } from './Stream.ts';

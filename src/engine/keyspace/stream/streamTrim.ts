@@ -2,7 +2,7 @@
  * Removes a stream's oldest entries: whole nodes first and then, for an exact trim, entries of the
  * first remaining node.
  *
- * Source: redis 7.0.15, t_stream.c, streamTrim. Rule XS6.
+ * Source: redis 7.0.15, t_stream.c, streamTrim. Rule XS6 in streams/SPEC.md.
  */
 import type { Stream } from './Stream.ts';
 import { ID_MAX, ID_MIN, type StreamId } from './streamId.ts';

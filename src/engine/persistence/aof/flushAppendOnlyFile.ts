@@ -3,8 +3,8 @@
  * Implements the three fsync policies.
  *
  * With `everysec` a write is postponed while a background fsync is running, for two seconds at
- * most. Then it is done anyway, and the whole server blocks on the disk. Rules AO3-AO7. Source:
- * redis 7.0.15, aof.c, flushAppendOnlyFile.
+ * most. Then it is done anyway, and the whole server blocks on the disk. Rules AO3-AO7 in
+ * persistence/SPEC.md. Source: redis 7.0.15, aof.c, flushAppendOnlyFile.
  */
 import { appendToFile, unsyncedBytes } from '../../disk/appending.ts';
 import { diskOf, syncFile } from '../../disk/Disk.ts';

@@ -1,7 +1,7 @@
 /**
  * Generates the commands that recreate a stream: its entries, counters, groups and pending entries.
  *
- * Source: redis 7.0.15, aof.c, rewriteStreamObject. Rule XS17.
+ * Source: redis 7.0.15, aof.c, rewriteStreamObject. Rule XS17 in streams/SPEC.md.
  */
 import type { ConsumerGroup } from '../../keyspace/stream/ConsumerGroup.ts';
 import type { Stream } from '../../keyspace/stream/Stream.ts';

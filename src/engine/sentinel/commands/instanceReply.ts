@@ -2,7 +2,7 @@
  * A Sentinel's record of an instance as SENTINEL MASTER, REPLICAS and SENTINELS print it: field
  * names and string values in Redis's order.
  *
- * Source: redis 7.0.15, sentinel.c, addReplySentinelRedisInstance. Rule SC1.
+ * Source: redis 7.0.15, sentinel.c, addReplySentinelRedisInstance. Rule SC1 in sentinel/SPEC.md.
  */
 import type { Reply } from '../../server/Reply.ts';
 import { announceAddress } from '../addresses.ts';

@@ -2,7 +2,7 @@
  * SENTINEL CONFIG, and SENTINEL DEBUG, which lists and changes a Sentinel's timing parameters.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelConfigSetCommand, sentinelConfigGetCommand,
- * sentinelSetDebugConfigParameters. Rules SC8, SC9.
+ * sentinelSetDebugConfigParameters. Rules SC8, SC9 in sentinel/SPEC.md.
  */
 import { matchGlob } from '../../keyspace/glob.ts';
 import { parseInteger } from '../../keyspace/integers.ts';

@@ -2,8 +2,8 @@
  * Quorum queries from Sentinels and users: whether a master is down, who gets the vote, and whether
  * a failover is possible.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelCommand, sentinelIsQuorumReachable. Rules SO2, SV2,
- * SC6.
+ * Source: redis 7.0.15, sentinel.c, sentinelCommand, sentinelIsQuorumReachable. Rules SO2, SV2, SC6
+ * in sentinel/SPEC.md.
  */
 import { parseInteger } from '../../keyspace/integers.ts';
 import { Errors } from '../../server/errors.ts';

@@ -2,7 +2,7 @@
  * A Sentinel's commands: SENTINEL, and those that behave differently than on a redis-server.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelCommand, sentinelRoleCommand, sentinelPublishCommand.
- * Rules SC1-SC10.
+ * Rules SC1-SC10 in sentinel/SPEC.md.
  */
 import { HELLO_CHANNEL } from '../helloChannel.ts';
 import { matchGlob } from '../../keyspace/glob.ts';

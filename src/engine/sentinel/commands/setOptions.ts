@@ -2,7 +2,7 @@
  * SENTINEL SET: applies a master's options in order. If an option is invalid, the options before it
  * stay set.
  *
- * Source: redis 7.0.15, sentinel.c, sentinelSetCommand. Rule SC7.
+ * Source: redis 7.0.15, sentinel.c, sentinelSetCommand. Rule SC7 in sentinel/SPEC.md.
  */
 import { parseInteger } from '../../keyspace/integers.ts';
 import { printableArgument } from '../../server/errors.ts';
