@@ -31,7 +31,10 @@ interface PendingCommand {
   readonly isNodeUp: boolean;
   /** The most recent output of the `redis-cli --cluster` job that this command started. */
   output: string;
-  /** Input indices of the console lines that were entered while this command's job was running. */
+  /**
+   * Input indices of the lines that the user typed at this console while the redis-cli job started
+   * by this command was running.
+   */
   readonly typed: number[];
 }
 
@@ -106,8 +109,9 @@ export class RejectionLog {
   private noteEnd({ input, output, typed }: PendingCommand, reply: ConsoleReply): void {
     const { hasFailed, isAborted, unreadLines = 0 } = reply;
     const refusal = rejectionOf(input, errorLine(output));
-    // A redis-cli job that aborts after a fault counts only as partly rejected, because
-    // interrupting it may be the point of the experiment. A job that fails on its own is an error.
+    // If a redis-cli job aborts after a fault was injected, the user may have meant to interrupt
+    // it, so its command counts only as partly rejected. If the job fails without any such
+    // disturbance, its command counts as rejected.
     const wasDisturbed = this.hasFault || this.inputs > input + 1 + typed.length;
     if (isAborted && wasDisturbed) this.refusals.push({ ...refusal, isPartial: true });
     else if (isAborted || hasFailed) this.refusals.push(refusal);
@@ -117,8 +121,8 @@ export class RejectionLog {
 }
 
 /**
- * Drops the arguments that Redis quotes after an unknown command, because they may be truncated or
- * unquoted passwords.
+ * Builds a rejection from an error reply. The arguments that Redis quotes in an "unknown command"
+ * error are removed, because they may contain a password in a truncated or unquoted form.
  */
 function rejectionOf(input: number, text: string): Rejection {
   const line = text.replace(/^\(error\) /, '').replace(/, with args beginning with:.*/s, '');

@@ -1,7 +1,7 @@
 /**
- * Runs every what-if simulation. A sandbox is a private simulation that applies timed inputs, runs
- * ahead, and records its trace, its console replies and the rejected inputs. It never affects the
- * open run.
+ * A sandbox is a separate simulation that never affects the run shown in the UI. Every what-if
+ * simulation runs in one. It applies timed inputs, advances, and records its trace events, console
+ * replies and rejected inputs.
  */
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
 import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
@@ -187,8 +187,8 @@ export function listTrace(events: TraceEvent[]): SandboxTrace {
       const first = events[0]?.seq ?? 0;
       return events.slice(Math.max(0, fromSeq - first), Math.max(0, toSeq - first));
     },
-    // The `TracePast` is reused, because it remembers how far each query has scanned the trace. It
-    // cannot be cached until the trace has its first event.
+    // Reuse the `TracePast` view, because it stores how far each incremental reader has scanned the
+    // trace. The view is cached only once the trace has its first event.
     past: () => (events.length === 0 ? pastOf(events) : (past ??= pastOf(events))),
   };
 }

@@ -3,9 +3,9 @@
  * risk. The web UI, the "Many runs" experiments, `slotscope try`, lessons and the diagnosis all use
  * this definition.
  *
- * The engine reports the underlying data in the run's summary. The status of each write is decided
- * in `engine/ledger/WriteClassifier.ts`, so the control port and the library list the same writes
- * that are counted here.
+ * The engine reports the underlying data in `RunSummary`. The status of each write is decided in
+ * `engine/ledger/WriteClassifier.ts`, so the control port and the library list the same writes that
+ * are counted here.
  */
 import type { FailoverPhases, RunSummary } from '../protocol/Summary.ts';
 import type { WriteLossReason } from '../protocol/Writes.ts';
@@ -25,7 +25,7 @@ export interface Outage {
 export interface Outcome {
   /** The longest outage of any shard, or null if there was none. */
   readonly outage: Outage | null;
-  /** Whether any shard has not been served for a second or more. */
+  /** Whether some shard is in an ongoing outage that has lasted at least a second. */
   readonly isDown: boolean;
   /** The failovers that replaced a master whose process was still alive, without an operator's command. */
   readonly unnecessaryFailovers: readonly FailoverPhases[];
@@ -87,8 +87,8 @@ export function recoveryUs({ faultAtUs, writeOkAtUs }: FailoverPhases): number |
 }
 
 /**
- * Returns the time of the first successful write after the fault, by simulated clients or else by
- * real ones, or -1 if there has been none.
+ * Returns the time of the first successful write after the fault, or -1 if there has been none.
+ * Writes by real clients are used only if no simulated client has written successfully.
  */
 export function firstWriteAtUs({ writeOkAtUs, externalWriteAtUs = -1 }: FailoverPhases): number {
   return writeOkAtUs < 0 ? externalWriteAtUs : writeOkAtUs;
@@ -108,9 +108,9 @@ export function outagesOf({ interruptions, failovers, nowUs }: Facts): readonly 
 }
 
 /**
- * Returns the start of an outage. If a fault stops a master immediately, the outage starts at the
- * fault, even if no client sends a command until later. This does not apply if the master served a
- * command after the fault.
+ * Returns the time at which an outage began. If a fault took the master down between the last
+ * successful command and the first failed one, this is the time of the fault. Otherwise it is the
+ * time at which the first failed command was sent.
  */
 function startUs(
   { shard, lastOkUs, fromUs }: Interruption,

@@ -2,9 +2,9 @@ import type { Engine, EngineWorld } from '../engine/Engine.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
 /**
- * Processes at most `eventsMax` of the events that precede an input. A crash input takes the place
- * of one specific event among those with the same timestamp; any other input is applied after all
- * events with its timestamp.
+ * Processes at most `eventsMax` of the events that must run before an input is applied. Normally
+ * these include all events with the input's timestamp. A `process.crash` input is the exception: it
+ * replaces one specific event, so processing stops just before that event.
  * @param handled the number of events that the simulation has processed since it was created
  * @returns the number of events processed by this call
  */

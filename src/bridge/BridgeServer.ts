@@ -1,6 +1,6 @@
 /**
- * Connects the live simulation to its TCP listeners: client bytes go in as inputs, and replies come
- * out as events.
+ * Connects the real-time simulation to its TCP listeners. Bytes from clients become simulation
+ * inputs, and the nodes' replies are written back to the clients' sockets.
  */
 import type { Socket } from 'node:net';
 import type { LiveWorld } from '../host/live/LiveWorld.ts';

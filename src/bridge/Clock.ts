@@ -2,8 +2,8 @@
 import { monotonicMs, wallMs } from './realTime.ts';
 
 /**
- * The largest lag behind real time that the simulation tries to recover. A larger lag means that
- * the process was suspended or the machine is too slow.
+ * The largest lag behind real time that the simulation tries to catch up on. A larger lag means
+ * that this Node process was suspended or the machine is too slow.
  */
 const DEBT_US_MAX = 30_000_000;
 

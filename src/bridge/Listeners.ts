@@ -18,9 +18,9 @@ interface Listener {
 
 const RETRY_MS = 250;
 /**
- * Length of the accept queue (the OS may cap it). It is longer than redis-server's 511 because the
- * bridge accepts a burst of thousands of connections more slowly, and a dropped SYN is only
- * retransmitted a second later.
+ * Length of the accept queue (the OS may cap it). It is longer than redis-server's 511 because this
+ * process accepts a burst of thousands of connections more slowly. If the queue overflowed, clients
+ * would wait a second to retransmit their SYN.
  */
 const BACKLOG = 65_535;
 

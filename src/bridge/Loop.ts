@@ -1,7 +1,7 @@
 /**
- * Runs the simulation in real time. Each iteration advances the simulation to the current time,
- * applies the inputs that have arrived, and runs slightly ahead until the replies have been
- * produced.
+ * Runs the simulation in real time. Each iteration advances the simulation to the current time and
+ * applies the client input that has arrived. It then advances slightly beyond the current time,
+ * until the replies have been produced.
  *
  * One iteration handles everything that arrived in one round of Node's event loop, as redis-server
  * handles one epoll result. The simulation can run ahead of the wall clock only by a bounded
@@ -57,8 +57,8 @@ export class LoopStopped extends Error {}
 
 export class Loop {
   /**
-   * Whether the loop's timer keeps the Node process alive. The bridge calls `unref()` on its
-   * sockets, so they do not keep it alive.
+   * Whether the loop's timer keeps the Node process alive. The nodes' sockets never do, because
+   * `unref()` is called on them.
    */
   keepsProcessAlive = true;
   private world: LiveWorld;

@@ -60,8 +60,9 @@ export class MemoryWatch {
     const limitBytes = this.heap.limitBytes();
     const worthBytes = Math.max(limitBytes * CLOSE, this.knownBytes + limitBytes * GROWTH);
     if (this.heap.usedBytes() < worthBytes || !this.isFull()) return;
-    // Drop the history before killing a node, because checkpoints retain overwritten values and the
-    // data of dead nodes. An attached web UI that has been rewound holds such copies too.
+    // First try to free memory by dropping the rewind history, whose checkpoints retain overwritten
+    // values and the data of dead nodes. A web UI that has been rewound holds checkpoints too, so
+    // return it to the present.
     this.leavePast();
     this.world.history.forgetPast(this.world.world);
     if (this.isFull()) this.killLargest();

@@ -1,6 +1,7 @@
 /**
- * A running bridge: a live simulation, its nodes' ports, the control port and the web UI's server.
- * Both the command-line tool and the test library use it.
+ * A running bridge, which exposes a real-time simulation to real Redis clients. It consists of the
+ * simulation, the nodes' TCP ports, the control port and the web UI's server. Both the command-line
+ * tool and the test library use it.
  */
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
@@ -31,8 +32,8 @@ const PAGE = '../../../dist';
 export interface BridgeHosting {
   readonly log: (text: string) => void;
   /**
-   * True if the bridge runs inside a test's process. It then does not monitor memory, and receives
-   * control commands by direct call.
+   * True if the simulation runs inside a test's process. Memory usage is then not monitored, and
+   * control commands arrive as function calls.
    */
   readonly isInTestProcess: boolean;
 }
@@ -87,7 +88,7 @@ export class OpenBridge {
     };
   }
 
-  /** The fields of the `ready` line that the bridge prints at startup. */
+  /** The fields of the `ready` line that is printed at startup, once all ports are open. */
   get ready(): readonly string[] {
     const { controlPort, pageUrl } = this;
     return [

@@ -2,10 +2,10 @@
  * Reserves a range of consecutive ports for a simulation that was started without a fixed port. No
  * other such simulation uses the range while this one is open.
  *
- * A dead node's port is closed, so listening on the nodes' ports cannot reserve them. Instead each
- * block has a separate guard port, and the process that listens on the guard owns the block. All
- * ports are below the ephemeral range, because an outgoing connection could otherwise take a dead
- * node's port.
+ * Listening on the nodes' ports is not enough to reserve them, because a node's port is closed
+ * while the node is dead. So each block of ports has a separate guard port that acts as a lock: the
+ * process that listens on it owns the block. All ports are below the ephemeral range, because an
+ * outgoing connection could otherwise take a dead node's port.
  */
 import { randomInt } from 'node:crypto';
 import { createServer, type Server } from 'node:net';

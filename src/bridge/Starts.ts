@@ -1,6 +1,7 @@
 /**
- * Starts nodes on a user's request. A server that cannot bind its port exits immediately, so the
- * port is opened before the node starts, and any error is returned to the caller.
+ * Starts simulated nodes on a user's request. A node's real TCP port is opened first. If that
+ * fails, the node is not started and the error is returned to the caller, much as redis-server
+ * exits when it cannot bind its port.
  */
 import { fail, type Result } from '../base/Result.ts';
 import type { Awaitable } from '../base/whenResolved.ts';

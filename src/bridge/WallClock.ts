@@ -1,9 +1,10 @@
 /**
- * Computes the offset that makes the nodes' wall clocks show real time. They must never be behind,
- * or a timestamp from a client would be in the future for a node. They are at most 1 ms ahead.
+ * Computes the offset that makes the nodes' wall clocks show real time. They must never be behind
+ * real time, or a timestamp from a client would be in the future for a node. They are at most 1 ms
+ * ahead.
  *
- * Date.now() truncates to whole milliseconds, so the largest difference among many samples is the
- * most accurate.
+ * Date.now() truncates to whole milliseconds, so each sample underestimates the offset. The largest
+ * of many samples is therefore the most accurate.
  */
 import { wallMs } from './realTime.ts';
 
@@ -14,8 +15,8 @@ import { wallMs } from './realTime.ts';
 const AHEAD_US = 250;
 const AHEAD_US_MAX = 1_000;
 /**
- * The nodes' clocks are set back only after clock samples over this long a period have all shown
- * them to be too far ahead.
+ * Length of the sampling window. The nodes' clocks are set back only if every sample in a window
+ * shows that they are too far ahead.
  */
 const WINDOW_MS = 1_000;
 

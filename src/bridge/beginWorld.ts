@@ -11,7 +11,10 @@ import { Clock } from './Clock.ts';
 import type { Options } from './parseOptions.ts';
 import { wallMs } from './realTime.ts';
 
-/** The state that the control command RESET replaces. */
+/**
+ * A simulation with its clock and its command recorder. The control command RESET replaces all
+ * three.
+ */
 export interface WorldSession {
   readonly world: LiveWorld;
   readonly clock: Clock;

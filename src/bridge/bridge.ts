@@ -1,8 +1,8 @@
 /**
  * `npm run bridge`: runs simulated nodes in real time, each on a real TCP port.
  *
- * `OpenBridge.ts` has the simulation and its ports. This file handles only flags, startup messages
- * and shutdown.
+ * The simulation and its ports are implemented in `OpenBridge.ts`. This file handles only flags,
+ * startup messages and shutdown.
  */
 import { helpText } from './help.ts';
 import { memoryNotice, nodeMb } from './memory.ts';

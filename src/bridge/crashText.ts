@@ -1,6 +1,6 @@
 /**
- * The bridge's message when a node crashes because of a bug in the simulation, or stops at a
- * simulation limit.
+ * The message that is logged when a node crashes because of a bug in the simulator, or stops
+ * because it reached one of the simulator's limits.
  */
 import { shorten } from '../base/shorten.ts';
 import { limitIn } from '../base/simulationLimit.ts';

@@ -20,8 +20,8 @@ const DATA_SHARE = 0.5;
 const NODE_MB_MIN = 100;
 
 /**
- * Size of V8's young generation: three times the bridge's `--max-semi-space-size`. It holds no
- * long-lived data.
+ * Size of V8's young generation, which is three times the `--max-semi-space-size` of this process.
+ * It is subtracted from the heap limit because it holds no long-lived data.
  */
 const YOUNG_BYTES = 3 * 64 * MB;
 
@@ -40,9 +40,9 @@ export function nodeMb(nodes: number, heap = heapMb()): number {
 }
 
 /**
- * The startup notice about memory.
+ * Returns the message about memory limits that is printed at startup.
  *
- * @param given the `maxmemory` that the user set, or null if the bridge chose it
+ * @param given the `maxmemory` that the user set, or null if it was chosen automatically
  */
 export function memoryNotice(nodes: number, given: string | null, heap = heapMb()): string {
   const more = 'set NODE_OPTIONS=--max-old-space-size=MB for a larger heap';

@@ -11,10 +11,7 @@ function connectionsMax(nodes: number): number {
   return Number.isFinite(limit) ? Math.max(1, limit - KEPT - nodes) : Infinity;
 }
 
-/**
- * The `maxclients` of each node. Like redis-server, the bridge lowers it to fit the open-file
- * limit.
- */
+/** The `maxclients` of each node. As in redis-server, it is lowered to fit the open-file limit. */
 export function clientsMax(nodes: number): number {
   return Math.min(CLIENTS_WANTED, connectionsMax(nodes));
 }

@@ -1,4 +1,7 @@
-/** Parses and validates the bridge's command line. Every error says what is allowed. */
+/**
+ * Parses and validates the command line of the real-time simulator (`npm run bridge`). Every error
+ * message says which values are allowed.
+ */
 import { parseArgs } from 'node:util';
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, MASTERS_MAX, NODES_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
@@ -137,8 +140,8 @@ function readFlags(args: readonly string[]): Values {
 }
 
 /**
- * Gives a flag that has no value its default value, because `parseArgs` does not support optional
- * values.
+ * If a flag with an optional value was given without one, appends its default value. This is needed
+ * because `parseArgs` does not support optional values.
  */
 function withDefault(arg: string, at: number, args: readonly string[]): string {
   const hasValue = args[at + 1]?.startsWith('--') === false;

@@ -1,6 +1,7 @@
 /**
- * One branch of a run's history: its inputs, how far it has been simulated, and its checkpoints and
- * logs.
+ * One branch of a run's history. A new branch is created when the user rewinds and then applies a
+ * different input. A branch holds its inputs, how far it has been simulated, and its checkpoints
+ * and logs.
  */
 import type { BranchSummary } from '../protocol/messages.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';

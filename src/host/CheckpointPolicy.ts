@@ -1,7 +1,7 @@
 /**
- * Decides when the next checkpoint is due: when a replay from the last checkpoint would take
- * `REPLAY_MS` on this machine, but never so often that copying takes more than a small share of the
- * time.
+ * Decides when to make the next checkpoint, which is a copy of the simulation state used for
+ * seeking. One is due when replaying from the last checkpoint would take `REPLAY_MS` on this
+ * machine, unless copying would then use too much of the wall-clock time.
  *
  * The decision is based on measurements and therefore differs between machines. It never affects
  * the result of a run, because a replay gives the same state with or without a checkpoint.

@@ -1,6 +1,6 @@
 /**
- * The checkpoints (copies of the simulation state) of one branch: just enough to reach any position
- * with a short replay.
+ * The checkpoints (copies of the simulation state) of one history branch. They allow any position
+ * to be reached with a short replay.
  *
  * There is always a checkpoint for the start. When the count or the memory limit is exceeded, the
  * checkpoint with the closest neighbours is dropped (the older one in a tie), so the gaps grow
@@ -114,8 +114,8 @@ export class Checkpoints {
   }
 
   /**
-   * Called when the branch becomes inactive. Keeps only a few checkpoints, or only the start for a
-   * very large run.
+   * Frees memory when the user switches away from this history branch. Keeps only a few
+   * checkpoints, or only the initial one for a very large run.
    */
   rest(): void {
     while (this.list.length > (this.isHeavy ? 1 : INACTIVE_COUNT_MAX)) this.dropOne(null);

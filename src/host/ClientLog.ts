@@ -1,7 +1,7 @@
 /**
- * The client results for each simulated second of a branch, recorded when that second is first
- * simulated. This lets charts show periods that were skipped by a seek or that precede the start
- * time of a shared link.
+ * The results of client commands for each simulated second of a history branch, recorded when that
+ * second is first simulated. This lets charts show periods that the user never watched, because a
+ * seek skipped them or a shared link opened at a later time.
  */
 import type { ClientSecond } from '../protocol/messages.ts';
 

@@ -52,7 +52,8 @@ export class Cursor {
    */
   advance(untilUs: number, eventsMax: number): boolean {
     const { engine, world, branch } = this;
-    // Tracing is off while replaying known history. Trace sequence numbers still advance.
+    // Do not record trace events while replaying a part of the history that has already been
+    // recorded. Their sequence numbers still advance.
     this.sink.isOn = this.events + eventsMax >= branch.head.events;
     for (let left = eventsMax; left > 0;) {
       const next = branch.inputs[this.inputs];
@@ -60,8 +61,9 @@ export class Cursor {
       left -= isDue ? this.approach(next, left) : this.handle(untilUs, left);
       if (left === 0) break;
       if (!isDue) return this.arrive(true);
-      // The result is ignored, because replay is deterministic. A recorded input is accepted again,
-      // and an invalid input from a link is rejected every time.
+      // The result can be ignored, because it is the same in every replay: an input that was
+      // accepted before is accepted again, and an invalid input from a shared link is always
+      // rejected.
       engine.giveInput(world, next.input);
       this.inputs++;
     }
@@ -98,8 +100,8 @@ export class Cursor {
   }
 
   /**
-   * Records an input that was just applied to the simulation. It is inserted before any inputs
-   * scheduled by a script or link.
+   * Records an input that was just applied to the simulation. It is inserted before any future
+   * inputs that a script or shared link has scheduled.
    */
   noteInput(input: TimedInput): void {
     this.branch.inputs.splice(this.inputs, 0, input);

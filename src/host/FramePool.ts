@@ -1,6 +1,7 @@
 /**
- * A pool of buffers for display frames. Each buffer is transferred to the UI thread, which later
- * returns it. A frame is sent only when a buffer is available.
+ * A pool of buffers for display frames, which hold the numbers that the UI draws. Each buffer is
+ * transferred to the UI thread, which later returns it. A frame is sent only when a buffer is
+ * available.
  */
 const BUFFERS = 3;
 

@@ -1,12 +1,12 @@
 /**
- * The entry point of the host, which is the code that runs the simulation for the web page. It
+ * The entry point of the playback layer (`Host`), which runs the simulation for the web page. It
  * receives messages from the page, replies to each request, and schedules the simulation's time
  * slices.
  *
  * No exception crosses the worker boundary. An exception in a simulated process crashes only that
  * process (`Run.ts`), and an exception in an observer (a function that reads the state for display)
  * loses only that observer's output. Any other failed assertion ends the run with a `crashed` event
- * that contains the data to reproduce it. The host itself survives and can open another run.
+ * that contains the data to reproduce it. The worker itself survives and can open another run.
  */
 import { AssertionFailure } from '../base/assert.ts';
 import { fail } from '../base/Result.ts';
@@ -32,8 +32,8 @@ import { Session } from './Session.ts';
 import { Run } from './Run.ts';
 
 /**
- * Delay before the next time slice after an error in code that reads the state for display. That
- * time slice sends the UI updates that the error interrupted.
+ * If code that reads the simulation state for display throws, another time slice is scheduled after
+ * this delay, to send the remaining UI updates.
  */
 const AFTER_FAILURE_MS = 15;
 

@@ -1,4 +1,4 @@
-/** The context that is passed to the host's request handlers. */
+/** The context that is passed to the simulation worker's request handlers. */
 import type {
   Answer,
   RequestName,

@@ -1,8 +1,9 @@
 /**
- * The host's environment: a clock, a timer, a message channel and compression.
+ * The services that the playback layer needs from its environment: a clock, a timer, a message
+ * channel and compression.
  *
- * The worker, the bridge and the tests each provide their own implementation, so the host itself
- * runs anywhere.
+ * The Web Worker, the Node server for real clients and the tests each provide their own
+ * implementation, so the playback layer can run in any of them.
  */
 import type { ToPage } from '../protocol/messages.ts';
 import type { Codec } from '../formats/runs/Codec.ts';

@@ -1,6 +1,6 @@
 /**
- * Delays requests that may run a script until the engine has loaded Lua. The order of requests is
- * preserved.
+ * Delays requests that may run a Lua script until the engine has loaded the Lua interpreter. The
+ * order of requests is preserved.
  */
 import type { RequestError } from '../protocol/messages.ts';
 import type { HostPort } from './HostPort.ts';
@@ -14,8 +14,8 @@ const LUA_PATTERN =
   /^(?:(?:eval|evalsha|fcall)(?:_ro)?|script|function|files\.give|outside\.data)$|^rename-command /i;
 
 /**
- * Whether any string or key in the payload, at any depth, matches `LUA_PATTERN`. A false positive only
- * costs a download.
+ * Whether any string or object key in the payload, at any depth, matches `LUA_PATTERN`. A false
+ * positive is harmless, because it only causes an unnecessary download of the Lua interpreter.
  */
 export function mayNeedLua(payload: unknown): boolean {
   const found = new Set<unknown>([payload]);

@@ -3,9 +3,10 @@
  * and measures its actual speed.
  *
  * A run that cannot keep up does not try to make up the lost time. Its clock runs slower, and
- * `isBehind` reports that. The exception is a very large run (`isHeavy`), whose load is bursty: it
- * does most of each second's work in a tenth of that second, and far more when a site fails. It may
- * therefore fall a few seconds behind, and then runs faster until it has caught up.
+ * `isBehind` reports that. The exception is a very large run (`isHeavy`), whose load is bursty:
+ * most events of each simulated second fall within a tenth of that second, and a site failure
+ * causes far more. Such a run may fall a few seconds behind, and then runs faster until it has
+ * caught up.
  */
 const WINDOW_MS = 1_000;
 /** Minimum measurement period for deciding whether the run is behind. */
@@ -64,7 +65,10 @@ export class Pace {
     this.even = new TargetClock(isHeavy ? HEAVY_BACKLOG_MS_MAX : BACKLOG_MS_MAX);
   }
 
-  /** Resets the reference point. Called after play, pause, seek and every change of speed. */
+  /**
+   * Restarts pacing from the given wall-clock time and simulated time. Called after play, pause,
+   * seek and every change of speed.
+   */
   restart(speed: number, nowMs: number, nowUs: number): void {
     this.speed = speed;
     this.even.set(speed, nowMs, nowUs);

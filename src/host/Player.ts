@@ -15,8 +15,8 @@ import type { Run } from './Run.ts';
 /** Interval between time slices while the run is keeping up. */
 const TURN_MS = 8;
 /**
- * Maximum simulated time between two reads of the wall clock. It matters for runs with very few
- * events.
+ * Maximum simulated time to advance between two reads of the wall clock. This limit applies when a
+ * run has so few events that the limit on the event count is not reached.
  */
 const SKIP_US = 1_000_000;
 
@@ -55,7 +55,10 @@ export class Player {
     this.restart(nowMs);
   }
 
-  /** Pauses playback. The remaining segments keep their speeds when playback resumes. */
+  /**
+   * Pauses playback. Any remaining slow-motion segments are kept, and continue when playback
+   * resumes.
+   */
   pause(nowMs: number): void {
     this.isPlaying = false;
     this.until = null;

@@ -12,7 +12,10 @@ export interface PublishedRun {
   readonly branch: {
     readonly id: number;
     readonly trace: TraceLog;
-    /** Absent if the host does not record client results. The page then samples them itself. */
+    /**
+     * The per-second results of client commands. Absent if they are not recorded for this run, in
+     * which case the page samples them itself.
+     */
     readonly clients?: ClientLog;
   };
   readonly branches: readonly Pick<Branch, 'id' | 'parent' | 'forkedAtUs' | 'inputs' | 'head'>[];

@@ -1,9 +1,10 @@
 /**
- * Pushes updates to the page: frames, summaries, trace events, playback state, branches and console
- * replies.
+ * Pushes updates to the page: the numbers to draw (`Frame`), the run's status (`RunSummary`), trace
+ * events, playback state, history branches and console replies.
  *
- * Each is sent only when it has changed, and is rate-limited: at most one frame per animation frame
- * and ten summaries per second, or fewer when they are expensive to build (`UpdateThrottle`).
+ * Each is sent only when it has changed, and is rate-limited: at most one `Frame` per animation
+ * frame and ten `RunSummary` updates per second, or fewer when they are expensive to build
+ * (`UpdateThrottle`).
  */
 import type {
   ConsoleReply,
@@ -30,8 +31,8 @@ import { ObserverError } from './guardObservers.ts';
 const FRAME_MS = 15;
 const SUMMARY_MS = 100;
 /**
- * Interval between summary updates for large runs. It is longer because large summaries are
- * expensive for the UI to render, and take the user longer to read.
+ * Interval between `RunSummary` updates when the run has many nodes. It is longer than usual,
+ * because the UI needs more time to render them and the user needs more time to read them.
  */
 const LARGE_SUMMARY_MS = 250;
 const CLOCK_MS = 50;
@@ -81,7 +82,10 @@ export class Publisher {
     this.pool = pool;
   }
 
-  /** Requests a new frame and summary, because the simulation or the subscription has changed. */
+  /**
+   * Marks the UI's `Frame` and `RunSummary` as outdated, so that new ones are sent. Called when the
+   * simulation or the data that the UI subscribes to has changed.
+   */
   noteChange(): void {
     this.frames.isWanted = true;
     this.summaries.isWanted = true;
@@ -96,8 +100,8 @@ export class Publisher {
   }
 
   /**
-   * Samples the replication lag for the lag chart, at a simulated time for which no frame is sent
-   * to the UI, such as during a seek.
+   * Takes a sample for the replication lag chart. This is needed when simulated time passes without
+   * UI updates, such as during a seek.
    */
   sampleLag(transport: TransportState): void {
     const { world } = this.run.cursor;
@@ -126,19 +130,21 @@ export class Publisher {
   publish(nowMs: number, transport: TransportState): void {
     this.publishHistory(nowMs, transport.playing || transport.seeking);
     for (const reply of joinOutput(this.run.takeReplies())) this.post('console.reply', reply);
-    // Send a new frame on pause, because frames of a paused run are more precise.
+    // Send a new display frame when playback pauses, because frames are built with more precision
+    // for a paused run.
     if (this.wasPlaying && !transport.playing) this.frames.isWanted = true;
     this.wasPlaying = transport.playing;
     this.publishTransport(nowMs, transport);
     this.publishBranches();
-    // Measure the cost of updates only for large runs. For a small run the cost is negligible.
+    // Measure how long updates take to build only if the run has many nodes. Otherwise that time is
+    // negligible.
     const clock = (): number => (this.run.branch.trace.isLarge ? this.port.nowMs() : nowMs);
     const isSummaryDue = nowMs >= this.summaryDueMs;
     try {
       if (nowMs >= this.frameDueMs) this.sendFrame(clock, transport);
     } finally {
-      // Publish the summary even if building the frame threw, so that a recurring frame error does
-      // not block summaries too.
+      // Send the run summary even if building the display frame threw, so that a recurring error in
+      // frames does not block both kinds of update.
       if (isSummaryDue) this.publishSummary(clock, transport);
     }
   }
@@ -148,7 +154,8 @@ export class Publisher {
   }
 
   /**
-   * A summary is delayed until any pending frame is due, because the page reads the two together.
+   * The time at which the next run summary is due. It waits for any pending display frame, because
+   * the UI uses the two together.
    */
   private get summaryDueMs(): number {
     const { frameDueMs, summaries } = this;
@@ -254,8 +261,8 @@ export class Publisher {
 }
 
 /**
- * Whether two lists of node summaries are equal. The shard summaries are derived from the node
- * summaries, so they need no separate comparison.
+ * Whether two lists of `NodeSummary` objects are equal. If they are, the `ShardSummary` lists
+ * derived from them are equal too.
  */
 function areSame(cards: readonly NodeSummary[], previous: readonly NodeSummary[]): boolean {
   const fields = Object.keys(cards[0] ?? {}) as (keyof NodeSummary)[];

@@ -1,9 +1,10 @@
 /**
- * An open run and its entire history: branches, checkpoints, and a cursor for the current position.
+ * An open run and its entire history: the alternative timelines (branches), the checkpoints, and a
+ * cursor for the current position.
  *
  * The history consists of the setup and the inputs. A seek restores the nearest earlier checkpoint
- * and replays from there. This module is independent of wall-clock time, pages and messages;
- * `Session` does the time slicing and pacing.
+ * and replays from there. This module is independent of wall-clock time and of the UI; `Session`
+ * does the time slicing and pacing.
  */
 import { assert, must } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
@@ -28,8 +29,8 @@ import { TraceLog } from './TraceLog.ts';
 const EVENTS_PER_US_MAX = 1_000_000;
 
 /**
- * A section of history that another simulation recorded, such as the recent past of a live
- * simulation. States restored from its checkpoints write their events to `sink`.
+ * A section of history that another simulation recorded, such as the last few minutes of a
+ * simulation that serves real clients. When it is replayed, trace events are written to `sink`.
  */
 export interface HistorySection {
   readonly branch: Branch;
@@ -155,8 +156,8 @@ export class Run {
     const { moment } = this.branch.checkpoints.lastWhere(isUsable);
     if (isUsable(here) && !isBefore(here, moment)) return;
     // In a very large run, keep the current state as a checkpoint if it is the furthest position
-    // reached. It is about to be replaced anyway, so this needs no copy, and it makes returning to
-    // that position fast.
+    // reached, so that returning there is fast. No copy is needed, because the cursor is about to
+    // switch to another state.
     const isFurthest =
       !this.cursor.isLookingBack && this.branch.checkpoints.eventsSinceLast(here) > 0;
     if (this.isHeavy && isFurthest) this.keep(this.cursor.world);
@@ -170,8 +171,8 @@ export class Run {
   }
 
   /**
-   * Applies an input at the current position. If that position is in the past, creates a new branch
-   * and leaves the old branch unchanged.
+   * Applies an input at the current position. If the run has been rewound, creates a new history
+   * branch and leaves the old branch unchanged.
    *
    * @returns whether a branch was created; if the input is rejected, the only effect is that the
    *   remaining events at the current timestamp are processed
@@ -251,8 +252,9 @@ export class Run {
   }
 
   /**
-   * Processes the remaining events at the current timestamp, because inputs and links cannot refer
-   * to a position between such events.
+   * Processes the remaining events that have the current timestamp. Inputs and shared links
+   * identify a position only by its time, so they cannot refer to a position between two such
+   * events.
    */
   finishMicrosecond(): void {
     const { nowUs } = this;
@@ -279,7 +281,7 @@ export class Run {
   /**
    * Recovers from an exception in a simulated process, which may have left the simulation
    * inconsistent. Replays to just before the failure and inserts an input that crashes the process.
-   * If the failure recurs, it is rethrown for the host to report.
+   * If the failure recurs, it is rethrown, and `Host` reports it to the UI.
    *
    * @param stored the number of the branch's inputs to replace, if the failure was caused by an
    *   input

@@ -35,8 +35,8 @@ const SLICE_MS = 8;
 const QUIET_JOB_MS = 150;
 
 /**
- * When seeking in a very large run, a checkpoint is made this long before the target time, because
- * users tend to seek again to a nearby time.
+ * When seeking in a very large run, a checkpoint is made this much simulated time before the
+ * target. Users often seek again to a nearby time, and the checkpoint makes that fast.
  */
 const LEAD_US = 3_000_000;
 
@@ -184,7 +184,10 @@ export class Session {
     return ok({ branched: given.value, branch: this.run.branch.id });
   }
 
-  /** Changes which optional data sections are included in subsequent frames. */
+  /**
+   * Sets which optional data, such as slot ownership or packets in flight, is sent to the UI for
+   * drawing.
+   */
   show(wants: ViewSubscription): void {
     this.publisher.wants = wants;
     this.publisher.noteChange();
@@ -237,9 +240,9 @@ export class Session {
   }
 
   /**
-   * Whether a copy of the simulation fits the memory limit. A message storm can temporarily make a
-   * large simulation several times bigger. If it is too big, it is measured again at most once per
-   * simulated second.
+   * Whether a checkpoint of the simulation would fit within the memory limit. A burst of messages
+   * can temporarily make a large simulation several times bigger. While it is too big, its size is
+   * measured at most once per simulated second.
    */
   private fits(): boolean {
     const second = Math.floor(this.run.nowUs / 1_000_000);

@@ -22,8 +22,8 @@ export class TraceLog {
   }
 
   /**
-   * Whether the run has so many nodes that its events are stored packed, and grouped before they
-   * are sent to the page.
+   * Whether the run has so many nodes that its events are stored in compact form (`PackedEvents`),
+   * and similar events are merged before they are sent to the page.
    */
   get isLarge(): boolean {
     return this.events instanceof PackedEvents;
@@ -43,7 +43,10 @@ export class TraceLog {
     this.droppedBefore += this.events.trim();
   }
 
-  /** Returns a view of the log for incremental readers, which store their position in it. */
+  /**
+   * Returns a view of the log for functions that scan it incrementally. The view also stores how
+   * far each function has scanned.
+   */
   past(): TracePast {
     return new LogPast(this);
   }

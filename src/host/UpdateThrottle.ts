@@ -25,8 +25,8 @@ export class UpdateThrottle {
   }
 
   /**
-   * Records the start of an update. If the update then fails, it is not retried until something
-   * changes.
+   * Records that a UI update is being built. If building it fails, it is not retried until the
+   * simulation changes again.
    */
   noteBegun(nowMs: number, gapMsMin: number): void {
     this.isWanted = false;
@@ -35,8 +35,9 @@ export class UpdateThrottle {
   }
 
   /**
-   * Records the end of a UI update and schedules the next one according to its cost. It uses the
-   * lower of the last two measured costs, to ignore outliers such as JIT warm-up.
+   * Records the end of a UI update, and schedules the next one according to how long updates take
+   * to build. It uses the shorter of the last two build times, to ignore outliers such as JIT
+   * warm-up.
    */
   noteDone(nowMs: number, isBehind: boolean): void {
     const costMs = Math.min(nowMs - this.begunMs, this.lastCostMs);

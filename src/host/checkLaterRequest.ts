@@ -1,6 +1,6 @@
 /**
- * Validates the payloads of the simple requests that the page sends only after it has fully loaded:
- * steps, time ranges and inspection targets.
+ * Validates the payloads of simple requests that the page does not need at startup: stepping, time
+ * ranges and node inspection.
  */
 import { RUN_US_MAX } from '../protocol/limits.ts';
 import {
@@ -13,7 +13,10 @@ import type { NodeIndex } from '../protocol/WorldInput.ts';
 import type { Checker } from '../formats/validation/Checker.ts';
 import type { StepBy } from './stepJob.ts';
 
-/** Maximum on-screen duration of a playback segment. One hour is more than any real use needs. */
+/**
+ * Maximum real time that one segment of slow-motion playback may last. One hour is far more than is
+ * needed in practice.
+ */
 const SEGMENT_SECONDS_MAX = 3_600;
 
 export function readGlide(

@@ -1,6 +1,6 @@
 /**
- * The worker's handler for requests that need what-if simulations. The request contains the run to
- * analyse.
+ * The simulation worker's handler for diagnosis and single-failure analysis requests, which run
+ * what-if simulations. Each request contains the run to analyse.
  */
 import type { Answer } from '../protocol/messages.ts';
 import { checkHistory } from '../formats/validation/checkHistory.ts';

@@ -1,8 +1,8 @@
 /**
- * The host's request handlers. Each validates its request, executes it, and replies either
- * immediately or on completion.
+ * The simulation worker's request handlers. Each validates its request, executes it, and replies
+ * either immediately or on completion.
  *
- * Payloads are typed as `unknown`, because the host cannot rely on the page sending the declared
+ * Payloads are typed as `unknown`, because the worker cannot rely on the page sending the declared
  * type.
  */
 import { assert } from '../base/assert.ts';
@@ -190,8 +190,8 @@ function onSubscribe(context: HostContext, payload: unknown, reply: Reply<'view.
   const last = run === undefined ? -1 : run.nodeCount - 1;
   const wants = readWants(check, payload);
   if (check.error !== null) return reply(fail(check.error));
-  // Clamp `seenBy`, the node whose view is shown. The subscription is kept across runs, so it may
-  // refer to a node that the current run does not have.
+  // Clamp `seenBy`, the index of the node whose slot table the UI shows. This choice is kept when
+  // another run is opened, so it may refer to a node that the current run does not have.
   context.wants = { ...wants, seenBy: Math.min(wants.seenBy, Math.max(last, -1)) };
   if (context.session !== null) context.session.show(context.wants);
   reply(ok(null));

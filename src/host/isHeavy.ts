@@ -1,6 +1,6 @@
 /**
- * Above this many nodes, copying a simulation takes longer than a frame. At 1000 nodes a copy needs
- * about 160 MB.
+ * Above this many nodes, copying a simulation takes longer than one animation frame. At 1000 nodes
+ * a copy needs about 160 MB.
  */
 const LIGHT_NODES_MAX = 300;
 

@@ -38,8 +38,8 @@ export function onTryRun(context: HostContext, payload: unknown, reply: Reply<'r
   const checked = checkHistory(engine, payload, 'untilUs');
   if (!checked.ok) return reply(checked);
   const { setup, momentUs } = checked.value;
-  // Skip the limit on cluster size when the requested time is 0. Such a request only validates the
-  // setup, which must work for any size.
+  // Do not apply the node count limit for what-if simulations if the requested time is 0. Such a
+  // request only validates the setup, which must work for any size.
   const refusal = momentUs > 0 ? tooLargeToTry(setup.processes.length) : null;
   if (refusal !== null) return reply(fail(refusal));
   runInSlices(summarizeRun(engine, checked.value), { port, sliceMs: SLICE_MS }, reply);

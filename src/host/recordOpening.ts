@@ -15,7 +15,10 @@ import type { Opening, EventMessage } from '../protocol/Opening.ts';
 import type { Engine } from '../engine/Engine.ts';
 import { Host } from './Host.ts';
 
-/** Runs a host against a fake page that returns each frame buffer immediately. */
+/**
+ * Runs the playback layer (`Host`) against a fake web page, which returns each display frame's
+ * buffer immediately.
+ */
 class Recorder {
   nowMs = 0;
   messages: { readonly atMs: number; readonly message: EventMessage }[] = [];
@@ -76,7 +79,7 @@ class Recorder {
   }
 }
 
-/** Copies a frame, trimmed to its contents. The host's buffers have spare capacity. */
+/** Copies a display frame without the unused capacity at the end of its buffer. */
 function copyOf({ payload }: Extract<EventMessage, { readonly name: 'frame' }>): EventMessage {
   const { buffer } = payload;
   const byteLength = readFrame(buffer).header[FrameHeader.byteLength] ?? 0;

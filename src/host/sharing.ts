@@ -70,7 +70,10 @@ function openWhenReady(
   );
 }
 
-/** Opens a shared run at the shared time, and checks that the result matches the sender's. */
+/**
+ * Opens a shared run at the time stored in its link or file, and checks that the replay gives the
+ * same result as the original run.
+ */
 function openShared(
   context: HostContext,
   { run: shared, dropped }: OpenedRun,

@@ -8,18 +8,18 @@
  * computes it for the UI and the command line.
  *
  * - `differs`: the medians are further apart than the tolerance allows.
- * - `uncertain`: the difference exceeds the tolerance, but by no more than the recording's sampling
- *   error.
- * - `tooFewRecordings`: there are too few recorded runs to detect any difference, so the metric
- *   does not count as agreeing either.
- * - `notJudged`: the metric depends on the host on which the real runs were recorded, or either the
- *   real or the simulated runs have no value for it.
+ * - `uncertain`: the difference exceeds the tolerance, but by no more than the sampling error of
+ *   the real runs.
+ * - `tooFewRecordings`: there are too few real runs to detect any difference, so the metric does
+ *   not count as agreeing either.
+ * - `notJudged`: the metric depends on the machine on which the real runs were recorded, or either
+ *   the real or the simulated runs have no value for it.
  */
 export type Agreement = 'differs' | 'uncertain' | 'tooFewRecordings' | 'agrees' | 'notJudged';
 
 /** A metric measured in each run of an experiment. Its values are in ascending order. */
 export interface ComparedMetric {
-  /** The metric's name in the recordings, such as `pfail_first`. */
+  /** The metric's name in the files of measurements from real Redis, such as `pfail_first`. */
   readonly name: string;
   readonly agreement: Agreement;
   /**
@@ -29,7 +29,10 @@ export interface ComparedMetric {
   readonly difference: number;
   readonly allowed: number;
   readonly recorded: readonly number[];
-  /** Values from real runs during which the host stalled. They are displayed but not counted. */
+  /**
+   * Values from real runs during which the recording machine stalled. They are displayed, but
+   * excluded from the comparison.
+   */
   readonly stalled: readonly number[];
   readonly simulated: readonly number[];
 }
@@ -38,8 +41,8 @@ export interface ComparedExperiment {
   /** The experiment's file name in test/fidelity/recorded, without `.json`. */
   readonly file: string;
   /**
-   * The name used by `npm run fidelity -- --scenario`. The `messages` scenario is recorded but not
-   * simulated.
+   * The scenario name, as passed to `npm run fidelity -- --scenario`. The scenario named `messages`
+   * is measured only on real Redis and is not simulated.
    */
   readonly scenario: string;
   /** The settings that distinguish this experiment from others of the same scenario. */

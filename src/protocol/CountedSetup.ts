@@ -57,8 +57,8 @@ export interface CountedLive extends LiveSetup {
 export interface CountedSetup extends Omit<RunSetup, 'hosts' | 'processes' | 'shards' | 'live'> {
   readonly topology: TopologySetup;
   /**
-   * Present only in a live simulation, where every node has the same IP address as the external
-   * clients.
+   * Present only in a simulation that serves real clients. All its nodes have the same IP address
+   * as those clients.
    */
   readonly live?: CountedLive;
 }

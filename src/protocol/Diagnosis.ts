@@ -1,7 +1,7 @@
 /**
  * The result of a diagnosis: the symptom, its cause and the remedies that help. These are found
  * with what-if simulations, each of which removes or adds a fault, setting or node. The result
- * holds only codes and numbers; the page turns them into text.
+ * holds only identifiers and numbers, which the UI turns into text.
  */
 import type { ExternalClientCause } from './causes/causes.table.ts';
 import type { TraceEvent } from './Trace.ts';
@@ -78,9 +78,7 @@ export type CauseFactor =
       readonly valueMs: number;
       readonly answerMs: number;
     }
-  /**
-   * An external client keeps getting the given error from the given node and does not handle it.
-   */
+  /** An external client keeps getting `error` from `node`, and does not handle that error. */
   | {
       readonly kind: 'program';
       readonly id: ExternalClientCause;
@@ -139,7 +137,10 @@ export interface WhatIfOutcome {
   readonly servedAfterUs: number;
   /** Outage intervals, as [from, to] in µs since the start of the what-if simulation. */
   readonly outages: readonly (readonly [number, number])[];
-  /** Number of acknowledged writes that become lost during the what-if simulation. */
+  /**
+   * Number of acknowledged writes that are lost during the what-if simulation, not counting those
+   * lost before it.
+   */
   readonly costs: number;
   /**
    * Number of acknowledged writes at risk at the end of the simulation (`atRisk`), and the increase
@@ -186,9 +187,15 @@ export interface Diagnosis {
    * The root cause. Null while the search is running, or if no single change prevents the symptom.
    */
   readonly cause: Cause | null;
-  /** The tested remedies, best first. Those that did not help come last. */
+  /**
+   * The remedies that were tried in what-if simulations, best first. Those that did not help come
+   * last.
+   */
   readonly trials: readonly RemedyResult[];
-  /** If no symptom persists, the results of undoing the active faults. */
+  /**
+   * The results of what-if simulations that undo the active faults. They are provided when there is
+   * no lasting symptom.
+   */
   readonly repairs: readonly RemedyResult[];
   /**
    * If an external client's commands are being rejected, the results of simulating that client:

@@ -30,7 +30,8 @@ export interface ExternalClientGroup {
   readonly count: number;
   /**
    * The first few clients in this group, identified by their CLIENT SETNAME name or else by
-   * address. In the `behind` state, it instead names the client that sent the slow command.
+   * address. If the group was delayed by a slow command (state `behind`), this is instead the
+   * client that sent that command.
    */
   readonly callers: readonly string[];
   /**

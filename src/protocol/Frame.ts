@@ -12,8 +12,8 @@ import { SLOT_COUNT } from '../base/slotCount.ts';
 export const FRAME_VERSION = 1;
 
 /**
- * The maximum node count of a small run. In a small run, frames and the UI's trace cover each pair
- * of nodes individually, and the views label every node.
+ * The largest node count that is treated as a small run. In a small run, the UI receives data for
+ * each pair of nodes individually, and labels every node.
  */
 export const FEW_NODES_MAX = 60;
 
@@ -26,9 +26,15 @@ export const FrameHeader = {
   flowCount: 4,
   hasSlots: 5,
   hasBeliefs: 6,
-  /** The latest virtual time that has been simulated so far on this history branch. */
+  /**
+   * The latest virtual time that has been simulated so far. It is later than `nowUs` after a
+   * rewind.
+   */
   headUs: 7,
-  /** The node whose view of slot ownership the frame contains, or -1 for the actual ownership. */
+  /**
+   * Index of the node whose slot table this frame contains, or -1 if it contains the actual slot
+   * ownership.
+   */
   slotsSeenBy: 8,
   /** Recent speed, in virtual seconds per wall-clock second. */
   pace: 9,
@@ -41,8 +47,8 @@ export const FrameHeader = {
   /** Index in `packets` of the next node-to-node packet to arrive, or -1 if there is none. */
   nextPacket: 14,
   /**
-   * Length of `beliefs` in 16-bit words if it uses the sparse format, or 0 if it holds the full
-   * matrix.
+   * Length in 16-bit words of the `beliefs` section (each node's view of every other node) if it
+   * uses the sparse format, or 0 if it holds the full matrix.
    */
   beliefWords: 15,
   size: 16,

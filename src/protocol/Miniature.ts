@@ -1,6 +1,6 @@
 /**
- * A thumbnail of a run: a small timeline and its outcome. It is plain data, so the build and the
- * browser can store it.
+ * A thumbnail of a run: a small timeline and the run's outcome. It is plain data, so it can be
+ * precomputed at build time or saved in the browser.
  */
 
 /** Positions are in thousandths of the thumbnail's width. */
@@ -44,8 +44,8 @@ export interface Miniature {
   /** One timeline row (lane) for each of the few nodes with the most activity. */
   readonly lanes: readonly MiniatureLane[];
   /**
-   * The horizontal position from which clients were served, except in the `failing` intervals. Null
-   * if they were never served.
+   * The horizontal position in the thumbnail at which clients were first served, or null if they
+   * never were. Later outages are listed in `failing`.
    */
   readonly servedFrom: number | null;
   readonly failing: readonly MiniatureInterval[];

@@ -1,9 +1,10 @@
 /**
- * A recording of the messages that the page receives in the first seconds of the default run. The
- * build records them, and the page plays them while the engine loads.
+ * The prerecorded messages that the page receives in the first seconds of the default run. They are
+ * recorded at build time, and the page plays them back while the engine is still loading.
  *
  * The file is compressed with raw deflate. It contains the length of the JSON (4 bytes,
- * little-endian), the JSON with each frame replaced by its length, and then the frames.
+ * little-endian), the messages as JSON with each binary display frame replaced by its length, and
+ * then the binary frames.
  */
 import type { Requests, RunOpened, ToPage } from './messages.ts';
 

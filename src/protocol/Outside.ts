@@ -11,8 +11,8 @@
  */
 export const UNTAKEN_BYTES_MAX = 1_048_576;
 /**
- * The bridge reports the bytes that it has written to a client's socket (`outside.taken`) only
- * after this many have accumulated, so that small replies need no report.
+ * Bytes written to a real client's socket are reported back to the simulation (`outside.taken`)
+ * only after this many have accumulated, so that small replies need no report.
  */
 export const TAKEN_BYTES_STEP = 262_144;
 
@@ -42,7 +42,7 @@ export interface SentCommand {
   readonly argv: readonly string[];
 }
 
-/** Maximum latency that can be set in a live simulation, in µs. */
+/** Maximum network latency that can be set in a simulation that serves real clients, in µs. */
 export const LATENCY_US_MAX = 60_000_000;
 export const FORCED_ERROR_CHARS_MAX = 1_024;
 

@@ -1,7 +1,7 @@
 /**
- * A node's stream keys, as the inspector shows them. (`StreamView` describes the replication
- * stream.) Names and values are truncated binary strings, and each list holds only its first few
- * items.
+ * A node's keys of the Redis Streams data type, as the UI's node inspector shows them. Names and
+ * values are truncated binary strings, and each list holds only its first few items. For the
+ * replication stream, see `StreamView` instead.
  */
 
 export interface QueueViews {

@@ -24,13 +24,13 @@ export interface DomainFailureResult extends WhatIfOutcome {
 
 export interface ResilienceReport {
   /**
-   * The time at which the simulations start. It is later than requested if replicas were still
-   * syncing.
+   * The simulated time at which the failures are injected. It is later than requested if replicas
+   * were still syncing.
    */
   readonly atUs: number;
   /**
-   * How long each simulation was observed, which is longer than a failover takes with these
-   * timeouts.
+   * How long each simulated failure was observed. This is chosen to be longer than a failover takes
+   * with the configured timeouts.
    */
   readonly watchedUs: number;
   /** False if writes were already failing, in which case nothing was tested. */

@@ -1,8 +1,8 @@
 /**
  * The initial state of a run: hosts, processes and their shared settings. `expandSetup` generates
- * regular setups from a few counts. The engine version, the RunSetup and the timed inputs fully
- * determine a run (see ARCHITECTURE.md), so a link, a rewind, a branch or a bug report needs
- * nothing else.
+ * uniform setups from a few counts. The engine version, the RunSetup and the timed inputs fully
+ * determine a run (see ARCHITECTURE.md), so nothing else is needed to share, rewind or reproduce
+ * it.
  */
 import type { NodeKind } from './deployment.ts';
 
@@ -50,8 +50,8 @@ export interface ProcessSetup {
    */
   readonly name: string;
   /**
-   * The 0-based index of the shard in which the page draws the node. A node that belongs to no
-   * shard gets an index of its own. Sentinels use -1.
+   * The 0-based index of the shard in which the UI draws the node. A data node that belongs to no
+   * shard is drawn as a shard of its own, with a separate index. Sentinels use -1.
    */
   readonly shard: number;
   /** Index of the process's host in `hosts`. */
@@ -107,9 +107,9 @@ export interface NetworkSetup {
 }
 
 /**
- * A profile of CPU, wake-up and disk costs. `recorded` models the host on which the real reference
- * runs were recorded, `contended` models the same host under the load of recording, and `free` has
- * no costs.
+ * A machine profile, which sets the simulated costs of CPU work, process wake-ups and disk access.
+ * `recorded` models the machine on which real Redis was measured. `contended` models the same
+ * machine under the load of taking those measurements. `free` has no costs.
  */
 export type MachineName = 'typical' | 'recorded' | 'contended' | 'free';
 
@@ -152,8 +152,8 @@ export interface WorkloadSetup {
   /** Timeout for replies and connections in ms, 1..600_000. Defaults to the library's timeout. */
   readonly timeoutMs?: number;
   /**
-   * If set (1..600_000), each write is followed by `WAIT 1 <waitMs>` and counts only if a replica
-   * has received it.
+   * If set (1..600_000 ms), each write is followed by `WAIT 1 <waitMs>`, and counts as acknowledged
+   * only if a replica has received it.
    */
   readonly waitMs?: number;
   /** Clients hard-code their master's initial address instead of discovering the current master. */
@@ -224,6 +224,6 @@ export interface RunSetup {
    * must establish every link.
    */
   readonly settled?: true;
-  /** Present only in a live simulation. */
+  /** Present only in a simulation that serves real clients. */
   readonly live?: LiveSetup;
 }

@@ -11,8 +11,8 @@ export interface SlotTransfer {
 }
 
 /**
- * A job started by an operator, such as `redis-cli --cluster reshard`. The summary lists every
- * running job and the last job that started a slot migration.
+ * A job started by an operator, such as `redis-cli --cluster reshard`. `RunSummary` lists every
+ * running job, plus the last job that started a slot migration.
  */
 export interface OperatorView {
   readonly console: number;
@@ -34,7 +34,7 @@ export interface OperatorView {
   readonly transfers: readonly SlotTransfer[];
   /** Number of planned slots that have reached their new owner. */
   readonly done: number;
-  /** The replies that the workload's clients received during the job. */
+  /** Counts of the replies that the simulated clients received during the job, by kind of reply. */
   readonly answers: AnswerCounts;
 }
 

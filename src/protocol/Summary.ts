@@ -42,7 +42,7 @@ export interface NodeSummary {
   readonly shard: number;
 }
 
-/** A shard (a master and its replicas). Its colour and letter are tied to its initial slots. */
+/** A master and its replicas. The shard's initial slots determine its colour and letter. */
 export interface ShardSummary {
   readonly index: number;
   readonly letter: string;
@@ -50,8 +50,8 @@ export interface ShardSummary {
 }
 
 /**
- * The phases of one failover, measured from the fault that caused it. All times are in virtual µs,
- * or -1 if the phase has not been reached.
+ * The time of each stage of one failover, starting with the fault that caused it. All times are in
+ * virtual µs, or -1 if the stage has not been reached.
  */
 export type FailoverPhases = ClusterFailover | SentinelFailover;
 
@@ -102,7 +102,7 @@ export interface ClusterFailover extends Failover {
   readonly spreadAtUs: number;
   readonly reports: number;
   readonly reportsNeeded: number;
-  /** Count of masters with slots, including the failed one. `reportsNeeded` is a majority. */
+  /** Number of masters with slots, including the failed one. `reportsNeeded` is over half. */
   readonly votingMasters: number;
   /** Why the failover is waiting or cannot happen. Null once it has succeeded. */
   readonly waitingFor: FailoverWait | null;
@@ -173,7 +173,7 @@ export interface SentinelWait {
   readonly have: number;
   readonly need: number;
   readonly untilUs: number;
-  /** Key count of the replica selected for promotion, if it explains why the failover waits. */
+  /** Number of keys on the replica selected for promotion, if relevant to the wait. */
   readonly keys: number;
   /** Replicas that cannot be promoted now, with the reason for each. */
   readonly unfit: readonly IneligibleReplica[];
@@ -205,7 +205,7 @@ export interface FailoverWait {
   /** The candidate's key count, and the age of its data in µs (-1 if it has never synced). */
   readonly keys: number;
   readonly ageUs: number;
-  /** Why the candidate replica was out of sync while its master was up; null if it was not. */
+  /** Why the candidate replica was out of sync before its master failed; null if it was in sync. */
   readonly syncProblem: SyncCause | null;
   /** Why a master denied the candidate its vote, or null if none did. */
   readonly denial: VoteDenial | null;
@@ -224,8 +224,8 @@ export interface ActiveCause {
   /** The slow command that is blocking the master, or an empty string if there is none. */
   readonly command: string;
   /**
-   * The actual value and the limit that it is compared with: the number of good replicas and
-   * min-replicas-to-write, or the response time and the timeout in ms.
+   * A measured value (`have`) and its configured limit (`need`): either the number of good replicas
+   * and min-replicas-to-write, or the response time and the timeout in ms.
    */
   readonly have: number;
   readonly need: number;
@@ -375,7 +375,7 @@ export interface RunSummary {
   readonly sentinels: readonly SentinelView[];
   /**
    * The replication streams of masters that have replicas. Only the first forty are included, plus
-   * any that the UI has subscribed to.
+   * those of the shard that the UI requests in `streamsOf`.
    */
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;

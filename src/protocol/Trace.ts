@@ -1,7 +1,7 @@
 /**
  * The trace is the list of events that the timeline, the event log, the invariant checkers and the
- * status headline all read. An event's fields (`facts`) are codes and numbers, never sentences, so
- * the UI can describe them in English or Chinese.
+ * status headline all read. An event's fields (`facts`) are identifiers and numbers, never
+ * sentences, so the UI can describe them in English or Chinese.
  */
 import type { ElectionCause } from './causes/causes.table.ts';
 import type { FaultTrace } from './faults/faults.table.ts';
@@ -37,8 +37,8 @@ export type TraceKind =
   /** The PFAIL flag of `subject` was cleared. */
   | 'node.pfailCleared'
   /**
-   * `reporter` reported `subject` as failing. The node now has `reports` failure reports, out of
-   * the `needed` number.
+   * `reporter` reported `subject` as failing. The node now has `reports` failure reports, and
+   * `needed` are required to mark it FAIL.
    */
   | 'node.reported'
   /**
@@ -46,7 +46,10 @@ export type TraceKind =
    * 'message' (with the sender in `from`).
    */
   | 'node.fail'
-  /** The FAIL flag of `subject` was cleared. `reason` is 'replica', 'slotless' or 'undo'. */
+  /**
+   * The FAIL flag of `subject` was cleared. `reason` is 'replica' or 'slotless' if it is a replica
+   * or a master without slots, and 'undo' if it is a master that was not failed over in time.
+   */
   | 'node.failCleared'
   /**
    * cluster_state changed to `state` ('ok' or 'fail'). `reason` is 'slots', 'minority', 'startup'
@@ -72,7 +75,10 @@ export type TraceKind =
    * its rank and replication offset.
    */
   | 'failover.scheduled'
-  /** The replica's rank rose to `rank`, which delays its election by another `addedMs`. */
+  /**
+   * The replica's failover rank increased to `rank`, meaning that more replicas are now ahead of
+   * it. This delays its election by another `addedMs`.
+   */
   | 'failover.rankRaised'
   /** The replica requested votes in `epoch`. It must get `needed` votes to win. */
   | 'failover.started'
@@ -81,7 +87,8 @@ export type TraceKind =
   /** The master denied `candidate` its vote because of `reason` (a `VoteDenial`). */
   | 'failover.denied'
   /**
-   * The replica received the vote of `voter`. It now has `votes` votes, out of the `needed` number.
+   * The replica received the vote of `voter`. It now has `votes` votes, and `needed` are required
+   * to win.
    */
   | 'failover.voteCounted'
   | 'failover.expired'

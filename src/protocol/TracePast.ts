@@ -8,9 +8,9 @@ export interface TracePast {
   /** Returns the kind of a retained event without materializing the event. */
   kindOf(seq: number): TraceKind | undefined;
   /**
-   * True for a trace that can hold millions of events. When old events are dropped from such a
-   * trace, code that scans it incrementally continues from where it was, instead of rescanning all
-   * retained events.
+   * True for a trace that can hold millions of events, which is too many to rescan. When old events
+   * are dropped from such a trace, incremental readers continue from where they were instead of
+   * starting over.
    */
   readonly isLong: boolean;
   /**

@@ -71,9 +71,9 @@ export interface ProcessAddInput {
 }
 
 /**
- * Crashes a process instead of delivering the event whose handler threw an exception. The host
- * records this input when the exception occurs, and a replay applies it before the exception can
- * recur.
+ * Crashes a simulated process instead of delivering the event whose handler threw an exception. The
+ * playback layer records this input when the exception occurs, and a replay applies it before the
+ * exception can recur.
  */
 export interface ProcessCrashInput {
   readonly type: 'process.crash';
@@ -93,7 +93,10 @@ export interface ProcessCrashInput {
   readonly words: readonly string[];
 }
 
-/** Inputs to a live simulation from its external clients and from the real clock. */
+/**
+ * Inputs that come from real clients or from the real clock, in a simulation that runs in real
+ * time.
+ */
 export type OutsideInput =
   | {
       readonly type: 'outside.open';
@@ -107,7 +110,7 @@ export type OutsideInput =
   /** The client has half-closed the connection (`end`) or disconnected (`gone`). */
   | { readonly type: 'outside.close'; readonly conn: number; readonly how: 'end' | 'gone' }
   /**
-   * Reports that the bridge has written this many more bytes of replies to the client's socket, so
+   * Reports that this many more bytes of replies have been written to the real client's socket, so
    * the simulation may send more.
    */
   | { readonly type: 'outside.taken'; readonly conn: number; readonly bytes: number }
@@ -122,11 +125,12 @@ export type OutsideInput =
     }
   | { readonly type: 'outside.forceError'; readonly forced: ForcedError }
   | { readonly type: 'outside.endErrors' }
-  /** Sets the offset of every host's wall clock, in integer µs. */
+  /** Sets the offset of every simulated machine's wall clock, in integer µs. */
   | { readonly type: 'clock.set'; readonly offsetUs: number };
 
 /**
- * The connections that a partition affects: the cluster bus, or replication and client commands.
+ * The kind of traffic that a network partition blocks. `bus` is the cluster bus, and `data` is
+ * replication and client commands.
  */
 export type CutPlane = 'bus' | 'data';
 

@@ -8,7 +8,7 @@ export const WRITE_LOSS_REASONS = [
   'minorityMaster', // The write was accepted on the minority side of a partition.
   'promotedByHand', // The old master accepted the write after a replica ran REPLICAOF NO ONE.
   'replacedMaster', // A replaced master accepted the write before Sentinel reconfigured it.
-  'resumedMaster', // A master that was replaced while paused resumed and accepted the write.
+  'resumedMaster', // A master was paused and failed over, then resumed and accepted the write.
   'isolatedRestart', // A master that had been replaced restarted and accepted the write.
   'emptyRestart', // The master restarted without its data.
   'notOnDisk', // The master's append-only file lacked the newest writes.

@@ -4,7 +4,10 @@
  */
 
 interface KindRow {
-  /** Whether the process is a node: it is listed in the setup, has a node index and is drawn. */
+  /**
+   * Whether the process is a node, meaning that it is listed in the setup, has a node index and is
+   * shown in the UI.
+   */
   readonly isNode: boolean;
   /** Whether the process has a dataset, as a master or a replica. */
   readonly holdsData: boolean;
@@ -18,7 +21,7 @@ const KINDS = {
   sentinel: { isNode: true, holdsData: false, isSentinel: true },
   /** The single process that runs all simulated clients. */
   clients: { isNode: false, holdsData: false, isSentinel: false },
-  /** The process that represents real clients, which connect through the bridge. */
+  /** The simulated process that stands in for real clients, which connect over real TCP ports. */
   outside: { isNode: false, holdsData: false, isSentinel: false },
 } as const satisfies Readonly<Record<string, KindRow>>;
 

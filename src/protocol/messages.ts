@@ -1,5 +1,5 @@
 /**
- * All messages between the page and the engine's host (the worker or the bridge).
+ * All messages between the web page and the simulation, which runs in a Web Worker or in Node.
  *
  * One typed map pairs each request with its response, and events are one-way. Messages are plain
  * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
@@ -34,7 +34,7 @@ export type Answer<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: RequestError };
 
-/** A branch of the run's history. It shares its parent's inputs up to `forkedAtUs`. */
+/** An alternative history created after a rewind. It has its parent's inputs up to `forkedAtUs`. */
 export interface BranchSummary {
   readonly id: number;
   readonly parent: number;
@@ -58,10 +58,10 @@ export interface TransportState {
   readonly legsLeft: number;
 }
 
-/** A segment of slow-motion playback. It stays on screen long enough to read its caption. */
+/** A segment of slow-motion playback, played slowly enough for the user to read its caption. */
 export interface PlaybackSegment {
   readonly untilUs: number;
-  /** Duration on screen, or 0 to play the segment as fast as possible. */
+  /** The real time that playing this segment should take, or 0 for as fast as possible. */
   readonly seconds: number;
 }
 
@@ -75,7 +75,7 @@ export interface Lookahead {
   /** The time that the look-ahead reached. The other fields describe the run at that time. */
   readonly nowUs: number;
   readonly summary: RunSummary;
-  /** The events from the current time to `nowUs`. */
+  /** The trace events between the open run's current time and the end of the look-ahead. */
   readonly events: readonly TraceEvent[];
   readonly replies: readonly ConsoleReply[];
   /** All inputs of the run, both applied and scheduled. */
@@ -107,10 +107,10 @@ export const INSPECT_TOPICS = [
 export type InspectTopic = (typeof INSPECT_TOPICS)[number];
 
 /**
- * The columns of the durability table, which has a row for each running node of a shard. The first
- * three `…Us` columns are the times up to which all writes are executed, written and durable. The
- * `after…` columns count the acknowledged writes that the node would lose on a clean shutdown, a
- * kill and a power cut. `syncsUs` holds the times covered by the node's latest fsyncs.
+ * The columns of the durability table, with one row per running node of a shard. `executedUs`,
+ * `writtenUs` and `durableUs` are the times up to which all writes are executed, written to a file
+ * and on disk. `after…` counts the acknowledged writes that the node would lose on a clean
+ * shutdown, a kill or a power cut. `syncsUs` lists the times up to which recent fsyncs saved data.
  */
 export const DEPTH_FIELDS = [
   'node',
@@ -178,7 +178,7 @@ export interface DryRunResult {
   readonly bytes: number;
   /** The replies that clients would get during the job, or null if the job migrates nothing. */
   readonly answers: AnswerCounts | null;
-  /** The currently open slots, with the owners that they would have afterwards. */
+  /** The slots that are now in migration, with the owners that they would have after the job. */
   readonly slots: readonly OpenSlot[];
 }
 
@@ -199,8 +199,8 @@ export interface Requests {
   ];
   /**
    * Diagnoses a run at a given time, and streams partial results as `diagnosis` events. It takes a
-   * second or more, so it should be sent to an otherwise idle host. For a live simulation the
-   * payload is null, and the current state is diagnosed.
+   * second or more, so it should be sent to an otherwise idle worker. For a simulation with real
+   * clients, the payload is null and the current state is diagnosed.
    */
   'run.diagnose': [RunPosition | null, null];
   /**
@@ -208,18 +208,18 @@ export interface Requests {
    * events.
    */
   'run.survey': [RunPosition | null, null];
-  /** Executes a `RunPlan` and returns the metrics of its runs. Blocks the host until it is done. */
+  /** Executes a `RunPlan` and returns the metrics of its runs. Blocks the worker meanwhile. */
   'run.measure': [RunPlan, readonly RunMetrics[]];
   /**
    * Finds when each condition in a sequence will become true. The look-ahead does not affect the
    * run, which may keep playing.
    */
   'run.ahead': [{ readonly waits: readonly Claim[]; readonly withinUs: number }, Lookahead];
-  /** Rewinds to `atUs` and pauses, on a new branch that has only these `inputs` from then on. */
+  /** Rewinds to `atUs` and pauses, on a new history branch whose only later inputs are `inputs`. */
   'run.again': [{ readonly atUs: number; readonly inputs: readonly TimedInput[] }, null];
   /** Cancels all scheduled inputs, so that only the user's own actions happen from now on. */
   'run.free': [null, null];
-  /** Attaches to the host's existing run. This is the only way to open a live simulation. */
+  /** Attaches to a run in progress. This is the only way to open a simulation with real clients. */
   'run.attach': [null, RunOpened];
   /** Parses and opens a shared link's payload. */
   'run.openLink': [{ readonly link: string }, RunOpened];
@@ -238,7 +238,7 @@ export interface Requests {
   /** Plays the segments in order, each at its own speed. Then pauses if `stops`, or plays on. */
   'transport.glide': [{ readonly legs: readonly PlaybackSegment[]; readonly stops: boolean }, null];
   'transport.seek': [{ readonly atUs: number }, null];
-  /** Applies an input now. After a rewind, it first creates a branch (`branched` is true). */
+  /** Applies an input now. After a rewind, this starts a new history branch (`branched`). */
   'input.give': [WorldInput, { readonly branched: boolean; readonly branch: number }];
   /** Applies several inputs as one action: see `giveTogether` in `host/giveTogether.ts`. */
   'input.giveAll': [readonly WorldInput[], { readonly branched: boolean; readonly branch: number }];
@@ -275,7 +275,7 @@ export interface RunOpened {
   readonly shared?: SharedNote;
 }
 
-/** The optional frame data that the page subscribes to. Subscriptions never change the run. */
+/** The optional data that the page wants in each `Frame`. It never affects the simulation. */
 export interface ViewSubscription {
   readonly beliefs: boolean;
   readonly slots: boolean;
@@ -302,8 +302,8 @@ export interface ConsoleReply {
     /** The job has ended. */
     | 'ended';
   /**
-   * Set in a `connection` reply if the command never reached the server. Set in an `ended` reply if
-   * the job failed or had nothing to do, and migrated no slots.
+   * In a `connection` reply, means that the command never reached the server. In an `ended` reply,
+   * means that the job migrated no slots, because it failed or had nothing to do.
    */
   readonly hasFailed?: true;
   /** Set in an `ended` reply if the job failed after migrating some slots. */
@@ -355,8 +355,8 @@ export interface HostEvents {
     readonly droppedBefore: number;
   };
   /**
-   * Workload results for newly computed seconds. `reset` discards all earlier results. A live
-   * simulation does not send this event.
+   * Results of client commands for newly simulated seconds. `reset` discards all earlier results. A
+   * simulation with real clients does not send this event.
    */
   'clients.seconds': { readonly seconds: readonly ClientSecond[]; readonly reset: boolean };
   /**

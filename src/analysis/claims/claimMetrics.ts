@@ -1,6 +1,6 @@
 /**
- * The metrics that lessons display and test in their conditions (claims). Each metric is computed
- * from the run; none is hard-coded.
+ * The metrics that interactive lessons display or use in their conditions (`Claim`). Each metric is
+ * computed from the simulation run.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClusterFailover, FailoverPhases } from '../../protocol/Summary.ts';
@@ -139,8 +139,8 @@ export const CLAIM_METRICS = {
   /** Time since the lesson was opened. */
   elapsed: { unit: 'us', read: ({ summary, sinceUs }) => summary.nowUs - sinceUs },
   /**
-   * Number of writes that are at risk of being lost, or that have gone unreplicated for more than a
-   * second.
+   * Number of acknowledged writes that are at risk of being lost, or that have not been replicated
+   * within one second.
    */
   unreplicated: { unit: 'count', read: ({ summary }) => summary.unreplicated },
   atRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },

@@ -8,12 +8,12 @@ import type { WhatIfRun } from './WhatIfRun.ts';
 /**
  * The kinds of root cause, from most to least informative:
  *
- * `relation` is a timeout shorter than the response time. `manner` is the way an action was
- * performed, such as restarting a node without its files. `setting` is a configuration value.
- * `deed` is an unusual user action. `loss` is a machine failure. `lack` is a missing node or
+ * `relation` is a timeout that is too short for the nodes' response time. `manner` is the way an
+ * action was performed, such as restarting a node without its files. `setting` is a configuration
+ * value. `deed` is an unusual user action. `loss` is a machine failure. `lack` is a missing node or
  * safeguard.
  *
- * Any machine can fail, so a machine failure is reported only if nothing else explains the symptom.
+ * Machine failures rank low, because they can happen in any deployment and so explain little.
  */
 export const CAUSE_PRIORITY = ['relation', 'manner', 'setting', 'deed', 'loss', 'lack'] as const;
 export type CausePriority = (typeof CAUSE_PRIORITY)[number];
@@ -22,8 +22,8 @@ export interface Candidate {
   readonly element: CauseFactor;
   readonly priority: CausePriority;
   /**
-   * The earliest time at which the changed run can differ from the original, or 0 if it can differ
-   * from the start.
+   * The earliest time at which the run with `change` applied can differ from the original run, or 0
+   * if it can differ from the start.
    */
   readonly fromUs: number;
   readonly change: (run: WhatIfRun) => WhatIfRun;

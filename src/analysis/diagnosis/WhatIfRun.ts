@@ -13,8 +13,9 @@ export interface WhatIfRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
   /**
-   * Set for a live simulation, whose start was not recorded. Its inputs are replayed from this
-   * checkpoint, and `setup` holds the settings at that time.
+   * Set for a live simulation (one that serves real clients), whose history is not kept from the
+   * start. The inputs are then replayed from this checkpoint, and `setup` holds the settings at the
+   * time of the checkpoint.
    */
   readonly since?: { readonly world: EngineWorld; readonly setup: RunSetup };
 }

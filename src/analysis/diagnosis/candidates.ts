@@ -22,7 +22,10 @@ const LOSSES: ReadonlySet<string> = new Set([
   'node.restart',
   'host.powerCut',
 ]);
-/** The same action on several nodes within this time counts as one action. */
+/**
+ * If the same action is applied to several nodes within this time, the diagnosis treats these as a
+ * single action.
+ */
 const TOGETHER_US = 5_000_000;
 
 /** A fault together with the input that undid it. */
@@ -179,7 +182,8 @@ function mannerCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
       }),
     });
   };
-  // Restarting a replica without its data is harmless, because it resyncs.
+  // Restarting a replica without its data is harmless, because it gets the data back from its
+  // master.
   const isHarmful = emptied.some(({ input }) => !startsAsReplica(setup, input.node));
   add('withoutFiles', emptied, { files: 'kept' }, isHarmful ? 'manner' : 'loss');
   add('atNewAddress', moved, { address: 'same' }, 'manner');

@@ -6,8 +6,8 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 
 /**
- * The ID of the user's console. Commands are tested on it, so that they behave exactly as they will
- * when the user runs them.
+ * The ID of the user's console. What-if simulations send commands on this console, so that the
+ * commands behave exactly as they will when the user runs them.
  */
 const CONSOLE = 0;
 /** The start of Sentinel's down-after-milliseconds directive. The master's name follows it. */

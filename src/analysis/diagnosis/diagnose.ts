@@ -1,7 +1,8 @@
 /**
- * Diagnoses a run at a given time: what is wrong, why, and what helps. It uses no prior knowledge
- * of the faults. It probes for symptoms as a client would see them, then removes causes and applies
- * remedies in what-if simulations (`findCause`, `tryRemedy`).
+ * Diagnoses a run at a given time: what is wrong, why, and what helps. It first detects symptoms by
+ * sending writes as a client would, without looking at which faults were injected. It then runs
+ * what-if simulations that remove possible causes (`findCause`) and apply possible remedies
+ * (`tryRemedy`).
  */
 import type { ExternalClientCause } from '../../protocol/causes/causes.table.ts';
 import type { Diagnosis, Symptom, RemedyResult } from '../../protocol/Diagnosis.ts';
@@ -71,9 +72,9 @@ export function* diagnose(
 }
 
 /**
- * Returns the worst symptom that is present in both measurements, `now` and `later`. A recurring
- * symptom, such as repeated failovers, also counts if it is present only in `later`, because it may
- * have just begun.
+ * Returns the worst symptom that is present in both impact measurements, `now` and `later`. A
+ * recurring symptom, such as repeated failovers, counts even if it is present only in `later`,
+ * because too few repetitions may have occurred by `now`.
  */
 function lastingSymptom(now: Impact, later: Impact): Symptom | null {
   const lasting = symptomsIn(now).find((one) => amountOf(later, one) > 0);
@@ -84,8 +85,8 @@ function lastingSymptom(now: Impact, later: Impact): Symptom | null {
 }
 
 /**
- * Diagnoses a symptom that ends without intervention. Reports when it ends and what undoing the
- * faults would cost.
+ * Diagnoses a symptom that ends without intervention. Reports when it will end, and what would
+ * happen if the active faults were undone now.
  */
 function* diagnoseTransient(
   engine: Engine,

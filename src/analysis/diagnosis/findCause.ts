@@ -12,7 +12,10 @@ import { amountOf, measureImpact, type Impact } from './measureImpact.ts';
 import type { Steps } from '../Sandbox.ts';
 import { playRun, resumeRun, type Played, type WhatIfRun } from './WhatIfRun.ts';
 
-/** A symptom below this fraction of its original size counts as gone. */
+/**
+ * A symptom counts as gone if its magnitude (such as the number of lost writes) falls below this
+ * fraction of the magnitude in the original run.
+ */
 const RESIDUAL_FRACTION = 0.15;
 
 export interface CauseSearch {
@@ -95,7 +98,8 @@ function* measureWithout(
       : (yield* playRun(engine, changed, endUs)).end;
     return yield* measureImpact(changed.setup, end);
   } catch {
-    // A run that the engine cannot simulate neither confirms nor rules out the cause.
+    // The engine could not simulate the changed run, so this test neither confirms nor rules out
+    // the candidate cause.
     return null;
   }
 }
@@ -105,8 +109,9 @@ function isSame(was: Impact, now: Impact, symptom: Symptom): boolean {
 }
 
 /**
- * Allowance for random variation: a what-if run may lose this many more writes than the original
- * run, plus this fraction of all writes.
+ * Allowance for random variation when write losses are compared. A what-if run counts as worse than
+ * the original run only if its extra lost or at-risk writes exceed `CHANCE_LOSSES` plus
+ * `CHANCE_FRACTION` of the original run's acknowledged writes.
  */
 const CHANCE_LOSSES = 5;
 const CHANCE_FRACTION = 0.1;

@@ -6,7 +6,10 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
-/** How many times an event occurred on one node or in its shard. */
+/**
+ * How many times an event, such as a failover or a broken replication link, occurred on one node or
+ * in its shard.
+ */
 export interface Repetition {
   readonly node: NodeIndex;
   readonly times: number;
@@ -24,8 +27,8 @@ export interface Instability {
 
 const WINDOW_US = 30_000_000;
 /**
- * Minimum number of repetitions that counts as instability. Two could be a coincidence or the
- * result of two separate faults.
+ * Minimum number of failovers or broken replication links that counts as instability. Two could be
+ * a coincidence or the result of two separate faults.
  */
 const REPETITIONS_MIN = 3;
 /** Repeated failovers or link flapping count as over once they have not recurred for this long. */

@@ -26,8 +26,9 @@ const NODES_MAX = 40;
 
 export function missingParts({ setup, inputs, since }: WhatIfRun): readonly Candidate[] {
   const isCluster = hasSlots(setup);
-  // Nodes added during the run take the indices after the initial nodes, so an extra initial node
-  // would collide with them.
+  // Extra initial nodes can be tested only if no node is added during the run. Added nodes get the
+  // indices that follow the initial nodes, so an extra initial node would take one of their
+  // indices.
   const isNumberFree = inputs.every(({ input }) => input.type !== 'process.add');
   const canGrow = isNumberFree && since === undefined;
   return [...(canGrow ? parts(setup) : []), ...protections(setup, isCluster)];
@@ -83,8 +84,8 @@ function parts(setup: RunSetup): readonly Candidate[] {
 }
 
 /**
- * Returns the setup with a copy of the process `like` added. The copy runs on a new machine, so
- * that its port cannot already be in use.
+ * Returns the setup with one more process, which is a copy of the process given in `like`. The copy
+ * runs on a new machine, so that its port cannot already be in use.
  */
 function withProcess(setup: RunSetup, like: ProcessSetup, at: number): RunSetup {
   const host = setup.hosts.length;

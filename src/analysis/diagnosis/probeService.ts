@@ -1,4 +1,7 @@
-/** Finds out which slots accept writes now, by sending one write for each group of slots in a sandbox. */
+/**
+ * Finds out which slots currently accept writes. It sends probe writes in a separate copy of the
+ * simulation, using one key to represent each group of slots.
+ */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { NO_WORKLOAD } from '../../protocol/RunSetup.ts';

@@ -99,7 +99,10 @@ export function remediesOf(
   });
 }
 
-/** Proposes retrying the manual failover, and forcing it without waiting for the master. */
+/**
+ * Proposes two remedies for an aborted manual failover: retrying it, and forcing it without waiting
+ * for the master.
+ */
 function forcedFailovers(replica: NodeIndex, scene: Scene): readonly Proposal[] {
   return scene.isCluster ? takeOvers([replica]) : [promote(replica, scene)];
 }
@@ -161,8 +164,9 @@ function alignDirectives(names: readonly string[], { setup, servers }: Scene): P
 }
 
 /**
- * Commonly used timeouts. Those of at least twice the response time are tried in ascending order,
- * because the shortest timeout that works gives the fastest failover.
+ * Commonly used values for the failure detection timeout. Only values above twice the nodes'
+ * response time are tried as remedies. Shorter ones are tried first, because they give a faster
+ * failover.
  */
 const TIMEOUTS_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
 

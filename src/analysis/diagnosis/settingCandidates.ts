@@ -15,8 +15,9 @@ import { DOWN_AFTER, ALL_PERMISSIONS, USER } from './consoleCommands.ts';
 /** Directives that define a node's identity and its master. */
 const IDENTITY = new Set(['cluster-enabled', 'replicaof', 'port', 'bind']);
 /**
- * Directives that protect data or enable debugging commands. One of them is considered as a cause
- * only if clients get the error that it produces, such as NOREPLICAS for `min-replicas-to-write`.
+ * Directives that protect data or enable debugging commands. Such a directive is considered as a
+ * cause only if clients get the error that it produces, such as NOREPLICAS for
+ * `min-replicas-to-write`.
  */
 const PROTECTION =
   /^(?:appendonly yes|min-replicas|requirepass|masterauth|masteruser|enable-|repl-diskless-sync-delay)/;
@@ -26,8 +27,9 @@ const ANSWERED_BY: Readonly<Record<string, RegExp>> = {
   OOM: /^maxmemory/,
 };
 /**
- * The reasonable range of each timeout, and the value to try when a timeout is outside that range.
- * The value is listed here because Redis's default is not necessarily a better choice.
+ * For each timeout directive, its reasonable range and the value that the diagnosis tries when the
+ * configured value is outside that range. Redis's default is not used for this, because it is not
+ * necessarily a better choice.
  */
 const REASONABLE_RANGES: Readonly<
   Record<string, readonly [least: number, most: number, instead: string]>
@@ -154,8 +156,9 @@ function shortTimeoutCandidates(setup: RunSetup, answerMs: number): readonly Can
     valueMs: number,
     change: (one: RunSetup) => RunSetup,
   ): readonly Candidate[] =>
-    // Nodes ping each other after half the timeout, and Sentinels once a second, so a reply must
-    // arrive well within the timeout.
+    // A timeout is a candidate cause if it is less than twice the response time. Part of the
+    // timeout passes before a ping is even sent: half of it in Cluster, and up to a second with
+    // Sentinel.
     answerMs * 2 <= valueMs
       ? []
       : [changing({ kind: 'impatience', setting, valueMs, answerMs }, 'relation', change)];
@@ -179,8 +182,8 @@ function shortTimeoutCandidates(setup: RunSetup, answerMs: number): readonly Can
 }
 
 /**
- * Sets down-after-milliseconds only where it is configured explicitly. The default of 30 s is never
- * too short.
+ * Changes a Sentinel's down-after-milliseconds directives to `ms`. If it has none, it keeps the
+ * default of 30 s, which is long enough.
  */
 function withDownAfter(process: ProcessSetup, ms: number): ProcessSetup {
   const lines = Object.entries(process.config ?? {}).map(([name, value]) => [

@@ -16,8 +16,8 @@ import { probeService } from './probeService.ts';
 
 const SECOND_US = 1_000_000;
 /**
- * A run that has just started gets up to this long to serve clients and sync its replicas.
- * Readiness is checked every `SETTLING_STEP_US`.
+ * If a run has only just started, the analysis first waits up to this long for it to serve clients
+ * and sync its replicas. Readiness is checked every `SETTLING_STEP_US`.
  */
 const SETTLING_US = 30 * SECOND_US;
 const SETTLING_STEP_US = 5 * SECOND_US;
@@ -29,8 +29,8 @@ const OBSERVATION_US_MAX = 180 * SECOND_US;
 
 /**
  * How long a large cluster is observed after an injected failure, in multiples of the node timeout.
- * Marking a node FAIL takes up to two timeouts. When a whole site fails, the replicas of its
- * masters then split the vote and retry four timeouts later.
+ * Marking a node FAIL takes up to two timeouts. When a whole site fails, many replicas request
+ * votes at once and may split the vote, and they retry four timeouts later.
  */
 const LARGE_CLUSTER_TIMEOUTS = 7;
 

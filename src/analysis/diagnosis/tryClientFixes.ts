@@ -1,4 +1,7 @@
-/** Tests what a redirected external client would get if it connected differently. */
+/**
+ * For an external client that keeps getting redirected or rejected, simulates whether connecting in
+ * a different way would help.
+ */
 import type { ClientProbeResult } from '../../protocol/Diagnosis.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';

@@ -86,9 +86,9 @@ function isEnded(
 }
 
 /**
- * The effort of each remedy, expressed as the seconds of downtime that an operator would accept to
- * avoid it. Network and disk repairs cost the most, because operators can seldom do them
- * themselves.
+ * The effort that each kind of remedy takes, expressed as an equivalent number of seconds of
+ * downtime so that remedies can be ranked. Network and disk repairs cost the most, because Redis
+ * operators can seldom do these repairs themselves.
  */
 const EFFORT_S: Readonly<Record<Remedy['kind'], number>> = {
   wait: -3,
@@ -118,8 +118,8 @@ function effortOf(remedy: Remedy): number {
 }
 
 /**
- * Sorts the remedies, best first: those that restore service and lose no data, and then by effort
- * and recovery time.
+ * Sorts the remedies, best first. Remedies that end the symptom come first. Ties are broken by the
+ * number of writes lost or at risk, and then by the sum of recovery time and effort.
  */
 export function rankTrials(trials: readonly RemedyResult[]): readonly RemedyResult[] {
   const costOf = ({ helps, servedAfterUs, costs, atRisk, remedy }: RemedyResult): number =>

@@ -1,6 +1,6 @@
 /**
- * Extracts the user's actions from a run's inputs: faults, and commands that do more than read or
- * write a value.
+ * Extracts the user's actions from a run's inputs. Actions are faults and commands, except for
+ * ordinary commands that only read or write values.
  */
 import type { NodeIndex, TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { RespReader } from '../../engine/RespReader.ts';
@@ -14,7 +14,7 @@ export interface UserAction {
   readonly action: WorldInput;
 }
 
-/** Commands that only read, or write a single value. */
+/** Ordinary read and write commands, which are not considered as causes of a symptom. */
 const HARMLESS =
   /^(?:set|mset|get|incr|exists|ping|info|role|dbsize|keys|scan|cluster (?:info|nodes|slots|shards)|config get|sentinel (?:get|masters?|replicas|slaves|sentinels|ckquorum))\b/i;
 /** Matches administrative commands. All other traffic from external clients is ignored. */
@@ -28,8 +28,8 @@ const MAY_OPERATE = /^\*\d+\r\n\$\d+\r\n(?:c[lo]|acl|repl|slave|f[al]|sh|sen)/i;
 const COMMAND_BYTES_MAX = 4_096;
 
 /**
- * Whether an input is routine rather than a user action: traffic from an external client, or a
- * clock update from the bridge.
+ * Whether an input is routine rather than a user action: traffic from an external client, or an
+ * adjustment of the nodes' clocks to real time.
  */
 export function isTraffic({ type }: WorldInput): boolean {
   return type.startsWith('outside.') || type === 'clock.set';

@@ -12,9 +12,15 @@ import type { LedgerSummary } from '../../protocol/Summary.ts';
 import { probeService, type Service } from './probeService.ts';
 
 const SECOND_US = 1_000_000;
-/** Once all slots are served, they are probed only this often, to confirm that service lasts. */
+/**
+ * Once all slots are served again, probe writes are sent only at this interval, in seconds, to
+ * confirm that the slots stay served.
+ */
 const RECHECK_S = 10;
-/** The tolerated error rate. Redirections and an occasional late reply are not an outage. */
+/**
+ * The tolerated ratio of failed to successful client commands, so that redirections and an
+ * occasional late reply do not count as an outage.
+ */
 const ERRORS_MAX = 0.05;
 /**
  * Maximum number of trace events in the timeline of a what-if result. A longer trace comes from a
@@ -90,7 +96,8 @@ function* watchService(sandbox: Sandbox, forUs: number): Steps<Served> {
     yield* sandbox.runTo(startUs + sinceUs);
     const clients = look.clientSecond(world);
     const isQuiet = clients.errors <= clients.ok * ERRORS_MAX;
-    // A run without a workload shows no errors when service stops, so probe it more often.
+    // Without a client workload, an outage produces no client errors that would reveal it, so send
+    // probe writes more often in that case.
     const isDue = second % (clients.ok > 0 ? RECHECK_S : 2) === 0;
     if (isServed && isQuiet && !isDue && sinceUs < forUs) continue;
     const service: Service | null =

@@ -19,16 +19,17 @@ const SECOND_US = 1_000_000;
 /** A run has converged after this many consecutive stable checks. */
 const STABLE_CHECKS = 3;
 /**
- * Margin for the time limit of a run. The limit is two timeouts, plus the time that a fault needs
- * to take effect, plus this margin, which is enough for a failover, a second election and a full
- * sync.
+ * How much longer an experiment run waits for clients to be served, after twice the failure
+ * detection timeout and the fault's delayed effects have passed. It is enough for a failover, a
+ * second election and a full sync.
  */
 const TIMEOUT_MARGIN_US = 30 * SECOND_US;
 /** Maximum time to wait for a slot migration job. */
 const MIGRATION_TIMEOUT_US = 3_600 * SECOND_US;
 /**
- * Mean number of writes per shard that must be sent before a lack of errors is trusted. With this
- * mean, the chance that a given shard receives no write is 1 in 20,000.
+ * Average number of writes per shard that clients must send before the absence of errors is taken
+ * to mean that all shards accept writes. With this average, the chance that a given shard receives
+ * no write is 1 in 20,000.
  */
 const WRITES_PER_SHARD = 10;
 /**
@@ -42,11 +43,11 @@ export class ConvergenceWatch {
   private readonly first: RunSummary;
   private readonly service: ServiceStatus;
   private readonly noticeUs: number;
-  /** Upper bound on how long an active fault can take to affect clients. */
+  /** The longest delay between the injection of a fault and its effect on clients. */
   private readonly effectUs: number;
   /**
-   * Upper bound on how long a console command can take to affect clients. For example, a command
-   * can stall a replica while every node stays up.
+   * The longest delay between a console command and its effect on clients. A command can have a
+   * delayed effect even while every node stays up, for example by stalling a replica.
    */
   private readonly commandEffectUs: number;
   /**
@@ -56,8 +57,9 @@ export class ConvergenceWatch {
   private readonly samplingUs: number;
   private readonly lastInputUs: number;
   /**
-   * Length of the period, ending at the last input, that contains the inputs whose effects the
-   * nodes may not have detected yet.
+   * Time from the earliest recent input to the last input. An input is recent if it came less than
+   * two failure detection timeouts before the last one, so that the nodes may not have detected its
+   * effect yet.
    */
   private readonly spanUs: number;
   private readonly joining: number;

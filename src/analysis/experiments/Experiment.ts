@@ -38,10 +38,11 @@ export function isAnswered({ many, search }: Experiment): boolean {
 }
 
 /**
- * Returns the overall result. `invalid` means that there is no result, because too many of the
- * compared configurations (choices) had invalid runs.
+ * Returns whether an experiment's requirements are met. `invalid` means that this cannot be
+ * decided, because too many of the compared configurations had invalid runs or the worst-case
+ * search was invalid.
  *
- * @param isEach whether every choice must meet the requirements, rather than at least one
+ * @param isEach whether every configuration must meet the requirements, rather than at least one
  */
 export function conclusionOf(
   { many, search }: Experiment,

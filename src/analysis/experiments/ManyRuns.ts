@@ -69,7 +69,8 @@ export class ManyRuns {
   }
 
   /**
-   * Executes the remaining runs seed by seed, so that all compared configurations progress equally.
+   * Executes the remaining runs. All configurations are run with one seed before the next seed
+   * starts, so that partial results are comparable.
    *
    * @param onPlayed called whenever new metrics are available
    * @returns null when all runs have finished, or an error, for example if the workers were stopped

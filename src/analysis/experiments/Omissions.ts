@@ -1,6 +1,7 @@
 /**
- * Records the problems in the runs of one configuration and fault scenario: fault lines that the
- * servers rejected, and a workload that never ran.
+ * Records the problems in an experiment's runs for one configuration and fault scenario: lines of
+ * the scenario that the servers rejected, and a client workload in which no command or no write
+ * succeeded.
  */
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
@@ -39,8 +40,8 @@ export class Omissions {
     for (const line of new Set(run.refusals.map(({ input }) => script[input]?.line))) {
       const refusals = run.refusals.filter(({ input }) => script[input]?.line === line);
       const whole = refusals.filter(({ isPartial }) => !isPartial);
-      // `add master D` counts as rejected if its redis-cli command fails, even though the new
-      // server has started.
+      // A scenario line such as `add master D` starts a server and then runs redis-cli to add it.
+      // The line counts as rejected if redis-cli fails, even though the server has started.
       const isRefused =
         whole.length === script.filter((one) => one.line === line).length ||
         whole.some(({ input }) => startsProgram(script[input]));

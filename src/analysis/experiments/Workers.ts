@@ -1,9 +1,11 @@
 import type { RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
 import type { Answer, RequestError } from '../../protocol/messages.ts';
 
-/** A pool that executes runs: the page's Web Workers or Node's worker threads. */
+/**
+ * A pool that executes simulation runs, using Web Workers in the browser or worker threads in Node.
+ */
 export interface Workers {
-  /** Number of workers, each of which executes one run plan at a time. */
+  /** Number of workers. Each executes one batch of runs (`RunPlan`) at a time. */
   readonly count: number;
   readonly measure: (plan: RunPlan) => Promise<Answer<readonly RunMetrics[]>>;
 }

@@ -1,7 +1,7 @@
 /**
  * Searches for the faults that lose the most acknowledged writes. It tries all single faults, then
- * sequences of two and three, each with one seed. The worst sequences are rerun with more seeds and
- * shrunk to the faults that contribute to the loss.
+ * sequences of two and three faults, each with one random seed. The worst sequences are rerun with
+ * more seeds, and any faults that do not contribute to the loss are removed from them.
  */
 import type { Result } from '../../base/Result.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
@@ -140,9 +140,9 @@ export class WorstSearch {
         ).slice(0, FINALISTS),
       );
       if (length === 1) shard = Math.max(0, sorted[0]?.[0]?.shard ?? 0);
-      // A first fault that is harmless on its own may enable the worst case. So try a second fault
-      // after every fault in the most vulnerable shard, and after every fault that is not tied to a
-      // shard.
+      // A first fault that is harmless on its own may still lead to the worst case when a second
+      // fault follows. So extend every single fault that targets the most vulnerable shard or is
+      // not tied to a shard, even if it lost no writes.
       const heads =
         length === 1
           ? rows.filter(([one]) => one?.shard === shard || one?.shard === -1)
@@ -173,8 +173,8 @@ export class WorstSearch {
   }
 
   /**
-   * Removes unnecessary faults from a sequence. The remaining faults keep their times, because a
-   * fault that occurs later can lose more writes regardless of earlier faults.
+   * Removes the faults that do not contribute to a sequence's write loss. The remaining faults keep
+   * their original times, because the time of a fault can itself affect how many writes are lost.
    */
   private async shrink(play: Play, row: FaultSequence): Promise<FaultSequence> {
     if (row.length === 1) return row;

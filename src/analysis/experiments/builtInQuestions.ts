@@ -1,4 +1,7 @@
-/** Questions that Redis operators commonly ask, each adapted to the current deployment. */
+/**
+ * The built-in experiments. Each answers a question that Redis operators commonly ask, and is
+ * adapted to the current deployment.
+ */
 import type { Mode } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -25,8 +28,9 @@ export type Topic = (typeof TOPICS)[number];
 
 interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
   /**
-   * The deployment modes (such as cluster or Sentinel) that the question applies to. If the current
-   * deployment is in another mode, the default deployment of the first listed mode is used instead.
+   * The deployment modes (such as cluster or Sentinel) that this built-in experiment applies to. If
+   * the current deployment is in another mode, the default deployment of the first listed mode is
+   * used instead.
    */
   readonly modes?: readonly Mode[];
   readonly hasSites?: true;
@@ -147,8 +151,8 @@ export function caseOfRun(setup: RunSetup, inputs: readonly TimedInput[]): Case 
 }
 
 /**
- * Returns the deployment with the question's shared settings applied. If the settings cannot be
- * parsed, the deployment is returned unchanged.
+ * Returns an experiment's deployment, with the settings that all its configurations share (`given`)
+ * applied. If the settings cannot be parsed, the deployment is returned unchanged.
  */
 export function deployedBy({ setup, given }: Pick<Question, 'setup' | 'given'>): RunSetup {
   const read = reading(() => readSettings(setup, given).setup);
@@ -160,7 +164,8 @@ function timeoutOf(setup: RunSetup): string {
 }
 
 /**
- * Returns the requirement that writes resume within the duration of one failover, plus a margin.
+ * Returns the default requirement for an experiment: in 95 % of runs, the outage lasts at most
+ * twice the failure detection timeout or 10 s, whichever is longer.
  */
 function recoveryRequirement(setup: RunSetup): Requirement {
   const atMost = Math.max(10, Math.ceil(detectionMsOf(setup) / 500));

@@ -1,4 +1,7 @@
-/** Finds recordings of a real redis-server 7.0.15 with the same fault and the same topology. */
+/**
+ * Finds the measurements recorded on a real redis-server 7.0.15 that have the same fault and
+ * topology as a simulated experiment.
+ */
 import { countSetup } from '../../formats/setup/countSetup.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -8,8 +11,8 @@ import { RECORDED_OUTAGES } from './recordedOutages.table.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 
 /**
- * Directives that affect how soon writes resume after a fault. The recordings of real Redis use
- * none of them, so a setup that sets one is not comparable.
+ * Directives that affect how soon writes resume after a fault. None of them was set when real Redis
+ * was measured, so a setup that sets one cannot be compared with those measurements.
  */
 const OF_FAILOVER =
   /^(?:min-(?:replicas|slaves)-|hz$|(?:replica|slave)-priority|cluster-(?!enabled|node-timeout))/;

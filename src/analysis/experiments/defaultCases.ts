@@ -1,6 +1,6 @@
 /**
- * Common failure scenarios, as fault lists. A list that matches one of them is labelled with its
- * name.
+ * The built-in fault scenarios for experiments, each a list of faults. If the user's own list
+ * matches one, the UI labels it with that scenario's name.
  */
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import { shardLetter } from '../../formats/setup/expandSetup.ts';

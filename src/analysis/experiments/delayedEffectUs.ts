@@ -1,4 +1,7 @@
-/** Estimates how long a permanent fault may take to stop writes, not counting failure detection. */
+/**
+ * Estimates how long it can take until a fault that is never repaired, such as a full disk, makes
+ * writes fail. The time for failure detection is not included.
+ */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';

@@ -1,7 +1,7 @@
 /**
- * Executes the runs of a plan and returns their metrics. The part before the first fault is the
- * same in all of them, so it is simulated once. Each run stops as soon as it converges, because
- * simulating an idle minute takes longer than simulating the failover.
+ * Executes a batch of runs (`RunPlan`) and returns their metrics. The part before the first fault
+ * is the same in all of them, so it is simulated once. Each run stops as soon as the deployment is
+ * stable again, because simulating further idle time would cost more than the failover itself.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
@@ -19,8 +19,8 @@ import { finish, Sandbox } from '../Sandbox.ts';
 const SECOND_US = 1_000_000;
 
 /**
- * Executes a plan synchronously. This blocks the thread, so call it only on a host that has no
- * other work.
+ * Executes a batch of runs (`RunPlan`) synchronously. This blocks the thread, so call it only in a
+ * worker that has no other work.
  */
 export function measureRuns(
   engine: Engine,
@@ -67,9 +67,9 @@ function play(engine: Engine, plan: RunPlan): readonly RunMetrics[] {
   const common = Sandbox.ofSetup(engine, plan.setup);
   common.schedule(plan.before);
   finish(common.runTo(plan.faultUs));
-  // The last fault script can run in the shared sandbox instead of a fork. This is not done if the
-  // sandbox has already applied inputs, because they would shift the input indices reported for
-  // rejected faults.
+  // Each run normally gets a copy of the sandbox, but the last run can use the original. This is
+  // not done if the sandbox has already applied inputs, because they would shift the input indices
+  // reported for rejected faults.
   const isReusable = (index: number): boolean =>
     index === plan.scripts.length - 1 && plan.before.length === 0;
   return plan.scripts.map((script, index) =>

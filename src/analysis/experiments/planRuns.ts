@@ -27,8 +27,8 @@ export type WrittenInput = TimedInput & Pick<FaultLine, 'line'>;
 
 const SECOND_US = 1_000_000;
 /**
- * Warm-up time: a cluster serves after 2 s, Sentinels discover each other after 4 s, and one more
- * second is needed for measurement.
+ * Warm-up time before the first fault. A cluster serves clients after 2 s, and Sentinels discover
+ * each other after 4 s. One more second is needed to measure normal operation.
  */
 const SERVING_US = 5 * SECOND_US;
 /** Sentinels discover replicas from the master's INFO, which they poll every 10 s. */
@@ -37,8 +37,8 @@ const INFO_US = 10 * SECOND_US;
 const NODE_TIMEOUT_MS = 15_000;
 const SYNC_DELAY_S = 5;
 /**
- * Writes per key when filling the key space. With an average of three, one key in twenty is never
- * written.
+ * Average number of random writes per key that are used to populate the key space. With three,
+ * about one key in twenty is never written.
  */
 const WRITES_PER_KEY = 3;
 const FILL = { clients: 8, pipeline: 16, perSecond: 30_000, bytesPerSecond: 30_000_000 };
@@ -75,8 +75,8 @@ export function planRuns(
   const setup = { ...deployment.setup, seed, scenario: 'custom' };
   const before = deployment.isFilled ? filling(setup) : [];
   const noticeUs = detectionMsOf(setup) * 1_000;
-  // Nodes that started together need one heartbeat round before their timers are no longer
-  // synchronized. The fault then occurs at a random time in the next round.
+  // Nodes that start together have synchronized timers at first, so wait for at least one heartbeat
+  // interval. The fault then occurs at a random time within one further interval.
   const roundUs = Math.min(Math.max(noticeUs / 2, SECOND_US), INFO_US);
   const earliestUs = Math.max(
     settledUs(setup),

@@ -1,8 +1,8 @@
 /**
- * Outages measured on real Redis: the milliseconds from a fault to the next acknowledged write, for
- * each clean run of a recording in `test/fidelity/recorded`. A test compares this table with those
- * files. Each key consists of the fault, the mode, the topology (masters + replicas per master, and
- * quorum / Sentinels) and the timeout.
+ * Outages measured on real Redis: the milliseconds from a fault to the next acknowledged write,
+ * with one value for each undisturbed run stored in `test/fidelity/recorded`. A test compares this
+ * table with those files. Each key consists of the fault, the mode, the topology (masters +
+ * replicas per master, and quorum / Sentinels) and the timeout.
  */
 export const RECORDED_OUTAGES: Readonly<
   Record<string, { readonly file: string; readonly ms: readonly number[] }>

@@ -12,8 +12,8 @@ export interface RequirementResult extends Requirement {
   /** The number of runs that meet the requirement. */
   readonly within: number;
   /**
-   * The number of runs that are within the limit on lost writes, but fail the requirement because
-   * further writes are at risk.
+   * The number of runs that are within the limit on lost writes, but still fail the requirement
+   * because they also have writes at risk.
    */
   readonly atRiskRuns: number;
   readonly holds: boolean;

@@ -1,6 +1,6 @@
 /**
- * Computes the metrics of an experiment run from two summaries: one taken at the first fault and
- * one at the end.
+ * Computes the metrics of an experiment run by comparing its state (`RunSummary`) at the first
+ * fault with its state at the end.
  */
 import type { RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -34,9 +34,9 @@ export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'r
 }
 
 /**
- * Estimates how many writes should have been made at the workload's rate but were not acknowledged.
- * Each command is a read or a write at random, so the estimate is clamped between the number of
- * failed writes and the number of missing commands.
+ * Estimates how many writes would have been made at the workload's normal rate but were not
+ * acknowledged. The workload chooses between reads and writes at random, so the estimate is clamped
+ * to a range derived from the numbers of failed writes and missing commands.
  */
 function unwrittenOf({ setup }: RunPlan, { first, last }: ObservedRun): number {
   const { ratePerSecond, readPercent, clients, pipeline } = setup.workload;

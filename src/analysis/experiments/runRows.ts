@@ -8,8 +8,8 @@ import type { WorstSearch } from './WorstSearch.ts';
 type Row = readonly (string | number)[];
 
 /**
- * The metrics that are exported before `at_risk`. That metric is the last CSV column, so that the
- * other columns keep the positions that existing scripts rely on.
+ * All metrics except `atRisk`, which is exported separately as the last CSV column. This keeps the
+ * other columns in the positions that existing scripts rely on.
  */
 const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk');
 
@@ -67,7 +67,10 @@ export function worstRows({ findings, cures }: WorstSearch): readonly Row[] {
   return [['faults', 'settings', 'runs', ...columns], ...rows];
 }
 
-/** Exports an experiment's runs, or its findings if the question has only a worst-case search. */
+/**
+ * Exports an experiment's runs as spreadsheet rows. If the experiment consists only of a worst-case
+ * search, exports the fault sequences that the search found instead.
+ */
 export function experimentRows({ many, search }: Experiment): readonly Row[] {
   return search !== null && many.question.cases.length === 0 ? worstRows(search) : runRows(many);
 }

@@ -89,8 +89,8 @@ export function longerSequences(
 }
 
 /**
- * Returns the seconds between a sequence's last fault and the repair of its faults. Writes can be
- * classified as lost only after the repair.
+ * Returns the seconds that the search waits after a sequence's last fault before undoing all its
+ * faults. They must be undone, because only then is it known which writes are permanently lost.
  */
 export function undoneAfterS(setup: RunSetup): number {
   return Math.max(UNDONE_AFTER_S, Math.ceil(detectionMsOf(setup) / 500));

@@ -1,6 +1,7 @@
 /**
- * Measures the trade-off of a node timeout: the outage after a crash, and how often a freeze causes
- * an unnecessary failover.
+ * An experiment that measures the trade-off in choosing a node timeout. A long timeout lengthens
+ * the outage after a crash, and a short one causes unnecessary failovers when a master briefly
+ * freezes.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { distributionOf, type Distribution } from '../../formats/questions/metrics.ts';

@@ -1,6 +1,6 @@
 /**
- * Configures the Sentinels with the password that an experiment's settings require on the data
- * nodes, as an operator would.
+ * If an experiment's settings require a password on the data nodes, gives that password to the
+ * Sentinels too, as an operator would.
  */
 import { splitWords } from '../../base/splitWords.ts';
 import { isSentinel } from '../../protocol/deployment.ts';

@@ -1,6 +1,6 @@
 /**
- * Runs a sandbox ahead until each condition (claim) in a sequence has become true, and records the
- * times.
+ * Advances a separate copy of the simulation until each condition (`Claim`) in a sequence has
+ * become true, and records when each one did.
  */
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
@@ -73,8 +73,9 @@ export class ClaimSearch {
     const isSingle = 'event' in claim && claim.times === undefined;
     const fresh = sandbox.eventsFrom(this.seenSeq);
     this.seenSeq = sandbox.world.traceSeq;
-    // Filter the events first, because building a summary costs more than processing a thousand
-    // events, and most conditions use the summary only for node names.
+    // First check cheaply whether any new event could match. The full check needs a `RunSummary`,
+    // which costs more to build than processing a thousand events, and most conditions need it only
+    // for node names.
     if ('event' in claim) {
       const found = fresh.filter((event) => couldMatch(event, claim)).length;
       this.candidates += found;

@@ -55,7 +55,7 @@ export type StoryCode =
   | 'notServed'
   | 'dissolved'
   | 'merged'
-  // Codes for nodes that are still forming a cluster.
+  // Headlines that are shown while the nodes are still forming a cluster.
   | 'unacquainted'
   | 'homeless'
   | 'uncopied';

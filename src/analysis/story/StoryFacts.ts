@@ -1,4 +1,7 @@
-/** The parts of a run's state that determine the headline and its suggested actions. */
+/**
+ * The parts of a run's state that determine the UI's status headline and the actions that it
+ * suggests.
+ */
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { StoryNode } from './storyNodes.ts';

@@ -11,8 +11,8 @@ export function currentFailover(failovers: readonly FailoverPhases[]): FailoverP
 }
 
 /**
- * Like `currentFailover`, but returns null if the outcome has since been undone: the winner is no
- * longer a running master, and the old master has not become a replica.
+ * Like `currentFailover`, but returns null if the failover's result no longer holds: the promoted
+ * replica is no longer a running master, and the old master has not become a replica.
  */
 export function failoverToReport(
   failovers: readonly FailoverPhases[],

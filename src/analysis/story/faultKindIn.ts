@@ -24,7 +24,7 @@ export function faultKindIn(
   { faults, failovers }: Pick<RunSummary, 'faults' | 'failovers'>,
 ): Pick<StoryFacts, 'wasBroken' | 'wasCut'> {
   const wasCut = given.includes('link.cut') || faults.length > 0;
-  // A live simulation does not report its inputs, so active faults and failovers also count as
-  // evidence that a fault occurred.
+  // The list of inputs is not available for a simulation that serves real clients, so active faults
+  // and failovers also count as evidence that a fault occurred.
   return { wasCut, wasBroken: wasCut || given.length > 0 || failovers.length > 0 };
 }

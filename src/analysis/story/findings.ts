@@ -37,7 +37,10 @@ export function isLasting(diagnosis: Diagnosis | null): boolean {
   return diagnosis !== null && diagnosis.symptom !== null && diagnosis.passesAfterUs < 0;
 }
 
-/** Whether the symptom requires action. If so, only tested remedies are suggested. */
+/**
+ * Whether the symptom requires an operator to act. If so, the headline suggests only remedies that
+ * were tried in what-if simulations.
+ */
 export function needsRemedy(diagnosis: Diagnosis | null): boolean {
   const kind = diagnosis?.symptom?.kind;
   return isLasting(diagnosis) && kind !== undefined && ACUTE.has(kind);

@@ -7,9 +7,9 @@ import type { StoryFacts } from './StoryFacts.ts';
 import { isMasterUp, isOut, isUp, type StoryNode } from './storyNodes.ts';
 
 /**
- * Suggests the next fault to inject or undo. Commands and settings are suggested only after they
- * have been tested (`analysis/diagnosis`). Nothing is suggested during a failover, so that the user
- * can watch it.
+ * Suggests the next fault to inject or undo. Commands and settings are not suggested here; they
+ * come from `analysis/diagnosis`, which first tries them in what-if simulations. Nothing is
+ * suggested during a failover, so that the user can watch it.
  */
 export function suggestionsOf(
   facts: StoryFacts,

@@ -1,4 +1,6 @@
-/** Compares the outcome recorded in a shared run with the outcome of its replay. */
+/**
+ * Compares the outcome stored in a shared link or file with the outcome of replaying that run here.
+ */
 import type { RunOutcome, SharedNote } from '../../protocol/RunOutcome.ts';
 
 export interface OutcomeChange {
@@ -10,8 +12,8 @@ export interface OutcomeChange {
 export type ReplayDifference = 'none' | 'differs' | 'mayDiffer';
 
 /**
- * Determines whether a replay differs from the shared run. A link in format version 1 stores only a
- * state hash, which differs after any change to the engine.
+ * Determines whether the replay of a shared run differs from the original. A link in format version
+ * 1 stores no outcome, only a state hash, and that hash differs after any change to the engine.
  */
 export function replayDifferenceOf(note: SharedNote, engineVersion: number): ReplayDifference {
   if (note.isSameState) return 'none';

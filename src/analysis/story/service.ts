@@ -43,8 +43,8 @@ export function hasUnservedKeys(service: Service): boolean {
   const isWritable = writableNodes(service);
   const serving = nodes.filter((_, node) => isWritable(node));
   if (isCluster) return serving.reduce((sum, { slots }) => sum + slots, 0) < SLOT_COUNT;
-  // A replaced master no longer blocks writes, because Sentinels direct new clients to the new
-  // master.
+  // Ignore problems on a master that has been replaced, because Sentinels direct new clients to the
+  // new master.
   for (const { outcome, master } of summary.failovers)
     if (outcome === 'won') blocked.delete(master);
   return serving.length === 0 || blocked.size > 0;
@@ -88,9 +88,9 @@ export function areClientsFailing({ shardOk, errorsLately }: RunSummary['clients
 }
 
 /**
- * Returns why a master is unresponsive, for the period before any node suspects it. The current
- * state is checked as well as the original fault, because a partitioned node may since have been
- * killed.
+ * Returns why a master is unresponsive, for the headline that is shown before any node suspects a
+ * failure. The master's current state is checked as well as the original fault, because a
+ * partitioned master may since have been killed.
  */
 export function silenceOf(
   { faultKind, master }: Pick<FailoverPhases, 'faultKind' | 'master'>,

@@ -1,7 +1,7 @@
 /**
- * Chooses the status headline, which describes what is happening, and suggests next actions. The
- * result holds message codes and numbers, which the page turns into text. The headline depends only
- * on events, never on elapsed time.
+ * Chooses the UI's status headline, which describes what is happening, and suggests next actions.
+ * The result holds message identifiers and numbers, which the UI turns into text. The headline
+ * depends only on events, never on elapsed time.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
@@ -41,8 +41,9 @@ export interface Story {
    */
   readonly outageUs: number | null;
   /**
-   * The node that the headline is about if there is no failover. If an old master has rejoined as a
-   * replica, this is its new master.
+   * The node that the headline is about when it describes no failover. As a special case, when the
+   * headline says that an old master has rejoined as a replica, this is the master that it now
+   * replicates from.
    */
   readonly node: NodeIndex;
   /** The link fault that the headline is about if no node is down. */
@@ -135,8 +136,8 @@ function isClusterDown(nodes: readonly StoryNode[]): boolean {
  */
 function clusterWideTopic({ summary, nodes }: StoryFacts): Topic | null {
   const cause = summary.causes.find(({ stops }) => stops === 'trust');
-  // If the response time is below down-after-milliseconds, a Sentinel times out only occasionally,
-  // when it happens to be reconnecting.
+  // If the response time exceeds down-after-milliseconds, a Sentinel always times out. If it is
+  // below that value, the Sentinel times out only occasionally, when it happens to be reconnecting.
   const isSure = cause?.id !== 'downAfterTooShort' || cause.have > cause.need;
   if (cause !== undefined) return { cause, code: isSure ? 'mistrusted' : 'impatient' };
   const isGone = summary.causes.some(({ id }) => id === 'filesGone');
@@ -195,8 +196,8 @@ function minorEventTopic(facts: StoryFacts, last: FailoverPhases | null): Topic 
   const fault = summary.faults.findLast(({ sinceUs }) => sinceUs > (last?.faultAtUs ?? -1));
   if (fault !== undefined) return { fault, code: LINK_CODES[fault.kind] };
   if (last !== null && isOut(nodes[last.master]?.state ?? ProcessState.up)) return null;
-  // Masters with slots are excluded, because each gets its own failover record even if no replica
-  // is ever promoted.
+  // Skip cluster masters with slots. Their failure is always reported as a failover, even if no
+  // replica is ever promoted.
   const node = nodes.findIndex(
     ({ state, isMaster, slots }) => isOut(state) && !(isMaster && isCluster && slots > 0),
   );
@@ -237,8 +238,8 @@ function moving({ summary }: StoryFacts): Topic | null {
 }
 
 /**
- * Returns a headline topic for an active cause of client errors. A replaced master is skipped,
- * because its failover better explains why it rejects writes.
+ * Returns a headline topic for a current problem that causes client errors. Problems on a replaced
+ * master are skipped, because the failover headline better explains why that node rejects writes.
  */
 function activeCauseTopic({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
   // Until the failover's result has reached every node, some nodes still consider the slots
@@ -266,8 +267,8 @@ const CAUSE_CODES = {
 const FORMING = { meet: 'unacquainted', slots: 'homeless', replicas: 'uncopied' } as const;
 
 /**
- * CLUSTER REPLICATE fails until a node has learned of its master through gossip. A node that sees
- * all slots served knows all masters.
+ * CLUSTER REPLICATE fails until a node has learned of its master through gossip, so check whether
+ * it is too early for that step. Once a node sees all slots as served, it knows all masters.
  */
 function formingStory(step: FormStep, { nodes }: StoryFacts): Story {
   const isEarly =
@@ -303,8 +304,9 @@ function codeOf(
 }
 
 /**
- * Returns the headline code for a replaced master that is running. A partitioned master stops
- * serving at about the time that the other nodes mark it PFAIL, which is before it can be replaced.
+ * Returns the headline for an old master that has been replaced but is running. If it is
+ * partitioned, it has normally stopped serving clients by now, because it does so at about the time
+ * that the other nodes mark it PFAIL.
  */
 function codeOfReturned({ isMaster, isClusterOk, slots }: StoryNode): StoryCode {
   if (!isMaster) return 'rejoined';

@@ -22,8 +22,8 @@ export function applyFault(context: ControlContext, step: FaultStep): Awaitable<
     return replyTo(context.act((world) => inputs.flatMap((one) => changeNetwork(world, one))));
   if (inputs.length === 1)
     return whenResolved(context.give(first), (outcome) => replyTo([outcome]));
-  // Start the nodes independently, because each must reopen its port. If one fails to, the others
-  // still start.
+  // Start each node separately, because each must reopen its port. If one port cannot be opened,
+  // the other nodes still start.
   if (first.type === 'node.restart' || first.type === 'host.powerOn')
     return Promise.all(inputs.map(async (input) => context.give(input))).then(replyTo);
   // Apply the inputs together, so that all nodes fail at the same virtual time.
@@ -52,8 +52,8 @@ function replyTo(outcomes: readonly Outcome[]): RespReply {
 
 function changeNetwork(world: LiveWorld, input: WorldInput): readonly Outcome[] {
   if (input.type === 'link.heal') return heal(world, input.fault);
-  // Ignore a network partition that already exists, because the duplicate would remain after the
-  // original is healed.
+  // Ignore a request for a network partition that already exists. Otherwise there would be two
+  // identical faults, and healing one would leave the other in place.
   if (input.type === 'link.cut' && world.faults().some((one) => isSameCut(one, input))) return [];
   if (input.type !== 'link.slow' && input.type !== 'outside.slow') return [world.give(input)];
   // Latency that is added between two groups of nodes replaces any latency that was added between

@@ -21,8 +21,9 @@ function log(context: ControlContext, [port, lines = '50']: readonly string[]): 
 }
 
 /**
- * The INFO control command, an alias for STATUS and LOG. It exists because redis-cli prints the
- * reply to INFO line by line, but quotes other text replies on a terminal.
+ * The INFO control command, an alias for STATUS and LOG. It gives readable output in an interactive
+ * redis-cli, which prints the reply to INFO as plain lines but quotes and escapes other text
+ * replies.
  */
 function info(context: ControlContext, [word = 'STATUS', ...words]: readonly string[]): RespReply {
   const name = word.toUpperCase();

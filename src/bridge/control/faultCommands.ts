@@ -21,7 +21,10 @@ const LINE_CHARS_MAX = 65_536;
 
 type Usage = readonly [form: string, about: string];
 
-/** The usage lines from the fault table, plus usage lines that cover several fault types. */
+/**
+ * The syntax and help text of each fault command. Most come from `FAULT_ROWS`; commands that cover
+ * several fault types are listed here.
+ */
 const USAGES: readonly Usage[] = [
   ...FAULT_TYPES.flatMap((type) =>
     FAULT_ROWS[type].forms.flatMap(({ control, about = '' }): Usage[] =>
@@ -47,7 +50,8 @@ export const FAULT_COMMANDS: Readonly<Record<string, ControlCommand>> = Object.f
 
 function commandNamed(name: string): ControlCommand {
   const usages = USAGES.filter(([form]) => form.startsWith(`${name} `));
-  // All forms of a command begin with the same argument, so show it only once: `port FULL|FREE`.
+  // Build the syntax for the usage error. All forms of a command have the same first argument, so
+  // it is shown only once, as in `port FULL|FREE`.
   const syntax = usages
     .map(([form], at) =>
       form
@@ -65,10 +69,10 @@ function commandNamed(name: string): ControlCommand {
 }
 
 /**
- * Parses and applies a fault, in any syntax that lessons and experiments accept. Throws a `Refusal`
- * if the fault is invalid.
+ * Parses and applies a fault. Besides the control-port syntax, it accepts the English phrases used
+ * in lessons and experiments. Throws a `Refusal` if the fault is invalid.
  *
- * @param usage the error for text that is not a fault
+ * @param usage the error message to use if the text is not recognized as a fault
  */
 export function runFault(
   context: ControlContext,

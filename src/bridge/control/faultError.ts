@@ -1,6 +1,6 @@
 /**
- * Translates the fault parser's errors into the control port's terms, such as ports in place of
- * node names.
+ * Rewrites the fault parser's error messages for control-port users, for example by identifying
+ * nodes by port instead of by name.
  */
 import type { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';

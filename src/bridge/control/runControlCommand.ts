@@ -13,7 +13,7 @@ export interface ControlSession {
   resp: 2 | 3;
   isAllowed: boolean;
   isEnding: boolean;
-  /** Whether the bridge was started with a token. */
+  /** Whether the simulator was started with an access token. */
   readonly hasToken: boolean;
   readonly login: (token: string) => boolean;
 }
@@ -41,8 +41,8 @@ const SMALL: Readonly<Record<string, Small>> = {
 
 /** @returns null on success, otherwise an error reply */
 function login(session: ControlSession, token = ''): RespReply {
-  // redis-cli automatically sends a password from its environment. That must not lock out a client
-  // that already has access.
+  // redis-cli automatically sends AUTH if a password is set in its environment. When no access
+  // token is required, accept any password from a client that already has access.
   if (!session.hasToken && session.isAllowed) return null;
   session.isAllowed = session.login(token);
   return session.isAllowed ? null : { error: 'WRONGPASS invalid token' };

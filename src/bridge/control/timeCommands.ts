@@ -5,8 +5,9 @@ import { OK, type ControlCommand } from './ControlCommand.ts';
 
 const DAY_MS = 86_400_000;
 /**
- * Default time limit of the SETTLED control command. After a split vote, Sentinels retry six
- * minutes later, and the vote may split again.
+ * Default time limit of the SETTLED control command, which fast-forwards until the deployment is
+ * stable. The limit is long because Sentinels wait six minutes to retry after a split vote, and the
+ * vote may split again.
  */
 const SETTLED_MS = 30 * 60_000;
 

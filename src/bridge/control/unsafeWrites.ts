@@ -32,8 +32,8 @@ const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
 };
 
 /**
- * Lists the writes, oldest first. One entry without a command summarizes all writes whose details
- * were not recorded.
+ * Lists the lost or at-risk writes, oldest first. Writes whose commands were not recorded are
+ * combined into a single entry that has no command.
  */
 function listWrites(world: LiveWorld, status: Status): readonly LostWrite[] {
   const { named, count } = world.writesThatAre(status);

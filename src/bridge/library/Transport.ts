@@ -1,6 +1,6 @@
 /**
- * The library's transport to its simulation, which runs either in the same process or in a child
- * process.
+ * The channel through which the test library controls its simulation, which runs either in the same
+ * process or in a child process.
  */
 export interface Transport {
   readonly controlPort: number | null;

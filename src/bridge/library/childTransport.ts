@@ -22,7 +22,8 @@ export async function childTransport(flags: readonly string[]): Promise<Transpor
   });
   void ended.then((error) => waiting.forEach((respond, id) => respond({ id, error })));
 
-  // An idle child must not keep this process alive (see `openWorlds.ts`), but an awaited reply must.
+  // Keep this process alive only while a reply from the child is pending. An idle child must not
+  // keep it alive, so that `openWorlds.ts` can detect a missing `close()`.
   const holdProcess = (isHeld: boolean): void => {
     for (const handle of [child, child.channel]) handle?.[isHeld ? 'ref' : 'unref']();
   };

@@ -40,7 +40,7 @@ export function diskWords(fault: DiskFault): readonly Word[] {
   return given.flatMap(([kind, value]) => [DISK_WORDS[kind as keyof typeof DISK_WORDS], value]);
 }
 
-/** Renames `spoil`, the deprecated name of `corrupt`. */
+/** Converts the deprecated disk fault option `spoil` to its current name, `corrupt`. */
 function withoutSpoil(fault: Readonly<Record<string, Word>>): Readonly<Record<string, Word>> {
   if (fault === null || !Object.hasOwn(fault, 'spoil')) return fault;
   const { spoil, ...others } = fault;

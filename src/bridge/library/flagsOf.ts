@@ -1,4 +1,7 @@
-/** Converts the library's options to the bridge's flags, so that the same rules validate both. */
+/**
+ * Converts the test library's options to the simulator's command-line flags, so that the same code
+ * validates both.
+ */
 import { checkOptions, directivesIn, isSet } from './checkOptions.ts';
 import type { ServerOptions, WorldOptions } from './slotscope.d.ts';
 
@@ -64,7 +67,10 @@ function flagOf(name: string, value: string | number | boolean | undefined): rea
   return [`${FLAGS[name]}=${isSwitch && value === true ? 0 : value}`];
 }
 
-/** Replaces flag names with the library's option names in a message from the bridge. */
+/**
+ * Replaces command-line flag names in an error message with the corresponding option names of the
+ * test library.
+ */
 export function withOptionNames(text: string): string {
   const names = new Map(Object.entries(FLAGS).map(([name, flag]) => [flag, name]));
   names.set('--mode', 'startCluster, startSentinel or startServer');

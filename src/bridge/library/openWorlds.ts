@@ -1,9 +1,9 @@
 /**
  * Warns the user when a script keeps running because `close()` was never called.
  *
- * The sockets and timers of a simulation are unreferenced, so Node emits `beforeExit` once the
- * script has no other work. The process is then kept alive on purpose, because a script may start a
- * simulation only to serve it to other programs.
+ * A simulation calls `unref()` on its sockets and timers, so Node emits `beforeExit` once the
+ * script has no other work. This module then prints the warning but deliberately keeps the process
+ * alive, because a script may start a simulation only to serve it to other programs.
  */
 import { clearTimeout, setInterval } from '../realTime.ts';
 

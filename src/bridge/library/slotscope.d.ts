@@ -144,7 +144,7 @@ export interface ErrorOptions {
 }
 
 export interface UntilOptions {
-  /** Maximum simulated time to fast-forward. Default: 60000. */
+  /** Maximum simulated time to fast-forward, in ms. Default: 60000. */
   readonly withinMs?: number | undefined;
   /** Real time to keep waiting after `withinMs`, so that client timers can fire. Default: 3000. */
   readonly graceMs?: number | undefined;
@@ -153,13 +153,13 @@ export interface UntilOptions {
 export interface LostWrite {
   key: string;
   /**
-   * The command and its arguments. Empty in the one entry that summarizes all writes whose details
-   * were not recorded.
+   * The command and its arguments. Writes whose commands were not recorded are combined into a
+   * single entry, in which this is empty.
    */
   command: string[];
   /**
-   * Port of the node that acknowledged the write. `timeMs` is when it did so, on the clock of
-   * `Status.timeMs`.
+   * Port of the node that acknowledged the write. `timeMs` is the simulated time of the write,
+   * measured in the same way as `Status.timeMs`.
    */
   port: number;
   timeMs: number;
@@ -217,7 +217,10 @@ export interface Status {
   /** Simulated time since the processes started. */
   timeMs: number;
   seed: number;
-  /** The first condition that `settled()` would wait for, or null if the simulation has settled. */
+  /**
+   * Describes the first unmet condition that `settled()` would wait for, or null if the deployment
+   * is stable.
+   */
   waitingFor: string | null;
   /** All nodes, including Sentinels. */
   nodes: NodeInfo[];
@@ -278,8 +281,8 @@ export interface World extends AsyncDisposable {
    */
   lost(): Promise<LostWrite[]>;
   /**
-   * Returns the acknowledged writes that exist only on disk, or on a node that is down, paused or
-   * has been failed over, oldest first.
+   * Returns the acknowledged writes that are at risk, oldest first. Such a write exists only on
+   * disk, or only on a node that is down, paused or has been failed over.
    */
   atRisk(): Promise<LostWrite[]>;
 
@@ -306,8 +309,8 @@ export interface World extends AsyncDisposable {
    */
   cut(a: Nodes, b?: Side, options?: { readonly oneWay?: boolean | undefined }): Promise<void>;
   /**
-   * Sets the one-way latency between all nodes. If `a` is given, adds latency between `a` and `b`
-   * instead, and 0 removes it.
+   * Sets the one-way latency between all nodes to `ms`. If `a` is given, adds `ms` of latency
+   * between `a` and `b` instead; passing 0 removes that added latency.
    */
   latency(ms: number, a?: Nodes, b?: Side): Promise<void>;
   /**

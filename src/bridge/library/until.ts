@@ -1,9 +1,10 @@
 /**
  * Fast-forwards until the caller's condition holds.
  *
- * A condition may be waiting for the simulation (a blocked command) or for its client's own timers
- * (a reconnect). Time therefore keeps advancing, slowly, while the condition is pending. When the
- * simulated time runs out, a grace period of real time follows.
+ * An async condition may depend on simulated time (a blocked command) or on real time (a client's
+ * reconnect timer). Simulated time therefore keeps advancing, slowly, while the condition's promise
+ * is pending. When the limit on simulated time is reached, the function keeps polling for a grace
+ * period of real time.
  */
 import { clearTimeout, monotonicMs, setTimeout } from '../realTime.ts';
 import { checkOptions } from './checkOptions.ts';

@@ -37,7 +37,10 @@ const TOKEN_WANTED =
   'A token is required. Open the URL that the bridge printed at startup, which ends in ?token=...\n' +
   '出示令牌才能访问：请打开桥启动时打印的地址，它以 ?token=... 结尾。';
 
-/** Maximum size of a message from a page. The largest messages are workloads to replay. */
+/**
+ * Maximum size of a WebSocket message from the web UI. The largest messages contain recorded client
+ * commands to replay.
+ */
 const MESSAGE_BYTES_MAX = 32 * 1024 * 1024;
 
 export class PageServer {

@@ -1,6 +1,7 @@
 /**
- * The WebSocket of one attached browser page. It carries the messages of the simulation worker
- * protocol as JSON, and display frames as binary data. An invalid message closes only this socket.
+ * The WebSocket of one attached browser page. It carries the same messages that the page normally
+ * exchanges with its Web Worker. They are sent as JSON, except for the data to draw (`Frame`),
+ * which is binary. An invalid message closes only this socket.
  */
 import type { RawData, WebSocket } from 'ws';
 import { LiveViewer } from '../../host/live/LiveViewer.ts';

@@ -2,8 +2,8 @@
 export const ATTACH_PATH = 'attach';
 
 /**
- * Matches the preload link for the default run's recording (`store/link/opening`), which a live
- * simulation does not use.
+ * Matches the preload link for the prerecorded first seconds of the default run
+ * (`store/link/opening`). A page that attaches to a running simulation does not need that file.
  */
 const OPENING = /\s*<link rel="preload"[^>]*\/opening-[^>]*>/;
 

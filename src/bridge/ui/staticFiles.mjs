@@ -1,6 +1,6 @@
 /**
- * Finds and sends the files of a built page, for `npm start`, the `slotscope` command and the bridge.
- * This file is JavaScript because the first two run it without a build.
+ * Serves the static files of the built web UI, for `npm start`, the `slotscope` command and `npm
+ * run bridge`. This file is JavaScript because the first two run it without a build step.
  */
 import { createReadStream, statSync } from 'node:fs';
 import { extname, join, normalize, sep } from 'node:path';

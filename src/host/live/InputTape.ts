@@ -1,13 +1,13 @@
 /**
- * Records all inputs of a live simulation since its start, for as long as they fit into a link or a
- * file.
+ * Records all inputs of a simulation that serves real clients, so that it can be shared as a link
+ * or a file. The recording is discarded once it becomes too large for that.
  */
 import { INPUTS_MAX } from '../../protocol/limits.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 
 /**
- * Maximum amount of recorded client data. It fits into a file even if each byte is escaped as six
- * characters.
+ * Maximum amount of recorded client data. This amount stays within the size limit of a run file,
+ * even if JSON escapes each byte as six characters.
  */
 export const TAPE_BYTES_MAX = 8 * 1024 * 1024;
 

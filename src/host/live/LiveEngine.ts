@@ -1,6 +1,6 @@
 /**
- * The engine interface for a live host: `Engine`, plus the functions that only external clients
- * need.
+ * The engine interface for a simulation that serves real clients. It extends `Engine` with the
+ * functions that only such a simulation needs.
  */
 import type { OutsideEvent, SentCommand } from '../../protocol/Outside.ts';
 import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';

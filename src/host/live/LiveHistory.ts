@@ -1,11 +1,11 @@
 /**
- * The recent history of a live simulation, which lets pages rewind: the newest inputs and a few
- * checkpoints.
+ * The recent history of a live simulation (one that serves real clients in real time), which lets
+ * the web UI rewind. It consists of the newest inputs and a few checkpoints.
  *
  * A live simulation runs indefinitely, so its history is a sliding window, limited to `WINDOW_US`
  * of simulated time and `INPUT_BYTES_MAX` of client data. Times before the first checkpoint are
- * unreachable. If no page is attached, only the history since the last checkpoint is kept, for
- * recovery from a process crash.
+ * unreachable. If no browser page is attached, only the history since the last checkpoint is kept,
+ * for recovery from a process crash.
  */
 import { must } from '../../base/assert.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -48,8 +48,8 @@ const REPLIES_MAX = 200;
 const ACTIONS_MAX = 500;
 
 /**
- * What-if simulations replay a section of the history many times, so it is limited to this many
- * inputs and roughly this duration.
+ * Limits on the recent history that what-if simulations replay: the number of inputs, and the
+ * approximate duration. They are needed because that history is replayed many times.
  */
 const REPLAYED_INPUTS_MAX = 20_000;
 const REPLAYED_US = 120 * 1_000_000;
@@ -62,8 +62,8 @@ export class LiveHistory {
   readonly isWatched: boolean;
   private readonly engine: LiveEngine;
   /**
-   * The sink for trace events that are emitted while past history is replayed. Code that advances a
-   * replay must drain this sink immediately.
+   * Collects the trace events that are emitted while past history is replayed. Code that advances a
+   * replay must remove the collected events immediately afterwards.
    */
   private readonly pastSink: HistorySink = { events: [], isOn: false, replies: [] };
   private checkpoints: Checkpoints;

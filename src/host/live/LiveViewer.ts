@@ -1,7 +1,10 @@
 /**
- * Serves one page that is attached to a live simulation. The page normally shows the live state,
- * and shows a replayed copy after a rewind. It uses the same protocol as with the worker; requests
- * that a live simulation cannot support are rejected with a reason.
+ * Serves one browser page that is attached to a live simulation (one that serves real clients in
+ * real time). The page normally shows the current state. After a rewind, it shows a replayed copy
+ * of the simulation.
+ *
+ * The page sends the same requests as it would to its Web Worker. Requests that a live simulation
+ * cannot support are rejected with a reason.
  */
 import { assert } from '../../base/assert.ts';
 import { fail, type Result } from '../../base/Result.ts';
@@ -30,8 +33,8 @@ import type { LiveWorld } from './LiveWorld.ts';
 import { answerRequest, type InputResult, type Viewer } from './viewerRequests.ts';
 
 /**
- * Time spent on a replay in each loop iteration. It is short so that the live simulation is not
- * delayed.
+ * Real time spent on replaying history for a rewound page, in each loop iteration. It is short so
+ * that real clients are not delayed.
  */
 const SLICE_MS = 4;
 /**
@@ -67,7 +70,10 @@ export class LiveViewer implements PublishedRun, Viewer {
   private jobSinceMs = 0;
   private settle: (() => void) | null = null;
   private repliesShown: number;
-  /** The last observer error that was reported to the page. */
+  /**
+   * The last error that occurred while reading the state for display. It is stored so that the same
+   * error is not reported to the page repeatedly.
+   */
   private problem = '';
 
   constructor(port: ViewerPort, live: LiveWorld) {
@@ -181,9 +187,9 @@ export class LiveViewer implements PublishedRun, Viewer {
   }
 
   /**
-   * Returns a function that applies several inputs at the same simulated time. Only the first input
-   * advances the simulation to the current real time. The exception is an input that starts a
-   * process, which may have to wait for its port to open.
+   * Returns a function that applies several inputs at the same simulated time. The simulation
+   * catches up with real time before the first input, but not before the others. The exception is
+   * an input that starts a process, which may have to wait for its port to open.
    */
   giveAtOnce(): (input: WorldInput) => Awaitable<InputResult> {
     let isUpToDate = false;
@@ -198,7 +204,10 @@ export class LiveViewer implements PublishedRun, Viewer {
     };
   }
 
-  /** Seeks to a time within the history window, or resumes following the live simulation. */
+  /**
+   * Seeks to a time within the retained history. If the time is at or near the present, the page
+   * shows the running simulation again.
+   */
   seek(atUs: number, done: () => void): void {
     this.endJob();
     if (atUs >= this.live.nowUs - HEAD_US) {
@@ -216,7 +225,8 @@ export class LiveViewer implements PublishedRun, Viewer {
   }
 
   /**
-   * Takes one step. While the page follows the live simulation, only backward steps are possible.
+   * Steps forward or backward by one event, message or tick. If the page is showing the present,
+   * only backward steps are possible.
    */
   step(by: StepBy, isBack: boolean, done: () => void): void {
     this.endJob();
@@ -236,8 +246,8 @@ export class LiveViewer implements PublishedRun, Viewer {
   }
 
   /**
-   * Steps forward within the recorded history. At the end of it, the page resumes following the
-   * live simulation.
+   * Steps forward within the recorded history. When the end of that history is reached, the page
+   * shows the running simulation again.
    */
   private stepOn(run: Run, by: StepBy): Job {
     const job = stepForward(run, this.live.engine.look, by);

@@ -124,8 +124,8 @@ export class LiveWorld {
   }
 
   /**
-   * Crashes the process that threw. The other processes continue as if it had exited just before
-   * the exception.
+   * Crashes the simulated process whose code threw an exception. The other processes continue as if
+   * it had exited just before the exception.
    */
   private crash(mark: Mark, thrown: unknown): void {
     const { engine, history, sink } = this;

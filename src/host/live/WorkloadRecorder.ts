@@ -1,17 +1,17 @@
 /**
- * Records the most recent commands from external clients in MONITOR format, as a file that a run
- * can replay.
+ * Records the most recent commands from external clients in MONITOR format, so that they can be
+ * replayed as the workload of another run.
  *
- * The recording has the same limits as a replay. Commands that a replay cannot use (subscriptions,
- * authentication, very long commands) are skipped and counted.
+ * The recording stays within the size limits of a replay file. Commands that cannot be replayed
+ * (subscriptions, authentication, very long commands) are skipped and counted.
  */
 import { isMonitored, quoteBytes } from '../../engine/index.ts';
 import type { SentCommand } from '../../protocol/Outside.ts';
 import { ARGUMENTS_MAX, COMMAND_BYTES_MAX, REPLAY_COMMANDS_MAX } from '../../protocol/limits.ts';
 
 /**
- * Maximum total size of the recorded arguments. Quoting can quadruple it, and a replay file is
- * limited to 8 MB.
+ * Maximum total size of the recorded command arguments. Escaping can make them four times as large,
+ * and the resulting file must stay within the 8 MB limit for replay files.
  */
 const BYTES_MAX = 2 * 1024 * 1024;
 /** Maximum number of commands recorded per second. Further commands are skipped. */

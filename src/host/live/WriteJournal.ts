@@ -1,6 +1,7 @@
 /**
- * Stores the commands of the most recent acknowledged writes from external clients. The engine
- * identifies a write only by its serial number.
+ * Stores the commands of the most recent acknowledged writes from external clients, so that lost
+ * writes can be listed with their commands. The engine itself keeps only a serial number for each
+ * write.
  */
 import type { AckedWrite } from '../../protocol/Writes.ts';
 
@@ -16,7 +17,8 @@ export class WriteJournal {
       this.writes.push(write);
       this.bytes += bytesOf(write);
     }
-    // Trim only at twice the limit, which keeps the amortized cost per write small.
+    // Let the journal grow to twice its limit before trimming it, so that trimming is rare and its
+    // cost per write stays small.
     if (this.writes.length > WRITES_MAX * 2 || this.bytes > BYTES_MAX * 2) this.dropOld();
   }
 

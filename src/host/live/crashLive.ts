@@ -1,9 +1,9 @@
 /**
- * Recovers a live simulation after the engine has thrown an exception. It rebuilds the state from
- * just before the exception, and crashes the process that failed.
+ * Recovers a simulation that serves real clients after the engine has thrown an exception. It
+ * rebuilds the state from just before the exception, and crashes the simulated process that failed.
  *
  * The state is rebuilt from the last checkpoint and the later inputs. Output that was already
- * delivered to clients and pages is not repeated. Output of the failed call is discarded and
+ * delivered to clients and pages is not repeated. Output of the failed engine call is discarded and
  * produced again, up to the point of failure.
  */
 import { must } from '../../base/assert.ts';
@@ -81,7 +81,8 @@ export function crashLive(
     engine.copyWorld(must(world, 'a live world has checkpoints')),
   );
   cursor.jump(branch, cursor.world, moment);
-  // Do not trace the replay. If a page is attached, the history already contains these events.
+  // Do not record trace events during the replay. They are needed only if a browser page is
+  // attached, and in that case they have already been recorded.
   pastSink.isOn = false;
   cursor.catchUp({ nowUs: mark.nowUs, events, inputs });
   pastSink.replies = [];

@@ -1,4 +1,7 @@
-/** The engine API for a live host, built from the engine's single entry point. */
+/**
+ * The engine API for a simulation that serves real clients. It is assembled from the exports of the
+ * engine's entry module.
+ */
 import {
   attachSink,
   isAccepting,

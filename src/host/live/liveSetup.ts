@@ -1,6 +1,6 @@
 /**
- * Builds the setup of a live simulation. Nodes are configured like a manually started redis-server,
- * and the only traffic comes from external clients.
+ * Builds the setup of a simulation that serves real clients. Nodes are configured like a manually
+ * started redis-server, and there are no simulated clients.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -41,8 +41,8 @@ export interface LiveOptions {
 /**
  * Simulated warm-up time before connections are accepted. A preconfigured cluster starts serving
  * after two seconds. Replicas have their data after repl-diskless-sync-delay (five seconds) and one
- * cron run. CLUSTER SLOTS omits a replica at offset 0, so all nodes list the replicas only after
- * the first ping, another ten seconds later (repl-ping-replica-period).
+ * cron run. CLUSTER SLOTS omits a replica whose offset is 0, so replicas are listed only after the
+ * master's first replication ping, another ten seconds later (repl-ping-replica-period).
  */
 export const WARM_UP_US = 30_000_000;
 

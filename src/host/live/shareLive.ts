@@ -1,6 +1,6 @@
 /**
- * Exports a live simulation as a link or a file. Data from external clients is stored as ordinary
- * inputs, so the page reproduces the run exactly.
+ * Exports a simulation that serves real clients as a link or a file. The data that those clients
+ * sent is stored as ordinary inputs, so the web UI can reproduce the run exactly.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { INPUTS_MAX, RUN_US_MAX } from '../../protocol/limits.ts';

@@ -1,6 +1,7 @@
 /**
- * Handles the requests of a page that is attached to a live simulation. They are the same requests
- * that the worker handles, where applicable.
+ * Handles the requests of a browser page that is attached to a simulation with real clients. The
+ * page sends the same requests as it would to its Web Worker, but not all of them are supported
+ * here.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';
@@ -30,7 +31,7 @@ export interface Viewer {
   /** Returns a function that applies all inputs at the same simulated time as the first one. */
   giveAtOnce(): (input: WorldInput) => Awaitable<InputResult>;
   seek(atUs: number, done: () => void): void;
-  /** Switches from a rewound view back to the live state. */
+  /** Leaves the rewound view, and shows the current state of the running simulation again. */
   follow(): void;
   step(by: StepBy, isBack: boolean, done: () => void): void;
   /** Starts what-if simulations on copies of the live simulation in its current state. */

@@ -1,7 +1,8 @@
 /**
- * Compact storage for the trace of a large run. Events that many nodes emit are stored in columns
- * at 33 bytes each, and unpacked into objects on access. Other events are stored as objects. Full
- * blocks are immutable, so branches share them.
+ * Compact storage for the trace of a run with many nodes. Events of the kinds that many nodes emit
+ * are stored in typed arrays, at 33 bytes per event, and unpacked into objects on access. Other
+ * events are stored as objects. Storage is divided into blocks, and a full block is immutable, so
+ * history branches can share it.
  */
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
@@ -14,7 +15,10 @@ const BLOCK = 4_096;
  */
 const BLOCKS_MAX = 512;
 
-/** Number of 32-bit words per event, which hold the node, the cause and the numeric fields. */
+/**
+ * Number of 32-bit words per packed event. They hold the node index, the sequence number of the
+ * causing event, and the event's numeric fields.
+ */
 const WORDS = 6;
 const FACTS_AT = 2;
 
@@ -44,8 +48,8 @@ export class PackedEvents implements EventList {
   length = 0;
   private blocks: Block[] = [];
   /**
-   * The known event layouts. The array is append-only, so lists that share blocks can also share
-   * it.
+   * The layouts (kind and field names) of the packed events. The array is append-only, so copies of
+   * this event list can share it.
    */
   private forms: Form[] = [];
   private wholeCount = 0;

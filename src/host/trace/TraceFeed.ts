@@ -1,7 +1,8 @@
 /**
- * Sends a branch's trace to the page. Events of a small run are sent immediately and unchanged.
- * Similar events of a large run are grouped. During a burst they are buffered briefly first,
- * because only events in the same message can be grouped.
+ * Sends the trace events of a history branch to the page. In a run with few nodes, they are sent
+ * immediately and unchanged. In a run with many nodes, similar events are merged into groups.
+ * During a burst they are buffered briefly first, because only events in the same message can be
+ * merged.
  */
 import type { HostEvents } from '../../protocol/messages.ts';
 import type { TraceLog } from '../TraceLog.ts';
@@ -66,8 +67,9 @@ export class TraceFeed {
   }
 
   /**
-   * Records a sent message, and caps the events that the page retains for a large run at the same
-   * limit as for a small run.
+   * Records a sent trace message, and determines which older events the page should drop. A run
+   * with many nodes keeps at most as many events in the page, counted after grouping, as a small
+   * run does.
    */
   private hold(toSeq: number, count: number): void {
     const { held } = this;

@@ -1,7 +1,8 @@
 /**
- * Groups the trace events of a large run before they are sent to the UI. Identical events from many
- * nodes are merged into the first one, which then lists the other nodes. No node is omitted, and
- * changes in one node's view of another keep their order.
+ * Groups the trace events of a run with many nodes before they are sent to the UI. Equivalent
+ * events from different nodes are merged into the first one, which then lists the other nodes. No
+ * node is omitted. Events in which one node changes its view of another, such as PFAIL followed by
+ * FAIL, stay in order.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -38,8 +39,8 @@ export function groupSimilarEvents(log: TraceLog, fromSeq: number, toSeq: number
     const event = log.bySeq(seq);
     if (event === undefined) break;
     const names = GROUPED_BY[event.kind];
-    // A node loses its cluster view when it stops, so its later events must not be merged into
-    // earlier groups.
+    // A node loses its view of the cluster when its process ends. Start new groups here, so that
+    // later events are not merged with events from before that point.
     if (names === undefined && isTurningPoint(event)) threads.clear();
     const fold =
       names === undefined ? { first: event, alike: [] } : join(threadOf(threads, event), event);
@@ -53,8 +54,9 @@ function isTurningPoint({ kind }: TraceEvent): boolean {
 }
 
 /**
- * Returns the grouping state (`Thread`) for an event's subject. Events about one node's state,
- * votes and slots share a grouping state. All cluster state events share a separate one.
+ * Returns the grouping state (`Thread`) for the node that an event is about. All events about the
+ * same node share one, whether they concern its failure flags, votes or slots. Events that are not
+ * about a node, such as cluster_state changes, share a separate one.
  */
 function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
   const about = factOf(event, GROUPED_BY[event.kind]?.[0] ?? '');
@@ -68,8 +70,8 @@ function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
 function join({ open, heldBy }: Thread, event: TraceEvent): EventGroup {
   const place = open.findIndex(({ first }) => isEquivalent(first, event));
   let fold = open[place];
-  // A failure report does not change any node's flags, so it may be reordered when events are
-  // grouped.
+  // A failure report does not change any node's flags, so grouping may move it before earlier
+  // events of the same node.
   const isOrdered = event.kind !== 'node.reported';
   const afterSeq = isOrdered ? (heldBy.get(event.node) ?? -1) : -1;
   if (fold && event.atUs - fold.first.atUs <= GROUP_WINDOW_US && fold.first.seq >= afterSeq)
@@ -91,8 +93,8 @@ function factOf(event: TraceEvent, name: string): number | string | undefined {
 }
 
 /**
- * Returns the causes of these events that may be missing from the grouped trace because they were
- * merged into a group. The UI needs them to follow causal chains.
+ * Returns the events that caused the given events and that may be missing from the UI's trace,
+ * because they were merged into a group. The UI needs them to follow chains of cause and effect.
  */
 export function groupedCauses(log: TraceLog, events: readonly TraceEvent[]): TraceEvent[] {
   const known = new Set(events.map(({ seq }) => seq));

@@ -100,10 +100,7 @@ export type CauseRow =
   | {
       readonly stops: 'sync';
       readonly holds: (now: ReplicaLinkState) => boolean;
-      /**
-       * Set if this cause is the direct result of a fault or crash, which the user has already been
-       * told about.
-       */
+      /** Set if this cause is the direct result of a fault or crash that the UI already reports. */
       readonly isKnown?: true;
     }
   | {

@@ -110,14 +110,14 @@ const CAUSES = {
   streamStalled: {
     stops: 'sync',
     // The replication stream stays stalled after a partition has healed, because TCP retransmits
-    // only when its backoff expires. This predicate cannot detect that, because it needs the state
-    // of both ends, so `ongoingCauses.ts` does. Source: tcp_retransmit_timer; replication.c,
-    // repl-timeout.
+    // only when its backoff expires. Detecting that needs the state of both ends of the connection,
+    // so it is done in `ongoingCauses.ts`, and this predicate is always false. Source:
+    // tcp_retransmit_timer; replication.c, repl-timeout.
     holds: () => false,
   },
 
-  // Why a running master rejects writes, in the order of the checks in Redis's processCommand. A
-  // blocked server, which sends no reply, comes first.
+  // Why a running master rejects writes, in the order of the checks in Redis's processCommand. The
+  // first row is for a server that is blocked by a slow command and sends no reply at all.
   busy: {
     stops: 'write',
     // Source: ae.c, aeProcessEvents: a single thread runs one command at a time

@@ -112,8 +112,8 @@ export interface FaultActionRow extends FaultActionText {
   /** Fixed values for the input fields that are not taken from the selected nodes. */
   readonly with?: Readonly<Record<string, number | string | boolean>>;
   /**
-   * The process state in which the UI offers this action, if that is stricter than what the engine
-   * accepts for the fault.
+   * The state that the process must be in for the UI to offer this action. Set only if it is
+   * stricter than the engine's own precondition for the fault.
    */
   readonly needs?: Need;
 }
@@ -163,9 +163,9 @@ export interface FaultRow extends FaultEventText {
   readonly lasts?: 'once' | 'adds';
   readonly trace: string;
   /**
-   * How randomized tests choose this fault. A standard fault lists the values (`faces`) of a random
-   * integer that select it, like the faces of a die. A fault that tests must opt in to has a
-   * relative `weight` instead.
+   * How randomized tests choose this fault. For the default set of faults, a test draws a random
+   * integer and picks the fault whose `faces` list contains it. A fault that tests must opt in to
+   * has a relative `weight` instead.
    */
   readonly storm?: { readonly faces: readonly number[] } | { readonly weight: number };
   readonly offers: Readonly<Record<string, FaultActionRow>>;

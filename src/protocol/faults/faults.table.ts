@@ -46,7 +46,8 @@ const FAULTS = {
       /** `new` gives the machine a different IP address, like a recreated container. */
       address: { is: 'choice', of: ['same', 'new'], drawn: 0, isOptional: true },
       /**
-       * In a live simulation all machines share one IP address, so a new address means a new port.
+       * In a simulation that serves real clients, all machines share one IP address, so a node
+       * changes its address by changing its port.
        */
       port: { is: 'whole', min: 1, max: 65_535, drawn: [], isOptional: true },
     },
@@ -284,8 +285,8 @@ const FAULTS = {
         with: { addedUs: 200_000 },
       },
     },
-    // On the control port, LATENCY can also set the base network latency: see
-    // `formats/faults/faultPhrases.ts`.
+    // The control port's LATENCY command is defined in `formats/faults/faultPhrases.ts` rather than
+    // here, because it can also set the base network latency.
     forms: [{ lesson: 'slow {a} to {b} by {ms} ms' }],
   },
   'link.lossy': {
@@ -587,7 +588,8 @@ const FAULTS = {
         with: { fault: 'all' },
       },
     },
-    // The control port's HEAL command does the same, and also restores the base network latency.
+    // The control port's HEAL command also removes all link faults, and in addition restores the
+    // base network latency.
     forms: [{ lesson: 'heal', with: { fault: 'all' } }],
   },
 } as const satisfies Readonly<Record<string, FaultRow>>;

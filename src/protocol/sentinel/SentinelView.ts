@@ -50,8 +50,8 @@ export interface SentinelView {
   /** The node whose address this Sentinel gives to clients, or -1 if no node has that address. */
   readonly address: NodeIndex;
   /**
-   * The node that this Sentinel monitors as the master. It differs from `address` near the end of a
-   * failover.
+   * The node that this Sentinel monitors as the master. Near the end of a failover, this is still
+   * the old master, while `address` is already the promoted replica.
    */
   readonly master: NodeIndex;
   /**
