@@ -102,8 +102,8 @@ export interface Engine {
   /** @param sink receives the copy's events; defaults to the original's sink */
   copyWorld(world: EngineWorld, sink?: HistorySink): EngineWorld;
   /**
-   * Reduces the memory use of stored checkpoints. `past` lists the checkpoints that precede the
-   * state `present`, latest first.
+   * Reduces the memory use of stored checkpoints (earlier copies of the simulation state).
+   * `present` is the reference state, and `past` lists the checkpoints before it, latest first.
    */
   packPast(past: Iterable<EngineWorld>, present: EngineWorld): void;
   hashWorld(world: EngineWorld): string;
@@ -132,9 +132,9 @@ export interface Observers {
   /** Metrics of the workload's clients for the last full second. */
   clientSecond(world: EngineWorld): ClientSecond;
   /**
-   * Builds the run's summary. `trace` holds all retained trace events of the current timeline; if
-   * it is an array, it is assumed to end at the current time. `streamsOf` is documented in
-   * `ViewSubscription`.
+   * Builds the `RunSummary`, the overview of the simulation's state that the UI displays. `trace`
+   * holds all retained trace events of the current timeline; if it is an array, it is assumed to
+   * end at the current time. `streamsOf` is documented in `ViewSubscription`.
    */
   summarize(
     world: EngineWorld,
@@ -142,8 +142,8 @@ export interface Observers {
     streamsOf?: number,
   ): RunSummary;
   /**
-   * A summary of the run's outcome, which a shared link stores so that a replay can be compared
-   * with it.
+   * A compact description of the run's outcome. A shareable URL stores it, so that a replay of the
+   * run can be compared with the original.
    */
   outcome(world: EngineWorld): RunOutcome;
   /** The number of nodes, which are indexed from 0. More may join later. */
@@ -160,8 +160,9 @@ export interface Observers {
     slots: readonly number[],
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
   /**
-   * Groups together the slots that have the same owners in the nodes' slot tables. For each group,
-   * returns a sample key and a node, so that the caller can test whether a write succeeds.
+   * Groups slots that every node routes alike: two slots are in one group if no node's slot table
+   * gives them different owners. For each group, returns a sample key and some nodes, so that the
+   * caller can test whether a write succeeds.
    */
   slotGroups(world: EngineWorld): readonly SlotGroup[];
   countWrites(world: EngineWorld): LedgerSummary;

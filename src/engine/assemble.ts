@@ -1,7 +1,9 @@
 /**
- * Assembles the engine: the extensions of a server and the handler of each kind of event.
+ * Assembles the engine by registering the server extensions (feature modules such as ACL or
+ * Cluster) and a handler for each kind of event.
  *
- * Hooks of the same phase run in the order of the extension list, which a test checks.
+ * If several extensions implement the same hook, they run in the order of the extension list. A
+ * test checks that order.
  */
 import {
   NODE_KINDS,
@@ -122,8 +124,8 @@ export function assembleEngine(): void {
   for (const kind of PROCESS_KINDS) driveProcesses(kind, DRIVERS[kind]);
   handleKernelEvents();
   handleNetworkEvents();
-  // Replaces the network's handler, because each kind of receiver has a fast path for expected
-  // messages.
+  // Replaces the network's default handler for arriving segments with one that first tries a fast
+  // path for the kind of process that receives the segment.
   handleEvents(EventKind.netArrive, onArrive);
   handleSocketlessEvents();
   handlePersistenceEvents();

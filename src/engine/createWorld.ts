@@ -62,8 +62,8 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   startClients(world, clientHost);
   addExternalClients(world, setup);
   startSettled(world);
-  // Return a copy, so that the initial state has the same object layout in the JavaScript engine as
-  // later copies (see `withCopyLayout`).
+  // Return a copy of the new state, so that its objects have the same hidden classes in the
+  // JavaScript engine as those of later copies (see `withCopyLayout`).
   return copyState(world, largeArraysOf(world));
 }
 

@@ -36,7 +36,10 @@ export interface Failure {
   readonly words: readonly string[];
 }
 
-/** Limits for the reported arguments. The length matches what a crashed redis-server prints. */
+/**
+ * Limits on the number and length of the command arguments in a crash report. The length limit
+ * matches what a crashed redis-server prints.
+ */
 const ARGUMENTS_MAX = 16;
 const ARGUMENT_BYTES_MAX = 128;
 /** Maximum length of the command text in the trace event of a crash. */

@@ -102,8 +102,8 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
 }
 
 /**
- * Handles the inputs that come from real clients and the real clock in a live simulation. They also
- * occur when such a run is replayed.
+ * Handles the inputs that come from real clients and the real clock when the simulation serves real
+ * connections. They also occur when such a run is replayed.
  */
 function onExternalInput(world: World, input: OutsideInput): Outcome {
   if (input.type === 'clock.set') {

@@ -1,6 +1,7 @@
 /**
- * Importing this file adds Lua to the engine. Every Node entry point imports it. The page's worker
- * loads it when the first script arrives, so that the engine starts sooner.
+ * Importing this file adds Lua scripting to the engine. Every Node.js entry point imports it. In
+ * the browser, the simulation worker loads it only when the first Lua script is run, so that the
+ * engine starts sooner.
  */
 import { createLibrary, freeLibrary } from './scripting/running/createLibrary.ts';
 import { loadScript, runCommand } from './scripting/running/evalCommand.ts';

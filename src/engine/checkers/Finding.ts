@@ -24,7 +24,7 @@ export interface Finding {
 /** States that Redis 7.0.15 does not recover from automatically. */
 export type ExceptionName =
   /**
-   * A node that lost its files knows no other node, and stays isolated until an operator runs
+   * A node that lost its nodes.conf knows no other node, and stays isolated until an operator runs
    * CLUSTER MEET.
    */
   | 'stranger'
@@ -84,7 +84,10 @@ export type ExceptionName =
    * gets no new master.
    */
   | 'masterWithoutSlots'
-  /** A Sentinel that lost its files has voted twice in one epoch. */
+  /**
+   * A Sentinel lost its configuration file, forgot its vote, and has therefore voted twice in one
+   * epoch.
+   */
   | 'forgetfulSentinel'
   /**
    * A Sentinel that has not yet discovered most other Sentinels treats a minority as a majority.

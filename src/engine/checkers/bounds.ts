@@ -14,8 +14,8 @@ export function checkBounds(world: World): Finding[] {
   const { clients } = world.clients.load.setup;
   const { conns } = world.clients;
   const limits: readonly (readonly [string, number, number])[] = [
-    // The limit on scheduled events allows a timer and a cron event for each process, and a few
-    // messages in flight for each pair of nodes.
+    // The limit on the number of scheduled events leaves room for each process's timer and cron
+    // event, and for a few messages in flight between each pair of nodes.
     ['events', world.wheel.size, 64 + 40 * nodes + 12 * pairs + 4 * clients],
     ['segments in flight', segmentsInUse(world), 64 + 16 * pairs + 4 * clients],
     ['stalled directions', world.net.stalls.size, 0],

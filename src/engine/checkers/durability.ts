@@ -9,8 +9,9 @@ import { KeyField } from '../ledger/LedgerKeys.ts';
 import { storedWrite } from '../ledger/staleReads.ts';
 
 /**
- * For each key, returns the sequence number of its newest acknowledged write if that write is newer
- * than `since`, and otherwise the write in `held`.
+ * Returns, for each key, the sequence number of the write that must survive a crash. This is the
+ * key's newest acknowledged write if that is newer than `since`; otherwise it is the write given in
+ * `held`.
  *
  * @param held for each key, the write whose value the server held at `since`; an acknowledged write
  *   from before `since` may already have been lost

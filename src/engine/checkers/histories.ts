@@ -80,8 +80,8 @@ function forEachLink(
 }
 
 /**
- * Backlogs that end at the same offset must hold the same commands, compared backwards from the
- * end.
+ * Whether two replication backlogs that end at the same offset hold the same commands. The
+ * comparison runs backwards from the newest command.
  */
 function haveSameTail(one: ServerState, other: ServerState): boolean {
   const [a, b] = [one.replication.backlog, other.replication.backlog];

@@ -1,6 +1,6 @@
 /**
- * Checks that every lost write has a known reason, and that every write that the ledger classifies
- * as safe is in the data.
+ * Checks the record of acknowledged writes (`engine/ledger`): every lost write must have a known
+ * reason, and every write that is classified as safe must be in the dataset.
  */
 import { keySlotOf } from '../clients/keys.ts';
 import type { World } from '../kernel/World.ts';
@@ -15,8 +15,9 @@ export function checkLosses(world: World): Finding[] {
 }
 
 /**
- * The ledger classifies writes by their position in the replication stream. This check compares
- * that classification with the values that the masters actually hold.
+ * The write ledger (the record of acknowledged writes) decides from replication offsets whether
+ * each write is safe or lost. This check compares those results with the values that the masters
+ * actually hold.
  */
 export function checkConvergedLosses(world: World): Finding[] {
   const { log, keys } = world.ledger;

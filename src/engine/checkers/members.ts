@@ -11,12 +11,12 @@ export interface Member {
   readonly server: ServerState;
   readonly cluster: ClusterState;
   readonly process: number;
-  /** The member's own index in the node table (`BusTable`). */
+  /** This node's own index in the node table (`BusTable`). */
   readonly column: number;
-  /** The node-table index of the member's master, or `NONE` if the member is a master. */
+  /** The node-table index of this node's master, or `NONE` if this node is a master. */
   readonly master: number;
   readonly configEpoch: number;
-  /** True if the member knows no other node. */
+  /** True if this cluster node knows no other node. */
   readonly isAlone: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Checks that no two masters that know each other's epoch claim a slot with the same config epoch.
- * This invariant holds at all times.
+ * Checks that two masters never claim the same slot with the same config epoch once they know each
+ * other's epoch. This invariant holds at all times.
  *
  * It guarantees that every slot conflict is resolved, because the greater epoch wins. Claims with
  * different epochs may overlap until the update has propagated.

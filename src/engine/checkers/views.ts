@@ -1,6 +1,6 @@
 /**
- * After convergence, all members must agree on the slot owners, flag no running node as failing,
- * and have the matching cluster state.
+ * After convergence, all cluster nodes must agree on the slot owners, flag no running node as
+ * failing, and report a cluster_state that is consistent with that view.
  *
  * If an owner's node ID is permanently gone, the checker works out whether Redis could elect a
  * replacement. If it could not, the state is reported as a known limitation rather than a
@@ -27,8 +27,8 @@ export function checkViews(world: World): Finding[] {
 }
 
 /**
- * Checks that all members agree on each slot's owner, and that each owner is running or cannot be
- * replaced.
+ * Checks that all cluster nodes agree on each slot's owner. An owner that is not running is a
+ * violation, unless Redis has no way to elect a replacement.
  */
 function checkOwners(world: World, known: readonly Member[]): Finding[] {
   const first = known[0];
@@ -59,8 +59,8 @@ function checkOwners(world: World, known: readonly Member[]): Finding[] {
 }
 
 /**
- * Whether one member has no owner for a slot while the other has an owner that no longer exists.
- * This disagreement is permanent, because nodes announce only their own slots.
+ * Whether one node considers a slot unassigned while another node assigns it to a node ID that no
+ * longer exists. This disagreement is permanent, because nodes announce only their own slots.
  */
 function isObsoleteOwner(world: World, one: number, other: number): boolean {
   const named = Math.max(one, other);
@@ -84,8 +84,8 @@ function whyNotReplaced(
 ): ExceptionName | null {
   if (!hasMajority(world, known)) return 'noMajority';
   const replicas = known.filter((member) => member.master === owner);
-  // If a node finds another ID at the owner's address before it detects the failure, it never marks
-  // the owner as failed.
+  // If a node finds a different node ID at the slot owner's address before it detects the owner's
+  // failure, it never marks the owner as failed.
   const observers = replicas.length > 0 ? replicas : known;
   if (observers.every((member) => hasLostAddress(world, member, owner))) return 'addressTaken';
   if (!hasEnoughVoters(world, known, owner)) return 'addressTaken';
@@ -159,8 +159,8 @@ function checkRoles(world: World, known: readonly Member[]): Finding[] {
 }
 
 /**
- * Checks that no running node is flagged as failing, and that recorded roles match each node's own
- * view.
+ * Checks that no running node is flagged as failing, and that the role that other nodes record for
+ * a node is the role that the node itself has.
  */
 function checkNodeFlags(world: World, known: readonly Member[]): Finding[] {
   const findings: Finding[] = [];

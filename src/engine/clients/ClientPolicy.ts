@@ -12,9 +12,9 @@ export type TransientError =
   | 'NOREPLICAS';
 
 /**
- * The delay in ms before the retry after the n-th failure (n starts at 1): `fixed` + `added` × n +
- * `growing` × 2^(n-1), capped at `most`, plus a random fraction of `spread`. If `isRandom` is set,
- * only a random fraction of the exponential term is used.
+ * The delay in ms before the retry after the n-th failure (n starts at 1). It is `fixed` + `added`
+ * × n + `growing` × 2^(n-1), capped at `most`. A random jitter of up to `spread` ms is then added.
+ * If `isRandom` is set, the exponential term is multiplied by a random factor between 0 and 1.
  */
 export interface Pause {
   readonly fixed: number;
@@ -65,7 +65,10 @@ export interface ClientPolicy {
    * Whether a new connection delays its commands while the server is loading (`loadingCheck.ts`).
    */
   readonly waitsForLoading?: true;
-  /** Whether retries go to the owner in the slot map or to a random master. */
+  /**
+   * Where retries are sent: to the slot's owner according to the client's slot map, or to a random
+   * master.
+   */
   readonly retriesAt: 'owner' | 'anyMaster';
   /** Whether a retry waits for the slot map refresh to finish. */
   readonly awaitsMap: boolean;
@@ -103,8 +106,8 @@ export interface DiscoveryPolicy {
   /** The retry policy for a Sentinel that does not reply. */
   readonly again: Retry;
   /**
-   * The retry policy for when none of the Sentinels reports a master. If the policy allows only one
-   * pass over the Sentinels, the command fails as if the connection had been refused.
+   * The retry policy that applies when no Sentinel reports a master. If it allows only one pass
+   * over the Sentinels, the command fails as if the connection had been refused.
    */
   readonly rounds: Retry;
   /**
@@ -113,8 +116,8 @@ export interface DiscoveryPolicy {
    */
   readonly roleCheck: 'ROLE' | 'INFO' | 'HELLO' | 'none';
   /**
-   * The retry policy for when the reported master fails the role check: the client queries Sentinel
-   * again and reconnects.
+   * The retry policy that applies when the node that Sentinel reported as the master fails the role
+   * check. On each retry, the client queries Sentinel again and reconnects.
    */
   readonly roleCheckRetry: Retry;
   /**

@@ -70,7 +70,7 @@ declare module './ClientsState.ts' {
 const tags = new Map<number, string>();
 let tried = 0;
 
-/** Builds a key in a slot from the slot's hash tag and a number. */
+/** Builds the name of a key that hashes to `slot`, from a hash tag for that slot and `number`. */
 export function keyOfSlot(slot: number, number: number): string {
   while (!tags.has(slot)) {
     const tag = String(tried++);
@@ -205,7 +205,10 @@ function learnMap({ clients }: World, { map }: MixedClient, reply: Reply): void 
   }
 }
 
-/** Handles a lost connection by retrying the operation on the node that the slot map lists. */
+/**
+ * Handles a lost connection by retrying the operation on the slot's owner according to the client's
+ * slot map.
+ */
 function onDown(world: World, conn: Connection, _reason: unknown, lost: readonly number[]): void {
   const { conns } = stateOf(world).clients[conn.owner] as MixedClient;
   if (conns.get(conn.endpoint) === conn.index) conns.delete(conn.endpoint);

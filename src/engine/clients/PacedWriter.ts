@@ -24,10 +24,16 @@ import { connectClient } from './logins.ts';
 
 const PAUSE_US = 5_000;
 const TIMEOUT_US = 500_000;
-/** Number of attempts of one write in which MOVED is followed without a pause. */
+/**
+ * The writer follows a MOVED redirection without pausing during this many attempts of a write.
+ * Later attempts pause first.
+ */
 const PROMPT_TRIES = 4;
 const VALUE_BYTES = 16;
-/** Maximum number of stored outcomes: an hour at full rate. */
+/**
+ * Maximum number of write attempts whose outcome is stored. This is enough for an hour at the
+ * writer's full rate.
+ */
 const OUTCOMES_MAX = 1_000_000;
 
 /** The outcome of one attempt. The names match those in the recordings of real Redis. */
@@ -45,8 +51,8 @@ export type PacedOutcome =
 export interface PacedWriter {
   readonly stream: number;
   /**
-   * The keys that are written round-robin, each stored as the number n in `key:<n>`. `owners` holds
-   * the endpoint that the writer assumes serves each key.
+   * The keys that the writer cycles through, each stored as the number n in `key:<n>`. For each
+   * key, `owners` holds the endpoint that the writer sends it to.
    */
   readonly keys: readonly number[];
   /**

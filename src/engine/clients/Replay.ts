@@ -55,10 +55,11 @@ const TRANSIENT_ERRORS: ReadonlySet<string> = new Set([
 ]);
 const TIMEOUT_US = 1_000_000;
 
-/** One recorded connection. */
+/** A client that replays the commands of one connection from the recorded traffic. */
 export interface ReplayClient {
   /**
-   * Indexes in the recording of the commands that are due and unanswered. The first is in flight.
+   * The commands that are due but unanswered, as indexes into the list of recorded commands. The
+   * first one is in flight.
    */
   queue: number[];
   tries: number;
@@ -95,8 +96,9 @@ export function createReplay(): Replay {
 }
 
 /**
- * Starts replaying a recording from the beginning: immediately if the cluster has served clients
- * before, otherwise as soon as it serves requests. An empty recording stops the replay.
+ * Starts replaying a list of recorded commands from the beginning. The replay starts immediately if
+ * the cluster has served clients before, and otherwise as soon as it serves requests. An empty list
+ * stops the replay.
  */
 export function startReplay(world: World, commands: readonly ReplayCommand[]): void {
   const { replay, conns, metrics } = world.clients;
@@ -230,7 +232,8 @@ function onError(world: World, conn: Connection, client: ReplayClient, text: str
   if (code === 'READONLY') requestRefresh(world, conn.endpoint, 0);
   const isPassing = TRANSIENT_ERRORS.has(code);
   if (isPassing && client.tries < TRIES_MAX) return backOff(world, conn.owner);
-  // A recorded command may be invalid, so an error counts as its final reply.
+  // Do not retry after any other error: the recorded command may simply be invalid, so the error is
+  // its final reply.
   writeObserver.current.replayed(world, conn.owner, 'refused');
   finish(world, conn.owner);
 }

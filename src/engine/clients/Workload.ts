@@ -1,8 +1,8 @@
 /**
  * The state of the configured workload, and functions to start, change and stop it.
  *
- * An operation is an index into parallel arrays, `client * pipeline + position`, and every batch
- * reuses the same indexes.
+ * The state of each operation is stored in parallel arrays, at index `client * pipeline +
+ * position`. Each batch of pipelined commands reuses the same indexes.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
@@ -49,7 +49,10 @@ export interface Workload {
   write: Int32Array;
   /** Start time, or -1 if the operation is not in progress. */
   startedUs: Float64Array;
-  /** For a write whose WAIT is still pending, the index of its connection plus one; otherwise 0. */
+  /**
+   * For a write that is waiting for the reply to its WAIT command, the index of the write's
+   * connection plus one; otherwise 0.
+   */
   waited: Int32Array;
   // The number of unfinished operations in each client's current batch. This array and the
   // following ones are indexed by client.

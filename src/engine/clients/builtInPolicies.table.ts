@@ -30,8 +30,8 @@ const BUILT_IN_POLICY: ClientPolicy = {
 };
 
 /**
- * The policies of the built-in client, which looks for a responsive server even without Cluster.
- * With the `fixed` policy, it uses only one address.
+ * The policies of the built-in client. Even without Cluster, this client switches to another server
+ * if its server does not respond. With the `fixed` policy, it uses only one address.
  */
 export const BUILT_IN_CLIENT: Library & { readonly fixed: ClientPolicy } = {
   cluster: BUILT_IN_POLICY,

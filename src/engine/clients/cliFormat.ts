@@ -35,7 +35,8 @@ export function isRawOutput(argv: readonly string[]): boolean {
 }
 
 /**
- * Formats a reply without its trailing newline. `resp` determines how RESP3 types were received.
+ * Formats a reply without its trailing newline. `resp` is the connection's protocol version, which
+ * determines how types such as maps and sets are printed.
  */
 export function formatReply(reply: Reply, argv: readonly string[], resp: 2 | 3): string {
   const text = isRawOutput(argv) ? rawText(reply, resp) : terminalText(reply, '', resp);

@@ -110,8 +110,8 @@ function beginCommand(world: World, session: ConsoleSession): void {
     return endCommand(world, session);
   const wanted = endpointAt(world.clients, ip, process.port);
   if (session.isListening) stopListening(world, session);
-  // Switch nodes only if the user selected a different one. After a redirection, the session
-  // otherwise stays on the node that it was redirected to.
+  // Switch nodes only if the user selected a different node than for the previous command.
+  // Otherwise a session that was redirected stays on the node that it was redirected to.
   if (input.node !== session.askedNode && wanted !== session.endpoint)
     moveTo(world, session, wanted);
   session.askedNode = input.node;
@@ -275,5 +275,6 @@ function codePointAt(bytes: string, at: number): [number, number] {
   return isOverlong || isSurrogate || point > 0x10ffff ? [first, 1] : [point, length];
 }
 
-// A console has no timeout. The kernel ends a connection attempt that gets no response.
+// A console has no timeout of its own. If a connection attempt gets no response, the simulated TCP
+// stack eventually times it out.
 serveConnections(ConnUse.console, { onReply, onMessage, onDown, timeoutUs: 0 });

@@ -19,8 +19,8 @@ import './operations.ts';
 import './PacedWriter.ts';
 
 /**
- * Creates the idle clients state. The process must already exist and be running on
- * `world.net.clientHost`.
+ * Creates the state of the simulated clients, with no client started yet. Their process must
+ * already exist and be running on `world.net.clientHost`.
  *
  * @param nodes processes whose addresses the clients are configured with
  * @param slotShard initial shard of each of the 16384 slots, for display

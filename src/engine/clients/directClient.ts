@@ -15,7 +15,7 @@ export interface DirectClient {
   readonly run: (command: Command) => void;
   /** Number of error replies that the node has sent to all clients so far. */
   readonly errors: () => number;
-  /** Virtual CPU time used in the node's current event loop iteration, in µs. */
+  /** Simulated CPU time used in the node's current event loop iteration, in µs. */
   readonly cpuUs: () => number;
   /** INFO's used_memory, in bytes. */
   readonly usedMemory: () => number;

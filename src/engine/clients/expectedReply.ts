@@ -13,8 +13,8 @@ import type { ReplyPayload } from '../server/clients.ts';
 import { flushConnections, takeReplies } from '../connections/connections.ts';
 
 /**
- * Handles a segment that arrives at the clients. Anything but an expected reply goes to
- * `onNetArrive`.
+ * Handles a TCP segment that arrives at the simulated clients. A reply on an otherwise empty socket
+ * takes the fast path; anything else goes to the general handler, `onNetArrive`.
  */
 export function onReplyArrive(world: World, from: number, generation: number, seg: number): void {
   const { net, clients } = world;

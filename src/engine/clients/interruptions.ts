@@ -40,8 +40,8 @@ interface OpenInterruption {
 }
 
 /**
- * A slow reply counts as an interruption if it takes at least this long, and several times as long
- * as the shard's previous command.
+ * A slow reply counts as a service interruption if its latency is at least `STALL_US` and also
+ * `STALL_FACTOR` times the latency of the shard's previous command.
  */
 const STALL_US = 100_000;
 const STALL_FACTOR = 4;

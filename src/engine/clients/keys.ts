@@ -193,22 +193,25 @@ interface Tails {
   readonly texts: string[];
 }
 
-/** The cached value suffixes, keyed by padding length. */
+/**
+ * The cached suffixes of the values that the workload writes, keyed by the length of their padding.
+ */
 const tails = new Map<number, Tails>();
 let lastFiller = -1;
 let lastTails: Tails = { filler: '', texts: [] };
 
 /**
- * Returns the cached suffix of a workload value. Values with the same suffix share its memory,
- * because JavaScript engines concatenate long strings by reference. `writeIn` avoids reading the
- * characters of a value that it finds in its cache.
+ * Returns the cached suffix (last digits and padding) of a value that the workload writes. Values
+ * with the same suffix share its memory, because JavaScript engines concatenate long strings by
+ * reference.
  */
 function tail(number: number, filler: number): string {
   if (filler !== lastFiller) chooseTails(filler);
   const { texts } = lastTails;
   let text = texts[number] as string;
   if (text === '') {
-    // All suffixes share one filler string, because separate fillers would dominate memory use.
+    // Reuse one padding string for all value suffixes of this length, because a separate copy of
+    // the padding in each suffix would dominate memory use.
     text = half(number) + lastTails.filler;
     texts[number] = text;
   }
@@ -264,7 +267,7 @@ function fillerOf(length: number): string {
   return filler;
 }
 
-/** Powers of 36 by exponent. They are precomputed because every SET of a short value needs one. */
+/** Powers of 36, indexed by exponent. They are precomputed so that `identitiesOf` is a lookup. */
 const POWERS = Array.from({ length: IDENTITY + 1 }, (_, exponent) => 36 ** exponent);
 
 /** Number of distinct write sequence numbers that a value of this length can encode. */

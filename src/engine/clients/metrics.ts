@@ -13,7 +13,7 @@ import {
   type Interruptions,
 } from './interruptions.ts';
 
-/** Counters of one virtual second. */
+/** Client counters for one second of simulated time. */
 export interface SecondCounts {
   ok: number;
   errors: number;
@@ -24,8 +24,8 @@ export interface SecondCounts {
 
 export interface Metrics {
   /**
-   * The virtual second that the counters in `now` belong to. `last` holds the counters of the
-   * previous second.
+   * The second of simulated time that the counters in `now` belong to. `last` holds the counters of
+   * the previous second.
    */
   second: number;
   now: SecondCounts;
@@ -174,7 +174,10 @@ function classMiddleUs(at: number): number {
   return (8 + (at & 7)) * width + Math.floor(width / 2);
 }
 
-/** The latency quantile for the given fraction, or 0 if there were no operations. */
+/**
+ * The latency at quantile `share` (between 0 and 1) of a histogram, in µs, or 0 if there were no
+ * operations.
+ */
 function quantileUs(latency: Uint32Array, share: number): number {
   let total = 0;
   for (const count of latency) total += count;
@@ -202,7 +205,10 @@ function masterPaths(world: World): readonly MasterPath[] {
   }));
 }
 
-/** Summarizes the last full virtual second and the totals. Has no side effects. */
+/**
+ * Returns the client metrics for the last full second of simulated time, and the totals. Has no
+ * side effects.
+ */
 export function summarizeClients(world: World): ClientsSummary {
   const { metrics, load } = world.clients;
   const second = Math.floor(world.nowUs / 1_000_000);

@@ -223,8 +223,8 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   const { dials = 1, giveUpMs = Infinity } = lost;
   const hasLeft = reason === 'closed' || reason === 'timeout';
   const before = load.tries[op] as number;
-  // In some libraries, several (`dials`) failed connection attempts together count as one retry.
-  // Losing an established connection always counts as a full retry.
+  // Some client libraries try to connect several times (`dials`) before they count one retry of the
+  // command. Losing an established connection always counts as a full retry.
   const tries = countTry(world, op, hasLeft ? dials - (before % dials) : 1);
   const isTimeout = reason === 'timeout' || reason === 'connectTimeout';
   noteError(world, failedCommand(world, op), isTimeout);
@@ -263,8 +263,8 @@ function retryIn(world: World, client: number, waitUs: number): void {
 }
 
 /**
- * Retries the operation on the slot's owner or on a random master. A redirection from a random
- * master counts as an attempt.
+ * Retries the operation on the slot's owner or on a random master, depending on the client policy.
+ * If the random master redirects the operation, that uses up one attempt.
  */
 function retry(world: World, op: number): void {
   const { cache, load, stream } = world.clients;

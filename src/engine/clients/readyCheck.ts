@@ -21,7 +21,7 @@ const CLUSTER_INFO: Command = { argv: ['CLUSTER', 'INFO'], bytes: 27 };
 /** The value of `Replay.startedUs` while a replay waits for the cluster. */
 export const WAITING = -1;
 
-/** Called when the cluster is ready. */
+/** Callback that starts the replay of recorded commands once the cluster serves requests. */
 let begin: (world: World) => void = () => undefined;
 
 export function whenServing(run: (world: World) => void): void {

@@ -1,7 +1,7 @@
 /**
- * Tracks the database of a recorded connection. It is set by the recording's metadata or by a
- * recorded SELECT, and each connection to a server selects it before use. A Cluster has only
- * database 0.
+ * Tracks the selected database of a client that replays recorded commands. The database comes from
+ * the metadata of the recorded commands or from a recorded SELECT. The client sends SELECT on each
+ * server connection before using it. A Cluster has only database 0.
  */
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import type { World } from '../kernel/World.ts';
@@ -13,7 +13,10 @@ import { commandBytes, type Command } from '../server/Command.ts';
  */
 export interface ReplayDatabases {
   wanted: number;
-  /** The selected database on the connection to each endpoint index; missing means 0. */
+  /**
+   * For each endpoint index, the database that is selected on the connection to that endpoint. A
+   * missing entry means database 0.
+   */
   at: number[];
   /** Whether the current command is waiting for SELECT to finish. */
   isSelecting: boolean;

@@ -20,8 +20,8 @@ import type { MasterSearch } from './sentinel/MasterSearch.ts';
 import { connectClient } from './logins.ts';
 
 /**
- * The minimum delay before the first slot map refresh. The client policy sets the interval between
- * later refreshes.
+ * The minimum delay before the first slot map refresh, in µs. The client policy sets the interval
+ * between later refreshes.
  */
 const REFRESH_GAP_US = 100_000;
 /** Retry delay after a reply that listed no slot owner, in µs. */
@@ -134,7 +134,8 @@ function onRefreshReply(world: World, conn: Connection, _tag: number, reply: Rep
   releaseConnection(world, world.clients, conn);
   cache.isRefreshing = false;
   if (asksSentinels) return;
-  // Any reply proves that the fixed address is reachable, so the content of the reply is ignored.
+  // With a hard-coded server address, this request only checks that the server is reachable, so the
+  // content of the reply is ignored.
   if (load.setup.fixedAddress === true)
     return learnGroups(
       world,

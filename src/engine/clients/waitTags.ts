@@ -1,6 +1,6 @@
 /**
- * Builds the `WAIT 1` that follows each write of clients that require a replica's acknowledgement.
- * Its tag identifies the write's operation.
+ * Builds the `WAIT 1` command that a client sends after each write if it requires a replica's
+ * acknowledgement. The command's tag identifies the write that it follows.
  */
 import type { Connection } from '../connections/Connection.ts';
 import { NO_TAG } from '../connections/connections.ts';

@@ -1,9 +1,9 @@
 /**
- * The hook through which clients report their writes and reads to the ledger of acknowledged writes
- * (`engine/ledger`).
+ * The hook through which clients report their writes and reads to `engine/ledger`, which tracks
+ * whether acknowledged writes are lost.
  *
- * A write is identified by its sequence number, which its value contains. The observer does not
- * affect the clients.
+ * A write is identified by its sequence number, which is embedded in the written value. The
+ * observer does not affect the clients.
  */
 import type { World } from '../kernel/World.ts';
 
@@ -25,7 +25,10 @@ export interface WriteObserver {
    * starts now; 0 allows any value.
    */
   readonly expected: (world: World, key: number) => number;
-  /** Reports the outcome of the current command of recorded connection `client`. */
+  /**
+   * Reports the outcome of the current command of `client`, a client that replays recorded
+   * commands.
+   */
   readonly replayed: (world: World, client: number, end: ReplayEnd) => void;
   /** Reports the outcome of a console's current command. */
   readonly onConsoleResult: (world: World, console: number, end: ReplayEnd) => void;

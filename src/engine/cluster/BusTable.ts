@@ -40,11 +40,11 @@ export const NodeFlag = {
   migrateTo: 256,
   noFailover: 512,
   /**
-   * Internal flag: the node has no slots and refuses connections, so our link to it exists only
-   * during the cron tick that tries to connect (`Link.refused`).
+   * Internal flag: the node has no slots and refuses connections. Our link to it exists only
+   * briefly, during each cron tick that tries to connect (`Link.refused`).
    */
   refused: 0x2000,
-  /** Internal flag: the node has no slots and no link from us, so gossip sections exclude it. */
+  /** Internal flag: gossip omits this node, because it has no slots and we have no link to it. */
   excludedFromGossip: 0x4000,
   /** Internal flag: the node is in this server's node table. */
   known: 0x8000,
@@ -69,7 +69,7 @@ export function gossipExcludedFlags({ cronRanUs, loopStartUs }: ServerState): nu
   return cronRanUs < loopStartUs ? GOSSIP_EXCLUDED | NodeFlag.refused : GOSSIP_EXCLUDED;
 }
 
-/** Added to `gossipSec` while a ping is pending, so that gossip cannot update the pong time. */
+/** Offset added to `gossipSec` during a pending ping, so that no gossiped pong time is newer. */
 export const PENDING = 0x40000000;
 /** A `gossipSec` value at or above this threshold means that a ping to the peer is pending. */
 export const PENDING_MIN = 0x20000000;
@@ -81,7 +81,7 @@ export const NO_PONG = 1 - PENDING_MIN;
 
 /**
  * Number of peers in a chunk of the node table. Each chunk stores a lower bound on the next timeout
- * of its peers.
+ * of its peers, and the cron skips the chunk until that time.
  */
 export const CHUNK = 32;
 
@@ -137,8 +137,8 @@ export interface BusTable {
    */
   readonly baseSec: number;
   /**
-   * Number of distinct headers so far, used to assign header IDs. Two messages with the same header
-   * ID describe their sender identically.
+   * Number of distinct cluster bus packet headers so far, used to assign header IDs. Two messages
+   * with the same header ID carry identical information about their sender.
    */
   headings: number;
   /**
@@ -173,13 +173,13 @@ export interface BusTable {
   /** Socket of the node's inbound link to us. */
   inLink: Int32Array;
   /**
-   * Creation time of our outbound link in virtual µs. Used only while the link is idle and its
-   * sockets are not simulated.
+   * Creation time of our outbound link to the node, in µs of simulated time. Used only while the
+   * link is idle and its sockets are not simulated.
    */
   linkedUs: Float64Array;
   /**
-   * The node's interned address in the observing node's view; `NO_ADDRESS` if it has none or the
-   * node is unknown.
+   * ID of the interned address that the observing node has recorded for this node; `NO_ADDRESS` if
+   * it has no address on record or does not know the node.
    */
   address: Int32Array;
   /**
@@ -238,8 +238,8 @@ export function columnFor(world: World, id: string, process: number): number {
   const home = internAddress(bus.addresses, listenAddressOf(world, process));
   bus.identities.push({ id, process, home });
   bus.columnOfId.set(id, column);
-  // The other nodes do not know the new node yet, so clear their `QUIET` flag, which allows the
-  // heartbeat fast path.
+  // The other nodes do not know the new node yet, so they may no longer use the heartbeat fast
+  // path. Clearing their `QUIET` flag disables that path.
   for (const server of world.servers) if (server !== null) server.idle &= ~QUIET;
   return column;
 }
@@ -261,7 +261,7 @@ export function processOf(world: World, column: number): number {
   return world.bus.identities[column]?.process ?? NONE;
 }
 
-/** Index into the `BusTable` arrays of a process's record of one node. */
+/** Index in the `BusTable` arrays of the entry that `process` keeps about node `column`. */
 export function cellOf(bus: BusTable, process: number, column: number): number {
   return process * bus.stride + column;
 }

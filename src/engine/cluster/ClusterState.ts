@@ -179,7 +179,8 @@ export interface ClusterState {
   /** Current number of nodes that this node has marked PFAIL. */
   pfailFlags: number;
   /**
-   * In large clusters, the cached list of PFAIL nodes for heartbeats; null if it must be rebuilt.
+   * In large clusters, the cached list of PFAIL nodes that is included in this node's heartbeats;
+   * null if it must be rebuilt.
    */
   suspects: { shared: Suspects | null };
   census: Census;
@@ -195,8 +196,8 @@ export interface ClusterState {
   refused: number;
   ticks: number;
   /**
-   * The time at which this process first evaluated the cluster state, or 0 if it has not done so
-   * yet.
+   * The time at which this process first evaluated the cluster state, in wall-clock ms, or 0 if it
+   * has not done so yet.
    */
   firstUpdateMs: number;
   minorityMs: number;
@@ -226,8 +227,9 @@ export interface ClusterState {
    */
   template: { shared: HeartbeatTemplate | null };
   /**
-   * Messages queued in this event loop iteration, by link. A numeric entry is an index into
-   * `HeartbeatRows`, used for a heartbeat on an idle link whose sockets are not simulated.
+   * Messages queued in this event loop iteration, by link. An entry that is a number stands for a
+   * heartbeat on an idle link whose sockets are not simulated. The number is its index in
+   * `HeartbeatRows`, which stores such heartbeats while they are in flight.
    */
   outbox: (QueuedMessages | number)[];
   /** Messages that did not fit into the socket buffers, by link. */
@@ -249,7 +251,10 @@ export interface NodeDict {
    * including handshakes.
    */
   buckets: number;
-  /** The immutable layout, derived from the seed, the bucket count and the known nodes. */
+  /**
+   * The immutable arrangement of the nodes in hash buckets. It is derived from the hash seed, the
+   * bucket count and the known nodes.
+   */
   shared: DictLayout;
 }
 

@@ -11,8 +11,8 @@ import { lowestColumn } from './message.ts';
 
 const NONE = -1;
 /**
- * Number of records for which the log keeps capacity. Any further capacity is released after a
- * burst of failure reports.
+ * When the failure report log shrinks after a burst of reports, it keeps room for this many
+ * records.
  */
 const RETAINED_CAPACITY = 16;
 
@@ -31,7 +31,7 @@ export class ReportLog {
   subjects = 0;
   /** Length of a bit set of nodes, in 32-bit words. */
   private words: number;
-  /** The sequence number of each reporter's latest record. */
+  /** For each reporting node, the sequence number of its latest record in this log. */
   private latest: Int32Array;
   /**
    * A ring buffer of records, one for each heartbeat that carried failure reports. A record is a
@@ -57,7 +57,9 @@ export class ReportLog {
     return (this.latest[reporter] as number) >= this.first;
   }
 
-  /** Records that the reporter flags the nodes in this set as failing. */
+  /**
+   * Records that the node `reporter` has flagged the nodes in the bit set `subjects` as failing.
+   */
   add(reporter: number, subjects: Int32Array, atMs: number): void {
     if (this.next - this.first === this.timesMs.length) this.layOut(this.counts.length, 2);
     const { records, words } = this;
@@ -73,7 +75,9 @@ export class ReportLog {
     this.latest[reporter] = this.next++;
   }
 
-  /** Withdraws the reporter's reports about the nodes in this set. */
+  /**
+   * Removes the failure reports of the node `reporter` about the nodes in the bit set `subjects`.
+   */
   withdraw(reporter: number, subjects: Int32Array): void {
     this.takeOut(reporter, subjects);
     this.count(taken, 0, -1);

@@ -1,9 +1,10 @@
 /**
- * Interned node addresses, so that a recorded address is one number and addresses compare as
- * numbers. Addresses are immutable and never freed, because a run has few.
+ * Interned node addresses: each distinct address gets a numeric ID, so addresses can be stored and
+ * compared as numbers. They are immutable and are never freed, because a simulation has few of
+ * them.
  *
- * A recorded address may be wrong. Only a connection shows whether the intended node, or any node,
- * listens there.
+ * The address that a node records for a peer may be wrong. Only a connection attempt shows whether
+ * the intended node, or any node, listens there.
  */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';

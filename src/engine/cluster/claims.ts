@@ -35,8 +35,9 @@ interface ClaimOutcome {
 }
 
 /**
- * Applies a node's claim to `set` with `epoch`. The node gets each slot that is unassigned, no
- * longer claimed by its owner, or owned with a lower epoch.
+ * Handles a node's claim that it owns the slots in `set` with config epoch `epoch`. The node gets
+ * each of these slots that is unassigned, no longer claimed by its owner, or owned with a lower
+ * epoch.
  *
  * A master that loses its last slot then becomes a replica of the new owner, as do its replicas.
  * Otherwise, keys in the lost slots are deleted locally. Source: cluster.c,
@@ -121,17 +122,17 @@ function rebindClaimed(
 }
 
 /**
- * Clears the mark that says that a slot's owner no longer claims it. Only another node's claim
- * clears this mark, so it survives manual slot assignment and removal (rule SL4 in
- * cluster/SPEC.md).
+ * Clears the `notClaiming` bit of a slot, which records that the slot's owner no longer claims it.
+ * Only another node's claim clears this bit; assigning or removing the slot manually does not (rule
+ * SL4 in cluster/SPEC.md).
  */
 function clearNotClaiming({ notClaiming }: ClusterState, slot: number): void {
   notClaiming[slot >> 3] = (notClaiming[slot >> 3] as number) & ~(1 << (slot & 7));
 }
 
 /**
- * Returns the claimed slots that the claimant does not own yet, and marks the slots that it owns
- * but no longer claims.
+ * Returns the slots that the claiming node claims but does not own yet in our view. Also marks the
+ * slots that it owns but no longer claims.
  *
  * The bitmaps are compared eight slots at a time for speed, because during resharding every node
  * compares nearly identical claims for each moved slot.

@@ -158,9 +158,10 @@ export function clusterLinksReply(world: World, server: ServerState): Reply {
 const SDS_BYTES = 6;
 
 /**
- * An empty send buffer keeps its last allocation, twice a heartbeat's size, until the next cron.
- * Differs from Redis: this is not modelled for an idle link whose sockets are not simulated.
- * Source: redis 7.0.15, cluster.c, clusterNodeCronResizeBuffers; sds.c, sdsMakeRoomFor.
+ * Returns the bytes allocated for a link's empty send buffer. The buffer keeps its last allocation,
+ * twice the size of a heartbeat, until the next cron tick. Differs from Redis: this is not modelled
+ * for an idle link whose sockets are not simulated. Source: redis 7.0.15, cluster.c,
+ * clusterNodeCronResizeBuffers; sds.c, sdsMakeRoomFor.
  */
 function spareBytes(world: World, server: ServerState, socket: number): number {
   if (socket < 0) return 0;

@@ -70,7 +70,7 @@ function stateReason(world: World, server: ServerState, now: number): Reason {
 
 /**
  * Why this node currently rejects commands; used for display. A newly started node briefly reports
- * `fail` although nothing has failed, and that counts as `ok` here.
+ * cluster_state `fail` although nothing has failed; this function returns `ok` in that case.
  */
 export function whyDown(world: World, server: ServerState): 'ok' | 'minority' | 'uncovered' {
   const { state, firstUpdateMs, minorityMs } = clusterOf(server);

@@ -60,8 +60,8 @@ export type ElectionDecision =
 export interface ElectionInputs {
   readonly nowMs: number;
   /**
-   * Age of the election attempt, in ms. It is computed before a worse replica rank postpones the
-   * attempt, so a rank change cannot revive an expired attempt.
+   * Age of the election attempt, in ms. The age is computed before the attempt is postponed because
+   * of a worse replica rank, so a rank change cannot revive an expired attempt.
    */
   readonly ageMs: number;
   readonly authTimeMs: number;
@@ -72,8 +72,8 @@ export interface ElectionInputs {
 }
 
 /**
- * Decides the next step of an election. A new attempt is scheduled once the previous attempt is two
- * auth timeouts old. Rules FO4-FO8 in cluster/SPEC.md.
+ * Decides the next step of an election. A new attempt is scheduled once the age of the previous
+ * attempt exceeds twice the election timeout (`authTimeoutMs`). Rules FO4-FO8 in cluster/SPEC.md.
  */
 export function decideElection(facts: ElectionInputs): ElectionDecision {
   if (facts.ageMs > facts.authTimeoutMs * 2) return { kind: 'schedule' };
@@ -127,7 +127,8 @@ export function handleReplicaFailover(world: World, server: ServerState): void {
 function schedule(world: World, server: ServerState, nowMs: number): void {
   const { election, myself, failureCause, manual, todo } = clusterOf(server);
   const master = masterOf(world, server, myself);
-  // A manual failover has no election delay, but a random number for the delay is still consumed.
+  // A manual failover has no election delay. The random part of the delay is generated anyway and
+  // then ignored.
   const isByHand = manual.endMs !== 0;
   const randomMs = nextBelow(world.random, server.random, DELAY_RANDOM_MS);
   const rank = isByHand ? 0 : getReplicaRank(world, server);
@@ -180,8 +181,8 @@ export function getReplicaRank(world: World, server: ServerState): number {
 }
 
 /**
- * Extends the election delay if another replica has since announced a greater offset. The rank
- * never decreases.
+ * Extends the election delay if another replica has announced a greater replication offset since
+ * the election was scheduled. This replica's rank can only get worse, never better.
  */
 function raiseRank(world: World, server: ServerState): void {
   const { election } = clusterOf(server);
@@ -267,8 +268,8 @@ function win(world: World, server: ServerState): void {
 }
 
 /**
- * Takes over the old master's role, replication and slots, and broadcasts the change. Source:
- * cluster.c, clusterFailoverReplaceYourMaster.
+ * Promotes this replica: it becomes a master, stops replicating, takes over its old master's slots
+ * and broadcasts the change. Source: cluster.c, clusterFailoverReplaceYourMaster.
  */
 export function failoverReplaceYourMaster(
   world: World,

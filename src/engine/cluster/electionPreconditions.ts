@@ -43,7 +43,7 @@ const BLOCK_TEXT: Partial<Record<FailoverBlock, string>> = {
   waitingVotes: 'Waiting for votes, but majority still not reached.',
 };
 
-/** Why this replica cannot start an election now, or `none` if it can. */
+/** The reason why this replica cannot start an election now, or `none` if it can start one. */
 export function electionBlock(world: World, server: ServerState): FailoverBlock {
   const cluster = clusterOf(server);
   const { bus } = world;
@@ -58,8 +58,8 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
   const own = isByHand ? 'none' : ownBlock(server);
   if (own === 'noReplicaFailover') return own;
   if (bus.numSlots[base + master] !== 0) return own;
-  // If our master is recorded as a replica, that record may be stale: the master may have become
-  // unreachable before we learned of its election.
+  // If our node table lists our master as a replica, that entry may be stale: the master may have
+  // won an election and become unreachable before we learned of it.
   return isMaster(world, server, master) ? 'masterWithoutSlots' : 'masterTakenForReplica';
 }
 
@@ -70,8 +70,8 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
 export function ownBlock(server: ServerState): FailoverBlock {
   if (configBool(server, 'cluster-replica-no-failover')) return 'noReplicaFailover';
   if (!isDataTooOld(server)) return 'none';
-  // If the replica has never synced, Redis measures its data age from the Unix epoch, so the
-  // rejection and the log line are the same as for old data.
+  // If the replica has never synced, Redis measures its data age from the Unix epoch. The failover
+  // is therefore blocked and logged in the same way as for data that is too old.
   return wasEverInSync(server) ? 'dataTooOld' : 'neverInSync';
 }
 
@@ -119,7 +119,10 @@ function logBlock(world: World, server: ServerState, block: FailoverBlock, now: 
   log(world, server, 'warning', `Currently unable to failover: ${BLOCK_TEXT[block] ?? ''}`);
 }
 
-/** Why a master denies its vote to the sender, as a code and Redis's message; null if it votes. */
+/**
+ * The reason why this master denies its vote to the sender, as a reason code and Redis's log
+ * message; null if it grants the vote.
+ */
 export function voteRefusal(
   world: World,
   server: ServerState,

@@ -53,7 +53,8 @@ export function handleConfigEpochCollision(
   const base = firstCellOf(world.bus, server.process);
   const me = base + cluster.myself;
   const own = world.bus.configEpoch[me] as number;
-  // Both the packet and our record must show the same epoch. A stale packet is not a collision.
+  // Both the packet and our node table must show that the sender has the same config epoch as this
+  // node. A stale packet does not count as a collision.
   if (senderEpoch !== own || world.bus.configEpoch[base + sender] !== own) return;
   if (!isMaster(world, server, sender) || !isMaster(world, server, cluster.myself)) return;
   if (nodeId(world, sender) <= nodeId(world, cluster.myself)) return;

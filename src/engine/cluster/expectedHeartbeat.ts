@@ -123,9 +123,9 @@ function isExpected(
 }
 
 /**
- * Simulates the event loop iteration that handles one heartbeat. The CPU accounting and bookkeeping
- * of `packets.ts`, `send.ts` and `server/loop.ts` are duplicated here, because calling those
- * modules made idle clusters of 6 and 30 nodes 7 % slower to simulate.
+ * Simulates the event loop iteration that handles one heartbeat. It duplicates the CPU accounting
+ * and bookkeeping of `packets.ts`, `send.ts` and `server/loop.ts`, because calling those modules
+ * slowed the simulation by 7 % (measured on idle clusters of 6 and 30 nodes).
  */
 function receiveHeartbeat(
   world: World,

@@ -16,8 +16,9 @@ import { endQuiet } from './quietNode.ts';
 import { sendFail } from './send.ts';
 
 /**
- * The number of node timeouts for which a failure report stays valid, a slot owner keeps its FAIL
- * flag, and a master refuses to vote again for a replica of the same master.
+ * The multiple of the node timeout that sets three durations: how long a failure report stays
+ * valid, how long a slot owner keeps its FAIL flag, and how long a master refuses to vote again for
+ * a replica of the same master.
  */
 export const VALIDITY_TIMEOUTS = 2;
 

@@ -25,9 +25,9 @@ import { suspectsOf } from './suspects.ts';
 import { writeSampledGossip } from './wideGossip.ts';
 
 /**
- * Maximum number of nodes for which gossip entries are sampled one by one, as in Redis. Larger
- * clusters can use a faster method (`wideGossip.ts`), because there random sampling fails to fill
- * the gossip section in only about one of 100,000 heartbeats.
+ * The largest cluster size at which gossip entries are sampled one by one, as in Redis. In larger
+ * clusters, Redis's sampling almost always fills the gossip section (it fails in about one of
+ * 100,000 heartbeats), so a faster approximation can be used (`wideGossip.ts`).
  */
 export const SMALL_NODES_MAX = 20;
 
@@ -92,8 +92,8 @@ export function writeGossip(
   }
   if (takesSample(cluster)) writeSampledGossip(world, server, cluster, message, wanted, to);
   else writeDrawn(world, server, cluster, message, wanted);
-  // The entries are part of the simulation state, so clear any left over from this pooled message's
-  // previous use.
+  // This message object is reused from a pool. Clear the gossip entries left over from its previous
+  // use, because they would otherwise become part of the simulation state.
   const entries = message.entries as Int32Array;
   for (let k = message.entriesEnd; k < before; k++) entries[k] = 0;
   message.addresses =
@@ -106,7 +106,8 @@ export function takesSample({ known, handshakes, pfailNodes }: ClusterState): bo
 }
 
 /**
- * Whether this node's heartbeats share one set of PFAIL nodes instead of listing each as an entry.
+ * Whether this node's heartbeats refer to one shared set of PFAIL nodes, instead of carrying a
+ * gossip entry for each PFAIL node.
  */
 function sharesSuspects(cluster: ClusterState): boolean {
   return isLarge(cluster) && cluster.movedNodes === 0;
@@ -188,8 +189,8 @@ function drawFresh(
       fresh--;
       continue;
     }
-    // Always write the gossip entry, but keep it only if its node is not in the packet yet. That
-    // condition is random, so a branch would often be mispredicted.
+    // Always write the gossip entry, but keep it only if its node is not in the packet yet. This
+    // avoids an `if` with a random outcome, which the CPU would often mispredict.
     const isNew = isIncludable & +(stamps[column] !== mark);
     stamps[column] = mark;
     const sec = gossipSec[cell] as number;

@@ -10,8 +10,9 @@
 import type { DictLayout } from './ClusterState.ts';
 
 /**
- * Number of positions that each hash bucket occupies on the sampling ring. It is divisible by the
- * chain lengths 1, 2, 3, 4 and 6; the nodes of other chains get nearly equal shares.
+ * Number of positions that each hash bucket occupies on the ring from which gossip nodes are
+ * sampled. With 12, the positions divide evenly among the nodes of a bucket that has 1, 2, 3, 4 or
+ * 6 nodes, and nearly evenly otherwise.
  */
 const BUCKET_PLACES = 12;
 

@@ -114,8 +114,8 @@ export function delNode(world: World, server: ServerState, column: number): void
 }
 
 /**
- * Drops the failure reports from and about a node, and the times at which it failed, was voted on
- * and became orphaned.
+ * Drops the failure reports from and about a node. Also drops its timestamps: when it was marked
+ * FAIL, when we voted to replace it, and when it became an orphaned master.
  */
 function forgetFailureState(cluster: ClusterState, column: number): void {
   cluster.reportLog?.forget(column);
@@ -198,7 +198,7 @@ export function forgetHandshake(world: World, server: ServerState, tempId: strin
   return true;
 }
 
-/** CLUSTER RESET: pending handshakes are forgotten like known nodes. */
+/** Discards all pending handshakes, as part of CLUSTER RESET. */
 export function dropHandshakes(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   for (const { outLink } of cluster.handshakes)
@@ -207,8 +207,8 @@ export function dropHandshakes(world: World, server: ServerState): void {
 }
 
 /**
- * Completes a handshake when the peer's ID arrives. The temporary node is replaced by the real
- * node, or dropped.
+ * Completes a handshake when the peer's node ID arrives. The temporary handshake entry is either
+ * replaced by an entry with the real ID or dropped.
  */
 export function completeHandshake(
   world: World,

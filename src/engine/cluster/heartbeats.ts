@@ -45,9 +45,9 @@ const SLAB = 65_536;
 const FEW = 16;
 
 /**
- * Allocates a zeroed array for a heartbeat's entries from a shared slab. When a large cluster
- * starts, a million heartbeats are in flight, and a separate buffer for each would cost more than
- * its content.
+ * Allocates a zeroed array for a heartbeat's gossip entries from a shared buffer (slab). When a
+ * large cluster starts, a million heartbeats are in flight, and the overhead of a separate buffer
+ * for each would exceed the size of its content.
  */
 export function takeNumbers(count: number): Int32Array {
   if (count <= FEW || count > SLAB) return new Int32Array(count);

@@ -50,8 +50,8 @@ export function connectToNode(world: World, server: ServerState, column: number)
 }
 
 /**
- * Starts connecting to a node in handshake. The link identifies the handshake by the value `-2 -
- * handshake.number`.
+ * Starts connecting to a node in handshake. Such a node has no node-table index yet, so the link
+ * refers to it by the negative value `-2 - handshake.number`.
  */
 export function connectToHandshake(world: World, server: ServerState, handshake: Handshake): void {
   const address = world.bus.addresses.rows[handshake.address] as Address;

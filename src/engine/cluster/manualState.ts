@@ -14,8 +14,8 @@ import { clusterOf, NO_MANUAL_FAILOVER } from './ClusterState.ts';
 export const TIMEOUT_MS = 5_000;
 
 /**
- * Aborts a manual failover on either side. A paused master resumes serving. Source: cluster.c,
- * resetManualFailover.
+ * Aborts a manual failover on the replica or on the master. A master that paused its clients
+ * resumes serving them. Source: cluster.c, resetManualFailover.
  */
 export function resetManualFailover(world: World, server: ServerState): void {
   const cluster = clusterOf(server);

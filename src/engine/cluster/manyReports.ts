@@ -87,8 +87,8 @@ export function addReports(
       if (((flags[base + column] as number) & NodeFlag.known) === 0) dismiss(column);
   const log = (cluster.reportLog ??= new ReportLog(stride));
   log.add(reporter, failing, serverMs(world, server));
-  // One report fewer than the quorum may be enough, because this node's own PFAIL flag may count
-  // towards the quorum.
+  // One report fewer than the quorum may be enough, because this node's own PFAIL flag for the
+  // failing node may count as well.
   const least = quorum(cluster.size) - 1;
   if (cluster.pfailFlags === 0 || log.total < least) return;
   const { counts } = log;

@@ -77,7 +77,10 @@ export interface Heading {
   /** Node-table index of the sender's master, or -1 if the sender is a master. */
   readonly master: number;
   readonly flags: number;
-  /** The announced address, interned. If it has no IP, the packet's source IP applies. */
+  /**
+   * ID of the interned address that the sender announces. If that address has no IP, the receiver
+   * uses the packet's source IP.
+   */
   readonly address: number;
 }
 
@@ -122,7 +125,10 @@ export interface BusMessage {
   readonly entries: GossipEntries | null;
   /** How many elements of `entries` are in use. The rest are 0. */
   readonly entriesEnd: number;
-  /** In large clusters, the PFAIL entries as a set that all of the sender's heartbeats share. */
+  /**
+   * In large clusters, the nodes that the sender has marked PFAIL, as one set that all its
+   * heartbeats share.
+   */
   readonly suspects: Suspects | null;
   /** Address of each node in `entries`, or null if all still have their original addresses. */
   readonly addresses: readonly number[] | null;

@@ -136,8 +136,9 @@ export function updateAddressIfNeeded(
   const { sender, heading } = message;
   if (bus.outLink[cellOf(bus, server.process, sender)] === socket) return false;
   if (matchesRecordedAddress(world, server, socket, message)) return false;
-  // If the sender has since disconnected, getpeername fails and its IP is unknown. Differs from
-  // Redis: this also applies after an orderly close that has not been noticed yet.
+  // If the sender has since disconnected, getpeername fails and the sender's IP is unknown. Differs
+  // from Redis: here the IP is also unknown if the sender closed the connection normally and this
+  // node has not noticed yet.
   const isAnnounced = bus.addresses.rows[heading.address]?.ip !== '';
   if (!isAnnounced && !isOpen(world.net, peerSocket(socket))) return false;
   const stated = statedAddress(world, socket, message);
@@ -166,8 +167,9 @@ export function updateAnnouncedHostname(
 }
 
 /**
- * Sets our own address from cluster-announce-*, or else from the listening address, regardless of
- * nodes.conf. If no IP is announced, receivers use the source IP.
+ * Sets this node's own address from the cluster-announce-* directives, or else from its listening
+ * address. The address in nodes.conf is ignored. If no IP is announced, receivers use the packet's
+ * source IP.
  *
  * @param ip our own IP, used unless one is announced
  */

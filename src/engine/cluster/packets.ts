@@ -143,10 +143,11 @@ export function processPacket(
 }
 
 /**
- * Finds the sender of a packet. The sender is the node that the link belongs to, regardless of the
- * ID in the packet; that ID is used only on handshake links and on links that are not yet
- * associated with a node. As a result, the epochs of an unknown node at a known address are
- * accepted (rule HS6 in cluster/SPEC.md). Source: redis 7.0.15, cluster.c, getNodeFromLinkAndMsg.
+ * Finds the sender of a packet. If the link is associated with a node, that node counts as the
+ * sender, whatever ID the packet carries. The packet's ID is used only on handshake links and on
+ * links without a node. As a result, if an unknown node takes over a known node's address, the
+ * epochs in its packets are accepted (rule HS6 in cluster/SPEC.md). Source: redis 7.0.15,
+ * cluster.c, getNodeFromLinkAndMsg.
  */
 function getNodeFromLinkAndMsg({ net }: World, socket: number, message: BusMessage): number {
   const ref = net.words[socket * SOCKET_FIELDS + SocketField.ref] as number;

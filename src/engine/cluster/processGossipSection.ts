@@ -36,8 +36,9 @@ const FAILURE_FLAGS = NodeFlag.pfail | NodeFlag.fail;
 const CLOCK_TOLERANCE_US = 500_000;
 
 /**
- * Applies a sender's gossip entries. An unknown sender can only introduce itself (MEET), so unknown
- * nodes in its gossip are ignored. Source: cluster.c, clusterProcessGossipSection.
+ * Applies a sender's gossip entries. If the sender is itself unknown (its packet is a MEET), the
+ * entries for nodes that we do not know are ignored. Source: cluster.c,
+ * clusterProcessGossipSection.
  */
 export function processGossipSection(
   world: World,
@@ -94,7 +95,8 @@ export function applyPongTimes(
 }
 
 /**
- * Applies gossip in bulk. New nodes and address changes are rare, so a second pass handles them.
+ * Applies a gossip section in bulk. Entries for new nodes and changed addresses are rare, so they
+ * are left to a second pass.
  */
 function applyManyEntries(
   world: World,

@@ -37,8 +37,8 @@ export function isQuiet(world: World, server: ServerState, cluster: ClusterState
 }
 
 /**
- * Whether the node is a master, or a replica that follows its master and has recorded it as
- * healthy.
+ * Whether this node is a master, or is a replica that replicates from its master and considers that
+ * master healthy.
  */
 function hasStableRole({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
   const base = firstCellOf(bus, server.process);

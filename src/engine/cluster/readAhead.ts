@@ -1,10 +1,10 @@
 /**
- * Software prefetching. In a large cluster, the data of a node pair is not in the CPU caches when a
- * heartbeat needs it, and dependent reads stall one after another. The CPU can fetch many cache
- * lines in parallel, so everything that a heartbeat will use is read here at once.
+ * Software prefetching. In a large cluster, the data that a heartbeat needs about its sender and
+ * receiver is not in the CPU caches, so each dependent read stalls in turn. The CPU can fetch many
+ * cache lines in parallel, so this module reads all that data at once, ahead of its use.
  *
- * The values are discarded, so this has no effect on a run. Small clusters stay in the caches and
- * are not prefetched.
+ * The values are discarded, so this has no effect on a run. The data of small clusters stays in the
+ * caches and is not prefetched.
  */
 import type { World } from '../kernel/World.ts';
 import { SOCKET_TIMES, SOCKET_FIELDS } from '../network/Network.ts';
@@ -15,7 +15,9 @@ import { clusterOf } from './ClusterState.ts';
 
 /** Minimum node table size for prefetching. Smaller tables stay in the CPU caches. */
 export const WIDE = 128;
-/** Number of peer deadlines (`BusTable.dueMs` values) that fit in a 64-byte CPU cache line. */
+/**
+ * Number of peer timeout deadlines (`BusTable.dueMs` values) that fit in a 64-byte CPU cache line.
+ */
 const DEADLINES_LINE = 8;
 
 /**

@@ -29,7 +29,10 @@ const TRY_AGAIN = error('TRYAGAIN Multiple keys request during rehashing of slot
 interface Request {
   slot: number;
   readonly keys: string[];
-  /** Whether the request has several distinct keys, in which case missing keys matter. */
+  /**
+   * Whether the request has several distinct keys. If so, it can fail with TRYAGAIN when some of
+   * them are missing during a slot migration.
+   */
   isMulti: boolean;
   isWrite: boolean;
   isChannel: boolean;

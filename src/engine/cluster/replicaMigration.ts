@@ -3,8 +3,8 @@
  * has lost all its replicas.
  *
  * Among the replicas of the masters with the most replicas, the one with the smallest ID moves. It
- * waits until the master has been orphaned for five seconds, by which time that master's own
- * replicas would have announced themselves. Source: redis 7.0.15, cluster.c, clusterCron,
+ * waits until the master has been orphaned for five seconds, which gives that master's own replicas
+ * time to announce themselves. Source: redis 7.0.15, cluster.c, clusterCron,
  * clusterHandleSlaveMigration, clusterCountNonFailingSlaves. Rules MI1-MI5 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
@@ -139,9 +139,9 @@ export function handleReplicaMigration(world: World, server: ServerState): void 
 }
 
 /**
- * Records the time at which each master became orphaned. This runs only while an orphan exists. A
- * master that gains a replica and later loses it may therefore keep its first timestamp, and then
- * gets the next replica immediately.
+ * Records the time at which each master became orphaned. This runs only while an orphan exists, so
+ * a master that gains a replica may keep its old timestamp. If it is orphaned again, a replica then
+ * migrates to it without the usual delay.
  *
  * @returns the first orphaned master with slots
  */

@@ -195,8 +195,9 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
   cluster.lastVoteEpoch = saved.lastVoteEpoch;
   cluster.migratingTo = new Map(saved.migrating);
   cluster.importingFrom = new Map(saved.importing);
-  // If nodes.conf lists only this node at its first start, log that no file was found. The file
-  // exists only because node IDs are generated when the simulation is created.
+  // If nodes.conf lists only this node at its first start, log that no file was found, as a new
+  // Redis node would. The simulated file exists only because node IDs are generated when the
+  // simulation is created.
   const isNew = saved.nodes.length === 1 && world.processes[server.process]?.incarnation === 1;
   const found = isNew ? 'No cluster configuration found' : 'Node configuration loaded';
   log(world, server, 'notice', `${found}, I'm ${nodeId(world, cluster.myself)}`);

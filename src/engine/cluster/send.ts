@@ -115,14 +115,16 @@ function queueWrite(
   alone: BusMessage[] | null,
 ): void {
   const { outbox } = clusterOf(server);
-  // Charge the CPU time for building the message and count it as sent.
+  // Add the simulated CPU time of building the message to the server, and count the message as
+  // sent.
   server.cpuUs += machineProfile(server.machine).busBuildUs;
   countMessage(bus, server.process, message.type, Traffic.sent);
   const bits = socket * SOCKET_FIELDS + SocketField.bits;
   const before = net.words[bits] as number;
   if ((before & SocketBit.owed) !== 0) {
-    // Try the outbox index that is cached in the socket first. It is out of date if a link with an
-    // earlier outbox entry was freed; the outbox is then searched.
+    // The socket caches the index of its outbox entry, so try that index first. If a link with an
+    // earlier outbox entry was freed, the cached index is out of date and the outbox must be
+    // searched.
     const noted = outbox[net.words[socket * SOCKET_FIELDS + SocketField.owedAt] as number] ?? NONE;
     const owed = isFor(noted, socket) ? noted : outbox.find((waiting) => isFor(waiting, socket));
     if (owed !== undefined) return void owed.messages.push(message);

@@ -4,7 +4,8 @@
  * Pong times spread through gossip in waves, and a node that gets no update for half a node timeout
  * sends a PING. Random initial ages would synchronize these waves for minutes. This module
  * therefore simulates the gossip about a few nodes (the subjects), at the heartbeat rate of the
- * whole cluster. Snapshots from different seconds supply the ages for the other nodes.
+ * whole cluster. The ages for the other nodes are copied from snapshots of the subjects' ages,
+ * taken in different seconds.
  */
 import { nextBelow, nextUint32 } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
@@ -14,9 +15,9 @@ import { gossipEntriesWanted } from './gossip.ts';
 const SUBJECTS_MAX = 32;
 const TICKS = 1_000 / PERIOD_MS;
 /**
- * Length of the warm-up and of the sampling period, in seconds. Each node whose gossip is simulated
- * supplies the pong ages of several other nodes, one per second, so the sampling period must be
- * long enough to cover all of them.
+ * Length of the gossip model's warm-up and of its sampling period, in seconds. The model tracks
+ * only a few nodes, and in each second it copies their pong ages to another group of the cluster's
+ * nodes. The sampling period must be long enough to cover all nodes.
  */
 const WARM_SECONDS = 40;
 const TAKEN_SECONDS = 40;

@@ -206,8 +206,8 @@ function assignSlot(call: Call, slot: number, id: string): ErrorReply | null {
 }
 
 /**
- * Traces the end of a slot's migration. It ends on the source or the target, whichever receives
- * SETSLOT NODE first.
+ * Emits the trace event for the end of a slot's migration. The event comes from the source or the
+ * target node, whichever receives SETSLOT NODE first.
  */
 function reportRelease(world: World, server: ServerState, slot: number, previous: number): void {
   const { myself, importingFrom } = clusterOf(server);

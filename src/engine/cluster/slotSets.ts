@@ -1,7 +1,7 @@
 /**
- * Interned slot sets. Equal sets have the same numeric ID, so comparing a header's 2048-byte bitmap
- * with a record is one integer comparison. Sets are immutable and never freed, because a run has
- * few.
+ * Interned slot sets. Equal sets have the same numeric ID, so the 2048-byte slot bitmap of a packet
+ * header can be compared with a node's recorded slots in one integer comparison. Sets are immutable
+ * and are never freed, because a simulation has few of them.
  */
 import { fnv1a, mix32 } from '../../base/fnv.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';

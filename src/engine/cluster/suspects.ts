@@ -1,4 +1,7 @@
-/** The set of PFAIL nodes that all heartbeats of a node share in a large cluster. */
+/**
+ * In a large cluster, a node computes its set of PFAIL nodes once and shares that set among all its
+ * heartbeats.
+ */
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { firstCellOf, NodeFlag } from './BusTable.ts';

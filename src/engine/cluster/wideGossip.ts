@@ -60,8 +60,8 @@ export function writeSampledGossip(
   // entry withdraws a newer report.
   const { faults, stalls, options } = world.net;
   const mayBeLate = faults.length > 0 || stalls.size > 0 || options.sites !== undefined;
-  // In a cluster that starts converged, most heartbeats are stored in the compact heartbeat table
-  // (`resting/writeHeartbeatRow.ts`), which keeps all entries.
+  // In a cluster that starts already converged, most heartbeats are sent without simulated sockets
+  // (`resting/writeHeartbeatRow.ts`), and those always keep all gossip entries.
   const isSettled = world.shared.setup.settled === true;
   const includesAll =
     cluster.movedNodes > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
@@ -98,8 +98,8 @@ export function writeSampledGossip(
 }
 
 /**
- * The candidate nodes for a heartbeat's gossip, sized for a tenth of 65,536 nodes. A scratch
- * buffer, not part of the simulation state.
+ * The candidate nodes for a heartbeat's gossip. A heartbeat describes a tenth of the nodes, and
+ * there are at most 65,536 node IDs. A scratch buffer, not part of the simulation state.
  */
 const kept = new Int32Array(0x1_0000 / 10);
 
@@ -120,9 +120,9 @@ function keepNewerEntries(
     const column = sample[(at + k) | 0] as number;
     const known = gossipSec[(mine + column) | 0] as number;
     kept[newerCount] = column;
-    // Add the comparison's result to the count instead of branching, because a branch would be
-    // mispredicted half of the time. A failed node is always kept: it has a pending ping, so its
-    // pong time compares as newest.
+    // Add the comparison's result to the count instead of using an `if`, which the CPU would
+    // mispredict half of the time. A failed node is always kept: it has a pending ping, so its pong
+    // time compares as newest.
     newerCount = (newerCount + +(known > (gossipSec[(theirs + column) | 0] as number))) | 0;
   }
   return newerCount;

@@ -1,7 +1,10 @@
 /** An entry of the connection table, and the kinds of client that can own a connection. */
 import type { Command } from '../server/Command.ts';
 
-/** The kind of a connection's owner, which selects the handlers for its replies and its closing. */
+/**
+ * The kind of client that owns a connection. It selects the handlers that are called when a reply
+ * arrives and when the connection closes.
+ */
 export const ConnUse = {
   workload: 0,
   refresh: 1,
@@ -55,10 +58,13 @@ export interface Connection {
    */
   expect: number[];
   head: number;
-  /** Commands for the next write, with their size. */
+  /** The commands queued for the next socket write, and their total size in bytes. */
   batch: Command[];
   batchBytes: number;
   openedUs: number;
-  /** Start time of the oldest unanswered command, or of the connect. */
+  /**
+   * The time since which the connection has been waiting, in µs: the start of the oldest unanswered
+   * command, or of the connection attempt.
+   */
   waitingSinceUs: number;
 }

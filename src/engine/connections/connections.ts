@@ -193,10 +193,16 @@ export function releaseCommands(world: World, conn: Connection): void {
   flush(world, conn, world.nowUs);
 }
 
-/** The empty batch that all idle connections share. `queueOn` never pushes onto an empty batch. */
+/**
+ * The empty command list that all idle connections share. Sharing is safe because `queueOn`
+ * replaces an empty list instead of pushing onto it.
+ */
 const NOTHING: Command[] = [];
 
-/** Writes all queued commands. Every entry point of a connecting process must call this last. */
+/**
+ * Writes all queued commands to their sockets. Every event handler of a process that has outgoing
+ * connections must call this last.
+ */
 export function flushConnections(world: World, atUs = world.nowUs): void {
   for (let conn = touched.pop(); conn !== undefined; conn = touched.pop()) flush(world, conn, atUs);
 }

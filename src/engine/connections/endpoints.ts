@@ -4,7 +4,10 @@ import type { World } from '../kernel/World.ts';
 import { addressNamed } from '../network/names.ts';
 import type { ConnectionTable } from './ConnectionTable.ts';
 
-/** The index of an address among a process's endpoints, which is added if it is new. */
+/**
+ * Returns the index of an address in a process's list of endpoints. A new address is first added to
+ * the list.
+ */
 export function endpointAt(from: ConnectionTable, ip: string, port: number): number {
   const address = `${ip}:${port}`;
   const known = from.addresses.get(address);

@@ -51,12 +51,12 @@ export const EventKind = {
   callOver: 18,
   /**
    * A heartbeat arrives on an idle bus link whose sockets are not simulated. Operands: receiver,
-   * sender, index in the heartbeat table.
+   * sender, the heartbeat's index in `HeartbeatRows`.
    */
   beatArrive: 19,
   /**
-   * A lost heartbeat is retransmitted and can now be delivered. Operand: index in the heartbeat
-   * table.
+   * A lost heartbeat is retransmitted and can now be delivered. Operand: the heartbeat's index in
+   * `HeartbeatRows`.
    */
   beatRetry: 20,
   /**

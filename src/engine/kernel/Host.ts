@@ -10,8 +10,8 @@ export interface Host {
   readonly ip: string;
   isUp: boolean;
   /**
-   * Offset of the host's wall clock, in µs, relative to the run's start time plus the elapsed
-   * virtual time.
+   * How far this host's wall clock is ahead of the run's start time plus the elapsed simulated
+   * time, in µs.
    */
   wallOffsetUs: number;
 }
@@ -61,7 +61,10 @@ export function clockErrorUs(world: World, host: number): number {
   return (world.hosts[host] as Host).wallOffsetUs - world.wallOffsetUs;
 }
 
-/** Virtual µs at which the host's wall clock first shows `ms`, unless the clock is moved meanwhile. */
+/**
+ * The simulated time, in µs, at which the host's wall clock first shows `ms`, unless the clock is
+ * changed before then.
+ */
 export function whenWallShows(world: World, host: number, ms: number): number {
   return ms * 1000 - world.startWallUs - (world.hosts[host] as Host).wallOffsetUs;
 }

@@ -20,8 +20,9 @@ export interface World {
   /** Wall clock (Unix epoch, µs) of a host without clock faults at virtual time 0. */
   readonly startWallUs: number;
   /**
-   * How far the correct wall-clock time has shifted relative to virtual time since the run started,
-   * in µs. The `clock.set` input of a live simulation sets it.
+   * How far the correct wall-clock time has shifted relative to simulated time since the run
+   * started, in µs. The `clock.set` input sets it when the simulation serves real clients and
+   * follows the real clock.
    */
   wallOffsetUs: number;
   /** The trace event that caused the current event, or -1 if there is none. */
@@ -40,8 +41,8 @@ export interface World {
    */
   orderSeq: number[];
   /**
-   * The machine faults that are currently active. The list is used only for display and for
-   * hostname resolution.
+   * The injected machine faults that are currently active. The list is used only for display and
+   * for hostname resolution.
    */
   nodeFaults: NodeFault[];
   /**

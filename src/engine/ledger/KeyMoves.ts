@@ -5,8 +5,9 @@
 import { EntryKind, type WriteLog } from './WriteLog.ts';
 
 /**
- * One location of a write as its key is migrated or renamed. The write is stored under `key` in
- * every dataset that contains the write log entry `since` and none of the entries in `ends`.
+ * One location (dataset and key name) of a written value as its key is migrated or renamed. The
+ * value is stored under `key` in every dataset that contains the write log entry `since` and none
+ * of the entries in `ends`.
  */
 export interface Stay {
   readonly since: number;
@@ -22,8 +23,8 @@ export interface Route {
   /** The write's locations, starting with the one where it was executed. */
   readonly stays: readonly Stay[];
   /**
-   * True if the key no longer existed when its slot moved to another master. The key's absence
-   * there is then the write's correct result.
+   * True if the key no longer existed when its slot moved to another master. In that case the key
+   * is expected to be missing on the new master, so its absence is not a loss.
    */
   readonly isReleased: boolean;
 }
@@ -59,8 +60,8 @@ export class KeyMoves {
 
   catchUp(): void {
     const { log } = this;
-    // Index the write log only up to the last key migration. A rename affects a write's status only
-    // if a migration follows it.
+    // Index the write log only up to the last key migration. Later renames can be skipped, because
+    // a rename affects whether a write counts as lost only if a migration follows it.
     for (this.end = Math.max(this.end, log.start); this.end <= log.lastMove; this.end++) {
       const serial = this.end;
       const kind = log.kind(serial);
@@ -123,8 +124,8 @@ export class KeyMoves {
   private isPresentAt(event: number, { since, ends }: Stay): boolean {
     const { log } = this;
     const processOf = (serial: number): number => log.history(log.historyOf(serial)).process;
-    // The deletion of a lost slot's keys is not propagated, so no later log entry descends from it.
-    // It applies only to the process that executed it.
+    // When a master deletes the keys of a slot that it lost, the deletion is not replicated, so no
+    // later log entry descends from it. It applies only to the process that executed it.
     const isEnded = (end: number): boolean =>
       log.kind(end) === EntryKind.drop
         ? processOf(end) === processOf(event)

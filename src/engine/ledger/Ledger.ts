@@ -39,16 +39,20 @@ export interface Ledger {
 }
 
 /**
- * The schedule on which the ledger checks for new losses and traces them; see `reportLosses.ts`.
+ * The schedule of the periodic checks that detect newly lost writes and emit trace events for them;
+ * see `reportLosses.ts`.
  */
 export interface LossWatch {
-  /** When a process last started, stopped, changed its role or replaced its data, in virtual ms. */
+  /**
+   * When a process last started, exited, changed its role or replaced its data, in ms of simulated
+   * time.
+   */
   changedMs: number;
-  /** When the next check is due, in virtual ms; -1 if none is needed. */
+  /** When the next check for lost writes is due, in ms of simulated time; -1 if none is needed. */
   dueMs: number;
   /**
-   * The total number of dataset replacements (`replacements`) on all servers at the ledger's last
-   * periodic check.
+   * The total number of times that any server has replaced its dataset (`replacements`), as of the
+   * last periodic check for lost writes.
    */
   replacements: number;
   /**
@@ -65,8 +69,8 @@ declare module '../kernel/World.ts' {
 }
 
 /**
- * Creates an empty ledger for `world.processes`. Processes that join later are added with
- * `admitToLedger`.
+ * Creates an empty ledger (the record of acknowledged writes) for `world.processes`. Processes that
+ * join later are added with `admitToLedger`.
  */
 export function createLedger(world: World): void {
   world.ledger = {

@@ -1,7 +1,7 @@
 /**
- * The ledger's record of each workload key `key:<n>`, for detecting stale reads. Low key numbers
- * are in one dense table, and high ones in small chunks that are allocated on demand. Both are
- * copy-on-write.
+ * Tracks the latest writes to each workload key `key:<n>`, for detecting stale reads. Keys with low
+ * numbers are stored in one dense table, and those with high numbers in small chunks that are
+ * allocated on demand. Both are copy-on-write.
  */
 
 /**

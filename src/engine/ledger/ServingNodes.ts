@@ -16,15 +16,15 @@ const NO_OWNER = -1;
 
 export class ServingNodes {
   /**
-   * For each slot, the process whose claim to the slot takes precedence. The array is empty without
-   * Cluster.
+   * For each slot, the process whose claim to the slot takes precedence. The array is empty if
+   * cluster mode is not used.
    */
   readonly owners: Int16Array;
   /** For each slot in migration, the processes to which its keys are moving. */
   readonly importers = new Map<number, number[]>();
   /**
-   * For each slot owner, the nodes that serve its slots. The nodes listed under `NO_OWNER`
-   * replicate from a master that no longer claims any slots.
+   * For each slot owner, the nodes that serve its slots. The key `NO_OWNER` lists the replicas of
+   * masters that no longer claim any slots.
    */
   readonly byOwner = new Map<number, number[]>();
   /**
@@ -55,8 +55,8 @@ export class ServingNodes {
   }
 
   /**
-   * The running master that is now responsible for the writes that process `writer` executed in a
-   * slot; null if there is none.
+   * The running master that should now hold the data that process `writer` wrote in a slot; null if
+   * there is none.
    */
   masterOf(slot: number, writer: number): ServerState | null {
     const { world } = this;
@@ -66,7 +66,8 @@ export class ServingNodes {
   }
 
   /**
-   * Whether a running replica could take over the writes that process `writer` executed in a slot.
+   * Whether a running replica could be promoted to serve the data that process `writer` wrote in a
+   * slot.
    */
   hasStandby(slot: number, writer: number): boolean {
     const { world } = this;

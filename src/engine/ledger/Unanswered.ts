@@ -8,8 +8,8 @@ export interface Unanswered {
   /** Workload writes, keyed by sequence number. If a write is resent, its last execution counts. */
   readonly workload: Map<number, number>;
   /**
-   * The writes of each console or replayed connection, keyed by sender ID (`senderOf`). Each sender
-   * has one command in flight.
+   * The unanswered writes of each console, and of each client that replays recorded commands, keyed
+   * by sender ID (`senderOf`). Each sender has at most one command in flight.
    */
   readonly simulated: Map<number, number[]>;
   /** Writes of external clients, keyed by connection, oldest first. */

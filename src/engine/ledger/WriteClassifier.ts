@@ -31,8 +31,9 @@ export class WriteClassifier {
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
   /**
-   * For each slot owner and each branch of the write log, the newest log entry that is held by the
-   * nodes serving that owner's slots. Writes up to that entry are safe.
+   * Cache of the newest write log entry that is held by the nodes serving a slot owner's slots. It
+   * is keyed by slot owner, then by history (one server's consecutive log entries). Writes up to
+   * that entry are safe.
    */
   private readonly safeLimits = new Map<number, Map<number, number>>();
   private readonly heldLimits = new Map<number, number>();

@@ -67,13 +67,14 @@ export const CHUNK_ENTRIES = 1 << CHUNK_BITS;
 
 export interface History {
   /**
-   * Log index of the dataset's last entry when this branch of the log began, or 0 if it had none.
+   * Log index of the last entry that the server's dataset contained when this history (one server's
+   * consecutive log entries) began, or 0 if it contained none.
    */
   readonly parent: number;
   readonly process: number;
   /**
-   * Identifies the period in one role (`RoleTerm`) during which the process wrote this branch of
-   * the log; see `roleTerms.ts`.
+   * ID of the `RoleTerm` (a period as master or as replica) during which the process wrote these
+   * log entries; see `roleTerms.ts`.
    */
   readonly term: number;
 }
@@ -96,7 +97,10 @@ export class WriteLog {
    * keys; 0 if there is none.
    */
   lastMove = 0;
-  /** The log's branches (histories), indexed by ID. ID 0 is unused. */
+  /**
+   * The log's histories, indexed by ID. A history is a sequence of consecutive entries by one
+   * server. ID 0 is unused.
+   */
   private histories: History[] = [{ parent: 0, process: -1, term: 0 }];
   private chunks: Chunk[] = [];
   /** The chunk number of `chunks[0]`. Earlier chunks have been dropped to limit memory use. */
@@ -109,19 +113,19 @@ export class WriteLog {
   }
 
   /**
-   * Starts a new branch (history) of the write log.
+   * Starts a new history, a sequence of consecutive write log entries by one server.
    *
-   * @returns the ID of the new branch
+   * @returns the ID of the new history
    */
   addHistory(history: History): number {
     return this.histories.push(history) - 1;
   }
 
   /**
-   * Appends an entry to a branch (history) of the write log.
+   * Appends an entry to a history (one server's consecutive entries) in the write log.
    *
    * @param bits the hash slot, combined with `EntryFlag` bits
-   * @param detail for a write, its execution time in virtual ms
+   * @param detail for a write, its execution time in ms of simulated time
    * @returns the entry's index in the log
    */
   append(history: number, kind: number, bits: number, key: number, detail: number): number {
@@ -141,8 +145,8 @@ export class WriteLog {
   }
 
   /**
-   * ID of the branch (history) that an entry belongs to, or 0 if the entry has been dropped or
-   * `serial` is 0.
+   * ID of the history (one server's consecutive entries) that a log entry belongs to, or 0 if the
+   * entry has been dropped or `serial` is 0.
    */
   historyOf(serial: number): number {
     return this.read(serial, Column.history);
@@ -173,8 +177,7 @@ export class WriteLog {
   }
 
   /**
-   * The code of the reason that was recorded for a lost write, starting at 1; 0 if no reason has
-   * been recorded.
+   * The reason why a write was lost, as a number starting at 1; 0 if no reason has been recorded.
    */
   reasonCode(serial: number): number {
     return this.read(serial, Column.bits) >> REASON_SHIFT;
@@ -194,12 +197,13 @@ export class WriteLog {
   }
 
   /**
-   * The newest entry of a log branch (`history`) that a dataset at log position `position`
-   * contains, or 0 if it contains none.
+   * Returns the newest entry of `history` (one server's consecutive log entries) that is contained
+   * in a dataset whose last entry is `position`. Returns 0 if the dataset contains no entry of that
+   * history.
    */
   heldUpTo(position: number, history: number): number {
-    // Walk up through the parent branches. A parent branch always has a lower ID, so the walk can
-    // stop at the first ID that is not above `history`.
+    // Histories form a tree, so walk up from each history to its parent. A parent always has a
+    // lower ID, so the walk can stop at the first ID that is not above `history`.
     for (let at = position; ;) {
       const own = this.historyOf(at);
       if (own <= history) return own === history ? at : 0;

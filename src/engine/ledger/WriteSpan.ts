@@ -1,8 +1,8 @@
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 
 /**
- * A range of lost or at-risk writes, from write log index `first` to `last`, that have the same log
- * branch, shard, status and reason.
+ * A range of lost or at-risk writes, from write log index `first` to `last`. They all have the same
+ * shard, status, loss reason and `history` (one server's consecutive log entries).
  */
 export interface WriteSpan {
   readonly history: number;

@@ -29,8 +29,8 @@ export function senderOf({ world: { net, clients }, client }: Call): number | nu
 }
 
 /**
- * The sender ID of a console. Consoles use negative IDs, and replayed connections use non-negative
- * IDs.
+ * The sender ID of a console. Consoles use negative IDs, and clients that replay recorded commands
+ * use non-negative IDs.
  */
 function consoleSender(console: number): number {
   return -1 - console;

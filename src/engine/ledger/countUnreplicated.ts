@@ -1,7 +1,7 @@
 /**
- * Counts the acknowledged writes that depend on a single master: those at risk, and those of a
- * master whose replicas have not received its writes for more than a second. Lessons use it to show
- * the risk before a failover loses the writes.
+ * Counts the acknowledged writes that depend on a single master: the writes that are already at
+ * risk, and the writes that the master's replicas have not received after more than a second. The
+ * interactive lessons use this count to show the risk before a failover loses the writes.
  */
 import type { World } from '../kernel/World.ts';
 import { countIfAny } from './countWrites.ts';
@@ -12,7 +12,7 @@ import { EntryFlag, EntryKind } from './WriteLog.ts';
 const LAG_MS = 1_000;
 /**
  * Only this many recent write log entries are searched for unreplicated writes, because the search
- * runs for every run summary.
+ * is repeated for every status update that is sent to the UI.
  */
 const ENTRIES_MAX = 65_536;
 
@@ -35,8 +35,9 @@ export function countUnreplicated(world: World, counts = countIfAny(world)): num
 }
 
 /**
- * For each master that has had a replica, maps its current branch of the write log to the newest
- * log entry that another server holds.
+ * For each master that has had a replica, finds the newest of its write log entries that another
+ * server also holds. The result is keyed by the ID of the master's current history (its consecutive
+ * log entries).
  */
 function replicatedUpTo({ servers, ledger }: World): ReadonlyMap<number, number> {
   const { log } = ledger;

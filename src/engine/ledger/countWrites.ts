@@ -75,9 +75,9 @@ export function countWrites(world: World): WriteCounts {
 }
 
 /**
- * The cache key for the write counts. It covers everything that the writes' statuses and loss
- * reasons depend on, except the slot owners and the log positions of the data copies, which
- * `unchangedUntil` compares.
+ * The cache key for the write counts. It covers the state that determines whether a write is lost,
+ * and why. Slot owners and the log positions of the data copies are left out, because
+ * `unchangedUntil` compares those separately.
  */
 function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): string {
   return JSON.stringify([

@@ -51,8 +51,8 @@ interface DataFile {
 }
 
 /**
- * Lists the data files on a disk. The files of an AOF directory are loaded together, so a file that
- * a later one continues is not a separate copy.
+ * Lists the data files on a disk. The files of a multi-part AOF are loaded together, so an AOF file
+ * that is continued by a later file does not count as a separate copy of the data.
  */
 function filesOn({ ledger }: World, { names }: Disk): readonly DataFile[] {
   const files = [...names]
@@ -75,9 +75,9 @@ function filesOn({ ledger }: World, { names }: Disk): readonly DataFile[] {
 }
 
 /**
- * The data that is still in transit from a stopped master to its replica, if any. While segments
- * are in flight, all of the master's data counts as in transit, so that a write is never reported
- * as lost just before it arrives.
+ * The data that is still in transit to a replica after its master's end of the link has closed, for
+ * example because the master exited. While segments are in flight, all of the master's data counts
+ * as in transit, so that a write is never reported as lost just before it arrives.
  */
 function streamInFlight(world: World, { replication }: ServerState): Provenance | undefined {
   const { master, socket } = replication;

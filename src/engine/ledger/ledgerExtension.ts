@@ -1,4 +1,7 @@
-/** Connects the ledger to servers and clients. */
+/**
+ * Connects the ledger, which tracks whether acknowledged writes are lost, to the servers and
+ * clients.
+ */
 import { observeWrites } from '../clients/writeObserver.ts';
 import { onEveryTick } from '../connections/connections.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
@@ -9,7 +12,10 @@ import { noteArrival, noteRejection } from './repeatedErrors.ts';
 import { onLedgerTick, watchForLosses } from './reportLosses.ts';
 import { beginTerm, endTerm } from './roleTerms.ts';
 
-/** Registers the ledger's client hooks. One call covers all simulations in this thread. */
+/**
+ * Registers the hooks through which clients report their writes for loss tracking. One call covers
+ * all simulations in this thread.
+ */
 export function listenToWrites(): void {
   observeWrites(replyRecorder);
   onEveryTick(onLedgerTick);
@@ -26,8 +32,8 @@ function onExecuting(call: Call, spec: CommandSpec): null {
 }
 
 /**
- * The ledger's server extension. It must be last in the list of extensions, so that role changes
- * are complete when its hooks run.
+ * The server extension that reports writes and role changes for loss tracking. It must be last in
+ * the list of extensions, so that role changes are complete when its hooks run.
  */
 export const ledgerExtension: ServerExtension = {
   name: 'ledger',

@@ -124,12 +124,13 @@ function clusterReason(
   // slot may have been migrated to that owner while the demoted master replicates from its own
   // former replica.
   const followsOwner = masterNodeOf(world, term.process) === successor.process;
-  // Exclude a master that was once a promoted replica: its old master can demote it after an epoch
-  // collision, which does not involve a separate cluster.
+  // Do not attribute the loss to a cluster merge if this master was once a promoted replica. Its
+  // old master can demote it after an epoch collision, which does not involve a separate cluster.
   const wasNeverMember = term.began !== 'promoted' && followsOwner;
   if (term.ended === 'demoted' && wasNeverMember && wasAlwaysMaster(world, successor))
     return 'clustersMet';
-  // A partitioned master counts as a minority master, unless it died before it was replaced.
+  // If the master was partitioned when it executed the write, the loss reason is `minorityMaster`,
+  // unless the master died before it was replaced.
   if (isCut && (wasReplaced || term.ended !== 'died')) return 'minorityMaster';
   if (term.began === 'boot' && wasReplaced) return 'isolatedRestart';
   const pausedMs = world.ledger.terms.pausedMs[term.process] as number;

@@ -48,7 +48,10 @@ export function recordScript(call: Call, spec: CommandSpec): void {
   recordWrite(call, scriptKeys, scriptKeys[0]?.[1] ?? '');
 }
 
-/** The placeholder key for a command without keys. No database has this number. */
+/**
+ * The placeholder (database number and key) for a command without keys. No real database has the
+ * number -1.
+ */
 const KEYLESS: DatabaseKey = [-1, ''];
 
 /**
@@ -78,7 +81,7 @@ function recordKeys({ world, server, client, argv }: Call, spec: CommandSpec): D
 }
 
 /**
- * Appends a client's write to the write log and waits for its reply.
+ * Appends a client's write to the write log and marks it as awaiting its reply.
  *
  * @param shownKey the key under which the write is listed for the user
  */
@@ -129,7 +132,8 @@ function onSlotReleased(world: World, server: ServerState, slot: number): void {
 
 /**
  * Records that a server deleted the keys of a slot that it lost. Redis 7.0 does not propagate these
- * deletions to replicas, so the entry starts a new branch of the write log.
+ * deletions to replicas, so the entry is kept apart from the replicated entries, in a new history
+ * of the write log.
  */
 function onSlotDropped(world: World, server: ServerState, slot: number): void {
   const { provenance } = server;
@@ -153,7 +157,8 @@ function append(
   detail: number,
 ): number {
   const { provenance, isReplica } = server;
-  // The writes of a writable replica are not part of its master's branch of the write log.
+  // The local writes of a writable replica are not replicated, so they get their own history in the
+  // write log, separate from its master's entries.
   provenance.history ||= addHistory(world, server, isReplica ? 0 : provenance.position);
   const serial = world.ledger.log.append(provenance.history, kind, bits, key, detail);
   if (isReplica) setLocalPosition(world, server, serial);

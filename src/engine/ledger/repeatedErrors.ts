@@ -4,8 +4,8 @@
  *
  * External clients, consoles and simulated clients all count. MOVED and ASK are harmless to a
  * client that follows them, as simulated clients do, so they count only if the client does not
- * arrive at the target. `ERR` is ignored, because it concerns one command and says nothing about
- * how a client uses its server.
+ * resend the command to the target node. `ERR` is ignored, because it concerns one command and says
+ * nothing about how a client uses its server.
  */
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import { ConnUse } from '../connections/Connection.ts';
@@ -16,7 +16,10 @@ import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { keyPositions } from '../server/commandKeys.ts';
 import { nowMs } from './roleTerms.ts';
 
-/** A series of errors with one code from one node, without a long gap. */
+/**
+ * A series of error replies from one node that have the same error code (such as `MOVED`) and no
+ * long gap between them.
+ */
 export interface ErrorSeries {
   readonly node: number;
   /** The error code, such as `MOVED`. */

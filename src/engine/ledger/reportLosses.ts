@@ -1,7 +1,7 @@
 /**
- * Reports lost writes in the trace. The counts are always exact when queried, but the `write.lost`
- * event is emitted only once the reason is final, which is when a master is running without the
- * write.
+ * Reports lost writes in the trace. The counts of lost writes are always exact when they are
+ * queried. The `write.lost` event comes later: it is emitted once a master is running without the
+ * write, because only then is the reason for the loss final.
  */
 import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
 import { armTick } from '../connections/connections.ts';
@@ -14,8 +14,8 @@ import { forgetLostWrite } from './staleReads.ts';
 import { CHUNK_ENTRIES } from './WriteLog.ts';
 
 /**
- * After a role change, restart or dataset replacement, the ledger checks for lost writes ten times
- * a second for this long, and then once a second.
+ * After a role change, restart or dataset replacement, the check for lost writes runs ten times a
+ * second for this many ms, and then once a second.
  */
 const ALERT_MS = 10_000;
 const CHECK_MS = 1_000;
@@ -41,7 +41,7 @@ export function watchForLosses(world: World): void {
 
 /**
  * Schedules a check for lost writes after a late acknowledgement. A reply can reach its client
- * after the server has already stopped and lost the write.
+ * after the server has already exited and lost the write.
  */
 export function watchForLateAck(world: World, serial: number): void {
   const { watch, log } = world.ledger;
@@ -50,8 +50,8 @@ export function watchForLateAck(world: World, serial: number): void {
 }
 
 /**
- * The ledger's periodic task, which runs ten times a second. It checks for lost writes when a check
- * is due, and drops old write log entries.
+ * The periodic task of write loss tracking, which runs ten times a second. It checks for lost
+ * writes when a check is due, and drops old write log entries.
  *
  * @returns whether the task must keep running
  */

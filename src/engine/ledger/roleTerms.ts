@@ -1,9 +1,9 @@
 /**
- * Records the roles that each process has had. A *term* is a period in one role within one
- * incarnation of a process.
+ * Records the roles that each process has had. A *term* is a period that a process spends as a
+ * master or as a replica without restarting.
  *
- * It also records, ten times a second, which processes are paused. The ledger needs both to explain
- * a lost write.
+ * This module also records, ten times a second, which processes are paused. Both records are needed
+ * to explain why a write was lost.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
@@ -15,8 +15,8 @@ export interface RoleTerm {
   readonly number: number;
   readonly process: number;
   /**
-   * How this period in one role began. `start` is the process's first start, and `boot` is a
-   * restart in this role.
+   * How this period as a master or replica began. `start` is the process's first start, and `boot`
+   * is a restart in this role.
    */
   readonly began: 'start' | 'boot' | 'promoted' | 'demoted';
   readonly isMaster: boolean;
@@ -26,8 +26,8 @@ export interface RoleTerm {
    */
   readonly isStale: boolean;
   /**
-   * The process whose data the node had when it was promoted, which is its last master; -1 if it
-   * never had one or was not promoted.
+   * For a promoted node, the process that was its master until the promotion; -1 if the node had no
+   * master or was not promoted.
    */
   readonly promotedFrom: number;
   readonly startMs: number;
@@ -54,7 +54,7 @@ export interface RoleTerms {
   current: number[];
   known: Map<number, RoleTerm>;
   next: number;
-  /** When each process was last seen paused, in virtual ms; -1 if never. */
+  /** When each process was last seen paused, in ms of simulated time; -1 if never. */
   pausedMs: number[];
   /** The write log position of each process's dataset when the process last exited. */
   exitPositions: number[];
@@ -151,8 +151,8 @@ export function isPartitioned(world: World, process: number): boolean {
 }
 
 /**
- * Cache of the hosts that each fault partitions, which every write needs. It is valid until a
- * process is added.
+ * Cache of the hosts that each network fault partitions. It is cached because it is looked up for
+ * every write, and it is valid until a process is added.
  */
 const knownCuts = new WeakMap<
   NetworkFault,

@@ -30,7 +30,8 @@ export function sentinelLossReason(
   owner: RoleTerm,
 ): WriteLossReason {
   const successor = firstSuccessor(world, term, owner, atMs);
-  // A partitioned master counts as a minority master, unless it died before it was replaced.
+  // If the master was partitioned when it executed the write, the loss reason is `minorityMaster`,
+  // unless the master died before it was replaced.
   if (isCut && (successor !== undefined || term.ended !== 'died')) return 'minorityMaster';
   if (successor === undefined) return owner.began === 'boot' ? 'emptyRestart' : 'asyncReplication';
   if (term.began === 'boot' && successor.startMs <= term.startMs) return 'isolatedRestart';

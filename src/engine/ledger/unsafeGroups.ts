@@ -1,11 +1,17 @@
-/** Groups the writes that are lost or at risk by the node that acknowledged them, so that the page can explain them. */
+/**
+ * Groups the writes that are lost or at risk by the node that acknowledged them, so that the UI can
+ * explain them.
+ */
 import type { UnsafeGroup } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
 import type { WriteCounts } from './countWrites.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
 
-/** Maximum number of groups of lost writes, and of groups of at-risk writes, in a run summary. */
+/**
+ * Maximum number of groups of lost writes that are reported to the UI. The same limit applies to
+ * groups of at-risk writes.
+ */
 const GROUPS_MAX = 3;
 
 /**
@@ -43,8 +49,9 @@ function groupOf(world: World, classifier: WriteClassifier, span: WriteSpan): Un
 }
 
 /**
- * Finds the node or file that holds a range of writes. A dataset that holds the last write of a log
- * branch also holds the branch's earlier writes.
+ * Finds the node or file that holds a range of writes. The writes are from one history (one
+ * server's consecutive log entries), so a dataset that holds the last of them also holds the
+ * earlier ones.
  */
 function holderOf(
   { ledger: { log } }: World,

@@ -1,8 +1,8 @@
 /**
  * A snapshot of which nodes are running, which can vote, which master each replicates from, and
- * which can reach each other. It is computed once for each summary. After a site failure this
- * information is needed for hundreds of masters, and each lookup would otherwise scan all pairs of
- * nodes.
+ * which can reach each other. It is computed once for each status update that is sent to the UI.
+ * After a site failure this information is needed for hundreds of masters, and each lookup would
+ * otherwise scan all pairs of nodes.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -27,8 +27,9 @@ export class ClusterSnapshot {
    */
   readonly followers = new Map<NodeIndex, NodeIndex[]>();
   /**
-   * The side of the network partition that each node is on. Nodes that all partitions affect in the
-   * same way share a side, which is identified by its first node.
+   * The side of the network partition that each node is on. Two nodes are on the same side if every
+   * active partition affects them in the same way. A side is identified by the index of its first
+   * node.
    */
   private readonly sideOf: readonly NodeIndex[];
   private readonly votersOfSide = new Map<NodeIndex, number>();
@@ -103,8 +104,8 @@ function sidesOf(world: World): readonly NodeIndex[] {
     const host = hostOf(world, node);
     let key = world.hosts[host]?.isUp === false ? 'down' : '';
     for (const [from, to] of cuts) {
-      // A host that is listed on both sides of a partition can reach itself but no other host that
-      // is listed on both sides, so it forms a side of its own.
+      // A host can be listed on both sides of a partition. It is then cut off from every other such
+      // host, although it can still reach itself, so it must be put in a group of its own.
       if (from.has(host) && to.has(host)) key += `(${host})`;
       else key += from.has(host) ? 'f' : to.has(host) ? 't' : '-';
     }

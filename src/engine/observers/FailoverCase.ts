@@ -25,7 +25,7 @@ export interface FailoverCase {
    * For each node timeout in ms, how many nodes with that timeout detected the failure themselves.
    */
   readonly timeoutsMs: Map<number, number>;
-  /** Observers that currently flag the master as PFAIL or FAIL. */
+  /** The nodes that currently flag the master as PFAIL or FAIL. */
   readonly suspecting: Set<NodeIndex>;
   fail: TraceEvent | null;
   readonly attempts: Attempt[];

@@ -1,6 +1,7 @@
 /**
- * The active PFAIL events that no known fault explains. Only the events' sequence numbers are
- * stored, because the nodes of a partitioned site mark every other node PFAIL.
+ * The trace events of PFAIL flags that are still set and that no known fault explains. Only the
+ * events' sequence numbers are stored, because there can be very many: every node of a partitioned
+ * site marks all unreachable nodes PFAIL.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';

@@ -164,8 +164,8 @@ export class SentinelCases {
   }
 
   /**
-   * Handles a Sentinel that joins during the run. It is configured with the current master, so for
-   * all earlier failovers it counts as having switched to the new master.
+   * Handles a Sentinel that joins during the run. It is configured with the current master's
+   * address, so it counts as having already switched to the new master of every earlier failover.
    */
   private onJoined(node: NodeIndex): void {
     this.sentinels.add(node);
@@ -182,8 +182,8 @@ export class SentinelCases {
     const isAboutMaster = subject === this.watched.get(name) && isMasters(event);
     switch (eventName) {
       case '+monitor':
-        // Do not overwrite the master that is already known for this name, because a restarted
-        // Sentinel may report an outdated address.
+        // Do not overwrite the node that is already recorded for this master name, because a
+        // restarted Sentinel may report an outdated address.
         if (!this.watched.has(name)) this.watched.set(name, subject);
         return;
       case '+sdown':
@@ -378,6 +378,7 @@ function isMasters({ facts }: TraceEvent): boolean {
 function noteVote({ tries }: SentinelCase, vote: TraceEvent): void {
   const epoch = num(vote, 'epoch');
   const attempt = tries.findLast(({ sentinel }) => sentinel === num(vote, 'candidate'));
-  // Compare the epochs, because a vote for an earlier failover attempt may be reported late.
+  // Count the vote only if its epoch is at least the attempt's epoch, because a vote for an earlier
+  // failover attempt may be reported late.
   if (attempt?.aborted === null && epoch >= num(attempt.started, 'epoch')) attempt.votes++;
 }

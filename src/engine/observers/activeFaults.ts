@@ -64,7 +64,7 @@ function isKeptFromMost(
 
 /**
  * Whether the node is on the side of a network fault that has fewer masters. If both sides have the
- * same number, either side counts.
+ * same number of masters, the result is true for a node on either side.
  */
 function isLostBy(scene: ActiveFaults, fault: TraceEvent, subject: NodeIndex): boolean {
   const side = sideOf(fault, subject);
@@ -85,14 +85,17 @@ function votersOn(voters: ReadonlySet<NodeIndex>, fault: TraceEvent, side: numbe
   return [...(sidesOf(fault)[side] ?? [])].filter((node) => voters.has(node)).length;
 }
 
-/** The node's side of a fault: 0 for `from`, 1 for `to`, or -1 for neither. */
+/**
+ * Which side of a network fault the node is on: 0 for the fault's `from` list, 1 for its `to` list,
+ * or -1 for neither.
+ */
 function sideOf(fault: TraceEvent, node: NodeIndex): number {
   return sidesOf(fault).findIndex((side) => side.has(node));
 }
 
 /**
- * Cache of each fault's parsed node lists. Every PFAIL needs them, and a list may be a string of
- * hundreds of numbers.
+ * Cache of the parsed node lists of each network fault. They are looked up for every PFAIL event,
+ * and parsing is slow because a list may be a string of hundreds of numbers.
  */
 const knownSides = new WeakMap<TraceEvent, readonly ReadonlySet<NodeIndex>[]>();
 
@@ -154,8 +157,8 @@ export function commandBehind(
   suspicion: TraceEvent,
 ): TraceEvent | undefined {
   const command = busy.get(subject);
-  // The PFAIL may come shortly after the command ended, if the detecting node got no reply in
-  // between.
+  // A blocking command can also explain a PFAIL that comes shortly after the command ended, if the
+  // detecting node got no reply in between.
   const silentUs = num(suspicion, 'silentMs') * 1_000;
   const isBehind =
     command !== undefined && command.atUs + num(command, 'lastsUs') > suspicion.atUs - silentUs;

@@ -1,11 +1,10 @@
 /**
- * Computes, for every UI frame, each node's view of the other nodes in a large cluster, without
+ * Computes, for every UI redraw, each node's view of the other nodes in a large cluster, without
  * reading a million node table entries.
  *
  * The views are cached for each simulation. A node's view is read again when its count of failing
- * nodes, known nodes or links changes; the other views are refreshed round-robin. While the run is
- * playing, a newly connected link may therefore appear late. When the run is paused, all views are
- * read.
+ * nodes, known nodes or links changes; the other views are refreshed round-robin. During playback,
+ * a newly connected link may therefore appear late. When playback is paused, all views are read.
  */
 import { differencesIn, packBeliefs } from '../../base/beliefLists.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
@@ -14,7 +13,7 @@ import { fillBeliefRow } from './beliefs.ts';
 import { clusterAt, nodeCountOf } from '../topology/identity.ts';
 
 /**
- * Number of node table entries that are refreshed round-robin in each UI frame. With a thousand
+ * Number of node table entries that are refreshed round-robin in each UI redraw. With a thousand
  * nodes, every node's view is read within two seconds.
  */
 const CELLS_IN_TURN = 10_000;

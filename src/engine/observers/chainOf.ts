@@ -1,6 +1,6 @@
 /**
- * The causal chain from a fault to its outcome: the milestones, and the events that led to each of
- * them.
+ * The chain of trace events that leads from a fault to its outcome: the main steps of the failover,
+ * and the events that caused each of them.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
@@ -8,7 +8,8 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 export type BySeq = (seq: number) => TraceEvent | undefined;
 
 /**
- * Collects the trace events on the causal chains from a fault to the milestones of its failover.
+ * Collects the trace events that lead from a fault to the main steps of its failover
+ * (`milestones`), by following each event's cause.
  *
  * @returns the events' sequence numbers, oldest first
  */

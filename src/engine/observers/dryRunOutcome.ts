@@ -19,8 +19,9 @@ import { operatorViews } from './operatorViews.ts';
 const WEIGHED_MAX = 2_000;
 
 /**
- * Reports the outcome of an operator program's dry run. Call this only on a copy of the simulation,
- * because measuring the size of values charges simulated CPU time to the servers.
+ * Reports the outcome of a dry run of an operator program such as `redis-cli --cluster`. Call this
+ * only on a copy of the simulation, because measuring the size of values adds simulated CPU time to
+ * the servers.
  *
  * @param slots the slots whose current owners are reported
  */

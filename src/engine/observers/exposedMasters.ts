@@ -1,7 +1,6 @@
 /**
- * Finds running masters that could not be replaced if they failed now. It applies the checks that
- * block a failover before one is needed, and ignores obstacles that are about to resolve
- * themselves.
+ * Finds running masters that could not be replaced if they failed now. It checks in advance for the
+ * conditions that would block a failover, and ignores those that are about to resolve themselves.
  */
 import type { ExposedMaster } from '../../protocol/Summary.ts';
 import { isSentinel } from '../../protocol/deployment.ts';

@@ -1,7 +1,7 @@
 /**
- * External clients do not report their failures as simulated clients do. For them, a failover ends
- * with the first write that the new master acknowledged. This module searches the ledger's write
- * log for that write.
+ * Determines when a failover ended for external (real) clients. Unlike simulated clients, they do
+ * not report their errors, so the failover is taken to end with the first write that the new master
+ * acknowledged. This module searches the write log for that write.
  */
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { World } from '../kernel/World.ts';
@@ -17,8 +17,8 @@ interface Search {
 }
 
 /**
- * The state of each search for a new master's first acknowledged write, so that it can resume in
- * the next run summary. This cache is not part of the simulation state.
+ * The state of each search for a new master's first acknowledged write, so that the search can
+ * resume at the next status update for the UI. This cache is not part of the simulation state.
  */
 const searches = new WeakMap<WriteLog, Map<string, Search>>();
 

@@ -1,6 +1,6 @@
 /**
- * Converts a failover record to the form that the UI shows: its timestamps, the decisive election
- * attempt and the causal chain.
+ * Converts a failover record to the form that the UI shows: its timestamps, the election attempt
+ * that decided the outcome, and the chain of trace events that caused it.
  */
 import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
@@ -77,7 +77,7 @@ function countsOf(
 
 /**
  * The number of voting masters at the time of the FAIL. The cluster may have been resized since, so
- * a size is used only if it matches the majority that was needed then.
+ * a known cluster size is used only if its majority equals the quorum that the FAIL needed.
  */
 function votingMastersOf({ world }: ClusterSnapshot, { fail }: FailoverCase): number {
   const needed = fail === null ? 0 : num(fail, 'needed');

@@ -37,8 +37,9 @@ export function failoverWait(snapshot: ClusterSnapshot, one: FailoverCase): Fail
   const best = bestCandidate(snapshot, one.master);
   if (best === null) return wait('noReplica');
   const { candidate, have, need } = best;
-  // Without a network fault, every replica reaches the same voters, so no other failed master's
-  // replica could be elected first and add a voter.
+  // The failover is blocked unless electing the replicas of other failed masters would add enough
+  // voters. Without a network fault that cannot happen, because every replica reaches the same
+  // voters and is equally short of a majority.
   if (
     have < need &&
     (world.net.faults.length === 0 ||
@@ -217,8 +218,8 @@ function candidateWait(world: World, one: FailoverCase, candidate: NodeIndex): F
   const cluster = clusterAt(world, candidate);
   if (cluster === null) return wait('schedule', { candidate });
   const block = electionBlock(world, server);
-  // Right after the FAIL broadcast, the candidate may simply not have received the FAIL yet, so
-  // that is not reported as an obstacle. Any other reason really blocks the election.
+  // Right after the FAIL broadcast, the candidate may simply not have received the FAIL yet, so a
+  // missing FAIL flag is not reported as blocking the election. Any other reason does block it.
   const isFresh = world.nowUs - (one.fail?.atUs ?? world.nowUs) < FAIL_PROPAGATION_US;
   if (block === 'masterNotFail' && isFresh) return wait('schedule', { candidate });
   if (block !== 'none')

@@ -1,6 +1,6 @@
 /**
- * Builds one frame, the binary data from which the UI draws the current state. Sections that were
- * not requested are omitted. Has no side effects.
+ * Builds one frame, the binary data from which the UI draws the current state. Sections of the
+ * frame that the UI did not request are omitted. Has no side effects.
  */
 import {
   FEW_NODES_MAX,

@@ -1,6 +1,6 @@
 /**
- * Traffic flows: the number of segments of each kind that were sent between two endpoints in the
- * last full virtual second.
+ * Traffic flows: the number of TCP segments of each kind that were sent between two endpoints in
+ * the last full second of simulated time.
  *
  * Flows change once a second, so the last list is cached for each simulation. They come from the
  * network's own counters, which never change for a completed second.
@@ -31,7 +31,7 @@ const kept = new WeakMap<
 >();
 
 /**
- * Lists the traffic flows of the last full virtual second.
+ * Lists the traffic flows of the last full second of simulated time.
  *
  * @param isListed if false, only the total number of messages is needed
  */

@@ -2,8 +2,9 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { World } from '../kernel/World.ts';
 
 /**
- * A master's restart is taken as the cause of an otherwise unexplained failover if it happened at
- * most two failure-detection timeouts plus this margin before the first PFAIL or SDOWN.
+ * A margin, in ms, for attributing a failover with no known cause to a restart of the master. The
+ * restart counts as the cause if it preceded the first PFAIL or SDOWN by at most two
+ * failure-detection timeouts plus this margin.
  */
 const SUSPICION_LAG_MS = 2_000;
 

@@ -1,5 +1,5 @@
 /**
- * The node information needed by the bridge, which exposes a simulation to real clients through TCP
+ * The node information that is needed to serve a simulation to real Redis clients, through TCP
  * listeners and a control port.
  */
 import { isSentinel } from '../../protocol/deployment.ts';

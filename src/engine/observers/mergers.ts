@@ -15,8 +15,8 @@ import { num } from './activeFaults.ts';
 import { readTrace } from './readTrace.ts';
 
 /**
- * A slot takeover that comes more than this many µs after the first belongs to a separate cluster
- * merge.
+ * If slots are taken over more than this many µs after the first takeover of a cluster merge, that
+ * counts as a new merge.
  */
 const MERGER_WINDOW_US = 60_000_000;
 

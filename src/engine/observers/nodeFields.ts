@@ -1,6 +1,6 @@
 /**
- * Fills the per-node values of a UI frame, such as state, role and replication lag (see
- * `NodeField`).
+ * Fills in the per-node values, such as state, role and replication lag, that the UI needs for one
+ * redraw (see `NodeField`).
  */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { keyCount } from '../persistence/dataset.ts';
@@ -52,23 +52,23 @@ const LINKS: Readonly<Record<LinkState, number>> = {
 };
 
 /**
- * Number of nodes whose data and load statistics are refreshed in each frame while the run is
- * playing. With a thousand nodes, each is read ten times a second.
+ * Number of nodes whose data and load statistics are refreshed in each UI redraw during playback.
+ * With a thousand nodes, each node is read ten times a second.
  */
 const READ_IN_TURN = 160;
 
 /**
- * The per-node values of the previous UI frame, cached for simulations with more than
+ * The per-node values of the previous UI redraw, cached for simulations with more than
  * `READ_IN_TURN` nodes.
  */
 const kept = new WeakMap<World, { readonly fields: Float64Array; readonly turn: number }>();
 
 /**
- * Fills `nodeCount` × `NodeField.size` numbers. States, roles, slots and elections are always
- * current.
+ * Fills `fields` with `NodeField.size` numbers for each node. States, roles, slots and elections
+ * are always current.
  *
  * @param isWhole whether offsets, lag, keys, memory and load must be current too; otherwise they
- *   may be a few frames old
+ *   may be a few UI redraws old
  */
 export function fillNodes(world: World, fields: Float64Array, isWhole = true): void {
   const turns = Math.ceil(nodeCountOf(world) / READ_IN_TURN);
@@ -116,7 +116,9 @@ function stateOf(world: World, node: number): number {
   return process.incarnation === 0 ? ProcessState.starting : ProcessState.killed;
 }
 
-/** A replica that serves its old data while loading does not count as loading. */
+/**
+ * A replica that keeps serving its old data while it loads a new dataset is not shown as loading.
+ */
 function isLoading(world: World, node: number): boolean {
   const server = world.servers[node];
   return server?.isLoading === true && server.persistence.loading?.isAsync !== true;
@@ -170,8 +172,8 @@ function fillCluster(
   fields[at + NodeField.isBarred] = server.isReplica && ownBlock(server) !== 'none' ? 1 : 0;
   fields[at + NodeField.pfailSeen] = cluster.pfailFlags;
   fields[at + NodeField.failSeen] = cluster.failTimeMs.size;
-  // Clear the election fields, which are adjacent, because they may hold values from an earlier
-  // frame.
+  // Clear the node's election fields, because they may still hold values from an earlier UI redraw.
+  // They are adjacent, so one `fill` covers them.
   if (fields[at + NodeField.election] !== ElectionPhase.none)
     fields.fill(0, at + NodeField.election, at + NodeField.votes + 1);
   fillElection(world, server, cluster, fields, at);

@@ -1,6 +1,6 @@
 /**
- * The current reasons why replicas are not in sync, masters reject writes, nodes mark each other as
- * failed, and clients are not served. Every summary includes them.
+ * Finds the current reasons why replicas are not in sync, masters reject writes, nodes mark each
+ * other as failed, and clients are not served. Every status update for the UI includes them.
  */
 import {
   CAUSE_IDS,
@@ -69,8 +69,8 @@ export function ongoingCauses(
 const RANK: readonly ActiveCause['stops'][] = ['trust', 'write', 'redirect', 'program', 'sync'];
 
 /**
- * Why a replica is not in sync after a failed attempt; null if it is in sync or making progress. If
- * its master dies, the earlier reason is kept.
+ * Why a replica's last sync attempt failed; null if the replica is in sync or making progress. If
+ * its master dies afterwards, the reason for that earlier failure is still returned.
  */
 export function syncFailureOf(world: World, server: ServerState): SyncCause | null {
   const { link, syncProblem } = server.replication;
@@ -84,8 +84,9 @@ export function syncFailureOf(world: World, server: ServerState): SyncCause | nu
 const LATE_SECONDS = 2;
 
 /**
- * Whether a replica receives no data although its master is running and reachable. Data lost in a
- * partition is resent only when TCP's back-off expires.
+ * Whether a replica receives no data although its master is running and reachable. This happens
+ * after a partition heals, because TCP resends the dropped data only when its retransmission
+ * back-off expires.
  */
 function isStalled(world: World, server: ServerState): boolean {
   const master = masterNodeOf(world, server.process);

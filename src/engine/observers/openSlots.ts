@@ -38,7 +38,10 @@ function mastersOf(world: World): number[] {
   return nodes.filter((node) => clusterAt(world, node) !== null && isMasterNode(world, node));
 }
 
-/** A node's state for a slot, or an empty list if the node is not involved in that slot. */
+/**
+ * A node's state for a slot, as a one-element list. The list is empty if the node is not involved
+ * in that slot.
+ */
 function sideOf(world: World, node: number, slot: number): readonly SlotSide[] {
   const server = world.servers[node];
   const cluster = clusterAt(world, node);

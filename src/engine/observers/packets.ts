@@ -18,7 +18,10 @@ import { SocketRole } from '../server/Extension.ts';
 import { ballotKind } from './ballots.ts';
 import { isFlagged, flaggedNodeOf, packetKind } from './packetKind.ts';
 
-/** Maximum number of packets in a UI frame. The UI could not draw more packets distinctly. */
+/**
+ * Maximum number of packets that the UI is given for one redraw. It could not draw more packets
+ * distinctly.
+ */
 const PACKETS_MAX = 4_000;
 
 /** A per-thread scratch buffer that is filled and copied out within one query. */
@@ -88,8 +91,8 @@ function writePacket(
   const { net, nowUs } = world;
   if (!isOpen(world, socket, generation)) return false;
   const sentUs = net.segSentUs[seg] as number;
-  // A process may be ahead of the simulation clock by the CPU time that it has used, in which case
-  // this segment has not been sent yet.
+  // Skip a segment whose send time is still in the future. That can happen because a process's own
+  // clock runs ahead of the simulation clock by the CPU time that it has used.
   if (sentUs > nowUs) return false;
   const at = index * PacketField.size;
   if (at + PacketField.size > scratch.length) grow();

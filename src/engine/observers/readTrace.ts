@@ -1,8 +1,8 @@
 /**
  * Incremental trace readers. A reader consumes events one by one and keeps its result, so each
- * summary processes only the new events. After a rewind, or after the oldest events were dropped,
- * the reader starts over, so that the same point in time always gives the same result. As an
- * exception, a long trace is not reread because of dropped events.
+ * status update for the UI processes only the new events. After a rewind, or after the oldest
+ * events were dropped, the reader starts over, so that the same point in time always gives the same
+ * result. As an exception, a long trace is not reread because of dropped events.
  */
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';

@@ -14,8 +14,8 @@ import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, columnAt, everyNode, isAlive, isVoter } from '../topology/identity.ts';
 
 /**
- * Maximum number of nodes whose view is checked. Larger clusters are sampled, so that the cost of a
- * summary does not grow quadratically.
+ * Maximum number of nodes whose view is checked. Larger clusters are sampled, so that the cost of
+ * the check does not grow quadratically with the cluster size.
  */
 const OBSERVERS_MAX = 8;
 
@@ -28,8 +28,8 @@ export function redirectCauses(
   world: World,
   known: readonly ActiveCause[],
 ): readonly ActiveCause[] {
-  // Skip the check in a live simulation, because external clients may reach the nodes through DNS
-  // or port forwarding, which the simulation cannot see.
+  // Skip the check if the simulation serves real clients, because they may reach the nodes through
+  // DNS or port forwarding, which the simulation cannot see.
   if (world.shared.setup.live !== undefined) return [];
   const members = everyNode(world).filter((node) => isAlive(world, node) && clusterAt(world, node));
   const stride = Math.ceil(members.length / OBSERVERS_MAX);

@@ -1,4 +1,4 @@
-/** The nodes.conf of a stopped process, which it will load when it restarts. */
+/** The nodes.conf of a process that has exited, which it will load when it restarts. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Address } from '../cluster/addresses.ts';

@@ -1,6 +1,6 @@
 /**
- * Sentinel failovers in the form that the page shows: their timestamps, the decisive failover
- * attempt and the causal chain.
+ * Sentinel failovers in the form that the UI shows: their timestamps, the failover attempt that
+ * decided the outcome, and the chain of trace events that caused it.
  */
 import type { NeedlessFailoverCause } from '../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -121,8 +121,9 @@ function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number
 }
 
 /**
- * The time at which writes resumed after a Sentinel failover. The old master's demotion counts as
- * that time only if some client would then write to the new master.
+ * The time at which writes resumed after a Sentinel failover, or -1 if they have not or the clients
+ * cannot find the new master. The old master's demotion counts as that time only if the workload
+ * has clients.
  */
 function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   const { asksSentinels, cache, load } = world.clients;
@@ -203,8 +204,8 @@ type PhaseTimes = Pick<
 >;
 
 /**
- * The timestamps of a failover's phases. For an aborted attempt, only the phases up to the
- * agreement (ODOWN) count.
+ * The timestamps of a Sentinel failover's steps, from failure detection onwards. If the failover
+ * attempt was aborted, the times of its start, leader election and replica selection are -1.
  */
 function phaseTimesOf(one: SentinelCase, attempt: SentinelAttempt | undefined): PhaseTimes {
   const at = (event: TraceEvent | null | undefined): number => event?.atUs ?? -1;

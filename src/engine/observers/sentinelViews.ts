@@ -1,4 +1,6 @@
-/** The views of the running Sentinels, for the page. Has no side effects. */
+/**
+ * Each running Sentinel's view of the masters that it monitors, for the UI. Has no side effects.
+ */
 import type { PeerView, ReplicaView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { hostOf, whenWallShows } from '../kernel/Host.ts';
@@ -66,8 +68,8 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
 }
 
 /**
- * The time until which a Sentinel's vote is displayed. A vote applies to the current election,
- * which the candidate abandons after a few seconds.
+ * The time until which the UI shows a Sentinel's vote. A vote matters only for the current
+ * election, which the candidate abandons after a few seconds.
  */
 function voteUntilUs(me: Sentinel, master: Master): number {
   const { leader, leaderEpoch, failoverStartMs } = master;

@@ -16,8 +16,8 @@ import { openSlots } from './openSlots.ts';
 import { sentinelViews } from './sentinelViews.ts';
 
 /**
- * A group of slots that have the same owner in each node's view, so that one test write shows
- * whether all of them are served.
+ * A group of slots that are routed identically: no node's slot table gives two of them different
+ * owners. One test write therefore shows whether all of them are served.
  */
 export interface SlotGroup {
   readonly slots: readonly number[];
@@ -47,7 +47,7 @@ export interface ServiceStatus {
 
 /**
  * Number of nodes through which a test write is tried. Clients know several nodes, so a slot counts
- * as served if any of them leads to a reply.
+ * as served if the write succeeds through any of them.
  */
 const ENTRIES = 3;
 

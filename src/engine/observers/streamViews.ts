@@ -1,6 +1,5 @@
 /**
- * The position of replicas in their masters' replication streams, for the page. Has no side
- * effects.
+ * The position of replicas in their masters' replication streams, for the UI. Has no side effects.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type {

@@ -38,14 +38,15 @@ import { slotOwnership } from './slotOwnership.ts';
 import { withExternalWrite } from './externalWrites.ts';
 
 /**
- * Maximum number of failovers in a summary; older ones appear only on the timeline. A large cluster
- * may lose half of its masters at once.
+ * Maximum number of failovers that are described in detail for the UI; older ones appear only on
+ * the timeline. The limit grows with the cluster, because a large cluster may lose half of its
+ * masters at once.
  */
 function failoversMax({ servers }: World): number {
   return Math.max(50, servers.length >> 1);
 }
 
-/** The workload's results in the last full virtual second. */
+/** The workload's results in the last full second of simulated time. */
 export function clientSecond(world: World): ClientSecond {
   const { okPerSecond, errorsPerSecond, redirectsPerSecond, ...clients } = summarizeClients(world);
   return {
@@ -59,10 +60,10 @@ export function clientSecond(world: World): ClientSecond {
 }
 
 /**
- * Builds the run summary for the current time.
+ * Builds the `RunSummary`, the overview of the simulation's current state that the UI displays.
  *
  * @param trace all retained trace events of the current timeline, without gaps: either a list that
- *   ends now, or a trace that is read incrementally across summaries
+ *   ends now, or a trace that successive calls read incrementally
  * @param streamsOf a shard whose replication streams are always included
  */
 export function summarize(

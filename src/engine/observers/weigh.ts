@@ -3,16 +3,16 @@
  * budget.
  *
  * Typed arrays are measured directly. Other objects are counted and multiplied by their size in a
- * browser, whose pointers are half as large as Node's. Only values are assumed to be shared with
- * other copies, which is true after a few seconds of writes across the key space.
+ * browser, whose pointers are half as large as Node's. The estimate assumes that copies share only
+ * the stored Redis values, which is true after a few seconds of writes across the key space.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
 import type { World } from '../kernel/World.ts';
 
 /**
- * Memory for each key, in bytes: its record in a compacted checkpoint, its value reference, and the
- * ledger's fields.
+ * Memory for each key, in bytes: its record in a compacted checkpoint, the reference to its value,
+ * and the fields that track its acknowledged writes.
  */
 const BYTES_PER_KEY = 56;
 /**

@@ -1,8 +1,8 @@
 /**
- * Reports how durable the writes are: in a process's memory, in the kernel's page cache, or on
- * disk. Each level is reported as a time in the master's replication stream, and as the number of
- * writes that each kind of failure would lose. `DEPTH_FIELDS` defines the layout of each node's
- * result.
+ * Reports how far writes have been persisted: to a process's memory, to the kernel's page cache, or
+ * to disk. For each level, it reports the time up to which the master's writes have reached that
+ * level. It also reports the number of writes that each kind of failure would lose. `DEPTH_FIELDS`
+ * defines the layout of each node's result.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import { writtenBack } from '../disk/appending.ts';
@@ -130,8 +130,8 @@ function unsyncedWrites(tail: Tail, nowUs: number): number {
 }
 
 /**
- * Computes the durability of a server whose only file on disk is an RDB. A clean shutdown writes a
- * new RDB if there are save rules.
+ * Computes how far writes have been persisted on a server that has an RDB file but no AOF. A clean
+ * shutdown writes a new RDB if there are save rules.
  */
 function dumpDepth(world: World, server: ServerState): Depth {
   const { dirty, process, persistence } = server;

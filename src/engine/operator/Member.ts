@@ -7,7 +7,7 @@ export interface Member {
   readonly ip: string;
   readonly port: number;
   busPort: number;
-  /** The number of redis-cli's connection to the node, or -1 if there is none. */
+  /** The ID of redis-cli's connection to the node, or -1 if there is none. */
   line: number;
   id: string;
   flags: readonly string[];

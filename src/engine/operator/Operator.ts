@@ -40,7 +40,10 @@ export interface Operator {
   transfers: readonly SlotTransfer[];
 }
 
-/** The last finished program that planned to move slots. */
+/**
+ * The most recently finished operator program (such as `redis-cli --cluster reshard`) that planned
+ * to move slots.
+ */
 export interface FinishedOperator {
   readonly console: number;
   readonly argv: readonly string[];
@@ -52,7 +55,10 @@ export interface FinishedOperator {
 
 declare module '../clients/ClientsState.ts' {
   interface ClientsState {
-    /** Absent until the first program is started. */
+    /**
+     * The running operator programs (such as `redis-cli --cluster`). Absent until the first one is
+     * started.
+     */
     operators?: Operator[];
     previousOperator?: FinishedOperator;
   }

@@ -84,7 +84,8 @@ function* copyFunctions(from: Member, to: Member): Program<boolean> {
   const place = placeOf(to);
   yield* print(`>>> Send FUNCTION LIST to ${place} to verify there is no functions in it\n`);
   // Differs from Redis: if the cluster has no functions, FUNCTION LIST and FUNCTION RESTORE are not
-  // sent, so that the timing of simulations without functions is not affected by them.
+  // sent. This keeps their round trips from affecting the timing of simulations that do not use
+  // functions.
   if (textIn(dump).length === FOOTER_BYTES) {
     yield* print(`>>> Send FUNCTION RESTORE to ${place}\n`);
     return true;

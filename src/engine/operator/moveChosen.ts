@@ -1,7 +1,7 @@
 /**
- * `move-slots`: moves chosen slots to one master. `redis-cli --cluster reshard` always takes a
- * source's lowest slots, so operators write scripts for this. It sends the same commands as
- * redis-cli, in the same order.
+ * The `move-slots` program, which moves specific slots to one master. It stands for the scripts
+ * that operators write for this purpose, because `redis-cli --cluster reshard` always takes a
+ * source's lowest slots. It sends the same commands as redis-cli, in the same order.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { checkCluster } from './check.ts';
@@ -78,7 +78,10 @@ function* moveChosen(
   return yield* moveAll(session, moves);
 }
 
-/** The move for a slot, or an empty list if the target already owns it. */
+/**
+ * The planned move of a slot, as a one-element list. The list is empty if the target already owns
+ * the slot.
+ */
 function moveOf(session: Session, slot: number, target: Member): readonly PlannedMove[] {
   const source = mastersOf(session).find(({ slots }) => slots[slot] === 1);
   return source === undefined || source === target ? [] : [{ slot, source, target }];

@@ -162,8 +162,8 @@ function isRemembered({ do: what }: Step): boolean {
 }
 
 function remember({ answers }: Operator, answer: Answer): void {
-  // Another copy of the simulation has appended to the shared list, so this copy needs its own
-  // list.
+  // If another copy of the simulation has appended to the shared list of step results, this copy
+  // needs its own list.
   if (answers.shared.length > answers.count)
     answers.shared = answers.shared.slice(0, answers.count);
   answers.shared.push(answer);
@@ -260,5 +260,6 @@ function onDown(world: World, conn: Connection, reason: DownReason): void {
   deliverAnswer(world, operator, isRefused ? { error: connectError(world, conn) } : undefined);
 }
 
-// Operator programs have no timeout. The kernel ends a connection attempt that gets no response.
+// Operator programs have no timeout of their own. If a connection attempt gets no response, the
+// simulated TCP stack eventually times it out.
 serveConnections(ConnUse.operator, { onUp, onReply, onDown, timeoutUs: 0 });

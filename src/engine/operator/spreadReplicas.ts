@@ -9,7 +9,10 @@ import type { Member } from './Member.ts';
 import { print, type Program } from './Program.ts';
 
 const TRIES_PER_NODE = 500;
-/** The penalty for a replica on its master's machine, relative to two replicas on one machine. */
+/**
+ * The anti-affinity penalty for a replica on the same machine as its master. By comparison, the
+ * penalty for replicas of one master that share a machine has a weight of 1.
+ */
 const BESIDE_MASTER = 10_000;
 
 interface Score {

@@ -36,8 +36,8 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   'set-timeout': { arity: 2, run: at(setTimeouts, 1) },
 };
 /**
- * Subcommands that are not simulated. They use files or a server outside the cluster, or print
- * help.
+ * Subcommands that are not simulated: `backup` writes files, `import` needs a server outside the
+ * cluster, and `help` only prints text.
  */
 const ELSEWHERE: readonly string[] = ['backup', 'import', 'help'];
 

@@ -26,8 +26,8 @@ export interface MasterSearch {
   sentinels: number[];
   phase: 'none' | 'asking' | 'proving' | 'resting';
   /**
-   * True if master discovery is backing off because no Sentinel reported a master; false if it is
-   * because the reported master did not reply.
+   * The reason why master discovery is backing off: true if no Sentinel reported a master, false if
+   * the reported master did not reply.
    */
   hasNoReportedMaster: boolean;
   /** Start time of the latest master discovery. */

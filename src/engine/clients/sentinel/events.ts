@@ -1,8 +1,8 @@
 /**
  * Clients subscribe to the Sentinel that reported their master, to be notified of a failover.
  *
- * node-redis subscribes to nearly every event of its master, but it uses a wrong name for the event
- * that announces the new master.
+ * node-redis subscribes to nearly every Sentinel event about its master, but misses the event that
+ * announces the new master, because it uses the wrong event name.
  */
 import { ConnUse } from '../../connections/Connection.ts';
 import {

@@ -71,9 +71,9 @@ function resume(world: World, op: number, master: number): void {
 }
 
 /**
- * Handles a failed master discovery. If the client library makes only one pass over the Sentinels,
- * this counts as a failed connection attempt. If it makes several passes, its waiting commands
- * fail.
+ * Handles a failed master discovery. For a client library that queries each Sentinel only once, the
+ * failure counts as one failed connection attempt. A library that cycles through the Sentinels
+ * several times has already used its retries, so its waiting commands fail.
  */
 function onFailed(world: World, search: MasterSearch): void {
   const { lose, giveUp } = parkedOperations.current;
@@ -88,8 +88,8 @@ function takeParked(search: MasterSearch): readonly number[] {
 }
 
 /**
- * Closes connections to previous masters: all of them if the clients subscribe to Sentinel events,
- * otherwise only idle ones.
+ * Closes the clients' connections to previous masters. Clients that subscribe to Sentinel events
+ * close all of them; other clients close only the idle ones.
  */
 function leavePreviousMasters(world: World, search: MasterSearch, master: number): void {
   const { clients } = world;

@@ -28,7 +28,10 @@ import { isMaster, masterIn, queryOf, replicasIn, replicasQuestion } from './ans
 import { searchOf, type MasterSearch } from './MasterSearch.ts';
 import { connectClient } from '../logins.ts';
 
-/** Tags of the queries for the master's address and for its replicas. */
+/**
+ * Tags that identify which Sentinel query a reply belongs to: the query for the master's address or
+ * the query for its replicas.
+ */
 const MASTER = 0;
 const REPLICAS = 1;
 /**

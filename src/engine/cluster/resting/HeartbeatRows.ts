@@ -43,7 +43,10 @@ export const HeartbeatStage = {
   woken: 6,
 } as const;
 
-/** Offsets of the integer fields of an entry in the heartbeat table. */
+/**
+ * Offsets of the integer fields in the array entry that stores one in-flight heartbeat
+ * (`HeartbeatRows`).
+ */
 export const HeartbeatField = {
   stage: 0,
   /** The message type: PING, or the PONG that answers it on the same link. */
@@ -66,8 +69,8 @@ export const HeartbeatField = {
   first: 7,
   second: 8,
   /**
-   * 1 if the heartbeat's gossip consists only of pong ages, with no markers for failed or excluded
-   * nodes (see `Age`).
+   * 1 if the heartbeat's gossip consists only of pong ages (seconds since each node's last pong),
+   * with no markers for failed or excluded nodes (see `Age`).
    */
   isPlain: 9,
   /**
@@ -81,7 +84,10 @@ export const HeartbeatField = {
 } as const;
 export const HEARTBEAT_FIELDS = 10;
 
-/** Offsets of the floating-point fields of an entry in the heartbeat table. */
+/**
+ * Offsets of the floating-point fields in the array entry that stores one in-flight heartbeat
+ * (`HeartbeatRows`).
+ */
 export const HeartbeatTime = {
   /** The sender's replication offset. */
   offset: 0,
@@ -101,8 +107,9 @@ export const HeartbeatTime = {
 export const HEARTBEAT_TIMES = 4;
 
 /**
- * Maximum number of gossip entries in a stored heartbeat: a tenth of the largest supported cluster,
- * with a margin for obsolete node IDs.
+ * Maximum number of gossip entries in a stored heartbeat. A heartbeat describes a tenth of the
+ * known nodes, so this is a tenth of the largest supported cluster size, plus a margin for obsolete
+ * node IDs.
  */
 export const AGES = 104;
 
@@ -114,8 +121,8 @@ export const Age = { most: 127, failed: 254, untold: 255 } as const;
 
 const NONE = -1;
 /**
- * The initial capacity of the heartbeat table. The table shrinks back to this size after a burst of
- * more than `KEPT_MAX` heartbeats.
+ * The initial capacity of the arrays that store in-flight heartbeats. They shrink back to this size
+ * after a burst of more than `KEPT_MAX` heartbeats.
  */
 const FEW = 16;
 const KEPT_MAX = 32_768;
@@ -125,7 +132,7 @@ export class HeartbeatRows {
   times = new Float64Array(0);
   ages = new Uint8Array(0);
   templates: (HeartbeatTemplate | null)[] = [];
-  /** Number of heartbeats in the table. */
+  /** Number of heartbeats that are currently stored. */
   count = 0;
   /**
    * Head of the free list. A free entry stores the index of the next free entry in its `cause`
@@ -151,8 +158,8 @@ export class HeartbeatRows {
   }
 
   /**
-   * The delivery stage of the heartbeat at this index, or `undefined` if the table has since
-   * shrunk.
+   * The delivery stage of the heartbeat at this index, or `undefined` if the arrays have since
+   * shrunk and no longer have that index.
    */
   stageOf(beat: number): number | undefined {
     return this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage];

@@ -10,8 +10,9 @@ import { ConnState, SOCKET_FIELDS, SocketField } from '../../network/Network.ts'
 
 export const Link = {
   /**
-   * The link is established and idle, and the accepting end delays its TCP ACKs. In `inLink`, this
-   * value means that the state is stored in the peer's `outLink`.
+   * The link is established and idle, and the end that accepted it delays its TCP ACKs. In the
+   * `inLink` array, this value only means that the link's actual state is in the peer's `outLink`
+   * entry.
    */
   resting: -2,
   /**
@@ -36,8 +37,8 @@ export const Link = {
 } as const;
 
 /**
- * Link states at or below this value mean that a heartbeat is in flight on the link. They encode
- * its index in the heartbeat table (`HeartbeatRows.ts`).
+ * Link states at or below this value mean that a heartbeat is in flight on the link. Such a state
+ * encodes the heartbeat's index in `HeartbeatRows`, which stores in-flight heartbeats.
  */
 const FIRST_HEARTBEAT_LINK = -16;
 
@@ -72,7 +73,7 @@ export function isEstablished({ net }: World, link: number): boolean {
   return net.words[(link & ~1) * SOCKET_FIELDS + SocketField.state] === ConnState.established;
 }
 
-/** Creation time of our outbound link to a peer, in virtual µs. */
+/** Creation time of our outbound link to a peer, in µs of simulated time. */
 export function linkedUsOf({ bus, net }: World, cell: number): number {
   const link = bus.outLink[cell] as number;
   return (link < 0 ? bus.linkedUs[cell] : net.createdUs[link >> 1]) as number;

@@ -6,8 +6,8 @@ import type { World } from '../../kernel/World.ts';
 import { HeartbeatRows } from './HeartbeatRows.ts';
 
 /**
- * Counts the TCP segments sent in one virtual second on bus links whose sockets are not simulated.
- * Used only for display.
+ * Counts the TCP segments sent in one second of simulated time on bus links whose sockets are not
+ * simulated. Used only for display.
  */
 export interface SentSecond {
   second: number;
@@ -17,7 +17,10 @@ export interface SentSecond {
 }
 
 export interface SocketlessLinks {
-  /** Whether the optimization is enabled that releases the simulated sockets of idle bus links. */
+  /**
+   * Whether the simulated sockets of idle bus links are released, which is an optimization for
+   * large clusters.
+   */
   isOn: boolean;
   beats: HeartbeatRows;
   /** Whether a `netChanged` event is already scheduled. */

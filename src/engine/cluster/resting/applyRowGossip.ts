@@ -1,5 +1,6 @@
 /**
- * Applies the gossip section of a heartbeat that is stored in the compact heartbeat table
+ * Applies the gossip section of a heartbeat that was sent without simulated sockets. Such a
+ * heartbeat is stored as numbers in shared arrays instead of as a message object
  * (`writeHeartbeatRow.ts`).
  */
 import type { World } from '../../kernel/World.ts';
@@ -27,8 +28,8 @@ import {
 import { expandGossip } from './expandGossip.ts';
 
 /**
- * A reusable gossip section into which stored heartbeats are expanded. Not part of the simulation
- * state.
+ * A reusable buffer into which the gossip of a heartbeat from `HeartbeatRows` is converted, so that
+ * it has the ordinary message format. Not part of the simulation state.
  */
 const section = {
   sender: NONE,
@@ -40,8 +41,8 @@ const section = {
 };
 
 /**
- * The equivalent of `processGossipSection` for a heartbeat that is stored in the compact heartbeat
- * table. Rare cases are delegated to that function.
+ * The equivalent of `processGossipSection` for a heartbeat that was sent without simulated sockets
+ * and is stored in `HeartbeatRows`. Rare cases are delegated to `processGossipSection`.
  */
 export function applyRowGossip(
   world: World,
@@ -65,8 +66,8 @@ export function applyRowGossip(
 }
 
 /**
- * The equivalent of `applyGossipInBulk` for a heartbeat that is stored in the compact heartbeat
- * table.
+ * The equivalent of `applyGossipInBulk` for a heartbeat that was sent without simulated sockets and
+ * is stored in `HeartbeatRows`.
  */
 function applyWithReports(
   world: World,
@@ -89,7 +90,8 @@ function applyWithReports(
   const at = beat * AGES;
   const ofSender = gossipSec[base + sender] as number;
   // After a partition heals, this node may hold failure reports about all other nodes. Gossiped
-  // pong times of reported nodes are ignored, so in that case skip ahead to this node's own entry.
+  // pong times are ignored for nodes with failure reports, so in that case skip ahead to the gossip
+  // entry about this node itself.
   const areAllSuspected = cluster.reportLog?.subjects === cluster.known.length - 1;
   let k = 0;
   if (areAllSuspected) while (k < wanted && sample[(first + k) | 0] !== cluster.myself) k++;
@@ -120,8 +122,8 @@ function sortNodes(world: World, beat: number): boolean {
   const at = beat * AGES;
   const sets = emptySets(world);
   let kinds = 0;
-  // The gossip sample may include the sender itself. Listing the sender as healthy is harmless,
-  // because no node has a failure report about itself.
+  // The gossiped nodes may include the sender itself. Listing the sender as healthy is harmless,
+  // because no node reports itself as failing.
   for (let k = 0; k < wanted; k = (k + 1) | 0) {
     const column = sample[(first + k) | 0] as number;
     const age = ages[(at + k) | 0] as number;

@@ -45,8 +45,8 @@ export function releaseOutLink(world: World, server: ServerState, column: number
   if (beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.link] === Link.alone)
     beats.release(beat);
   else {
-    // The link is closed while its PING is being dropped. The kernel keeps retransmitting the PING,
-    // and the peer does not notice the close.
+    // We are closing the link while the network is dropping its PING. The kernel keeps
+    // retransmitting the PING, and the peer does not notice the close.
     beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage] = HeartbeatStage.abandoned;
     beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.closedUs] = serverNowUs(server);
     bus.inLink[cellOf(bus, processOf(world, column), cluster.myself)] = link;

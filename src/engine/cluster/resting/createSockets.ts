@@ -203,8 +203,9 @@ function putOnWire(world: World, beat: number, socket: number, write: Heartbeat)
     appendSegment(net, socket ^ 1, SocketField.recvHead, segment);
     net.words[bits] = (net.words[bits] as number) | SocketBit.listed;
   }
-  // From now on, any event or ready-list entry that still refers to the stored heartbeat is
-  // forwarded to the socket.
+  // The heartbeat is now an ordinary TCP segment. Record its socket, so that a pending event or
+  // ready-list entry that still refers to the heartbeat's old index can be forwarded to that
+  // socket.
   beats.words[row + HeartbeatField.stage] = HeartbeatStage.woken;
   beats.words[row + HeartbeatField.socket] = socket;
   beats.words[row + HeartbeatField.generation] = generationOf(net, socket);

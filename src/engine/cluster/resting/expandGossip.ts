@@ -1,7 +1,7 @@
 /**
- * Converts the gossip of a heartbeat from the compact heartbeat table to the ordinary message
- * format. Used when a link's sockets are created, in rare cases that the fast path does not handle,
- * and for display.
+ * Converts the gossip of a heartbeat that was sent without simulated sockets (`HeartbeatRows`) to
+ * the ordinary message format. This is needed when a link's sockets are created, in rare cases that
+ * the fast path does not handle, and for display.
  */
 import type { World } from '../../kernel/World.ts';
 import { NO_PONG, NONE, NodeFlag, processOf, WIRE_FLAGS } from '../BusTable.ts';

@@ -65,8 +65,8 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
   const server = world.servers[to] as ServerState;
   if ((server.idle & QUIET) !== 0 && isAsleep(world.nowUs, process, server))
     if (receiveOnQuietNode(world, server, process, beat)) return;
-  // Do not reuse `words` here, because the arrays of the heartbeat table may have been reallocated
-  // in the meantime.
+  // Do not reuse `words` here, because the arrays that store in-flight heartbeats may have been
+  // reallocated in the meantime.
   world.resting.beats.words[row + HeartbeatField.stage] = HeartbeatStage.waiting;
   notifyProcess(world, process, SOCKETLESS_MESSAGE + beat);
 }
@@ -116,7 +116,7 @@ export function onHeartbeatRowReady(world: World, server: ServerState, beat: num
 }
 
 /**
- * Processes a heartbeat from the compact heartbeat table at its receiver.
+ * Processes, at its receiver, a heartbeat that was sent without simulated sockets.
  *
  * @returns false, without changing anything, if the heartbeat can be handled only with simulated
  *   sockets

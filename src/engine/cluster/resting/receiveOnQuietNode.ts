@@ -34,8 +34,8 @@ import { pongSocketless, transmitHeartbeatRow } from './sendHeartbeatRow.ts';
 import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
 
 /**
- * Handles a heartbeat from the compact heartbeat table in one step, including the receiver's event
- * loop iteration.
+ * Handles a heartbeat that was sent without simulated sockets, and the receiver's whole event loop
+ * iteration, in one step.
  *
  * @returns false, without changing anything, if this fast path does not apply
  */

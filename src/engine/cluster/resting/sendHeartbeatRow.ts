@@ -52,8 +52,8 @@ export function pingSocketless(
 }
 
 /**
- * Replaces the PING that is in flight on a link with its PONG. `ping` and `pong` are indexes in the
- * heartbeat table.
+ * Replaces the PING that is in flight on a link with its PONG. `ping` and `pong` are indexes in
+ * `HeartbeatRows`, which stores in-flight heartbeats.
  */
 export function pongSocketless(
   world: World,
@@ -99,7 +99,10 @@ function receiverOf({ resting }: World, beat: number): number {
   ] as number;
 }
 
-/** Transmits a stored heartbeat, with the same timing as the network's `send`. */
+/**
+ * Transmits a heartbeat without simulated sockets. It has the same timing as a message sent with
+ * the network's `send`.
+ */
 export function transmitHeartbeatRow(world: World, from: number, beat: number, atUs: number): void {
   const { processes } = world;
   const { words, times, templates } = world.resting.beats;

@@ -1,9 +1,10 @@
 /**
- * Links whose peer is unreachable, because its process has exited or the network is partitioned.
- * Their retries are not scheduled as events, because they are certain to fail until the network
- * changes. After a change, each retry that would now succeed is scheduled for its due time.
+ * Bus links whose peer is unreachable, because its process has exited or the network is
+ * partitioned. Their TCP retransmissions are not scheduled as events, because they are certain to
+ * fail until the network changes. After a change, each retransmission that would now succeed is
+ * scheduled for its due time.
  *
- * Differs from Redis: skipped retries use the median latency and consume no random numbers.
+ * Differs from Redis: skipped retransmissions use the median latency and consume no random numbers.
  */
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { Process } from '../../kernel/Process.ts';
@@ -51,8 +52,8 @@ export function connectWithoutSocket(world: World, server: ServerState, column: 
 }
 
 /**
- * Charges the CPU time for a tick's connection attempts to nodes that refuse connections. Each
- * refusal that arrives after the tick wakes the server again.
+ * Adds to the server the simulated CPU time of one cron tick's connection attempts to nodes that
+ * refuse connections. Each refusal that arrives after the tick also costs a wake-up.
  */
 export function chargeRefusals({ net }: World, server: ServerState): void {
   const { connectUs, wakeUs } = machineProfile(server.machine);

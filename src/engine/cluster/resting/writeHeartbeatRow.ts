@@ -1,6 +1,7 @@
 /**
- * Writes a heartbeat into the compact heartbeat table. Its gossip covers the nodes that
- * `wideGossip.ts` would choose, each stored as the age of its last pong in whole seconds.
+ * Stores a heartbeat that is sent without simulated sockets, as numbers in the arrays of
+ * `HeartbeatRows`. Its gossip covers the nodes that `wideGossip.ts` would choose. For each node,
+ * only the age of its last pong is stored, in whole seconds.
  */
 import { nextUint32, peekUint32 } from '../../../base/random.ts';
 import { wallUs } from '../../kernel/Host.ts';
@@ -28,10 +29,11 @@ import {
 } from './HeartbeatRows.ts';
 
 /**
- * Adds our next heartbeat, with its header and gossip, to the heartbeat table.
+ * Adds our next heartbeat, with its header and gossip, to the arrays that store in-flight
+ * heartbeats (`HeartbeatRows`).
  *
- * @returns its index, or `NONE` (without changing anything) if it does not fit the table's compact
- *   format
+ * @returns its index, or `NONE` (without changing anything) if it cannot be represented in that
+ *   compact format
  */
 export function writeHeartbeatRow(
   world: World,
@@ -52,8 +54,8 @@ export function writeHeartbeatRow(
   const isPlain = areAllEligible(world, server, cluster);
   const second = wallSecondOf(world, server);
   words[row + HeartbeatField.first] = first;
-  // Count the ages back from the next second, because a gossiped pong time may be up to half a
-  // second in the future.
+  // Measure the pong ages from the next second instead of the current one. A gossiped pong time may
+  // be up to half a second in the future, and its age must not be negative.
   words[row + HeartbeatField.second] = second + 1;
   words[row + HeartbeatField.isPlain] = +isPlain;
   words[row + HeartbeatField.cause] = world.cause;
@@ -70,8 +72,9 @@ export function writeHeartbeatRow(
 }
 
 /**
- * The shared content of our heartbeats, or null if it does not fit the compact format of the
- * heartbeat table. Any change to our header either sets a `todo` flag or clears the cached value.
+ * The cached content that all our heartbeats share, or null if it cannot be represented in the
+ * compact format of `HeartbeatRows`. The cache is never used when stale, because any change to our
+ * header either sets a `todo` flag or clears it.
  */
 function templateOf(
   world: World,
@@ -176,7 +179,8 @@ function writeEach(
   for (let k = 0; k < wanted; k = (k + 1) | 0) {
     const cell = (base + (sample[(first + k) | 0] as number)) | 0;
     const its = flags[cell] as number;
-    // Masks of all ones or all zeros avoid branches that would often be mispredicted.
+    // Use bit masks of all ones or all zeros instead of conditionals, which the CPU would often
+    // mispredict.
     const isExcluded = (0 - (its & excluded)) >> 31;
     const hasNoAge = (0 - (its & (excluded | NodeFlag.fail))) >> 31;
     const age = ageOf(second, gossipSec[cell] as number) & ~hasNoAge;
