@@ -1,8 +1,8 @@
 import type { NodeSummary } from '../protocol/Summary.ts';
 
 /**
- * Sorts nodes by shard, with each replica after its master. By default, a run lists all masters
- * first.
+ * Sorts nodes by shard, with each replica after its master. The simulation's own node list has all
+ * masters first.
  */
 export function byShard(nodes: readonly NodeSummary[]): readonly NodeSummary[] {
   // Nodes without a shard go last.

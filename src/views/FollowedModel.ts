@@ -11,8 +11,8 @@ import { selectionStore } from '../store/selection.ts';
 import { traceStore } from '../store/trace.ts';
 
 /**
- * A timeline model that is updated as the trace grows. In a large cluster, it has node rows (lanes)
- * only for the shard of one node.
+ * A timeline model that is updated as trace events arrive. In a large cluster, it has per-node rows
+ * only for the shard of the selected node.
  */
 export class FollowedModel {
   #model: TimelineModel | null = null;
@@ -36,8 +36,8 @@ export class FollowedModel {
       this.#builtFor = wanted;
       this.#fed = list.dropped;
     }
-    // Events that the trace list has dropped remain in the timeline model, because current roles
-    // depend on old events.
+    // The timeline model keeps the effects of old events that have been dropped from the trace
+    // list, because the nodes' current roles depend on those events.
     if (known > this.#fed)
       appendTrace(this.#model, list.events, Math.max(0, this.#fed - list.dropped));
     this.#fed = known;

@@ -35,7 +35,10 @@ export interface Panel {
   readonly isTall?: true;
   /** Whether the panel applies to a run. Defaults to always. */
   readonly isFor?: (run: RunState) => boolean;
-  /** The optional frame data that the panel reads while it is visible. */
+  /**
+   * The optional sections of the state snapshot that the simulation must send while the panel is
+   * visible.
+   */
   readonly wants?: FrameSections;
   /**
    * Set if the panel has its own focusable controls, so that its container does not need to be a
@@ -70,7 +73,10 @@ export type PanelPlacement =
    */
   | {
       readonly at: 'right' | 'bottom';
-      /** The panel is visible while this dock is open. */
+      /**
+       * The collapsible page area (dock) that contains the panel. The panel is visible while that
+       * area is open.
+       */
       readonly dock: DockName;
       readonly size: PanelSize;
       readonly resize?: (t: T) => string;

@@ -13,8 +13,8 @@ interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
 }
 
 /**
- * A button that applies a tested remedy. It first asks for confirmation if the remedy lost writes
- * or left any at risk in the test.
+ * A button that applies a remedy that was tried in a what-if simulation. It first asks for
+ * confirmation if, in that simulation, the remedy lost writes or left writes at risk.
  */
 export function RemedyButton({ trial, look, ...rest }: Props) {
   const t = useT();

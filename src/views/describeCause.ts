@@ -5,7 +5,10 @@
 import type { CauseId } from '../protocol/causes/causes.table.ts';
 import type { AdvisedCause, ForeseeableCause } from '../i18n/causes/english.table.ts';
 
-/** The names and numbers that a cause's sentences can interpolate. */
+/**
+ * The node names and numbers that can be inserted into the sentences that explain a failure's
+ * cause.
+ */
 export interface CauseFacts {
   /** The names of the affected node and its master. */
   readonly node: string;
@@ -20,7 +23,7 @@ export interface CauseFacts {
   readonly name?: string;
   /** The first word of a Redis error reply, which is its error code. */
   readonly error?: string;
-  /** A timeout that would be long enough to avoid the problem, in ms. */
+  /** A timeout, in ms, that would be long enough to avoid the problem. */
   readonly enough?: number;
 }
 
@@ -29,8 +32,8 @@ type Key =
   | `cause.advice_${AdvisedCause}`
   | `cause.beforehand_${ForeseeableCause}`;
 /**
- * A function that translates the keys of cause texts. The page passes the current language's
- * function, and tests pass their own.
+ * A function that looks up the localized text of a failure cause by its key. The page passes the
+ * current language's function, and tests pass their own.
  */
 export type TranslateCause = (
   key: Key,

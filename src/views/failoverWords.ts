@@ -1,4 +1,7 @@
-/** The parameters of sentences about a failover, which the headline and the failover timeline share. */
+/**
+ * Builds the parts of the sentences about a failover that the page's status headline and the
+ * failover timeline share.
+ */
 import { formatDuration } from '../charts/time/formatTime.ts';
 import { translateCode } from '../i18n/useT.ts';
 import type {

@@ -1,7 +1,7 @@
 /**
- * Records every node's replication lag over the last minute of virtual time. Samples come from
- * frames and, during a seek, from the host. They are stored outside React and sampling never stops,
- * so a panel opened later can show the past minute.
+ * Records every node's replication lag over the last minute of virtual time. Samples come from the
+ * state snapshots that are drawn and, during a seek, directly from the simulation worker. They are
+ * stored outside React and sampling never stops, so a panel opened later can show the past minute.
  */
 import { RingSeries } from '../charts/series/RingSeries.ts';
 import { FrameHeader, NodeField, type FrameView } from '../protocol/Frame.ts';
@@ -14,8 +14,8 @@ import { frames } from '../store/link/link.ts';
 /** The longest span a chart shows. */
 const SPAN_US = 60_000_000;
 /**
- * During playback, a displayed lag value is held for this long, because the real lag changes within
- * a millisecond.
+ * During playback, a displayed lag value is held for this long so that it can be read. The actual
+ * lag can change every millisecond.
  */
 const HOLD_MS = 400;
 const UNKNOWN = [Number.NaN, Number.NaN, 0];
@@ -42,7 +42,8 @@ export function shownLag(node: number): number {
 function samplePassed({ moments, validUntilUs }: HostEvents['lag.passed']): void {
   if (validUntilUs !== null) {
     for (const one of series) one.forgetAfter(validUntilUs);
-    // Skip any frame that is waiting to be drawn, because it belongs to the previous run or branch.
+    // Do not sample a state snapshot that is still waiting to be drawn, because it belongs to the
+    // previous run or to a discarded history.
     lastSerial = frames.serial;
   }
   for (const moment of moments) keep(moment);

@@ -1,4 +1,7 @@
-/** Describes the single-failure analysis: what fails, and the effect. */
+/**
+ * Formats the results of the resilience check, which simulates the loss of each node, machine and
+ * site in turn. Each result says what fails and what the effect is.
+ */
 import { SLOT_COUNT } from '../base/slotCount.ts';
 import { isolate } from '../base/isolate.ts';
 import type { T } from '../i18n/useT.ts';
@@ -55,7 +58,10 @@ export function describeWarning(
   return t('safety.warnTogether', { ...about, nodes: describeNodes(place.nodes, nameOf, t) });
 }
 
-/** Returns the verdict of the resilience check, based on the results so far. */
+/**
+ * Returns the overall verdict of the resilience check, which simulates the loss of each node,
+ * machine and site. The verdict is based on the simulations that have finished so far.
+ */
 export function describeVerdict(report: ResilienceReport, nameOf: NameOf, t: T): string {
   const { risks, isServed, isComplete, masters } = report;
   const [worst] = risks;

@@ -9,7 +9,7 @@ import { runStore } from '../store/run.ts';
 export type ChartForm = 'svg' | 'png' | 'csv';
 
 export interface SavedChart {
-  /** Part of the file name, such as `timeline`. */
+  /** The chart's name as used in the exported file's name, such as `timeline`. */
   readonly name: string;
   /** The chart's title in the current language. */
   readonly title: string;
@@ -18,7 +18,10 @@ export interface SavedChart {
    * `data-no-picture`.
    */
   readonly chart: { readonly current: Element | null };
-  /** Returns the data. The first row is the header, with units, and is always in English. */
+  /**
+   * Returns the chart's data for CSV export. The first row is the header, which includes units and
+   * is always in English.
+   */
   readonly rows?: () => Rows;
   /** The image's caption. Defaults to the open run's seed and time. */
   readonly caption?: string;

@@ -2,7 +2,10 @@ import type { T } from '../i18n/useT.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
 import { saveChartAs } from './saveChartAs.ts';
 
-/** Palette commands that export the topology, which has no toolbar for an export button. */
+/**
+ * Command palette entries that export the topology diagram as an image. The diagram has no toolbar
+ * that could hold an export button.
+ */
 export function saveStageCommands(t: T): CommandRow[] {
   const chart = { current: document.getElementById('stage') };
   return (['svg', 'png'] as const).map((form) => ({

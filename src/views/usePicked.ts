@@ -4,9 +4,9 @@ import { useTrace } from '../store/trace.ts';
 import { TracePick } from '../store/TracePick.ts';
 
 /**
- * Returns the trace events that a list shows.
+ * Returns the rows that `pick` selects from the run's trace events.
  *
- * @param pick must keep its identity for as long as it selects the same events
+ * @param pick must remain the same function object for as long as it selects the same events
  */
 export function usePicked<Row>(pick: (event: TraceEvent) => Row | null): readonly Row[] {
   const { list, version, epoch } = useTrace((trace) => trace);

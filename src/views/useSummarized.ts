@@ -8,11 +8,11 @@ import { memoizeLast } from './large/largeClusterNow.ts';
 type Derive<T> = (summary: RunSummary, nodes: readonly NodeFacts[]) => T;
 
 /**
- * Derives plain data from each summary and its node states, and re-renders only when that data
- * changes.
+ * Derives plain data from the simulation's status summary and node states, and re-renders only when
+ * the derived data changes.
  *
- * @param derive must keep its identity between renders
- * @returns null until both are available
+ * @param derive must be the same function object on every render
+ * @returns null until both the summary and the node states are available
  */
 export function useSummarized<T>(derive: Derive<T>): T | null {
   useNodeFacts();
@@ -25,8 +25,8 @@ function selectorOf<T>(derive: Derive<T>): (run: RunState) => T | null {
   return ({ summary }) => {
     const nodes = factsOfNow();
     return keep([summary, nodes], () => {
-      // Keep the previous result while the node states and the summary describe different sets of
-      // nodes, which happens when another run is being opened or a node is being added.
+      // Keep the previous result while the node states and the status summary have different node
+      // counts. This happens briefly when another run is opened or a node is added.
       if (summary?.nodes.length !== nodes.length) return previous;
       return (previous = shareUnchanged(previous, derive(summary, nodes)));
     });

@@ -36,11 +36,12 @@ export function clusterPhases(
   const nodeTimeoutUs = failover.nodeTimeoutMs * 1_000;
   const rankUs = Math.max(0, failover.rank) * RANK_US;
   const detectedUs = firstPfailAtUs < 0 ? nodeTimeoutUs : firstPfailAtUs - faultAtUs;
-  // A blocked failover can still proceed once its obstacle is gone.
+  // A blocked failover does not count as over, because it can still proceed once the blocking
+  // condition clears.
   const isWaiting = failover.outcome === 'noFailover' && failover.waitingFor !== null;
   const moments = { isOver: failover.outcome !== 'running' && !isWaiting, nowUs };
-  // If no node can detect the failure or start an election, the phase has not begun, however much
-  // time has passed.
+  // If no node can detect the failure, or no replica can start an election, treat the corresponding
+  // phase as not started, however much time has passed.
   const wait = failover.waitingFor?.kind;
   const watchedAtUs = wait === 'alone' ? -1 : faultAtUs;
   const candidateFailAtUs = wait === 'noReplica' || wait === 'apart' ? -1 : failAtUs;
@@ -64,7 +65,10 @@ export function clusterPhases(
   ];
 }
 
-/** Returns the expected total: FAIL within one to two node timeouts, plus the election delay. */
+/**
+ * Returns the expected range of the failover's total duration: one to two node timeouts until the
+ * master is marked FAIL, plus the election delay.
+ */
 export function clusterExpectedUs(
   failover: ClusterFailover,
 ): readonly [minUs: number, maxUs: number] {

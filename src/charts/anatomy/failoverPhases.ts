@@ -54,8 +54,8 @@ export function summedPhases(phases: readonly FailoverPhase[]): readonly Failove
 }
 
 /**
- * Returns a phase's duration in whole ms, rounded so that the displayed phases add up to the
- * displayed total.
+ * Returns a phase's duration in whole milliseconds. The start and end are rounded separately, so
+ * that the displayed phases add up to the displayed total.
  */
 export function shownMs(
   { startUs, endUs }: Pick<FailoverPhase, 'startUs' | 'endUs'>,

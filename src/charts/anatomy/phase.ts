@@ -47,13 +47,13 @@ export interface FailoverPhase {
  */
 export const TICK_US = 100_000;
 /**
- * A phase counts as early or late only if it misses its expected range by more than this: one cron
- * tick plus the time to wake the event loop.
+ * A failover phase counts as early or late only if it misses its expected range by more than this
+ * tolerance, which is one cron tick plus the time to wake the event loop.
  */
 const TOLERANCE_US = TICK_US + 5_000;
 /**
- * Faults that leave the old master alive but unreachable, so that it learns of its successor only
- * later.
+ * Matches the faults that leave the old master alive but unreachable. Such a master learns only
+ * later that a replica has been promoted.
  */
 const UNREACHABLE = /(^|\.)(cut|pause|slow|lossy|busy|pfail)$/;
 

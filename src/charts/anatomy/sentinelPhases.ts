@@ -47,8 +47,8 @@ export function sentinelPhases(
 }
 
 /**
- * Returns the phases after the promotion. Clients do not wait for these phases, so to save space
- * each is shown only once it has started.
+ * Returns the Sentinel failover phases that follow the promotion. Clients do not wait for these
+ * phases, so to save screen space each is shown only once it has started.
  */
 function aftermath(failover: SentinelFailover, nowUs: number): readonly FailoverPhase[] {
   const { wonAtUs, reconfiguredAtUs, switchedAtUs, failoverTimeoutMs } = failover;

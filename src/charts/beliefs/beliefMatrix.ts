@@ -1,6 +1,6 @@
 /**
- * Reads a frame's matrix of what each node (the observer) has recorded about each other node (the
- * subject), for small runs.
+ * Reads the failure detection matrix of a small cluster from a state snapshot. The matrix holds
+ * what each node (the observer) has recorded about each other node (the subject).
  *
  * A subject is disputed if one running observer has marked it FAIL or PFAIL and another has not.
  * Unknown and handshake states do not count as disagreement.
@@ -42,15 +42,18 @@ export function readBelief(
 }
 
 /**
- * Whether the node's process is running or paused. A killed node's view of the others is out of
- * date.
+ * Whether the node's view of its peers should be counted, which is the case if its process is
+ * running or paused. A killed node's view is out of date.
  */
 export function isObserving(nodes: Float64Array, node: number): boolean {
   const state = nodes[node * NodeField.size + NodeField.state];
   return state === ProcessState.up || state === ProcessState.paused;
 }
 
-/** Counts the views that `observers` have of `subjects`, excluding each node's view of itself. */
+/**
+ * Counts, by state (healthy, PFAIL, FAIL and so on), how the `observers` nodes see the `subjects`
+ * nodes. A node's view of itself is not counted.
+ */
 export function countBeliefs(
   beliefs: Beliefs,
   nodes: Float64Array,

@@ -1,6 +1,6 @@
 /**
- * Groups the nodes of a large cluster by their view of the other nodes. Each group, called a camp,
- * has set the same flags on the same nodes. While gossip is spreading, nearly every node has a
+ * Groups the nodes of a large cluster by their view of the other nodes. All nodes in a group have
+ * set the same failure flags on the same nodes. While gossip is spreading, nearly every node has a
  * different view, so nodes are then grouped by location instead, with a count for each flag.
  */
 import { differencesOf } from '../../base/beliefLists.ts';
@@ -28,7 +28,10 @@ export interface ObserverGroup {
  */
 const GROUPS_MAX = 5;
 
-/** Returns the index in `VERDICTS`, or -1 for a healthy node. */
+/**
+ * Converts a cell of the failure detection matrix to the index of its flag in `VERDICTS`, or to -1
+ * if the cell shows a healthy node.
+ */
 function verdictOf(word: number): number {
   const belief = word & BELIEF_MASK;
   if (belief === Belief.fine) return -1;
@@ -91,8 +94,9 @@ export function observerGroupOf(
 }
 
 /**
- * Returns a checksum of a node's view. A collision puts two different views in one group, but the
- * group's counts remain correct.
+ * Returns a checksum of the flags that a node has set on its peers, for grouping nodes with the
+ * same flags. A collision puts two different views in one group, but the group's flag counts remain
+ * correct.
  */
 function viewChecksum(beliefs: Beliefs, nodeCount: number, node: number): number {
   const list = differencesOf(beliefs, nodeCount, node);

@@ -1,9 +1,10 @@
 /**
- * Chooses which rows or columns get a label when there is not enough space for all: by priority,
- * then by position.
+ * Chooses which rows or columns of the failure detection matrix get a label when not all labels
+ * fit. Labels are chosen by priority, then by position.
  *
- * @param ranks each label's priority; 0 is highest, and Infinity means only if all labels fit
- * @param apart the minimum distance between labels, at least 1
+ * @param ranks each label's priority; 0 is highest, and Infinity means that the label is shown only
+ *   if all labels fit
+ * @param apart the minimum distance between labels, in rows or columns, at least 1
  */
 export function labelledPlaces(ranks: readonly number[], apart: number): ReadonlySet<number> {
   const labelled = new Set<number>();

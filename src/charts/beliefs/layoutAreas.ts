@@ -1,8 +1,8 @@
 /**
- * Lays out the chart of disagreement between nodes. Each group of nodes with the same view gets a
- * row whose height is proportional to its node count, and each subject node gets a thin column. A
- * marked area is proportional to the number of node pairs that it represents, but is widened if it
- * would be too thin to see.
+ * Lays out the area chart that shows which nodes have marked which other nodes as failing. Each
+ * group of nodes with the same view gets a row whose height is proportional to its node count, and
+ * each observed node gets a thin column. The size of a shaded area is proportional to the number of
+ * node pairs that it represents, but an area is widened if it would be too thin to see.
  */
 import { VERDICTS, type ObserverGroup, type Verdict } from './groupObservers.ts';
 import type { Statement } from './statementsOf.ts';
@@ -16,14 +16,17 @@ interface Box {
 
 export interface Area extends Box {
   readonly verdict: Verdict;
-  /** Whether the area represents a single named node, which is drawn as a line. */
+  /** Whether the chart area represents a single flagged node. Such an area is drawn as a line. */
   readonly isLine: boolean;
 }
 
 export interface Areas {
   readonly bands: readonly { readonly x: number; readonly width: number }[];
   readonly rows: readonly { readonly y: number; readonly height: number }[];
-  /** The marked areas in paint order. Areas that are drawn as lines come last. */
+  /**
+   * The chart's shaded areas, which represent failure flags, in paint order. Areas that are drawn
+   * as lines come last.
+   */
   readonly areas: readonly Area[];
 }
 
@@ -35,9 +38,9 @@ const THIN_PX = 2;
 const ROW_PX_MIN = 5;
 
 /**
- * Orders the chart's columns, one per node, from left to right. Each band of columns holds the
- * nodes of one location. Nodes that observers suspect together with many others come last in their
- * band, so that they form one block.
+ * Orders the chart's columns, one per node, from left to right. A band is a set of adjacent columns
+ * for the nodes of one location. Nodes that are flagged as part of a large group come last in their
+ * band, so that their shaded areas form one block.
  */
 export function orderBands(
   bands: readonly (readonly number[])[],
@@ -104,8 +107,9 @@ function divide(sizes: readonly number[], room: number, least: number): [number,
 }
 
 /**
- * Returns the rectangles for one group of observers and one band of columns. The areas of different
- * flags are stacked vertically, and adjacent identical areas are merged.
+ * Returns the chart rectangles that show how one group of observer nodes sees the nodes of one
+ * location (`band`). The rectangles of different failure flags are stacked vertically, and adjacent
+ * identical rectangles are merged.
  */
 function areasIn(group: DescribedGroup, band: readonly number[], box: Box): Area[] {
   const named = new Set(

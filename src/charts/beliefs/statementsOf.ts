@@ -1,6 +1,6 @@
 /**
- * Summarizes the view of a group of nodes in a few statements. Large sets of flagged nodes are
- * described by site, and exceptions by name.
+ * Summarizes in a few statements which nodes a group of nodes has marked as failing. Large sets of
+ * flagged nodes are described by site, and individual nodes by name.
  */
 import type { LargeCluster } from '../large/groupLargeCluster.ts';
 import { VERDICTS, type ObserverGroup, type Verdict } from './groupObservers.ts';
@@ -14,7 +14,10 @@ export interface Statement {
    * of the observers nor named individually.
    */
   readonly scope: 'named' | 'many' | 'rest';
-  /** The fraction of (observer, subject) pairs that have this flag. */
+  /**
+   * Among all pairs of an observing node and a node in `subjects`, the fraction in which the
+   * observer has set this failure flag.
+   */
   readonly share: number;
 }
 

@@ -41,7 +41,7 @@ export interface Episode {
    * while it is ongoing.
    */
   readonly endUs: number;
-  /** The maximum expected duration under the current settings. */
+  /** The longest that the failover is expected to take with the current settings. */
   readonly expectedUs: number;
   readonly phases: readonly EpisodePhase[];
 }
@@ -51,8 +51,8 @@ export function episodeKey({ master, startUs }: Episode): string {
 }
 
 /**
- * Builds a phase from its start and end times (each -1 if not reached), within a failover that ends
- * at `untilUs`.
+ * Builds a failover phase from its start and end times, each of which is -1 if it has not been
+ * reached. `untilUs` is the time at which the failover ends.
  */
 export function phaseBetween(
   name: EpisodePhase['name'],

@@ -22,8 +22,8 @@ export function automaticEpisode(failover: FailoverPhases, context: FailoverCont
   const shown = [...summedPhases(all), ...all.filter(({ name }) => name === 'reconfigure')];
   const phases = shown.map(({ name, state, startUs, endUs: doneUs }, at) => {
     if (name === 'write') return phaseBetween(name, [decidedUs, endUs], -1);
-    // A phase ends at the latest when the failover is decided, or when an operator's command skips
-    // ahead to a later phase.
+    // A phase ends at the latest when the master is replaced or comes back, or when an operator's
+    // command skips ahead to a later phase.
     const next = shown.slice(at + 1).find((later) => later.startUs >= 0);
     const untilUs = name === 'reconfigure' || decidedUs < 0 ? -1 : (next?.startUs ?? decidedUs);
     return phaseBetween(name, [startUs, state === 'done' ? doneUs : -1], untilUs);
@@ -57,8 +57,8 @@ function endOf(
 }
 
 /**
- * Returns the first phase that can be blocked by the condition that the failover is waiting for, or
- * null if the failover is not blocked.
+ * For a blocked failover, returns the earliest phase that the blocking condition can hold up.
+ * Returns null if the failover is not blocked.
  */
 function earliestBlocked(failover: FailoverPhases): PhaseName | null {
   const { waitingFor } = failover;

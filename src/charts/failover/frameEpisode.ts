@@ -33,9 +33,9 @@ function openSpanUs({ startUs, expectedUs, phases, isReplaced }: Episode, nowUs:
 }
 
 /**
- * Returns the most relevant failover episode at a given time. Among the episodes that started with
- * the latest fault, a blocked episode is preferred, then an ongoing one, then the one that ended
- * last. In a tie, the last episode wins, as in the headline.
+ * Returns the most relevant failover at a given time, among those that were caused by the latest
+ * fault. A blocked failover is preferred, then an ongoing one, then the one that ended last. A tie
+ * goes to the last failover in the list, which matches the page's status headline.
  */
 export function leadingEpisode(episodes: readonly Episode[], atUs: number): Episode | undefined {
   const begun = episodes.filter(({ startUs }) => startUs <= atUs);

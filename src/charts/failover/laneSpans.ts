@@ -1,6 +1,6 @@
 /**
- * The rows below a failover's phases, as non-overlapping spans: each node's state, and the client
- * outages.
+ * Computes the time spans for the rows below the phases on the failover timeline. These rows show
+ * each node's state and the client outages, and the spans in a row never overlap.
  */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { TimeView } from '../time/TimeView.ts';
@@ -57,8 +57,8 @@ function lookOf(state: number, shard: number, isMaster: boolean): NodeSpan['look
 }
 
 /**
- * Returns the union of the periods that overlap the view. Each merged period keeps the other fields
- * of its first member.
+ * Merges the overlapping periods that fall in the visible time range. A merged period takes its
+ * other fields from the first period that it contains.
  */
 export function unionIn<T extends Period>(periods: readonly T[], view: TimeView): readonly T[] {
   const union: T[] = [];

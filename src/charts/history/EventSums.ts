@@ -8,8 +8,8 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface EventSum {
   /**
-   * The nodes that emitted the events, and the nodes that the events are about. If `subjects` is
-   * empty, the events are about the emitting nodes.
+   * The nodes that emitted this log row's events (`nodes`), and the nodes that the events are about
+   * (`subjects`). If `subjects` is empty, the events are about the emitting nodes.
    */
   readonly nodes: Set<number>;
   readonly subjects: Set<number>;
@@ -17,7 +17,10 @@ export interface EventSum {
   lastUs: number;
 }
 
-/** After a gap this long, the same kind of event starts a new row. */
+/**
+ * If no event of a given kind occurs for this long, the next such event starts a new row in the
+ * event log.
+ */
 const PAUSE_US = 3_000_000;
 
 /** The event fields that can name an event's subject, in order of priority. */

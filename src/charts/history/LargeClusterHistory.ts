@@ -21,20 +21,20 @@ import { TracedNodes, type Present, type TracedSetup } from './TracedNodes.ts';
 const TOGETHER_US = 100_000;
 
 /**
- * Time series of the master counts in one site. A series has spans only while its count is
- * non-zero.
+ * Time series of the master counts in one site. A series stores only the periods in which its count
+ * is non-zero.
  */
 export interface SiteTracks {
   /**
-   * Number of masters that are serving clients, with one time series for each site in which their
-   * shards started.
+   * Number of this site's masters that are serving clients. The count is split into one time series
+   * per home site, which is the site of a shard's initial master.
    */
   readonly served: readonly SpanTrack[];
   /** Number of running masters that keep their role but see the cluster as down. */
   readonly refusing: SpanTrack;
   /**
-   * Number of partitioned masters that still accept writes (`unaware`), and of those that have
-   * detected the partition (`minority`).
+   * Number of masters that are partitioned from the majority and still accept writes (`unaware`),
+   * and number of partitioned masters that have detected the partition (`minority`).
    */
   readonly unaware: SpanTrack;
   readonly minority: SpanTrack;
@@ -51,13 +51,13 @@ export class LargeClusterHistory {
   readonly cluster: LargeCluster;
   readonly sites: readonly SiteTracks[];
   /**
-   * Number of shards that are waiting for an election, with one time series for each site in which
-   * the shards started.
+   * Number of shards that are waiting for an election. The count is split into one time series per
+   * home site, which is the site of a shard's initial master.
    */
   readonly waiting: readonly SpanTrack[];
   /**
-   * Time series of the shards whose master cannot fail over automatically. The values are indices
-   * into `stuckOnes`.
+   * Time series of the shards whose master cannot fail over automatically. Each value is an index
+   * into `stuckOnes`, which lists the affected masters and their slot count.
    */
   readonly stuck = new SpanTrack();
   readonly stuckCount = new SpanTrack();
@@ -68,7 +68,7 @@ export class LargeClusterHistory {
   /** Incremented each time the cluster status is recomputed, so that readers can detect changes. */
   version = 0;
   private readonly traced: TracedNodes;
-  /** Time of the first change in the current batch. */
+  /** Start time of the current batch of state changes, which are evaluated together. */
   private sinceUs = 0;
   private resumedUs = -1;
   private isStale = true;
@@ -111,7 +111,8 @@ export class LargeClusterHistory {
   }
 
   /**
-   * Recomputes the cluster status after the last consumed event, and appends it to the time series.
+   * Recomputes the cluster status as of the last processed trace event, and appends it to the time
+   * series.
    */
   evaluate(): void {
     if (!this.isStale) return;

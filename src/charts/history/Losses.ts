@@ -1,7 +1,7 @@
 /**
- * Records each period in which a shard had no master, and groups these periods into waves. A master
- * failure joins the current wave as long as other shards in that wave are still waiting for a
- * master.
+ * Records each period in which a shard had no master, and groups overlapping periods. Such a group
+ * is called a wave. A master failure joins the current wave as long as other shards in that wave
+ * are still waiting for a master.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { ShardStatus } from '../large/ClusterStatus.ts';

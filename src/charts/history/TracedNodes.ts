@@ -1,6 +1,7 @@
 /**
- * Reconstructs from the trace the node fields and partitions that `clusterStatusOf` needs. This
- * lets a large cluster's past be evaluated by the same rules as its present.
+ * Reconstructs from the trace events the node states and partitions that `clusterStatusOf` needs.
+ * The same function can then compute a large cluster's status for both past times and the current
+ * time.
  */
 import { nodesOf } from '../../base/nodesOf.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
@@ -25,7 +26,7 @@ export type TracedSetup = Pick<RunSetup, 'processes' | 'settled'>;
 
 export interface Present {
   readonly atUs: number;
-  /** The node fields, in the layout of `FrameView.nodes`. */
+  /** The state of every node, as a flat array in the format of `FrameView.nodes`. */
   readonly fields: Float64Array;
   readonly cuts: readonly LinkFault[];
   /** Masters that still claim slots that another master now owns. */
@@ -35,7 +36,7 @@ export interface Present {
 const NO_NODE = -1;
 
 export class TracedNodes {
-  /** The node fields, in the layout of `FrameView.nodes`. */
+  /** The state of every node, as a flat array in the format of `FrameView.nodes`. */
   readonly fields: Float64Array;
   cuts: readonly LinkFault[] = [];
   private readonly isCluster: boolean;
@@ -46,7 +47,10 @@ export class TracedNodes {
     for (const card of cluster.cards) this.begin(card, setup, cluster);
   }
 
-  /** Initializes the state from a frame instead of replaying the events that led to it. */
+  /**
+   * Initializes the node states from a snapshot instead of replaying the trace events that led to
+   * them.
+   */
   resume({ fields, cuts, replaced }: Present): void {
     this.fields.set(fields.subarray(0, this.fields.length));
     this.cuts = cuts;

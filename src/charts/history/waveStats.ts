@@ -51,8 +51,8 @@ export function waveStats(waves: readonly Wave[], nowUs: number): WaveStats | nu
   const ended = losses.filter(({ endAtUs }) => endAtUs <= nowUs);
   const replaced = ended.filter(({ isReplaced }) => isReplaced);
   const step = (of: readonly Loss[], from: Moment, to: Moment): Step => {
-    // Clamp durations at 0, because a manual takeover skips a failover step, so the timestamps can
-    // be out of order.
+    // Clamp durations at 0. A manual takeover skips a failover step, so the timestamps can be out
+    // of order.
     const tookUs = of
       .filter((loss) => loss[to] <= nowUs)
       .map((loss) => Math.max(0, loss[to] - loss[from]));

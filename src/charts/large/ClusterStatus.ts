@@ -6,8 +6,8 @@
 export const NodeMark = {
   serves: 0,
   /**
-   * A running master that is not being replaced but rejects commands, because it is loading or sees
-   * the cluster as down.
+   * A running master that rejects commands because it is loading or sees the cluster as down. No
+   * failover is in progress for it.
    */
   refuses: 1,
   copy: 2,
@@ -35,7 +35,7 @@ export const NodeMark = {
 export type StuckReason =
   | 'noReplica' // No replica is running.
   | 'apart' // The master's replicas are partitioned from the majority.
-  | 'noMajority' // No node can reach a majority of the voters.
+  | 'noMajority' // No node can reach a majority of the voting masters or Sentinels.
   | 'unfit' // The master's replicas have no data, have stale data or are not allowed to fail over.
   | 'unwatched' // The deployment uses neither Cluster nor Sentinel.
   | 'forgotten'; // The master restarted without its files, and no node claims its slots.
@@ -60,8 +60,8 @@ export interface SiteStatus {
   readonly out: number;
   readonly cutOff: number;
   /**
-   * The number of shards with a healthy master in this site, and how many of those shards started
-   * in another site.
+   * The number of shards with a healthy master in this site (`masters`), and how many of those
+   * shards had their initial master in another site (`gained`).
    */
   readonly masters: number;
   readonly gained: number;
@@ -74,7 +74,10 @@ export interface SiteStatus {
 export interface ClusterStatus {
   /** The `NodeMark` value of each node. */
   readonly marks: Uint8Array;
-  /** For each node, 1 if it is partitioned from the side with the most voters. */
+  /**
+   * For each node, 1 if a network partition separates it from the side with the most voting masters
+   * or Sentinels, otherwise 0.
+   */
   readonly cutOff: Uint8Array;
   /**
    * One entry for each master that has slots or, outside Cluster, holds data. The entries are in

@@ -1,4 +1,6 @@
-/** Named accessors for the node fields of a frame. */
+/**
+ * Named accessors for the per-node values in a state snapshot, which stores them in one flat array.
+ */
 import { NodeField, NodeRole, ProcessState } from '../../protocol/Frame.ts';
 
 export class NodeFields {
@@ -7,8 +9,8 @@ export class NodeFields {
   readonly all: readonly number[];
 
   /**
-   * @param count the number of nodes in the summary; a frame may include a new node before the
-   *   summary does
+   * @param count the number of nodes in the simulation's status summary; the snapshot (`fields`)
+   *   may include a newly added node before the status summary does
    */
   constructor(fields: Float64Array, count: number) {
     this.fields = fields;
@@ -39,8 +41,8 @@ export class NodeFields {
   }
 
   /**
-   * Returns the number of slots that the node claims or, if it is down, that no other node has
-   * taken over.
+   * Returns the number of slots that the node claims. For a node that is down, only the slots that
+   * no other node has taken over are counted.
    */
   slots(node: number): number {
     return this.read(node, NodeField.slots);

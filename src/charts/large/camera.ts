@@ -36,7 +36,10 @@ const PITCH_NEAREST = 132;
  */
 const PITCH_WORDS = 100;
 const PITCH_RINGS = 18;
-/** Maximum number of full node symbols. Drawing more would take longer than one frame. */
+/**
+ * Maximum number of nodes that are drawn as full symbols rather than dots. Drawing more would take
+ * longer than one animation frame.
+ */
 const MARKS_MAX = 330;
 /** Minimum radius, in px, at which a four-letter node name fits inside the node's circle. */
 const RADIUS_NAMES = 14;

@@ -1,6 +1,6 @@
 /**
- * Computes the actual status of a large cluster from a frame's nodes and the summary's partitions,
- * in time linear in the node count.
+ * Computes the actual status of a large cluster from the node states in a snapshot and the active
+ * network partitions. It takes time linear in the node count.
  */
 import { ElectionPhase, NodeField } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -19,7 +19,7 @@ const MASTER_MARKS = {
   stuck: NodeMark.stuck,
 } as const;
 
-/** @param fields `FrameView.nodes` */
+/** @param fields the state of every node, from `FrameView.nodes` */
 export function clusterStatusOf(
   cluster: LargeCluster,
   fields: Float64Array,

@@ -17,8 +17,8 @@ export interface ShardFacts {
   readonly isWatched: boolean;
   readonly followers: ReadonlyMap<number, readonly number[]>;
   /**
-   * The most recent failover of each master, keyed by node index. Only failovers in the run summary
-   * are included.
+   * The most recent failover of each master, keyed by node index. Only the failovers listed in the
+   * simulation's status summary (`RunSummary`) are included.
    */
   readonly failovers: ReadonlyMap<number, FailoverPhases>;
 }
@@ -85,8 +85,8 @@ function whyStuck(
 }
 
 /**
- * Attributes unclaimed slots to the shards that started with slots but whose master has since
- * restarted without its files.
+ * Finds the shards that initially had slots but whose master has since restarted without its files,
+ * and attributes the unclaimed slots to those shards.
  */
 function forgotten({ cluster, nodes }: ShardFacts, known: readonly ShardStatus[]): ShardStatus[] {
   const unclaimed = SLOT_COUNT - known.reduce((sum, { slots }) => sum + slots, 0);

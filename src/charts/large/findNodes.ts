@@ -12,10 +12,10 @@ export function slotIn(text: string): number {
 }
 
 /**
- * Returns matches, best first: the slot's owner, exact names and addresses, the rest of a named
- * shard, then prefix matches.
+ * Returns the nodes that match a search text, best match first: the owner of the given slot, exact
+ * names and addresses, the other nodes in the shard of a named node, then prefix matches.
  *
- * @param owners the owner of each slot, from a frame; if empty, slots are not searched
+ * @param owners the node that owns each slot; if empty, slots are not searched
  */
 export function findNodes(
   cards: readonly NodeSummary[],

@@ -24,8 +24,8 @@ export interface LargeCluster {
   /** The non-empty groups. */
   readonly sites: readonly SiteGroup[];
   /**
-   * The site of each node, and the site in which the node's shard started. For a Sentinel, the two
-   * are the same.
+   * The site of each node (`siteOf`), and the site of the initial master of the node's shard
+   * (`homeSiteOf`). For a Sentinel, the two are the same.
    */
   readonly siteOf: Uint8Array;
   readonly homeSiteOf: Uint8Array;
@@ -77,9 +77,9 @@ function firstOf({ shard, index }: NodeSummary, shards: readonly ShardSummary[])
 }
 
 /**
- * Returns each node's subnet if the subnets look like availability zones: there are only a few, and
- * each has both masters and replicas. Sequentially assigned addresses do not qualify, because they
- * put all masters in the first subnets.
+ * Returns each node's subnet if the subnets look like availability zones, meaning that there are
+ * only a few and each has both masters and replicas. Returns null otherwise. Sequentially assigned
+ * addresses do not qualify, because they put all masters in the first subnets.
  */
 function subnetsOf(
   cards: readonly NodeSummary[],
@@ -107,8 +107,8 @@ function subnetsOf(
 }
 
 /**
- * In a run without sites, each shard has its own colour up to this many nodes. In a larger run, so
- * many colours would hide the abnormal nodes.
+ * Maximum node count at which each shard has its own colour, if the run has no sites. In a larger
+ * run, so many colours would hide the abnormal nodes.
  */
 const COLOURED_MAX = 240;
 

@@ -5,8 +5,8 @@
 const COUNTED_US = 2_000_000;
 
 /**
- * Whether all votes requested at `askedAtUs` should have arrived. Redis itself keeps the election
- * open for two node timeouts.
+ * Whether enough time has passed for all votes requested at `askedAtUs` to have arrived. This
+ * affects only the display: Redis itself keeps the election open for two node timeouts.
  */
 export function isCounted(askedAtUs: number, nowUs: number): boolean {
   return nowUs - askedAtUs > COUNTED_US;

@@ -134,8 +134,8 @@ function layoutRows(cluster: LargeCluster, width: number, height: number) {
 type Blocks = readonly (readonly number[])[];
 
 /**
- * Splits a site into blocks: initial masters, replicas grouped by their shard's site, and
- * Sentinels.
+ * Splits a site's nodes into the blocks in which they are drawn: initial masters, then replicas
+ * (sorted by the site of their initial master), then Sentinels.
  */
 function blocksOf({ cards, shards, homeSiteOf }: LargeCluster, nodes: readonly number[]): Blocks {
   const shardOf = (node: number): number => cards[node]?.shard ?? -1;

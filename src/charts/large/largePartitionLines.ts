@@ -1,7 +1,7 @@
 /**
- * Places the partition lines of a link fault in a large cluster: in the gutters between sites, or
- * along a line that separates the two groups. Interleaved groups get no line, because an outline
- * would also enclose unrelated nodes.
+ * Positions the lines that show a network partition in a large cluster. A line is drawn in the gap
+ * between sites, or wherever a straight line separates the partition's two groups of nodes.
+ * Interleaved groups get no line, because an outline would also enclose unrelated nodes.
  */
 import { polygonHull } from 'd3-polygon';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
@@ -53,9 +53,9 @@ function lineBetween(view: LargeView, { from, to }: Ends): PartitionLine | null 
 }
 
 /**
- * Returns candidate directions for a line that separates two groups. If such a line exists, there
- * is also one parallel to an edge of either group's convex hull. In a dense layout, few other
- * directions work.
+ * Returns the directions to try for a straight line that separates two groups of nodes. If any such
+ * line exists, then one exists that is parallel to an edge of one group's convex hull. In a dense
+ * layout, few other directions work.
  */
 function acrossEdges({ places }: LargeView, group: readonly number[]): readonly Point[] {
   const points = group

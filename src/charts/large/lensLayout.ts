@@ -1,6 +1,6 @@
 /**
- * Lays out the lens, a detail row that shows the selected node's current shard with full node
- * symbols.
+ * Lays out the detail view (called the lens) of a large cluster. It shows the nodes of the selected
+ * node's current shard in a row, as full symbols rather than dots.
  */
 import type { NodePosition, StageLayout } from '../stage/stageLayout.ts';
 import type { LargeCluster } from './groupLargeCluster.ts';

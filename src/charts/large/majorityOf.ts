@@ -1,13 +1,16 @@
 /**
- * Determines which nodes can reach a majority of the voters, and which are partitioned from the
- * rest.
+ * Determines which nodes can reach a majority of the voting masters or Sentinels, and which nodes
+ * are partitioned from the rest.
  */
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 import type { NodeFields } from './NodeFields.ts';
 import { sidesOf } from './sidesOf.ts';
 
 export interface Majority {
-  /** The largest number of running voters that any side of a partition can reach. */
+  /**
+   * The largest number of running voters (masters with slots, or Sentinels) that any side of a
+   * partition can reach.
+   */
   readonly have: number;
   readonly need: number;
   readonly cutOff: Uint8Array;

@@ -1,6 +1,7 @@
 /**
- * The headline for a mass failure in a large cluster: what is wrong, and whether it needs manual
- * action. The result holds counts, which the page turns into text.
+ * Computes the status headline for a mass failure in a large cluster: what is wrong, and whether it
+ * needs manual action. The result holds only numbers and node lists, which the page turns into
+ * text.
  */
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { NodeFields } from './NodeFields.ts';
@@ -9,7 +10,10 @@ import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
 
 export interface RecoveryAction {
   readonly action: 'heal' | 'restart' | 'powerOn' | 'resume';
-  /** The target nodes. Empty for `heal`. */
+  /**
+   * The nodes to restart, power on or resume. Empty if the action is `heal`, which removes a
+   * partition.
+   */
   readonly nodes: readonly number[];
 }
 
@@ -35,7 +39,10 @@ export interface MassFailure {
    */
   readonly waiting: number;
   readonly stuck: readonly number[];
-  /** The number of reachable voters and the number needed, or null if a majority is reachable. */
+  /**
+   * The number of reachable voters (masters with slots, or Sentinels) and the number needed for a
+   * majority, or null if a majority is reachable.
+   */
   readonly minority: { readonly have: number; readonly need: number } | null;
   /** Whether every running master rejects commands. */
   readonly areAllMastersRejecting: boolean;
@@ -64,7 +71,7 @@ const UNDOING: Readonly<Record<number, RecoveryAction['action']>> = {
 };
 
 /**
- * @param fields `FrameView.nodes`
+ * @param fields the state of every node, from `FrameView.nodes`
  * @returns null if there is no mass failure
  */
 export function describeMassFailure(

@@ -1,6 +1,7 @@
 /**
- * Computes connectivity under the active partitions. Nodes that are on the same side of every
- * partition are grouped into one side, which reduces a thousand nodes to a few sides.
+ * Computes which nodes can reach each other under the active network partitions. Nodes that are on
+ * the same side of every partition form one group, called a side. This reduces a thousand nodes to
+ * a few groups.
  */
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 

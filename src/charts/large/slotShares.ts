@@ -22,12 +22,15 @@ export function mastersThat(
 }
 
 /**
- * A master is listed if its slot count differs from the median by more than this fraction and by
- * more than one slot.
+ * A master counts as an outlier if its slot count differs from the median by more than this
+ * fraction of the median, and by more than one slot.
  */
 const UNEVEN_SHARE = 0.25;
 
-/** @returns the median slot count, and the outliers, furthest first */
+/**
+ * @returns the median slot count per master, and the shards that differ greatly from it, largest
+ *   difference first
+ */
 export function unevenShards(shards: readonly ShardStatus[]): {
   readonly usual: number;
   readonly uneven: readonly ShardStatus[];

@@ -44,8 +44,8 @@ export function chooseLagRows(all: readonly LagRow[]): readonly LagRow[] {
 }
 
 /**
- * Ranks a row by severity. A connected replica with significant lag ranks between a missing replica
- * and a full sync.
+ * Ranks a row of the replication lag chart by severity. A connected replica with significant lag is
+ * worse than a shard without a replica, but better than a replica in a full sync.
  */
 function severity({ state, lagUs }: LagRow): number {
   if (state !== 'connected' || lagUs < NOTABLE_US) return LINK_STATES.indexOf(state);

@@ -16,11 +16,11 @@ export interface CostRow {
   /** One bar per second, scaled so that the tallest has height 1. */
   readonly bars: readonly (Extent & { readonly height: number })[];
   /**
-   * The mean over the seconds before the sync, as a bar height and as a value. Null if there is no
-   * data from before the sync.
+   * The metric's mean over the seconds before the full sync, both as a bar height from 0 to 1 and
+   * in the metric's own unit. Null if there is no data from before the sync.
    */
   readonly before: { readonly height: number; readonly value: number } | null;
-  /** The worst one-second value during the sync. */
+  /** The metric's worst value in any one second of the full sync. */
   readonly worst: number;
 }
 

@@ -1,7 +1,7 @@
 /**
  * Lays out the replication backlog as a ring. One full circle represents the backlog's size, the
- * newest byte is at the top, and older bytes run counter-clockwise. Offsets that have been
- * overwritten lie on an outer arc that continues in the same direction.
+ * newest byte is at the top, and older bytes run counter-clockwise. Offsets that are no longer in
+ * the backlog lie on an outer arc that continues in the same direction.
  */
 export interface RingPosition {
   readonly x: number;

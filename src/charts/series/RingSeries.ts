@@ -1,8 +1,10 @@
 /**
- * A ring buffer of recent samples, indexed by virtual time: the bucket is `floor(atUs / stepUs)`.
+ * A ring buffer of recent samples, indexed by virtual time. A sample belongs to the time bucket
+ * `floor(atUs / stepUs)`.
  *
- * Each slot records which bucket it holds, so pausing, seeking and fast-forwarding need no
- * bookkeeping. A slot that holds a different bucket is treated as not sampled.
+ * Each buffer entry records which time bucket it holds, so pausing, seeking and fast-forwarding
+ * need no bookkeeping. If the entry for a bucket holds a different bucket, the requested bucket is
+ * treated as having no sample.
  */
 export class RingSeries {
   readonly stepUs: number;
@@ -48,8 +50,8 @@ export class RingSeries {
   }
 
   /**
-   * Discards the samples after a given time. Used when the user rewinds and starts a new branch of
-   * the run.
+   * Discards the samples after a given time. Used when the user rewinds the simulation and then
+   * takes a different action, which replaces the later history.
    */
   forgetAfter(atUs: number): void {
     const last = Math.floor(atUs / this.stepUs);

@@ -16,14 +16,15 @@ export interface SeriesSpace {
 }
 
 /**
- * Samples further apart than this fraction of the span are not connected, because the values
- * between them are unknown.
+ * Samples further apart than this fraction of the chart's time range are not connected by a line,
+ * because the values between them are unknown.
  */
 const GAP_SHARE = 0.1;
 
 /**
- * Fills `out` with x, y pairs and returns how many numbers it wrote; NaN, NaN starts a new line.
- * `out` must hold 4 numbers for each bucket of the span.
+ * Writes the points of a series' line to `out` as x, y pairs, and returns how many numbers it
+ * wrote. A pair of NaN values marks a gap in the line. `out` must have space for 4 numbers per time
+ * bucket in the chart's time range.
  */
 export function layoutSeries(
   series: RingSeries,
@@ -50,7 +51,10 @@ export function layoutSeries(
   return written;
 }
 
-/** Returns the maximum of the fields within the span, or 0 if there are no samples. */
+/**
+ * Returns the largest value of the given fields within the chart's time range, or 0 if there are no
+ * samples.
+ */
 export function seriesMax(
   series: RingSeries,
   fields: readonly number[],
@@ -100,7 +104,7 @@ export function bucketRange(
   return [first, last];
 }
 
-/** The possible spans of a rolling time chart. */
+/** The possible lengths of the time axis in a rolling chart. */
 const SPANS_US = [10_000_000, 20_000_000, 30_000_000, 60_000_000] as const;
 
 /**

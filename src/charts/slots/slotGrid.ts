@@ -1,6 +1,7 @@
 /**
- * The 128×128 slot map. Converts between slots and cells in row-major order, and covers slot ranges
- * with a few rectangles. Units are cells.
+ * The slot map, a 128×128 grid with one cell per slot in row-major order. This module converts
+ * between slots and cells, and covers slot ranges with a few rectangles. Coordinates are in grid
+ * cells.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { SlotRun } from './slotRanges.ts';

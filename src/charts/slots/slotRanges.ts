@@ -1,6 +1,6 @@
 /**
- * Converts the slot table to contiguous ranges with a single owner and to slot counts, for drawing
- * the map and its legend.
+ * Converts the table of slot owners to contiguous ranges that each have one owner, and counts the
+ * slots per owner. The results are used to draw the slot map and its legend.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 
@@ -19,8 +19,9 @@ export interface SlotOwner {
 }
 
 /**
- * Returns the maximal slot ranges with a single owner, in slot order. The result is empty if the
- * slot table is empty, which is the case when no view has subscribed to it.
+ * Returns the longest possible slot ranges that each have one owner, in slot order. The result is
+ * empty if `owners` is empty, which happens when no panel has requested slot ownership data from
+ * the simulation.
  */
 export function slotRuns(owners: ArrayLike<number>): SlotRun[] {
   const runs: SlotRun[] = [];

@@ -1,4 +1,7 @@
-/** The segments of the slot ownership bar: ranges of slots that have the same owner, state and history. */
+/**
+ * The segments of the slot ownership bar. A segment is a range of slots that have the same owner,
+ * state and previous owner.
+ */
 import { scaleLinear } from 'd3-scale';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClaimedRange, SlotRange } from '../../protocol/SlotOwnership.ts';

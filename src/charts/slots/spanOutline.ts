@@ -1,4 +1,7 @@
-/** The outline of a contiguous slot range on the map. Units are cells. */
+/**
+ * Computes the outline of a contiguous slot range on the 128×128 slot map. Coordinates are in grid
+ * cells.
+ */
 import { GRID_SIDE, slotCell } from './slotGrid.ts';
 import type { SlotSpan } from './slotSpans.ts';
 

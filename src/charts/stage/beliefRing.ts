@@ -1,7 +1,7 @@
 /**
- * The ring around each node, with one tick per peer that shows the node's view of that peer. A peer
- * has the same angle on every ring, so as failure detection spreads, the same tick changes on one
- * ring after another.
+ * Lays out the ring that is drawn around each node. The ring has one tick per peer, which shows the
+ * node's view of that peer (healthy, PFAIL or FAIL). A peer has the same angle on every ring, so as
+ * failure detection spreads, the same tick changes on one ring after another.
  */
 import { beliefAt, type Beliefs } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_LINKED, BELIEF_MASK } from '../../protocol/Frame.ts';
@@ -33,9 +33,10 @@ export function tickSpan(nodeCount: number): number {
 }
 
 /**
- * Returns the ticks of one observer's ring in subject order, excluding the observer.
+ * Returns the ticks on the ring around the `observer` node, one per peer, in node order.
  *
- * @param isMerged omit healthy, connected subjects, which a single arc represents
+ * @param isMerged whether to omit the healthy, connected peers, which are then drawn as a single
+ *   arc
  */
 export function layoutBeliefRing(
   beliefs: Beliefs,

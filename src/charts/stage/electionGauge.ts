@@ -3,8 +3,8 @@ import { ENDED, NodeField, NodeRole, type FrameView } from '../../protocol/Frame
 import { voteGauge, type Segment, type VoteGauge } from './voteGauge.ts';
 
 /**
- * Builds a candidate's vote gauge. A frame contains the number of votes but not which masters cast
- * them, so dead masters are assumed not to have voted.
+ * Builds the gauge that shows a candidate replica's votes. The state snapshot has the number of
+ * votes but not which masters cast them, so masters that are down are assumed not to have voted.
  */
 export function electionGauge({ nodes }: Pick<FrameView, 'nodes'>, candidate: number): VoteGauge {
   const votes = nodes[candidate * NodeField.size + NodeField.votes] ?? 0;

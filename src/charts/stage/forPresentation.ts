@@ -25,7 +25,8 @@ export function forPresentation(
       layout.labelPx,
       Math.min(LABEL_PX_MAX, Math.round(layout.labelPx * wordScale)),
     ),
-    // Show one label line, because the larger text needs the space of two.
+    // Show only one line of text below each node, because the larger font takes up the space of two
+    // lines.
     labelLines: 1,
     wordScale,
   };

@@ -27,18 +27,18 @@ export interface MessageLabel {
 
 const STEPS = 64;
 /**
- * A label switches to a less preferred side of its message only if that reduces its distance from
- * the message by this factor, summed over the whole path.
+ * A message's label moves to a less preferred side of the message only if its average distance from
+ * the message along the path is then less than this fraction of the best distance so far.
  */
 const NEARER = 0.8;
 
 /**
- * Finds the position of a message's label. The label stays on one side of the message for the whole
- * path, so that it does not jump when the message passes a node. Instead, the label stays at the
- * nearest free position ahead of or behind the message.
+ * Finds the position of the label for a message in flight. The label stays on one side of the
+ * message for the whole path, so that it does not jump when the message passes a node. If its
+ * position is occupied, the label uses the nearest free position ahead of or behind the message.
  *
  * @param fixed labels that do not move
- * @param moving other boxes to avoid in this frame
+ * @param moving other boxes to avoid in this animation frame
  * @returns null if there is no free position
  */
 export function freeSpot(

@@ -1,6 +1,6 @@
 /**
- * Lays out a link fault between two groups of nodes: a straight line if one separates them,
- * otherwise an outline around the smaller group.
+ * Lays out the marker for a network fault between two groups of nodes. The marker is a straight
+ * line if one can separate the groups, and otherwise an outline around the smaller group.
  */
 import { polygonHull } from 'd3-polygon';
 import { ringWidth, type NodePosition, type StageLayout } from './stageLayout.ts';
@@ -76,8 +76,8 @@ function along(at: Point, direction: Point): number {
 }
 
 /**
- * Returns how far a partition line extends from a node's centre, which is slightly beyond the
- * node's rings.
+ * Returns the distance that a partition line keeps from a node's centre, which puts the line
+ * slightly outside the rings drawn around the node.
  */
 function far(place: NodePosition): number {
   return place.radius + ringWidth(place.radius) + FENCE_PAD;
@@ -88,8 +88,9 @@ function reach(place: NodePosition): number {
 }
 
 /**
- * Returns the partition line through the gap between two groups. It spans the whole drawing if
- * every node is in one of the groups, and otherwise only the two groups.
+ * Returns the partition line through the gap between two groups of nodes. If every node is in one
+ * of the groups, the line crosses the whole drawing. Otherwise it is only long enough to separate
+ * the two groups.
  */
 function straightLine(
   layout: StageLayout,

@@ -1,6 +1,7 @@
 /**
- * Summarizes the Sentinels' views for the topology. Whether a master is down is shown around that
- * master, and the leader election is shown around the candidate Sentinel.
+ * Summarizes the Sentinels' state for the topology diagram. The Sentinels' agreement that a master
+ * is down is drawn around that master, and the votes of the leader election are drawn around the
+ * candidate Sentinel.
  */
 import { Belief, BELIEF_LINKED } from '../../protocol/Frame.ts';
 import type { PeerView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
@@ -38,8 +39,8 @@ function opinion({ node, isDown }: PeerView, hasAgreed: boolean, isGone: IsGone)
 }
 
 /**
- * For each master that is marked SDOWN, returns the view of the Sentinel with the most agreeing
- * peers.
+ * For each master that is marked SDOWN, returns the state of the Sentinel that has the most other
+ * Sentinels agreeing that the master is down.
  */
 export function sdownViews(views: readonly SentinelView[]): readonly SentinelView[] {
   const best = new Map<number, SentinelView>();
@@ -76,7 +77,7 @@ function urgencyOf({ step, isOdown, isSdown, silentSinceUs }: SentinelView): num
   return silentSinceUs >= 0 ? 1 : 0;
 }
 
-/** The node that Sentinels report to clients as the address of one master. */
+/** The node whose address some Sentinels give to clients that ask for a given master name. */
 export interface Direction {
   /** The Sentinels' name for the master. */
   readonly name: string;
@@ -100,8 +101,9 @@ export function directionsOf(views: readonly SentinelView[]): readonly Direction
 }
 
 /**
- * Builds the Sentinels' rows of the node-state matrix in the format of `FrameView`, with SDOWN
- * stored as PFAIL and ODOWN as FAIL.
+ * Builds the Sentinels' rows of the failure detection matrix, which holds each node's view of every
+ * other node. The result has the format used by `FrameView`, with SDOWN stored as PFAIL and ODOWN
+ * as FAIL.
  */
 export function sentinelBeliefs(views: readonly SentinelView[], nodeCount: number): Uint8Array {
   const cells = new Uint8Array(nodeCount * nodeCount);

@@ -7,13 +7,13 @@ export interface PacketTime {
   readonly isPlaying: boolean;
   /** Virtual seconds per wall-clock second, or 0 for as fast as possible. */
   readonly speed: number;
-  /** The longest median one-way latency of the network, µs. */
+  /** The median one-way latency of node links or client links, whichever is higher, in µs. */
   readonly latencyUs: number;
 }
 
 /**
- * The minimum time on screen, about one frame. A packet that is in flight for a shorter time would
- * be seen only by chance.
+ * The minimum time that a packet must be on screen to be drawn individually, about one animation
+ * frame. A packet that is in flight for a shorter time would be seen only by chance.
  */
 export const SEEN_MS = 20;
 

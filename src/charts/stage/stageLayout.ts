@@ -1,6 +1,7 @@
 /**
- * Lays out the topology. Shards are groups, placed on an ellipse when there are few and in a grid
- * when there are many. The layout is a pure function of the sizes.
+ * Lays out the topology diagram. The nodes of each shard are drawn together. Shards are placed on
+ * an ellipse when there are few and in a grid when there are many. The layout depends only on the
+ * node counts and the size of the drawing area.
  *
  * It uses the largest node radius at which no two nodes touch, including their rings and labels.
  */
@@ -29,8 +30,8 @@ export interface StageLayout {
   /** The position of the clients. */
   readonly clients: { readonly x: number; readonly y: number };
   /**
-   * `full`: names and status. `names`: names only. `marks`: no text, which appears on hover
-   * instead.
+   * How much text is drawn with each node. `full` shows the name and status, and `names` shows only
+   * the name. With `marks`, text appears only on hover.
    */
   readonly detail: 'full' | 'names' | 'marks';
   /**
@@ -65,8 +66,8 @@ const PARTITION_MARGIN = 10;
 const ASPECT_MAX = 3.2;
 const CLIENTS_MARGIN = 46;
 /**
- * An ellipse is easier to read than a grid, so it is preferred even if its node radius is smaller
- * by up to this factor, provided that the labels still fit.
+ * An ellipse of shards is easier to read than a grid. The ellipse is therefore used even if the
+ * grid would allow a node radius up to this many times larger, provided that the labels still fit.
  */
 const ELLIPSE_BONUS = 1.3;
 
@@ -207,7 +208,7 @@ function centreOf(places: readonly NodePosition[], groups: number) {
   return groups > 1 ? { x: sum.x / count, y: sum.y / count } : null;
 }
 
-/** Returns the half-extents of one node's bounding box. */
+/** Returns half the width and half the height of one node's bounding box. */
 export function halfBox(radius: number) {
   const reach = radius + ringWidth(radius);
   const air = radius < 6 ? 1 : 3;

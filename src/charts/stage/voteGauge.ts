@@ -1,7 +1,7 @@
 /**
- * The gauge used for every kind of vote: a ring with one segment per voter, filled clockwise from
- * the top, with a notch at the required count. A node that cannot vote still has a segment, which
- * shows why a majority of the surviving nodes may not be enough.
+ * The gauge that shows the votes in an election or quorum. It is a ring with one segment per voter,
+ * filled clockwise from the top, with a notch at the required vote count. A node that cannot vote
+ * still has a segment, which shows why a majority of the surviving nodes may not be enough.
  */
 export type Segment =
   /** The voter has voted yes. */

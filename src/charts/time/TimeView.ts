@@ -1,8 +1,9 @@
 /**
  * The range of virtual time that a chart shows.
  *
- * A view is two numbers, and every gesture (wheel, WASD, drag, fit, follow) is a pure function from
- * view to view, so mouse, keyboard and tests share one implementation. All times are in virtual µs.
+ * Every navigation action (mouse wheel, WASD keys, dragging, zoom to fit, following playback) is a
+ * pure function from one range to another, so mouse, keyboard and tests share one implementation.
+ * All times are in virtual µs.
  */
 
 export interface TimeView {
@@ -78,8 +79,8 @@ export function fitView(fromUs: number, toUs: number, bounds: TimeBounds): TimeV
 }
 
 /**
- * Keeps the span and puts `nowUs` near the right edge. Early in a run, the view begins at the run's
- * start.
+ * Scrolls the visible time range, without zooming, so that `nowUs` is near the right edge. Early in
+ * a run, the range begins at the run's start.
  *
  * @param margin the fraction of the width to the right of `nowUs`
  */
@@ -94,7 +95,10 @@ export function followView(
   return { fromUs: toUs - span, toUs };
 }
 
-/** Pans as little as possible to bring `atUs` into view, with a margin of a tenth of the span. */
+/**
+ * Scrolls the visible time range as little as possible to include `atUs`, with a margin of a tenth
+ * of the range.
+ */
 export function revealTime(view: TimeView, atUs: number, bounds: TimeBounds): TimeView {
   const margin = spanUs(view) * 0.1;
   if (atUs < view.fromUs + margin) return panView(view, atUs - margin - view.fromUs, bounds);
@@ -108,8 +112,8 @@ function clampSpan(span: number, bounds: TimeBounds): number {
 }
 
 /**
- * Clamps the view to the run. The view may extend half a span beyond the end of the run, so that
- * the end can be centred.
+ * Clamps the visible time range to the run's duration. The range may extend past the end of the run
+ * by half its length, so that the end can be centred.
  */
 function clampView(view: TimeView, bounds: TimeBounds): TimeView {
   const span = spanUs(view);

@@ -56,8 +56,8 @@ export function formatRange(minUs: number, maxUs: number): string {
 }
 
 /**
- * Groups digits with narrow no-break spaces, which work in both languages: `16384` → `16 384`.
- * Short numbers are not grouped.
+ * Groups digits with narrow no-break spaces, which suit both English and Chinese: `16384` → `16
+ * 384`. Short numbers are not grouped.
  */
 export function groupDigits(value: number): string {
   const text = String(Math.round(Math.abs(value)));

@@ -1,6 +1,6 @@
 /**
- * Records the highest event severity in each time bucket of a run. The minimap is drawn from a
- * fixed number of buckets, however many events there are.
+ * Records the highest event severity in each time bucket of a run, for the timeline's minimap. The
+ * number of buckets is fixed, so the cost of drawing does not depend on the number of events.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { eventSeverity } from './eventSeverity.ts';

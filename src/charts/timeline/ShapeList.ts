@@ -1,9 +1,9 @@
 /**
- * A list of rectangles to draw, stored in reused typed arrays so that laying out a frame allocates
- * nothing.
+ * A list of rectangles to draw on the timeline, stored in reused typed arrays so that a redraw
+ * allocates nothing.
  *
- * A shape has a box in CSS pixels, a kind (how to draw it), a value (count, role, …) and the `seq`
- * of its event, so the same list also serves for hit testing.
+ * A shape has a box in CSS pixels, a kind (how to draw it), a value (such as a count or a role) and
+ * the sequence number of its trace event, so the same list also serves for hit testing.
  */
 
 export const ShapeKind = {

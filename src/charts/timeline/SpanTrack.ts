@@ -34,7 +34,10 @@ export class SpanTrack {
     else this.ends[last] = atUs;
   }
 
-  /** Moves the start of the first span, which was assumed to begin with the run, to `atUs`. */
+  /**
+   * Moves the start of the first span to `atUs`, if that span has so far been assumed to begin at
+   * the start of the run.
+   */
   beginAt(atUs: number): void {
     if (this.count === 1 && this.refs[0] === -1) this.starts[0] = atUs;
   }

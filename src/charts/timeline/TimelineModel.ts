@@ -32,16 +32,20 @@ export interface NodeLane {
    */
   readonly process: SpanTrack;
   /**
-   * Number of live observers that have marked this node PFAIL, with spans only while it is
-   * non-zero.
+   * Number of running nodes that have marked this node PFAIL, over time. Periods with a count of
+   * zero are not stored.
    */
   readonly pfail: SpanTrack;
-  /** Number of Sentinels that have marked this node SDOWN, with spans only while it is non-zero. */
+  /**
+   * Number of Sentinels that have marked this node SDOWN, over time. Periods with a count of zero
+   * are not stored.
+   */
   readonly sdown: SpanTrack;
   /** Number of Sentinels that have marked this node ODOWN. They are not counted in `sdown`. */
   readonly odown: SpanTrack;
   /**
-   * Number of live observers that have marked this node FAIL, with spans only while it is non-zero.
+   * Number of running nodes that have marked this node FAIL, over time. Periods with a count of
+   * zero are not stored.
    */
   readonly fail: SpanTrack;
   /** The node's election phases, as `ElectionSpan` values. */
@@ -87,7 +91,10 @@ export interface ShardLane {
 
 /** A link or machine fault, active from `startUs` to `endUs` (Infinity if still active). */
 export interface FaultSpan {
-  /** The ID of a link fault. */
+  /**
+   * The fault's ID: a number for a link fault, or a key made of the fault's kind and node for a
+   * machine fault.
+   */
   readonly fault: number | string;
   readonly ref: number;
   readonly startUs: number;
@@ -111,7 +118,10 @@ export interface TimelineModel {
    */
   readonly faults: MarkTrack;
   readonly faultSpans: FaultSpan[];
-  /** Number of shards whose clients are failing, with spans only while it is non-zero. */
+  /**
+   * Number of shards whose clients are getting errors, over time. Periods with a count of zero are
+   * not stored.
+   */
   readonly failingShards: SpanTrack;
   /** Number of events consumed so far. */
   eventCount: number;
@@ -120,7 +130,10 @@ export interface TimelineModel {
    * subject`.
    */
   readonly beliefs: Map<number, number>;
-  /** For each subject node, the number of observers that have set each flag. */
+  /**
+   * For each node, the number of other nodes that have marked it PFAIL, FAIL, SDOWN or ODOWN, with
+   * one array per flag.
+   */
   readonly pfailCounts: Int32Array;
   readonly failCounts: Int32Array;
   readonly sdownCounts: Int32Array;

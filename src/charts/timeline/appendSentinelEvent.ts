@@ -24,7 +24,8 @@ export function appendSentinelEvent(
       return onOdownCleared(model, event);
     case '-sdown':
     case '+reset-master':
-    // When the master changes, a Sentinel resets its instances and rediscovers each one as healthy.
+    // After a master switch, a Sentinel resets its list of replicas and peers. Treat each instance
+    // that it rediscovers as healthy.
     case '+slave':
     case '+sentinel':
       return recordFlag(model, event, Belief.fine);

@@ -170,8 +170,8 @@ function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefi
 }
 
 /**
- * Marks slots that arrived by migration. Slots acquired through a promotion are skipped, because
- * the role change already shows them.
+ * Adds a timeline marker for slots that a node received by migration. Slots acquired through a
+ * promotion are skipped, because the role change already shows them.
  */
 function onOwned(event: TraceEvent, lane: NodeLane | undefined): void {
   if (lane === undefined || numberFact(event, 'from') < 0) return;
@@ -187,8 +187,9 @@ function onClients(model: TimelineModel, event: TraceEvent): void {
     return;
   }
   const wasFailing = shard.failing.isOpen;
-  // If the shard's first client event is a failure, its clients were served from the start of the
-  // run. If it is a recovery, they were not served before that event.
+  // Infer when the shard first served clients. If its first client event is `client.failing`, it
+  // had been serving since the start of the run. If the first event is a recovery, it started
+  // serving at that event.
   if (Number.isNaN(shard.firstServedUs))
     shard.firstServedUs = event.kind === 'client.failing' ? 0 : event.atUs;
   if (event.kind === 'client.failing') shard.failing.open(event.atUs, 1, event.seq);
@@ -198,7 +199,10 @@ function onClients(model: TimelineModel, event: TraceEvent): void {
   setCount(model.failingShards, event.atUs, failing, event.seq);
 }
 
-/** Closes a stopped process's activity spans and clears the flags that it had set. */
+/**
+ * Handles a process that has stopped: ends its ongoing activities on the timeline, such as an
+ * election, and clears the failure flags that it had set on other nodes.
+ */
 function stopNode(
   model: TimelineModel,
   event: TraceEvent,

@@ -50,8 +50,8 @@ export function layoutMiniature(
   const events = trace.filter(({ atUs }) => atUs <= summary.nowUs);
   const model = createTimelineModel(summary, startsUnjoined);
   appendTrace(model, events);
-  // Start each node's row at the node's first event. Otherwise the timeline would treat a node that
-  // was stopped and restarted at the same instant as newly added.
+  // Start each node's row at the node's first event. Otherwise, if a node exited and restarted at
+  // the same instant, the timeline would treat it as a node that was added at that time.
   for (const { node, role } of model.lanes)
     role.beginAt(events.find((event) => event.node === node)?.atUs ?? 0);
   const late = events.filter(isAfterBoot);

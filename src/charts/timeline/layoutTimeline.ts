@@ -1,8 +1,8 @@
 /**
- * Converts the timeline's time series (tracks) to shapes for one time range. It finds each track's
- * visible range by binary search and merges shapes narrower than a pixel, so the cost depends on
- * the pixel width and not on the length of the run. A merged shape keeps the highest value, so that
- * a 200 µs FAIL stays visible when zoomed out.
+ * Converts the timeline's time series to shapes for one time range. It finds the visible part of
+ * each series by binary search and merges shapes narrower than a pixel, so the cost depends on the
+ * pixel width and not on the length of the run. A merged shape keeps the highest value, so that
+ * even a FAIL state that lasts 200 µs stays visible when zoomed out.
  */
 import type { TimeView } from '../time/TimeView.ts';
 import { laneRow, visibleLanes } from './layoutRows.ts';
@@ -181,7 +181,10 @@ function addMarks(
   }
 }
 
-/** Merges a span into the previous shape in the same pixel, keeping the higher value. */
+/**
+ * Merges a time span into the previous shape, which falls on the same pixel. The merged shape keeps
+ * the higher value.
+ */
 function widenLast(out: ShapeList, value: number, ref: number): void {
   const last = out.count - 1;
   if (last < 0 || value <= (out.values[last] ?? 0)) return;

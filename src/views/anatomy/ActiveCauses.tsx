@@ -8,7 +8,7 @@ import { activeCauseSentence } from './activeCauseSentence.ts';
 export function ActiveCauses() {
   const t = useT();
   // Select the causes as a JSON string, so that the component re-renders only when they change and
-  // not on every run summary.
+  // not on every status update from the simulation.
   useRun(({ summary }) => JSON.stringify(summary?.causes ?? []));
   const { summary } = runStore.getState();
   return summary?.causes.map((cause) => (

@@ -39,8 +39,8 @@ export function Anatomy() {
  */
 function OneFailover({ among }: { readonly among: readonly number[] }) {
   const t = useT();
-  // Re-renders when a failover starts, enters a phase or ends. Running values update themselves in
-  // between.
+  // Re-render only when a failover starts, enters a phase or ends. In between, the bars and
+  // duration labels update without a React render.
   const shownOf = ({ summary }: RunState): readonly FailoverPhases[] =>
     summary?.failovers.filter(({ master }) => among.length === 0 || among.includes(master)) ?? [];
   useRun((run) => shownOf(run).map(progressOf).join('|'));
@@ -125,12 +125,13 @@ function isKnown(seq: number): boolean {
 }
 
 /**
- * Explains what a failover needs and how to trigger one. Renders nothing after a manual failover.
+ * The placeholder shown before any failover has happened. It explains the prerequisites of a
+ * failover and how to trigger one. Renders nothing after a manual failover.
  */
 function NoFailover() {
   const t = useT();
-  // The node list is empty until the first frame arrives, so assume until then that there are
-  // replicas.
+  // The node list is empty until the simulation sends its first state snapshot, so assume until
+  // then that there are replicas.
   const nodes = useNodeFacts();
   const hasReplicas =
     nodes.length === 0 || nodes.some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
@@ -177,8 +178,8 @@ const OUTCOMES = {
  */
 function progressOf(one: FailoverPhases): string {
   const { id, outcome, winner, epoch, wonAtUs, chain } = one;
-  // Include the failover's settings in the key, because a run with different settings can have the
-  // same failover at the same time.
+  // Include the failover's settings in the key. Two runs with different settings can have otherwise
+  // identical failovers, and switching between them must re-render.
   const own = one.by === 'cluster' ? clusterProgress(one) : sentinelProgress(one);
   return [id, outcome, winner, epoch, wonAtUs, chain.length, ...own].join('/');
 }

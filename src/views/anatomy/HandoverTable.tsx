@@ -19,7 +19,8 @@ const LABELS = {
  */
 export function HandoverTable() {
   const t = useT();
-  // Re-render when a phase ends, not on every summary.
+  // Re-render only when a phase of the manual failover ends, not on every status update from the
+  // simulation.
   useRun(({ summary }) => JSON.stringify(summary?.handovers ?? []));
   const { summary } = runStore.getState();
   return summary?.handovers.slice(-1).map((handover) => {

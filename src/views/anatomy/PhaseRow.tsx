@@ -17,8 +17,8 @@ import { PHASE_WORDS } from '../phaseWords.ts';
 interface PhaseRowProps {
   readonly failover: FailoverPhases;
   /**
-   * The phase as of the last render. The bar and the duration label update themselves between
-   * renders.
+   * The failover phase as of the last React render. Between renders, its bar and duration label are
+   * updated directly from `live`.
    */
   readonly phase: FailoverPhase;
   readonly live: () => LivePhases;

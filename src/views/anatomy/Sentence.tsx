@@ -8,7 +8,10 @@ import styles from './Anatomy.module.css';
 import { failoverSentence } from './failoverSentence.ts';
 import { failoverById } from './livePhases.ts';
 
-/** Explains why the failover happened or what it is waiting for, with a live countdown. */
+/**
+ * Explains why the failover happened or what it is waiting for, with a countdown that updates
+ * continuously.
+ */
 export function Sentence({ id }: { readonly id: string }) {
   const t = useT();
   const read = (): string => {

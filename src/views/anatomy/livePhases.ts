@@ -1,4 +1,7 @@
-/** The phases of one failover as of the current frame, looked up in the summary by its key. */
+/**
+ * The phases of one failover at the currently displayed time. The failover is looked up by its key
+ * in the simulation's status summary.
+ */
 import {
   failoverPhases,
   phaseScaleUs,

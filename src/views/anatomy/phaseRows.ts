@@ -1,7 +1,10 @@
 import type { Rows } from '../../base/csv.ts';
 import { livePhases } from './livePhases.ts';
 
-/** Exports a failover's phases as rows. Phases that have not started have no times. */
+/**
+ * Returns a failover's phases as rows for CSV export. The time columns are empty for phases that
+ * have not started.
+ */
 export function phaseRows(id: string): Rows {
   const rows = livePhases(id).phases.map((phase) => {
     const { name, state, startUs, endUs, expectedMinUs, expectedMaxUs, verdict } = phase;

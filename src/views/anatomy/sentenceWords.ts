@@ -23,8 +23,8 @@ export function describeFault(
 }
 
 /**
- * Returns the string key for a kind of fault. The engine reports faults by their trace names, with
- * or without the prefix.
+ * Returns the translation key for a kind of fault. `kind` is the name of the fault's trace event,
+ * with or without a prefix such as `fault.`.
  */
 export function faultKey(kind: string): string {
   const faultName = kind.replace(/^(fault|node|host|link)\./, '');

@@ -10,7 +10,7 @@ type NameOf = (node: number) => string;
 const HEAD = ['observer', 'subject', 'belief', 'linked'];
 const NAMES = new Map<number, string>(Object.entries(Belief).map(([name, code]) => [code, name]));
 
-/** Exports each running node's view of every other node as rows. */
+/** Returns each running node's view of every other node, as rows for CSV export. */
 export function beliefRows(nameOf: NameOf): Rows {
   const { table } = beliefTableStore.getState();
   if (table === null) return [HEAD];

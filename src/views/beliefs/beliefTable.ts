@@ -1,6 +1,6 @@
 /**
- * The latest failure detection matrix and its disagreements, copied from a frame whenever the
- * matrix changes.
+ * The latest failure detection matrix and the nodes that are in dispute. It is copied from the
+ * simulation's state snapshot whenever the matrix changes.
  */
 import type { Beliefs } from '../../base/Beliefs.ts';
 import { createStore } from 'zustand/vanilla';
@@ -40,8 +40,8 @@ export function useBeliefTable<T>(select: (table: BeliefTable | null) => T): T {
 let lastMs = Number.NEGATIVE_INFINITY;
 
 /**
- * Copies the failure detection matrix from a frame. It is registered with the frame loop while the
- * panel is visible.
+ * Copies the failure detection matrix from the simulation's state snapshot. It is called on every
+ * animation frame while the panel is visible.
  */
 export function sampleBeliefs(frame: FrameView | null, timeMs: number): void {
   const { summary } = runStore.getState();
@@ -82,8 +82,8 @@ function opinionsOf(
 }
 
 /**
- * Whether a frame has the same matrix and process states as the table. Other fields are ignored,
- * because they change constantly.
+ * Whether a state snapshot has the same failure detection matrix and process states as the stored
+ * table. Other fields are ignored, because they change constantly.
  */
 function isSame(table: BeliefTable, { beliefs, nodes }: FrameView): boolean {
   if (table.beliefs.length !== beliefs.length) return false;

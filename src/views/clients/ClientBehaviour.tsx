@@ -7,8 +7,8 @@ import styles from './Clients.module.css';
 import { workloadWith } from '../../store/presentWorkload.ts';
 
 /**
- * Shows the library that the clients imitate, the master that Sentinels directed them to, and the
- * option of a fixed address.
+ * Shows which client library the simulated clients imitate and which master the Sentinels directed
+ * them to. It also offers the option of connecting to a fixed address.
  */
 export function ClientBehaviour() {
   const t = useT();

@@ -58,7 +58,7 @@ function Workload({ count }: { readonly count: number }) {
     <>
       <p className={styles.running}>{t('clients.running', { count })}</p>
       <ClientBehaviour />
-      {/* The charts are totals over hundreds of shards, so list the failing shards first. */}
+      {/* List the failing shards above the charts, because the charts show only totals over hundreds of shards. */}
       {isLarge && <Counters />}
       <ClientChart
         name="commands"

@@ -88,8 +88,9 @@ function Row({ comparison, one, at }: RowProps) {
 }
 
 /**
- * Shows a run's write counts. Acknowledged writes are included, because a setting that rejects or
- * slows writes may lose fewer writes only because it accepts fewer.
+ * Shows a run's write counts. The number of acknowledged writes is shown too, because a setting
+ * that rejects or slows writes may appear to reduce data loss only because fewer writes were
+ * accepted.
  */
 function Numbers({
   outcome,

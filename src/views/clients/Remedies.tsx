@@ -9,8 +9,9 @@ import { replicasBeside } from './replicasBeside.ts';
 import { changeText } from './settingsText.ts';
 
 /**
- * Offers settings that might have prevented some of the lost writes, to test individually or
- * together against the original run.
+ * Offers settings that might have prevented some of the lost writes. The user can rerun the
+ * simulation with these settings, individually or together, and compare the result with the
+ * original run.
  */
 export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   const t = useT();

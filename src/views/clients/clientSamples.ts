@@ -1,7 +1,8 @@
 /**
- * The workload's results over the last minutes of virtual time. The host reports every computed
- * second, even during a seek. The summary supplies the current values, and is the only source in a
- * live simulation.
+ * Records the workload's rates and latencies over the last few minutes of virtual time. The
+ * simulation worker reports each second that it simulates, even during a seek. The current values
+ * come from the periodic status summary, which is the only source when the page is attached to a
+ * simulation that serves real clients.
  */
 import { RingSeries } from '../../charts/series/RingSeries.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -9,8 +10,8 @@ import { onClientSeconds } from '../../store/clientSeconds.ts';
 import { runStore } from '../../store/run.ts';
 
 /**
- * How much history is kept. The user can rewind this far and still see the chart of the preceding
- * minute.
+ * How much history of the client metrics is kept. The user can rewind this far and still see the
+ * chart of the preceding minute.
  */
 const SPAN_US = 600_000_000;
 export const ClientField = { ok: 0, errors: 1, redirects: 2, p50Us: 3, p99Us: 4, size: 5 } as const;

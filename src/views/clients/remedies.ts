@@ -94,8 +94,8 @@ function byDisk({ config }: Setup): readonly Change[] {
 }
 
 /**
- * Suggests Sentinel changes to the detection time, the quorum and parallel-syncs. Their effect also
- * shows in the longest outage.
+ * Suggests changes to the Sentinel settings down-after-milliseconds, quorum and parallel-syncs.
+ * These settings also affect the length of the longest outage.
  */
 function bySentinels(
   options: Required<SentinelOptions>,

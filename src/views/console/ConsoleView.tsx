@@ -14,8 +14,9 @@ import { ConsoleLog } from './ConsoleLog.tsx';
 import styles from './ConsoleView.module.css';
 
 /**
- * A redis-cli connected to a chosen node. Each command is an input of the run: it is recorded,
- * included in links, and creates a branch after a rewind.
+ * A simulated redis-cli that is connected to a chosen node. Each command is recorded as an input of
+ * the run and is included in share links. A command entered after a rewind starts an alternative
+ * history (a branch).
  */
 export function ConsoleView() {
   const t = useT();

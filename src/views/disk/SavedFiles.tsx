@@ -17,7 +17,7 @@ interface SavedFilesProps {
   readonly name: string;
 }
 
-/** The files that a dead node would restart from. */
+/** Lists the files that a node that is down would load when it restarts. */
 export function SavedFiles({ node, name }: SavedFilesProps) {
   const t = useT();
   const files = useSavedFiles(node);

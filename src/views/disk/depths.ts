@@ -1,4 +1,6 @@
-/** Pure helpers for the durability data that the host reports. */
+/**
+ * Pure helper functions for the durability data that the simulation worker reports for each node.
+ */
 import { DEPTH_FIELDS } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 

@@ -18,9 +18,10 @@ const TICK_EM = 7;
 const SECOND_US = 1_000_000;
 
 /**
- * The failover timeline. It follows the current time until a fault occurs, then shows the failover
- * from the fault to the first successful write.
- * @param isInLesson if true, only the phases and the client impact are shown, without controls
+ * The failover timeline. It scrolls with the current time until a fault occurs, then shows the
+ * failover from the fault to the first successful write.
+ * @param isInLesson if true, only the failover's phases and the client impact are shown, without
+ *   controls
  */
 export function FailoverTimeline({ isInLesson = false }: { readonly isInLesson?: boolean }) {
   const t = useT();

@@ -18,7 +18,8 @@ import { knownUs } from './useTimeline.ts';
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowLeft: -0.02, ArrowRight: 0.02 };
 
 /**
- * A slider that overlays the plot. Dragging it or pressing the arrow keys rewinds the whole page.
+ * A slider that overlays the failover timeline. Dragging it or pressing the arrow keys moves the
+ * playback position for the whole page.
  */
 export function Scrubber({ data }: { readonly data: TimelineData }) {
   const t = useT();

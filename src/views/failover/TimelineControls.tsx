@@ -73,9 +73,9 @@ export function TimelineControls({ data }: { readonly data: TimelineData }) {
 }
 
 /**
- * Returns the key of the first failover if the playback position is before the newest fault,
- * otherwise null. This lets the timeline show a failover after a rewind to before the first fault,
- * where none would be selected automatically.
+ * Returns the key of the first failover if the playback position is before the newest fault, and
+ * null otherwise. After a rewind to before the first fault, no failover would be selected
+ * automatically, so this key gives the timeline one to show.
  */
 function episodeAhead({ episodes, newestUs }: TimelineData): string | null {
   return runStore.getState().transport.nowUs < newestUs ? (episodes[0] ?? null) : null;

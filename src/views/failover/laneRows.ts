@@ -142,8 +142,9 @@ function errorOf({ shard, fromUs }: Outage): string {
 }
 
 /**
- * Returns the request row for real clients. Only their acknowledged writes are known, so an outage
- * is shown only if the master has exited and therefore cannot acknowledge writes.
+ * Returns the timeline row for the requests of real external clients. Only their acknowledged
+ * writes are known. An outage is therefore shown only if the master has exited, because it then
+ * certainly cannot acknowledge writes.
  */
 function externalRows({ t, episode }: LaneFacts): readonly LaneRow[] {
   if (episode?.source.kind !== 'automatic') return [];

@@ -28,8 +28,9 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
 }
 
 /**
- * Converts a failover to a timeline episode. The episode lasts as long as the client outage, which
- * continues while the master serves reads but still rejects writes.
+ * Converts a failover to its entry (`Episode`) on the failover timeline. The entry lasts as long as
+ * the client outage, which includes any period in which the master serves reads but still rejects
+ * writes.
  */
 function episodeOf(
   failover: FailoverPhases,

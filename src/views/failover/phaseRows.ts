@@ -77,8 +77,8 @@ export function formatLength(
 }
 
 /**
- * Returns the axis mark for the fault, such as `A killed`. It covers all failovers that began at
- * the same time as this one.
+ * Returns the axis label for the fault that caused a failover, such as `A killed`. The label covers
+ * all failovers that began at the same time as this one.
  */
 export function startMark(
   t: T,

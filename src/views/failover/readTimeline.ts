@@ -43,8 +43,8 @@ export interface TimelineOptions {
   readonly choice: TimelineChoice;
   readonly isNarrow: boolean;
   /**
-   * The playback position. After a rewind, it is earlier than the time of the run summary that the
-   * timeline is drawn from.
+   * The playback position. After a rewind, it is earlier than the latest time that the failover
+   * timeline shows.
    */
   readonly cursorUs: number;
 }
@@ -105,8 +105,8 @@ export function viewAt(
 }
 
 /**
- * Returns the time range for which rows are built. It is wider than the visible range and advances
- * in steps, so that the rows rarely need rebuilding.
+ * Returns the time range for which the timeline's rows are built. It is wider than the visible
+ * range and advances in steps, so that the rows rarely need rebuilding.
  */
 function viewOfRows(mode: TimelineMode, cursorUs: number): TimeView {
   const steps = mode === 'whole' ? 0 : Math.floor(cursorUs / FOLLOWED_SPAN_US) - 1;

@@ -13,8 +13,8 @@ import { PartitionSide, describeSide } from './PartitionSide.tsx';
 import styles from './PartitionDialog.module.css';
 
 /**
- * Creates a partition without a mouse, by ticking the nodes of one side. It also lists every link
- * fault with a heal button.
+ * A dialog for creating a network partition without a mouse, by selecting the nodes of one side
+ * from a list. It also lists every active link fault, each with a button that heals it.
  */
 export function PartitionDialog() {
   const t = useT();

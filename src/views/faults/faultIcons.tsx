@@ -16,7 +16,7 @@ import {
 } from 'lucide-react';
 import type { FaultIcon } from '../../protocol/faults/faults.table.ts';
 
-/** The icons that the fault table refers to. */
+/** The icon component for each icon name that a fault definition can use. */
 export const FAULT_ICONS: Readonly<Record<FaultIcon, LucideIcon>> = {
   clock: Clock,
   disk: HardDrive,

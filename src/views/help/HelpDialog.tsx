@@ -30,7 +30,10 @@ const MARKS: readonly MarkName[] = [
 
 const WORDS = ['slot', 'gossip', 'pfail', 'fail', 'epoch', 'offset', 'acked'] as const;
 
-/** Explains the symbols, terms, shortcuts and simplifications. */
+/**
+ * The help dialog. It explains the page's symbols, terms and keyboard shortcuts, and the ways in
+ * which the simulation simplifies Redis.
+ */
 export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'help');

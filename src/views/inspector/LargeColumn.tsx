@@ -19,8 +19,8 @@ import head from './InspectorHead.module.css';
 import { useInspect } from './useInspect.ts';
 
 /**
- * An overview of a large Cluster, shown while no node is selected: slot availability, disagreement
- * and the key settings.
+ * An overview of a large Cluster, shown while no node is selected. It covers slot availability,
+ * nodes that disagree about failures, and the most important settings.
  */
 export function LargeColumn() {
   const t = useT();

@@ -15,7 +15,8 @@ interface ManyNodesProps {
 }
 
 /**
- * Shows CLUSTER NODES of a large cluster, with counts by kind, a search, and abnormal nodes first.
+ * Shows the CLUSTER NODES output of a large cluster, with abnormal nodes first. It adds a search
+ * box and a count of the lines with each flag.
  */
 export function ManyNodes({ lines, title }: ManyNodesProps) {
   const t = useT();

@@ -140,8 +140,8 @@ function InCluster({ node }: { readonly node: number }) {
   const facts = useFactsOf(node);
   if (!facts) return null;
   const { pfailSeen, failSeen } = facts;
-  // A paused node still claims its slots, so the count shown is the number of slots that other
-  // masters have not taken over.
+  // A paused master still claims all its slots, but the count shown includes only the slots that
+  // other masters have not taken over.
   const isTakenOver = facts.state === ProcessState.paused && facts.slots === 0;
   return (
     <>

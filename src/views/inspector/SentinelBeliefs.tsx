@@ -79,8 +79,8 @@ interface ReplicaProps {
 }
 
 /**
- * Shows whether a replica is eligible for promotion. The lowest priority wins, then the highest
- * offset.
+ * Shows whether a replica is eligible for promotion. Sentinel prefers the lowest replica-priority,
+ * then the highest replication offset.
  */
 function Replica({ name, replica, children }: ReplicaProps) {
   const t = useT();

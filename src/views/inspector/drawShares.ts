@@ -1,6 +1,6 @@
 /**
- * Draws all slots as rows that fill one rectangle, sorted by the site in which their shard started
- * and coloured by status.
+ * Draws all slots as rows that fill one rectangle. The slots are sorted by the site of their
+ * shard's initial master and coloured by availability.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';

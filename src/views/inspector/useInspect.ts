@@ -9,8 +9,8 @@ export interface Inspected {
 
 const PERIOD_MS = 500;
 /**
- * The polling interval grows by one base interval for each multiple of this key count, because
- * finding streams and big keys requires a scan of every key.
+ * Polling slows down as a node's dataset grows: each time the key count grows by this number, one
+ * more base interval is added. Finding streams and big keys requires a scan of every key.
  */
 const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };

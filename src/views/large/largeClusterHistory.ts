@@ -7,7 +7,10 @@ import { runClock } from '../../store/time/runClock.ts';
 import { traceStore } from '../../store/trace.ts';
 import { largeClusterNow, clusterStatusNow } from './largeClusterNow.ts';
 
-/** Time budget per frame for catching up on a long trace, so that no frame blocks on all of it. */
+/**
+ * Time budget per animation frame for processing trace events. A long backlog of events is spread
+ * over several frames, so that the page does not freeze.
+ */
 const FEEDING_MS = 2;
 
 let history: LargeClusterHistory | null = null;

@@ -37,8 +37,8 @@ export function useLargeCluster(): LargeCluster | null {
 }
 
 /**
- * Returns the cluster's status, or null until this run's first frame. It is refreshed with the node
- * states every tenth of a second.
+ * Returns the cluster's status, or null until the run's first state snapshot has arrived. The
+ * status is refreshed together with the node states, every tenth of a second.
  */
 export function clusterStatusNow(): ClusterStatus | null {
   const { summary } = runStore.getState();

@@ -7,11 +7,11 @@ import { withAlpha } from '../../ui/withAlpha.ts';
 export type Fill = CanvasPattern | string;
 
 /**
- * Returns the fill for an area of shards: solid while they are served, pale while they wait for a
- * failover, striped while their masters see the cluster as down, and red only if manual action is
- * needed.
+ * Returns the canvas fill for a chart area that represents shards. It is solid while the shards are
+ * served, pale while they wait for a failover, striped while their masters see the cluster as down,
+ * and red only if manual action is needed.
  *
- * @param mark the hue and pattern of the site in which the shards started
+ * @param mark the hue and pattern of the site of the shards' initial masters
  */
 export function statusFill(
   { context: c, palette }: Surface,

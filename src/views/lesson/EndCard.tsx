@@ -5,12 +5,16 @@ import { useLesson } from '../../store/lesson/lesson.ts';
 import { useLocalized } from '../useLocalized.ts';
 import styles from './SideCard.module.css';
 
-/** The end-of-lesson card: the learner's predictions next to the results, and the takeaway. */
+/**
+ * The card at the end of a lesson. It shows the learner's predictions next to the actual results,
+ * and the lesson's main conclusion.
+ */
 export function EndCard() {
   const t = useT();
   const localize = useLocalized();
   const state = useLesson(({ state: now, own }) => (own === null ? now : null));
-  // Hide the card after a failed attempt, because the takeaway would give away the solution.
+  // Hide the card after a failed attempt, because the lesson's conclusion would give away the
+  // solution.
   if (state === null || !isAtEnd(state) || hasFailed(state)) return null;
   const { knows } = state.lesson;
   const answers = reviewPredictions(state);

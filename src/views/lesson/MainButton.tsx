@@ -19,13 +19,13 @@ import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './LessonBar.module.css';
 import { useLocalized } from '../useLocalized.ts';
 
-/** The primary button, which performs the next action. */
+/** The lesson's primary button, which performs the next action of the current step. */
 export function MainButton({ state }: { readonly state: LessonState }) {
   const { at, phase } = state;
   const isAway = useLesson(({ own }) => own === 'aside') || phase === 'missed';
   const hasEnded = isAtEnd(state);
-  // Show a progress label only for a large cluster, because a small cluster is simulated before the
-  // label could be read.
+  // Show a progress label only for a large cluster. For a small cluster, the simulation finishes
+  // before the label could be read.
   const isSlow = useIsWorking() && isLargeCluster(state.facts.summary.nodes.length);
   return (
     <div className={styles.main}>

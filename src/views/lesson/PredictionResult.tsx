@@ -66,8 +66,8 @@ interface MetricInRuns {
 }
 
 /**
- * Returns the last metric in the step's text whose value differs between the runs. Falls back to
- * the elapsed time, and returns null if the runs are identical.
+ * Among the metrics that the lesson step's text mentions, returns the last one whose value differs
+ * between the runs. Falls back to the elapsed time, and returns null if the runs are identical.
  */
 function differingMetric(
   step: Step | undefined,

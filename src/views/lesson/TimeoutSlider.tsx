@@ -15,7 +15,10 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './SideCard.module.css';
 import { useTimeoutCosts } from './useTimeoutCosts.ts';
 
-/** The maximum of the outage bar, slightly above the outage that the longest timeout causes. */
+/**
+ * The outage duration, in seconds, at which the outage bar is full. It is slightly longer than the
+ * outage at the slider's highest node timeout.
+ */
 const OUTAGE_S_MAX = 25;
 /**
  * The node timeouts to compare in the "Many runs" panel. They are a subset of the slider's values,
@@ -24,8 +27,8 @@ const OUTAGE_S_MAX = 25;
 const COMPARED_MS = [100, 500, 1_000, 2_000, 5_000, 15_000];
 
 /**
- * A slider for the node timeout, with two bars that show its trade-off. It is shown only at the
- * lesson steps that enable it.
+ * A slider for cluster-node-timeout, with two bars that show the trade-off between a short and a
+ * long timeout. It is shown only at the lesson steps that enable it.
  */
 export function TimeoutSlider() {
   const state = useLesson((lesson) => lesson.state);

@@ -55,7 +55,8 @@ function onKey(event: KeyboardEvent): void {
   const act = KEYS[key] ?? offeredBy(key);
   const isOther = event.ctrlKey || event.metaKey || event.altKey;
   if (act === undefined || isOther || (target instanceof Element && target.closest(TYPED))) return;
-  // When a node has the focus, the arrow keys move between nodes.
+  // Ignore arrow keys while a node in the topology diagram has the focus, because they then move
+  // between nodes.
   if (key.startsWith('Arrow') && target instanceof Element && target.closest('[data-node]')) return;
   event.preventDefault();
   event.stopPropagation();

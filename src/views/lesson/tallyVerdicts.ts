@@ -27,8 +27,8 @@ export function claimsOf({ steps }: Lesson): readonly number[] {
 }
 
 /**
- * Records whether the statement that this lesson step resolves was true or false. The first answer
- * option always means that the statement is true.
+ * Records whether the true-or-false statement that is tested in this lesson step turned out to be
+ * true. The first answer option always means that the statement is true.
  */
 export function withVerdict(known: Verdicts, state: LessonState): Verdicts {
   const { lesson, at, facts, phase, first } = state;

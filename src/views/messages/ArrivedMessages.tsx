@@ -22,8 +22,8 @@ const ROW_PX = 22;
 const TWO_LINES_PX = 40;
 
 /**
- * Lists every message that changed some state, in order of arrival. Only the visible rows are
- * rendered.
+ * Lists every delivered message that changed a node's state, in order of arrival. Only the visible
+ * rows are rendered.
  */
 export function ArrivedMessages({ words }: { readonly words: MessageWords }) {
   const t = useT();

@@ -12,7 +12,7 @@ export interface Message {
   /** The node whose failure the message reports, or -1. */
   readonly about: number;
   readonly says: MessageContent;
-  /** The event that the message caused, or null if it has not arrived yet. */
+  /** The trace event that the message caused, or null if the message is still in flight. */
   readonly event: TraceEvent | null;
 }
 
@@ -49,8 +49,8 @@ export function groupOf(kind: number): MessageGroup {
 }
 
 /**
- * Whether a message passes the filter. In a large run, one row represents equivalent messages to
- * many receivers.
+ * Whether a message passes the list's filter. In a large cluster, one row can represent the same
+ * message sent to many receivers.
  */
 export function isListed(message: Message, { group, node }: MessageFilter): boolean {
   const { from, to, kind, event } = message;

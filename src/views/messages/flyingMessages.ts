@@ -1,4 +1,7 @@
-/** The messages in flight at the displayed time, sampled from frames a few times a second. */
+/**
+ * The messages in flight at the displayed time, sampled from the simulation's state snapshots a few
+ * times a second.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { showsSinglePackets } from '../../charts/stage/showsSinglePackets.ts';
@@ -8,11 +11,14 @@ import { runStore } from '../../store/run.ts';
 import type { Message } from './Message.ts';
 
 export interface Flying {
-  /** The next node-to-node message to arrive comes first, and the others are sorted by progress. */
+  /**
+   * The messages in flight. The next node-to-node message to arrive comes first, and the others are
+   * sorted by how far they have travelled.
+   */
   readonly messages: readonly Message[];
   /**
-   * Whether the first message in the list is the one that the next single-message step of the
-   * simulation would deliver.
+   * Whether the first message in the list is the one that would be delivered if the user stepped
+   * the simulation forward by one message.
    */
   readonly hasNext: boolean;
   /** Whether playback is too fast for the list to be readable. */
@@ -32,8 +38,8 @@ let lastMs = Number.NEGATIVE_INFINITY;
 let lastSerial = -1;
 
 /**
- * Reads the messages in flight from a frame. It is registered with the frame loop while the panel
- * is visible.
+ * Reads the messages in flight from the simulation's state snapshot. It is called on every
+ * animation frame while the panel is visible.
  */
 export function sampleFlying(frame: FrameView | null, timeMs: number, serial: number): void {
   if (frame === null || serial === lastSerial || timeMs - lastMs < PERIOD_MS) return;

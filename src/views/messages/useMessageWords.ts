@@ -9,7 +9,10 @@ import type { Message, MessageContent } from './Message.ts';
 
 export interface MessageWords {
   readonly nameOf: (end: number) => string;
-  /** Returns Redis's name for the message, and the node that it reports as failing. */
+  /**
+   * Returns the message's type as Redis names it, together with the node that the message reports
+   * as failing, if any.
+   */
   readonly kindOf: (message: Message) => string;
   readonly saysOf: (message: Message) => string;
 }

@@ -103,8 +103,8 @@ function usePlots(
     let drawn = '';
     return onTick(() => {
       const toUs = Math.floor(runClock().nowUs / LAG_STEP_US) * LAG_STEP_US;
-      // While the run is paused, include the frame's serial number in the redraw key, because a new
-      // frame may have the same time but belong to another branch of the run.
+      // While the run is paused, include the state snapshot's serial number in the redraw key. A
+      // new snapshot may have the same time but belong to an alternative history of the run.
       const wanted = `${toUs}/${runStore.getState().transport.playing ? '' : frames.serial}`;
       if (wanted === drawn) return;
       drawn = wanted;

@@ -24,8 +24,8 @@ const LOOKS: Readonly<Record<ReportedState, RoleCard['look']>> = {
 };
 
 /**
- * The string key of the chart's note, indexed by the number of different masters that the Sentinels
- * report.
+ * The translation keys for the chart's note, indexed by the number of different masters that the
+ * Sentinels report.
  */
 const NOTES = ['overview.noneNamed', 'overview.agreed'] as const;
 

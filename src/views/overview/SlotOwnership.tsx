@@ -21,17 +21,17 @@ import styles from './SlotOwnership.module.css';
 /** The width that a caption such as `10923–16383` needs. */
 const CAPTION_EM = 6.8;
 /**
- * With more than `BOLD_SEGMENTS_MAX` segments, healthy segments are faded while any segment is
- * unhealthy. With more than `NAMED_SEGMENTS_MAX`, healthy segments are merged into a grey
- * background.
+ * Thresholds for the slot ownership bar. With more than `BOLD_SEGMENTS_MAX` segments, healthy
+ * segments are faded while any segment is unhealthy. With more than `NAMED_SEGMENTS_MAX`, healthy
+ * segments are merged into a grey background.
  */
 const BOLD_SEGMENTS_MAX = 4;
 const NAMED_SEGMENTS_MAX = 24;
 const FINDINGS_MAX = 2;
 
 /**
- * Shows the current owner of each slot, next to the previous owners or the views from both sides of
- * a partition.
+ * Shows the current owner of each slot. For comparison, it also shows the previous owners or,
+ * during a partition, the owners as each side sees them.
  */
 export function SlotOwnership() {
   const t = useT();
@@ -175,12 +175,12 @@ function paled(ranges: readonly SlotRange[]): readonly BarSegment[] {
 }
 
 /**
- * Styles a bar with many segments so that unhealthy segments and those that changed owner stand
- * out.
+ * Styles a slot ownership bar that has many segments, so that the segments that are unhealthy or
+ * have changed owner stand out.
  */
 function emphasized(segments: readonly SlotSegment[]): readonly BarSegment[] {
-  // If no slots are served, the whole cluster is down and every master rejects writes, so treat
-  // `rejected` as the normal state and do not highlight it.
+  // If no slots are served, the whole cluster is down and every master rejects writes. Highlighting
+  // every segment would not help, so `rejected` is then treated as the normal state.
   const typical = segments.some(({ state }) => state === 'served') ? 'served' : 'rejected';
   const isDefault = ({ state, previous }: SlotSegment): boolean =>
     state === typical && previous < 0;

@@ -43,7 +43,8 @@ export function readLag(summary: RunSummary, nodes: readonly NodeFacts[]): LagRo
 function allRows(summary: RunSummary, nodes: readonly NodeFacts[]): readonly LagRow[] {
   const replicas = nodes.flatMap(({ isMaster, isSentinel, master }, replica): LagRow[] => {
     if (isMaster || isSentinel) return [];
-    // Use the master's shard, because a replica can migrate to another shard's master.
+    // Use the shard of the replica's current master, because replica migration can move a replica
+    // to a master in another shard.
     const shard = summary.nodes[master < 0 ? replica : master]?.shard ?? -1;
     const lagUs = frames.latest?.nodes[replica * NodeField.size + NodeField.lagUs] ?? 0;
     return [{ shard, replica, master, lagUs, state: stateOf(nodes, replica) }];

@@ -12,7 +12,7 @@ import styles from './DiagnosisView.module.css';
 
 type Refused = Extract<CauseFactor, { readonly kind: 'program' }>;
 
-/** Errors that the client can fix by connecting differently. */
+/** The causes of client errors that can be fixed by changing how the client connects. */
 const BY_CONNECTING: ReadonlySet<ExternalClientCause> = new Set([
   'notFollowing',
   'writingReplica',
@@ -20,8 +20,8 @@ const BY_CONNECTING: ReadonlySet<ExternalClientCause> = new Set([
 ]);
 
 /**
- * Shown when the nodes are healthy but an external client fails: the results of other ways to
- * connect, and the code to change.
+ * Shown when the nodes are healthy but an external client gets errors. It lists the results of
+ * trying other ways to connect, and the client code that needs to change.
  */
 export function ClientFixes({
   id,

@@ -11,7 +11,10 @@ import styles from './DiagnosisView.module.css';
 import { Remedies } from './Remedies.tsx';
 import { SearchProgress } from './SearchProgress.tsx';
 
-/** The problem that clients have, its root cause, and the remedies that were tested. */
+/**
+ * Shows the problem that clients have, its root cause, and the remedies that were tried in what-if
+ * simulations.
+ */
 export function DiagnosisView() {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);

@@ -5,7 +5,10 @@ import { describeOutcome, describeRemedy } from '../diagnosisWords.ts';
 import { RemedyButton } from '../RemedyButton.tsx';
 import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
 
-/** Lists the tested remedies: those that helped, with their cost, and those that did not. */
+/**
+ * Lists the remedies that were tried in what-if simulations: first those that helped, with their
+ * side effects, then those that did not.
+ */
 export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const t = useT();
   const { trials } = diagnosis;

@@ -4,7 +4,7 @@ import styles from './TimeoutComparison.module.css';
 
 type Props = Extract<CauseFactor, { readonly kind: 'impatience' }>;
 
-/** Compares a timeout with the response time. */
+/** Shows a configured timeout next to the actual response time, so that the two can be compared. */
 export function TimeoutComparison({ valueMs, answerMs }: Props) {
   const t = useT();
   const longest = Math.max(valueMs, answerMs) * 1.15;

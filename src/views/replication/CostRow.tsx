@@ -4,11 +4,17 @@ import styles from './FullSyncBar.module.css';
 interface CostRowProps {
   readonly name: string;
   readonly row: Row;
-  /** Text that compares the worst second with the seconds before the sync. */
+  /**
+   * Text that compares the metric's worst second during the full sync with its value before the
+   * sync.
+   */
   readonly words: string;
 }
 
-/** Draws a bar for each second, and a horizontal line at the average from before the full sync. */
+/**
+ * Charts one client metric (throughput or latency) around a full sync, with a bar for each second
+ * and a horizontal line at the average from before the sync.
+ */
 export function CostRow({ name, row: { bars, before }, words }: CostRowProps) {
   return (
     <>

@@ -20,13 +20,13 @@ import styles from './Replication.module.css';
 interface ReplicaRowProps {
   readonly node: number;
   /**
-   * Whether the panel is narrow. If so, the chart gets its own row, and the master and the offset
-   * are omitted.
+   * Whether the panel is narrow. If so, the replica's lag chart gets its own row, and the columns
+   * for its master and its offset are omitted.
    */
   readonly isNarrow: boolean;
 }
 
-/** Shows one replica's live numbers and its lag over the last minute. */
+/** Shows one replica's current replication metrics, and its lag over the last minute. */
 export function ReplicaRow({ node, isNarrow }: ReplicaRowProps) {
   const card = useRun((run) => run.summary?.nodes[node]);
   const facts = useFactsOf(node);

@@ -153,7 +153,8 @@ function ShardRows({ group, isNarrow }: ShardRowsProps) {
 }
 
 /**
- * Groups a shard's nodes by the role that each reports. A dead master does not count as a master.
+ * Groups a shard's nodes by the role that each node reports. A master that is down is not listed as
+ * a master.
  */
 function groupReplicas(
   shard: ShardSummary,

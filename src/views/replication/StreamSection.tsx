@@ -17,7 +17,9 @@ import styles from './StreamSection.module.css';
 import { verdictWords } from './verdictWords.ts';
 
 interface StreamSectionProps {
-  /** The shard whose stream is shown. If absent, any shard's stream may be shown. */
+  /**
+   * The shard whose replication stream is shown. If absent, the stream of any shard may be shown.
+   */
   readonly shard?: ShardSummary;
 }
 

@@ -4,7 +4,7 @@ import { runStore } from '../../store/run.ts';
 import { lagSeries } from '../lagSamples.ts';
 import { LagField } from '../../protocol/LagSnapshot.ts';
 
-/** Exports each replica's lag over its chart's time range as rows. */
+/** Returns each replica's lag samples in the lag chart's time range, as rows for CSV export. */
 export function lagRows(): Rows {
   const { summary, transport } = runStore.getState();
   const rows = (summary?.nodes ?? []).flatMap(({ index, name }) => {

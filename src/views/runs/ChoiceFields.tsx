@@ -5,8 +5,8 @@ import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 
 /**
- * Examples of the settings that an experiment can compare, including each setting that is specific
- * to Slotscope.
+ * Examples of the settings that an experiment can compare. They include every setting that exists
+ * only in the simulator and is not a Redis directive.
  */
 const EXAMPLES = [
   'cluster-node-timeout 5000',

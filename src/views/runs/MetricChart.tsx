@@ -36,8 +36,8 @@ interface Picked {
 const ROW_PX = 40;
 
 /**
- * Plots one metric for one fault scenario: a row of runs for each compared configuration, with any
- * recorded runs of real servers below it.
+ * Plots one metric for one fault scenario. Each compared configuration gets a row with one dot per
+ * simulated run. Measurements from real Redis servers, if there are any, are shown below that row.
  */
 export function MetricChart({ many, inCase, figure, caption }: ChartProps) {
   const t = useT();
@@ -170,8 +170,8 @@ function Axis({ frame, isWhole }: { readonly frame: DotsFrame; readonly isWhole:
     ...(frame.hasBeyond ? [Infinity] : []),
     ...ticks.filter((tick) => !isWhole || Number.isInteger(tick)),
   ].map((value) => ({
-    // Tick positions are given in pixels, because the axis has an extra position for infinite
-    // values.
+    // Tick positions are given in pixels rather than as metric values, because infinite values have
+    // their own position at the end of the axis.
     value: xOfValue(value, frame),
     label: value === Infinity ? '∞' : value < 10 ? String(value) : formatCount(value),
   }));

@@ -10,8 +10,8 @@ import styles from './Answer.module.css';
 const SECONDS_MAX = 90;
 
 /**
- * Offers to rerun a built-in experiment with its full number of seeds, with a time estimate based
- * on the runs just finished.
+ * Offers to rerun a built-in experiment with all of its random seeds instead of only a subset. The
+ * time estimate is based on the runs that have just finished.
  */
 export function MoreSeeds({ experiment }: { readonly experiment: Experiment }) {
   const t = useT();

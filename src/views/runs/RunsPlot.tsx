@@ -43,8 +43,8 @@ export function RunsPlot({ label, runs, figure, frame, picked, onPick, onOpen }:
   };
   const onClick = ({ clientX, clientY, currentTarget }: MouseEvent): void => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    // A bar shows the affected runs first, starting with the worst, so its order is the reverse of
-    // `runs`.
+    // When the metric is drawn as a bar, the worst runs are on the left, which is the reverse of
+    // the order in `runs`.
     if (isBar) pick(runs.length - 1 - Math.floor(((clientX - left) / frame.widthPx) * runs.length));
     else pick(nearestDot(dots, clientX - left, clientY - top));
   };
@@ -119,7 +119,10 @@ function stepOf(key: string, at: number, count: number): number | null {
   return at < 0 ? Math.ceil(count / 2) - 1 : at + step;
 }
 
-/** Plots recorded runs of real servers as hollow dots, which cannot be opened. */
+/**
+ * Plots measurements from real Redis servers as hollow dots. Unlike the dots for simulated runs,
+ * they cannot be opened.
+ */
 export function RecordedDots({
   values,
   frame,

@@ -28,8 +28,8 @@ interface WorstListProps {
 }
 
 /**
- * Lists the fault sequences that lost the most writes, and the mitigations tested against the worst
- * one.
+ * Lists the fault sequences that lost the most writes, and the mitigations that were simulated
+ * against the worst sequence.
  */
 export function WorstList({ search, question }: WorstListProps) {
   const t = useT();

@@ -42,15 +42,18 @@ export function describeAnswer(t: T, experiment: Experiment): readonly string[] 
 }
 
 /**
- * Describes problems in some runs, such as rejected fault lines. Those runs still count towards the
- * result.
+ * Describes non-fatal problems in some of an experiment's runs, such as a line of the fault script
+ * that was rejected. Those runs still count towards the result.
  */
 export function describeWarnings(t: T, many: ManyRuns): readonly string[] {
   const warnings = checkRequirements(many).problems.filter(({ isFatal }) => !isFatal);
   return describeProblems(t, many.question, warnings);
 }
 
-/** Describes why the runs were invalid for a configuration or for the worst-case search. */
+/**
+ * Explains why the runs of a configuration, or of the search for the worst fault sequence, did not
+ * produce valid results.
+ */
 export function describeInvalid(t: T, { many, search }: Experiment): readonly string[] {
   const fatal = checkRequirements(many).problems.filter(({ isFatal }) => isFatal);
   const ofSearch = search?.isInvalid ? [t('runs.worstInvalid')] : [];
@@ -58,8 +61,9 @@ export function describeInvalid(t: T, { many, search }: Experiment): readonly st
 }
 
 /**
- * Describes the results of the runs. The primary metric of the first fault scenario is reported
- * first if there are no requirements, or if the experiment is about migration time.
+ * Describes the results of an experiment's runs. The main metric of the first fault scenario is
+ * reported first if the experiment has no pass/fail requirements, or if it measures slot migration
+ * time.
  */
 function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const { choices, cases, must } = many.question;

@@ -1,6 +1,6 @@
 /**
- * Describes the problems of an experiment, such as rejected fault lines, and the number of runs
- * that each affects.
+ * Describes the problems that occurred in an experiment's runs, such as a line of the fault script
+ * that was rejected, and the number of runs that each problem affects.
  */
 import type { Problem } from '../../analysis/experiments/requirements.ts';
 import { shorten } from '../../base/shorten.ts';
@@ -35,8 +35,8 @@ export function describeProblems(
       }),
     );
   });
-  // Remove duplicates, because the workload before the first fault is the same in every fault
-  // scenario.
+  // Remove duplicate sentences. A problem that occurs before the first fault is reported by every
+  // fault scenario, because they all have the same workload until then.
   return [...new Set(sentences)];
 }
 
@@ -58,8 +58,8 @@ function describeProblem(t: T, question: Question, problem: Problem): string {
     runs: t('runs.problemRuns', { runs, count: ofRuns }),
   });
   const one = question.cases[problem.case];
-  // An unnamed scenario is labelled with its fault lines, so labelling a one-line scenario would
-  // repeat that line.
+  // An unnamed fault scenario uses its fault script as its label. If that script has only one line,
+  // omit the label, because it would repeat the line that the message already quotes.
   const isNamed = one !== undefined && (one.name !== '' || one.faults.length > 1);
   if (problem.line === '' || question.cases.length === 1 || !isNamed) return sentence;
   const name = describeCase(t, one, question);

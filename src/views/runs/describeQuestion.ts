@@ -20,8 +20,8 @@ import { modeOf } from '../../formats/settings/withTopology.ts';
 
 const LABEL_CHARS = 70;
 /**
- * Maximum length of the directives in a caption. A caption is a single line, so it determines the
- * image's width.
+ * Maximum number of characters of configuration directives in an exported image's caption. The
+ * caption is a single line, so a long caption would widen the image.
  */
 const DIRECTIVES_CHARS = 120;
 
@@ -70,7 +70,10 @@ export function describeChoices(
   ];
 }
 
-/** @param deployed `deployedBy(question)`, if the caller has it already */
+/**
+ * @param deployed the experiment's run setup, which the caller can pass to avoid recomputing
+ *   `deployedBy(question)`
+ */
 export function describeCase(
   t: T,
   one: Case | undefined,
@@ -116,8 +119,8 @@ export function formatDistribution(
   if (runs === 0) return ['', ''];
   if (METRICS[figure].unit === 'runs') return [formatInteger(some), t('runs.ofRuns', { runs })];
   const format = (value: number): string => formatValue(t, figure, value);
-  // If the event is too rare to appear in the percentile range, mention it explicitly. Otherwise it
-  // would seem that it never happened.
+  // If the metric is non-zero in too few runs to show in the percentile range, report those runs
+  // explicitly. Otherwise the metric would appear to be zero in every run.
   if (high === 0 && most > 0)
     return [format(median), t('runs.rarely', { some, runs, most: format(most) })];
   return [format(median), format(low) === format(high) ? '' : `${format(low)}–${format(high)}`];

@@ -23,7 +23,7 @@ export function describeRun(t: T, figures: RunMetrics): string {
   return parts.length === 0 ? t('runs.runHarmless') : parts.join(' · ');
 }
 
-/** Describes the loss reason, using the Clients panel's strings. */
+/** Describes why a run lost writes, using the same text as the Clients panel. */
 export function describeLossReason({ reason }: RunMetrics): string {
   if (reason === null) return '';
   return translateCode(
@@ -43,7 +43,8 @@ export function describeError(
     translateCode(`notices.error.${code}`, params, text),
   );
   const line = params['inLine'];
-  // The English text, which is used when there is no translation, already includes the input line.
+  // If the error has no translation, its English text is used unchanged, because that text already
+  // includes the offending input line.
   const sentence =
     line === undefined || cause === text
       ? cause

@@ -11,7 +11,8 @@ const NONE: readonly SentinelView[] = [];
 const LARGE_ROWS = 10;
 
 /**
- * Shows all Sentinels' views side by side. They differ across a partition and during a failover.
+ * Shows each Sentinel's view of the master side by side. The views can differ during a network
+ * partition or a failover.
  */
 export function Comparison() {
   const t = useT();

@@ -3,15 +3,16 @@ import type { ConfDirective, ConfFile } from '../../formats/texts/readRedisConf.
 import styles from './SetupDialog.module.css';
 
 /**
- * Reports how each directive of a configuration file was treated, so that none is dropped silently.
+ * Reports how the simulator treats each directive of an imported configuration file, so that no
+ * directive is ignored silently.
  */
 export function ConfVerdict({ conf }: { readonly conf: ConfFile }) {
   const t = useT();
   const of = (kind: ConfDirective['kind']) => conf.directives.filter((one) => one.kind === kind);
   const names = (some: readonly ConfDirective[]) => some.map(({ name }) => name).join(', ');
   const taken = of('taken');
-  // Show an empty value as `""`. Sentinel directives are exempt, because the whole line can be
-  // stored as the directive's name, which leaves no value.
+  // Show an empty value as `""`, except for Sentinel directives. Their whole line may be stored as
+  // the directive's name, so a missing value is normal.
   const values = taken
     .map(({ name, value }) =>
       `${name} ${value || (name.startsWith('sentinel ') ? '' : '""')}`.trim(),
@@ -24,7 +25,7 @@ export function ConfVerdict({ conf }: { readonly conf: ConfFile }) {
           {t('setup.confTaken', { count: taken.length })} {values}
         </p>
       )}
-      {/* Collapse the directives of a sentinel.conf, because a Sentinel adds many lines of its own. */}
+      {/* Show the directives of a sentinel.conf in a collapsed list, because Sentinel appends many generated lines to that file. */}
       {taken.length > 0 && conf.sentinels !== null && (
         <details>
           <summary>{t('setup.confTaken', { count: taken.length })}</summary>

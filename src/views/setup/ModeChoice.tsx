@@ -15,8 +15,8 @@ interface ModeChoiceProps {
 }
 
 /**
- * The form's first choice: what performs the failover when a master dies. The rest of the form
- * depends on this choice.
+ * The first choice in the setup form: the deployment mode, which determines how a failed master is
+ * replaced. The rest of the form depends on this choice.
  */
 export function ModeChoice({ form, onChange }: ModeChoiceProps) {
   const t = useT();

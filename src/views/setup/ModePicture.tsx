@@ -2,7 +2,10 @@ import { useT } from '../../i18n/useT.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import styles from './ModePicture.module.css';
 
-/** Illustrates a mode with the topology's symbols: a master has died and is being replaced. */
+/**
+ * A small illustration of a deployment mode, in which a master has failed and is being replaced. It
+ * uses the same symbols as the topology diagram.
+ */
 export function ModePicture({ mode }: { readonly mode: Mode }) {
   return (
     <svg className={styles.picture} viewBox="0 0 204 150" aria-hidden>
@@ -46,7 +49,7 @@ function Replica({ at: [x, y], name, radius, hue = 0 }: MarkProps) {
   );
 }
 
-/** A master with its slot arc. */
+/** Draws a master as a circle, with an arc around it that represents its slots. */
 function Master({ at: [x, y], name, radius, hue = 0 }: MarkProps) {
   const rim = radius + 3;
   return (

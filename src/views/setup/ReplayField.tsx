@@ -8,7 +8,10 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './ReplayField.module.css';
 
 interface ReplayFieldProps {
-  /** The parsed commands to replay, or null if there are none. */
+  /**
+   * The result of parsing the user's Redis commands or MONITOR output, which will be replayed as
+   * the workload. Null if no commands were entered.
+   */
   readonly parsed: ReturnType<typeof parseReplay> | null;
   /**
    * Whether the form has commands to replay, including commands inherited from the run that the
@@ -21,8 +24,9 @@ interface ReplayFieldProps {
 }
 
 /**
- * An input for commands or MONITOR output, from a file or pasted, with errors by line number.
- * Dropped files are handled by the page.
+ * An input for Redis commands or MONITOR output to replay, either pasted or from a file. Parse
+ * errors are listed by line number. Files that are dragged and dropped are handled by the page, not
+ * by this component.
  */
 export function ReplayField({ parsed, hasReplay, isCluster, onRemove }: ReplayFieldProps) {
   const t = useT();
@@ -44,7 +48,7 @@ export function ReplayField({ parsed, hasReplay, isCluster, onRemove }: ReplayFi
         onChange={(event) => void importFieldText('traffic', event.target.value)}
       />
       <div className={styles.row}>
-        {/* The native button is hidden, because its label ignores the page's language. */}
+        {/* The file input's native button is hidden, because the browser labels it in the browser's language rather than the page's. */}
         <input ref={chooser} type="file" hidden onChange={onChoose} />
         <Button onClick={() => chooser.current?.click()}>{t('setup.replayChoose')}</Button>
         {hasReplay && <Button onClick={onRemove}>{t('setup.replayRemove')}</Button>}

@@ -57,8 +57,8 @@ function SetupBody() {
   const gathered = useGathered();
   const [taken, setTaken] = useState(NOTHING);
   const [parsed, setParsed] = useState<ReturnType<typeof parseReplay> | null>(null);
-  // If texts are imported while the form is open, merge them into the form and keep what the user
-  // has typed.
+  // If the user imports configuration or command output while the form is open, merge it into the
+  // form and keep what the user has typed.
   if (taken !== gathered) {
     setTaken(gathered);
     setForm(form && withTexts(form, gathered, taken));

@@ -27,8 +27,9 @@ interface FootProps {
 }
 
 /**
- * The form's footer. It describes the run that would start and its limitations, or the errors, and
- * offers two alternatives: changing only the workload, or repeating the same run.
+ * The setup form's footer. It shows the form's errors or, if there are none, describes the run that
+ * would start and its limitations. It also offers two alternatives to starting a new run: changing
+ * only the workload, or repeating the current run.
  */
 export function SetupFoot(props: FootProps) {
   const { form, setup, isReplayWrong, onChange, onRepeat, onClose } = props;

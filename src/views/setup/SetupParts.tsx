@@ -24,9 +24,15 @@ interface PartProps {
 }
 
 interface SetupPartsProps extends PartProps {
-  /** The deployment information extracted from imported texts. */
+  /**
+   * The deployment information that was extracted from the configuration files and command output
+   * that the user imported.
+   */
   readonly gathered: Gathered;
-  /** The commands to replay that were parsed from the imported texts, or null if there are none. */
+  /**
+   * The Redis commands that were parsed from the user's imported text and will be replayed as the
+   * workload, or null if there are none.
+   */
   readonly parsed: ReturnType<typeof parseReplay> | null;
   readonly onReplay: (replay: SetupForm['replay'], isWrong: boolean) => void;
 }

@@ -3,8 +3,8 @@ import type { TextFeedback } from '../../formats/texts/gather.ts';
 import styles from './SetupDialog.module.css';
 
 /**
- * Feedback on imported texts that are not settings: what each is, what it shows, and what to paste
- * instead.
+ * Shows feedback on imported text that contains no usable settings: what kind of text it is, what
+ * it reveals, and what to paste instead.
  */
 export function TextFeedbackList({ feedback }: { readonly feedback: readonly TextFeedback[] }) {
   // Re-render when the language changes.

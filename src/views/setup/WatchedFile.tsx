@@ -55,7 +55,10 @@ interface OwnClusterProps {
   readonly onRemove: () => void;
 }
 
-/** Shows the user's imported cluster, which will restart with the form's settings. */
+/**
+ * Shows the cluster that the user imported from CLUSTER NODES output. The simulation starts these
+ * nodes with the form's settings.
+ */
 export function OwnCluster({ nodes, onRemove }: OwnClusterProps) {
   const t = useT();
   const more = nodes.length - ADDRESSES_SHOWN;

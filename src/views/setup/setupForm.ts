@@ -31,12 +31,15 @@ export interface SetupForm {
   readonly file: SentinelFile | null;
   /** The user's imported cluster, which takes precedence over the form's node counts. */
   readonly nodes: readonly NodeLine[] | null;
-  /** The site placement of the run that the form started from. */
+  /** The assignment of nodes to sites in the run whose settings the form was initialized with. */
   readonly sites: SitesSetup | null;
   readonly numbers: Readonly<Record<NumberName, string>>;
   readonly config: Readonly<Record<string, string>>;
   readonly startsUnjoined: boolean;
-  /** Whether all nodes of a formed cluster boot at once, instead of starting in a steady state. */
+  /**
+   * Whether the cluster starts cold, meaning that all its nodes boot at the same time. Otherwise it
+   * starts in a steady state, as if it had been running for a while.
+   */
   readonly isCold: boolean;
   readonly machine: MachineName;
   readonly readFromReplicas: boolean;
@@ -124,7 +127,7 @@ function numbersOf(topology: TopologySetup, mode: Mode) {
   };
 }
 
-/** The run that the form describes. */
+/** Converts the form's fields to the setup of a simulation run. */
 export function setupOf(form: SetupForm): CountedSetup {
   const number = (name: NumberName) => Number(form.numbers[name]);
   const us = (name: NumberName) => Math.round(number(name) * 1_000);
@@ -266,8 +269,8 @@ export function rowsOf(form: SetupForm): readonly NumberRow[] {
 }
 
 /**
- * Whether the form's run has the same node indices as the open run, so that its inputs can be
- * repeated.
+ * Whether the run that the form describes has the same node indices as the current run. If so, the
+ * current run's faults and commands can be replayed in the new run.
  */
 export function hasSameNodes(form: SetupForm, { topology }: CountedSetup): boolean {
   const wanted = setupOf(form).topology;

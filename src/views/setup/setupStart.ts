@@ -28,8 +28,9 @@ export function isColdSlow(form: SetupForm): boolean {
 }
 
 /**
- * Returns the form's initial state for an existing run. Small runs start cold (all nodes boot at
- * once) by default, so the cold start option is ticked only for a large run.
+ * Returns the form's initial state for an existing run. The cold start option (all nodes boot at
+ * once) is ticked only if that run is large. Small runs start cold by default, so their cold start
+ * does not count as the user's choice.
  */
 export function formToBegin(setup: CountedSetup): SetupForm {
   const form = formOf(setup);

@@ -1,4 +1,7 @@
-/** Applies changes in the imported texts to the form, keeping what the user has typed since. */
+/**
+ * Updates the form when the imported configuration or command output changes, keeping what the user
+ * has typed in the meantime.
+ */
 import type { NodeLine } from '../../formats/texts/clusterNodes/NodeLine.ts';
 import { configOfAll, type Gathered } from '../../formats/texts/gather.ts';
 import type { SentinelFile } from '../../formats/texts/sentinelConf/SentinelFile.ts';

@@ -36,8 +36,8 @@ export function Found({
 }
 
 /**
- * Returns a slot's owner, or -1 if the slot is unassigned or no slot is given. It subscribes to the
- * slot table only while a slot is queried.
+ * Returns a slot's owner, or -1 if the slot is unassigned or no slot is given. It requests slot
+ * ownership data from the simulation only while a slot is given.
  */
 function useOwner(slot: number): number {
   const [known, setKnown] = useState({ slot: -1, owner: -1 });

@@ -95,8 +95,8 @@ interface AddProps {
 }
 
 /**
- * A button that adds a node. It is hidden in a live simulation, whose ports are opened at startup,
- * so real clients could not reach a new node.
+ * A button that adds a node. It is hidden when the simulation serves real clients, because the TCP
+ * ports are opened only at startup and those clients could not reach a new node.
  */
 function Add({ label, why, onAdd }: AddProps) {
   const isLive = useRun((run) => run.isLive);
@@ -124,7 +124,8 @@ function ShardRow({ shard }: { readonly shard: ShardSummary }) {
     ),
   );
   const mark = shardMark(shard.index);
-  // An added server gets its own shard, which is expected to have no slots.
+  // A server that is added during the run gets its own new shard, so it is normal for that shard to
+  // have no slots.
   const isNew = useRun(({ setup }) => setup !== null && shard.index >= setup.shards);
   const hasNone = isNew && served.length === 0 && masters.length > 0;
   return (
@@ -176,8 +177,8 @@ export function Sentinels({ nodes }: { readonly nodes: readonly number[] }) {
 }
 
 /**
- * Shows a shard's slot count. A shard normally has one master; if two running nodes claim slots,
- * they are competing for the same shard.
+ * Shows a shard's slot count. If two of the shard's running nodes claim slots, both are acting as
+ * its master and their claims conflict.
  */
 function Served({ counts }: { readonly counts: readonly number[] }) {
   const t = useT();
@@ -251,7 +252,10 @@ function NodeRow({ node }: { readonly node: number }) {
   );
 }
 
-/** Shows a Sentinel's view of its master, in Redis's terms, which are short enough for the list. */
+/**
+ * Shows a Sentinel's view of its master in Redis's own terms, such as SDOWN, which are short enough
+ * for the node list.
+ */
 function SentinelVerdict({ sentinel }: { readonly sentinel: number }) {
   const t = useT();
   const name = useRun((run) => sentinelStateOf(run, sentinel)?.master) ?? '';

@@ -19,8 +19,8 @@ import {
 } from './shareFrom.ts';
 
 /**
- * Shares the run as a link. The run is paused meanwhile, so that the link, the hash and the screen
- * agree.
+ * The dialog for sharing the run as a link. The run is paused while the dialog is open, so that the
+ * link, the displayed hash and the screen all refer to the same moment.
  */
 export function ShareDialog() {
   const t = useT();

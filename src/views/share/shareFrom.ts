@@ -1,6 +1,6 @@
 /**
- * Creates a link that opens the run at a chosen time, then returns the page to its previous
- * position.
+ * Creates a share link that opens the run at a chosen time. This requires seeking to that time, so
+ * the previous playback position is restored afterwards.
  */
 import type { RequestError } from '../../protocol/messages.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -40,12 +40,16 @@ export function startTimeOf(start: Start, nowUs: number): number | null {
   return start === 'now' ? nowUs : 0;
 }
 
-/** Sharing operations run one at a time, because each link seeks to a different time. */
+/**
+ * Create share links one at a time, because creating a link seeks the simulation to that link's
+ * start time.
+ */
 const inTurn = oneAtATime();
 
 /**
- * `interrupted` is the generation number of the run that was paused for sharing while it was
- * playing, or 0. `holders` counts the share dialogs that keep it paused.
+ * `interrupted` identifies the run that was playing when it was paused for sharing, by its
+ * `generation` counter, or is 0 if there is none. `holders` counts the share dialogs that keep the
+ * run paused.
  */
 let interrupted = 0;
 let holders = 0;

@@ -22,7 +22,10 @@ const AIR = 5;
 /** How far a route bends to the right, so that the request and the reply do not overlap. */
 const BEND = 12;
 
-/** A diagram of a client's ASK redirection, numbered like the messages beside it. */
+/**
+ * A diagram of a client's ASK redirection. Its arrows have the same numbers as the messages in the
+ * list beside it.
+ */
 export function AskPicture({ at, to }: { readonly at: NodeSummary; readonly to: NodeSummary }) {
   return (
     <svg className={styles.picture} viewBox="0 0 168 104" aria-hidden>

@@ -86,8 +86,9 @@ function describeStep(t: T, step: FixStep, slot: number, nameOf: (node: number) 
 }
 
 /**
- * Shows how the source node replies while the slot is stuck. If no node is in the migrating state,
- * clients are never redirected to the other nodes.
+ * Shows how the source node replies to clients while the slot is stuck in migration. If no node has
+ * the slot in the MIGRATING state, clients are never redirected to the other nodes that hold its
+ * keys.
  */
 function Meanwhile({ open: { sides } }: { readonly open: OpenSlot }) {
   const t = useT();

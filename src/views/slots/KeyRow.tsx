@@ -11,8 +11,8 @@ interface KeyRowProps {
   readonly title: string;
   readonly sides: readonly SlotSide[];
   /**
-   * The slot's keys per node in an earlier state. Nodes that had keys then keep their position in
-   * the row even if they are now empty.
+   * The slot's keys on each node at an earlier stage of the migration. A node that had keys then
+   * keeps its position in the row, even if it has none now.
    */
   readonly previous?: readonly SlotSide[];
 }

@@ -12,7 +12,7 @@ import styles from './MovePlan.module.css';
 import { chooseTarget, forgetChoice } from './slotChoice.ts';
 import type { Plan } from './usePlan.ts';
 
-/** Previews the slots that would be migrated, and the cost. */
+/** Previews a slot migration: which slots would move, and the migration's predicted cost. */
 export function MovePlan({ plan }: { readonly plan: Plan }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);

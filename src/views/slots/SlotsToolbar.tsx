@@ -24,8 +24,8 @@ interface ToolbarProps {
 }
 
 /**
- * The slot map's toolbar. It selects which node's slot table is shown and which table it is
- * compared with. During a migration, it shows the progress.
+ * The slot map's toolbar. It selects the node whose view of slot ownership is shown, and a second
+ * view to compare it with. During a migration, it shows the migration's progress.
  */
 export function SlotsToolbar({ moves, chart }: ToolbarProps) {
   const t = useT();

@@ -1,4 +1,7 @@
-/** Draws overlays on the map for selected slots, slots still to migrate, and open slots. */
+/**
+ * Draws overlays on the slot map for the selected slots, the slots that have not been migrated yet,
+ * and open (MIGRATING or IMPORTING) slots.
+ */
 import { GRID_SIDE, slotCell } from '../../charts/slots/slotGrid.ts';
 import { countSlots, type SlotSpan } from '../../charts/slots/slotSpans.ts';
 import type { ColourName } from '../../ui/palette.ts';
@@ -14,7 +17,9 @@ export interface MoveMarks {
   /** A label with the slot count, drawn inside the largest slot range. */
   readonly label: string;
   readonly open: readonly number[];
-  /** The open slot that the detail view shows. */
+  /**
+   * The open (MIGRATING or IMPORTING) slot that the detail view shows, or null if there is none.
+   */
   readonly shown: number | null;
   readonly isLeftOpen: boolean;
 }

@@ -129,8 +129,8 @@ function drawBorders(
 }
 
 /**
- * Outlines a slot range. The outline is drawn outside the range, which may be thinner than the
- * line.
+ * Outlines a slot range on the slot map. The outline is drawn outside the range, because the range
+ * may be thinner than the outline itself.
  */
 function ringRun({ context: c, palette }: Surface, run: SlotRun, { cellPx }: MapBox): void {
   outlinePath(c, run, cellPx);

@@ -23,7 +23,10 @@ export type FixStep =
 
 export interface Fix {
   readonly steps: readonly FixStep[];
-  /** The nodes that hold the slot afterwards, or empty if they are unknown. */
+  /**
+   * The nodes that hold the slot after `redis-cli --cluster fix` has run, or an empty list if they
+   * are unknown.
+   */
   readonly after: readonly SlotSide[];
 }
 

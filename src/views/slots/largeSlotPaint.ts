@@ -1,6 +1,6 @@
 /**
- * Colours a large cluster's slot map by each shard's original site and status, as in the other
- * views.
+ * Colours a large cluster's slot map as in the other views: by the site of each shard's initial
+ * master, and by the shard's availability.
  */
 import { tintOf, type LargeCluster } from '../../charts/large/groupLargeCluster.ts';
 import { mastersThat } from '../../charts/large/slotShares.ts';
@@ -26,14 +26,15 @@ const AVAILABILITY_OF_MARK: Readonly<Record<number, ShardStatus['availability']>
  */
 const PATTERNED_MAX = GRID_SIDE;
 /**
- * If at most this many shards have no master, they are outlined so that they stand out among the
- * stripes.
+ * If at most this many shards have no master, their slot ranges are outlined so that they stand out
+ * on the slot map.
  */
 const OUTLINED_MAX = 12;
 
 /**
- * Returns the fill for each slot owner. In one node's view, an owner may be a replaced master,
- * which is also drawn faded.
+ * Returns a function that gives the slot map's fill for each slot owner. When the map shows one
+ * node's view, an owner may be a master that has already been replaced, and its slots are drawn
+ * faded.
  */
 export function largeSlotPaint(
   surface: Surface,

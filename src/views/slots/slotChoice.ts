@@ -6,7 +6,10 @@ import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 export interface SlotChoice {
-  /** All selected ranges, sorted and disjoint, including the active one. */
+  /**
+   * All selected slot ranges, sorted and non-overlapping, including the range that the user is
+   * currently extending.
+   */
   readonly spans: readonly SlotSpan[];
   /**
    * The selected slot ranges, except the one that the user is currently extending (the active
@@ -54,7 +57,10 @@ export function extendSpan(to: number, from: number): void {
   setSpan(kept, [ends?.[0] ?? from, to]);
 }
 
-/** Activates the range that ends at this slot, so that this end can be dragged. */
+/**
+ * Makes the selected slot range that has this slot at one end the range being edited, so that the
+ * user can drag that end.
+ */
 export function takeEnd(end: number): void {
   const { spans } = slotChoiceStore.getState();
   const held = spans.find(({ from, to }) => from === end || to === end);

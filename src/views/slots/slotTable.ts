@@ -1,6 +1,6 @@
 /**
- * The latest slot table, kept while the Slots panel is visible and copied from a frame only when it
- * changes.
+ * The latest table of slot owners. While the Slots panel is visible, it is copied from the
+ * simulation's state snapshot whenever it changes.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -19,7 +19,7 @@ export interface SlotTable {
 }
 
 export interface SlotTables {
-  /** The current slot table, or null until a frame with slots has arrived. */
+  /** The current table of slot owners, or null until the simulation has sent one. */
   readonly now: SlotTable | null;
   /**
    * The slot table that the user pinned as the baseline for comparison, or null if there is none.
@@ -46,8 +46,8 @@ export function useSlotTables<T>(select: (tables: SlotTables) => T): T {
 let lastMs = Number.NEGATIVE_INFINITY;
 
 /**
- * Copies the slot table from a frame. It is registered with the frame loop while the panel is
- * visible.
+ * Copies the table of slot owners from the simulation's state snapshot. It is called on every
+ * animation frame while the panel is visible.
  */
 export function sampleSlots(frame: FrameView | null, timeMs: number): void {
   if (frame === null || frame.slots.length === 0 || timeMs - lastMs < PERIOD_MS) return;

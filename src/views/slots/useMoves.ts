@@ -15,8 +15,8 @@ export interface Moves {
 
 const CHANGE_MS = 500;
 /**
- * How long the detail view shows a slot that has keys. Such slots are shown for longer because most
- * slots are empty.
+ * How long the detail view shows a migrating slot that contains keys. Most slots are empty, so the
+ * more interesting slots with keys stay on screen for longer.
  */
 const FULL_MS = 1_200;
 const NONE: readonly never[] = [];

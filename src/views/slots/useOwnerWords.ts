@@ -3,7 +3,10 @@ import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useSlotTables } from './slotTable.ts';
 
-/** Returns functions that describe slot owners and observers. */
+/**
+ * Returns functions that produce the display text for a slot's owner and for the node whose view of
+ * slot ownership is shown.
+ */
 export function useOwnerWords() {
   const t = useT();
   const names = useNameOf();

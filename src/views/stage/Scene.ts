@@ -1,4 +1,4 @@
-/** Everything needed to draw the topology, gathered once per frame. */
+/** The data needed to draw the topology diagram, gathered once per animation frame. */
 import type { Box } from '../../charts/stage/freeSpot.ts';
 import type { IsSlow } from '../../charts/stage/slowLinks.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
@@ -44,8 +44,8 @@ export interface Scene {
   /** The node whose view is shown, or -1 for the actual state. */
   readonly seenBy: number;
   /**
-   * Each node's slot count in the slot table of the observer node `seenBy`. Null if the actual
-   * state is shown, or until a frame with that table arrives.
+   * The number of slots that each node owns according to the node `seenBy`. Null if the actual
+   * state is shown, or until the simulation has sent that node's view of slot ownership.
    */
   readonly slotsSeen: Float64Array | null;
   readonly partitionLines: readonly DrawnPartition[];
@@ -66,8 +66,8 @@ export interface Scene {
   readonly hasSinglePackets: boolean;
   readonly isSlow: IsSlow;
   /**
-   * The name of the slow-motion segment (such as a failover phase) that is playing, or null at
-   * normal speed.
+   * The name of the part of the run (such as a failover phase) that is playing in slow motion, or
+   * null at normal speed.
    */
   readonly slowSegment: SlowSegmentName | null;
   readonly isMotionReduced: boolean;
@@ -87,7 +87,10 @@ export function shardOf(scene: Scene, node: number): number {
   return scene.summary.nodes[node]?.shard ?? -1;
 }
 
-/** Slow-motion segments in which only the nodes exchange messages, and clients are not involved. */
+/**
+ * The failover phases, as named in slow-motion playback, in which only the nodes exchange messages
+ * and clients are not involved.
+ */
 const NODES_ALONE: ReadonlySet<SlowSegmentName | null> = new Set([
   'agree',
   'delay',

@@ -1,9 +1,9 @@
 import type { Scene } from './Scene.ts';
 
 /**
- * State shared by the pointer handlers and the canvas: the last scene that was drawn, and the
- * stroke and hover state to draw in the next scene. Every change requests a redraw, even without a
- * new frame.
+ * State shared by the topology's pointer handlers and its canvas. It holds the last scene that was
+ * drawn, the line that the user is dragging, and the hovered item. Every change requests a redraw,
+ * even if the simulation has sent no new data.
  */
 export class StageInteraction {
   scene: Scene | null = null;

@@ -32,8 +32,8 @@ export interface MenuTarget {
 }
 
 /**
- * A target that the context menu offers for a link fault from the selected nodes. It may be one
- * node or several.
+ * One choice in the context menu for the other end of a link fault, whose first end is the selected
+ * nodes. It may be one node or several.
  */
 export interface LinkEnd {
   readonly name: string;

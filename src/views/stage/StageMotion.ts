@@ -1,6 +1,6 @@
 /**
- * Eased values for each node, so that state changes are animated. They are purely visual; numbers
- * in labels always come from the frame.
+ * Interpolates the appearance of each node, so that state changes are animated. The interpolated
+ * values are purely visual: numbers in labels always come directly from the simulation.
  */
 const EASE_MS = 150;
 const APPEAR_MS = 260;
@@ -11,17 +11,17 @@ export class StageMotion {
   fill = new Float32Array(0);
   /** Each node's fraction of all slots, from 0 to 1. */
   share = new Float32Array(0);
-  /** Progress of each node's entry animation, from 0 to 1. */
+  /** Progress, from 0 to 1, of the animation in which each node appears when a run opens. */
   appear = new Float32Array(0);
   #lastMs = 0;
   #run = -1;
   #bornMs = -1;
 
   /**
-   * Starts the entry animation when a different run opens, but not when the topology is resized or
-   * shown again.
+   * Starts the animation in which the nodes appear when a different run opens, but not when the
+   * topology is resized or shown again.
    *
-   * @param run the run's generation
+   * @param run a counter that changes whenever a run is opened
    */
   enter(run: number): void {
     if (run === this.#run) return;

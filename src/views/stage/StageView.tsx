@@ -36,8 +36,8 @@ export function StageView() {
     if (isPresenting) return forPresentation(typical);
     return isLesson && width > PHONE_PX ? forPresentation(typical, TEXT_SCALES.lesson) : typical;
   }, [shape, width, height, isPresenting, isLesson]);
-  // When one node's view is shown, subscribe to the slot table too, because the slot arcs are then
-  // drawn from that node's table.
+  // When the cluster is shown from one node's point of view, also request that node's table of slot
+  // owners, because the arcs that show each master's slots are then drawn from it.
   const isNodeView = useLayout((state) => state.seenBy >= 0);
   useEffect(
     () => subscribeToSections({ beliefs: true, packets: true, slots: isNodeView }),
@@ -86,8 +86,8 @@ function shapeOf({ summary }: RunState): string {
 }
 
 /**
- * Parses the Sentinels and shards from their serialized form. A string is used so that unchanged
- * summaries do not trigger a new layout.
+ * Parses the lists of Sentinels and shards from a string. They are passed as a string so that the
+ * layout is recomputed only when they change, not on every status update.
  */
 function parseShape(shape: string): readonly [readonly StageShard[], readonly number[]] {
   const [sentinels = '', ...groups] = shape.split(';');

@@ -1,6 +1,6 @@
 /**
- * Draws the ring around each node that has one tick for the node's view of each peer. PFAIL and
- * FAIL ticks differ in length, width and distance from the node as well as in colour.
+ * Draws the ring around each node, in which each tick shows that node's view of one peer. PFAIL and
+ * FAIL ticks differ not only in colour but also in length, width and distance from the node.
  */
 import type { Beliefs } from '../../base/Beliefs.ts';
 import {

@@ -1,5 +1,6 @@
 /**
- * Draws the workload as one symbol for all clients, with a segment for each shard that they use.
+ * Draws one symbol that represents all the simulated clients. The symbol has a segment for each
+ * shard that the clients use.
  */
 import { shardMark } from '../../charts/shardMark.ts';
 import { clientsAlpha, type Scene } from './Scene.ts';
@@ -36,8 +37,8 @@ export function drawClients(scene: Scene): void {
         ? palette.colour.failed
         : (palette.shard[shardMark(shard).hue] ?? palette.colour.ink);
     c.globalAlpha = ok < 0 ? alpha / 4 : alpha;
-    // A failing shard's segment is dashed and thick as well as red, so that it does not depend on
-    // colour alone.
+    // The segment for a shard whose requests are failing is dashed and thick as well as red, so
+    // that it can be recognized without colour.
     if (ok === 0) c.setLineDash([3, 2]);
     c.stroke();
     c.setLineDash([]);

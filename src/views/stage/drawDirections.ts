@@ -76,8 +76,8 @@ export function waysOf(
 }
 
 /**
- * Labels the clients with the Sentinel that directed them and their target. With several masters,
- * only the lines are drawn.
+ * Labels the clients' symbol with the master that they use and the Sentinel that gave them its
+ * address. No label is drawn if there are several masters.
  */
 export function drawDirectionWords(scene: Scene): void {
   const { layout, words, summary } = scene;

@@ -24,8 +24,8 @@ interface Flow {
   readonly kind: number;
   readonly perSecond: number;
   /**
-   * True for heartbeats and for dimmed client traffic, which show normal operation and should stay
-   * unobtrusive.
+   * True for heartbeats and for dimmed client traffic. Both are part of normal operation, so they
+   * are drawn unobtrusively.
    */
   readonly isGossip: boolean;
   readonly colour: string;

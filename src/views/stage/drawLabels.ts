@@ -47,8 +47,8 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
     return drawFlag(scene, name, x, y - radius - ringWidth(radius) - 9);
   const isFilled = (motion.fill[index] ?? 0) > 0.6;
   const isOther = isSeenByOther(scene, index);
-  // The pause symbol and the election clock fill the node's circle, so the name is shown in the
-  // label below instead.
+  // If a pause symbol or an election countdown fills the node's circle, skip the name here. It is
+  // shown in the label below the node instead.
   if (!isOther && isCovered(scene, index)) return;
   c.globalAlpha = (motion.appear[index] ?? 1) * Math.max(0.5, dimming(scene, index));
   const size = namePx(radius, layout.wordScale);
@@ -76,8 +76,8 @@ function namePx(radius: number, scale: number): number {
 const UNMARKED: readonly number[] = [ProcessState.up, ProcessState.loading, ProcessState.starting];
 
 /**
- * Whether a symbol fills the node's circle, leaving no space for the name. Votes do not count,
- * because they are drawn around the circle.
+ * Whether a symbol fills the node's circle, leaving no space for the name. The vote gauge does not
+ * count as such a symbol, because it is drawn around the circle.
  */
 function isCovered(scene: Scene, index: number): boolean {
   const state = field(scene, index, NodeField.state);

@@ -1,6 +1,7 @@
 /**
- * While the run is paused, highlights the next message to arrive, with its route so far and its
- * name. Stepping by message stops just before each arrival.
+ * While the run is paused, highlights the next message to arrive, with its name and the path that
+ * it has travelled. When the user steps one message at a time, the run pauses just before each
+ * arrival.
  */
 import { freeSpot } from '../../charts/stage/freeSpot.ts';
 import { pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';

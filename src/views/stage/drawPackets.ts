@@ -13,8 +13,8 @@ export function drawPackets(scene: Scene): void {
   const count = Math.floor(frame.packets.length / PacketField.size);
   if (count === 0) return;
   const groups = groupByLook(scene, count);
-  // In slow motion, draw all packets faint. Those that belong to the current failover phase are
-  // drawn again on top.
+  // In slow motion, draw all packets faint. The packets that belong to the current failover phase
+  // are later drawn again on top, with emphasis.
   c.globalAlpha = scene.slowSegment === null ? 1 : 0.22;
   for (const [key, members] of groups) {
     const kind = key % KINDS;

@@ -1,7 +1,7 @@
 /**
- * Previews a partition while the user draws it. The nodes that the selected node could no longer
- * reach are faded. Each side shows its number of masters, because only a majority can fail over a
- * master.
+ * Previews a partition while the user draws its line. The nodes that the selected node could no
+ * longer reach are faded. Each side is labelled with its number of masters, because a failover
+ * needs a majority of the masters.
  */
 import { sidesOfStroke, type Point } from '../../charts/stage/stagePick.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
@@ -11,8 +11,8 @@ import { field, type Scene } from './Scene.ts';
 const NO_NODES: ReadonlySet<number> = new Set();
 
 /**
- * Returns the nodes that the partition line being drawn would cut off from the selected nodes. If
- * nothing is selected, returns the nodes on the side with fewer nodes.
+ * Returns the nodes that would be cut off from the selected nodes by the partition line that the
+ * user is drawing. If nothing is selected, returns the nodes on the smaller side of the line.
  */
 export function nodesBeyondPartition(
   layout: StageLayout,

@@ -14,8 +14,8 @@ export function drawPartitions(scene: Scene): void {
 }
 
 /**
- * Draws the handle of each partition line. Handles are drawn on top of everything else, so that the
- * user can always heal a fault.
+ * Draws the drag handle and close button of each partition line. They are drawn on top of
+ * everything else, so that the user can always heal the fault.
  */
 export function drawHandles(scene: Scene): void {
   for (const one of scene.partitionLines) drawHandle(scene, one);

@@ -29,8 +29,8 @@ const WEIGHTY: ReadonlySet<number> = new Set([
 interface SpeakingPacket {
   readonly at: number;
   /**
-   * The message's label, or empty if this copy of the message goes to a receiver that is not
-   * relevant to the current phase.
+   * The message's label. It is empty if the message is sent to many nodes and this copy's receiver
+   * is not relevant to the current failover phase.
    */
   readonly says: string;
 }
@@ -78,8 +78,8 @@ function speakingPackets(scene: Scene): readonly SpeakingPacket[] {
 }
 
 /**
- * Returns a packet's label in the current slow-motion segment, or null if the packet is not
- * relevant to that segment.
+ * Returns a packet's label for the failover phase that is playing in slow motion, or null if the
+ * packet is not relevant to that phase.
  */
 function wordsOf(scene: Scene, at: number): string | null {
   const read = (which: number): number => scene.frame.packets[at + which] ?? 0;

@@ -1,6 +1,6 @@
 /**
- * The topology's drawing code for faults, failovers and Sentinels, which the first paint does not
- * need.
+ * The code that draws faults, failovers and Sentinels in the topology diagram. It is a separate
+ * module because the page's first render does not need it.
  */
 import { distanceToPartitionLine, layoutPartitionLine } from '../../charts/stage/partitionLines.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
@@ -30,13 +30,19 @@ export function drawBeneathAll(scene: Scene): void {
   drawPartitionGaps(scene);
 }
 
-/** Returns the name of the slow-motion segment that is playing, or null at normal speed. */
+/**
+ * Returns the name of the part of the run (such as a failover phase) that is playing in slow
+ * motion, or null at normal speed.
+ */
 export function slowSegmentNow(): SlowSegmentName | null {
   const beat = currentSegment(slowMotionStore.getState(), runStore.getState());
   return beat === null || beat.name === 'real' ? null : beat.name;
 }
 
-/** Returns the labels that replace the nodes' default labels. */
+/**
+ * Returns the labels about failure detection, elections and Sentinel activity that currently
+ * replace the nodes' default labels.
+ */
 export function labelsNow(scene: Scene): Labels {
   return scene.isCluster
     ? new Map([...suspectLabels(scene), ...voteLabels(scene)])

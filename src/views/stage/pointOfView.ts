@@ -25,7 +25,7 @@ export function isSeenByOther(scene: Pick<Scene, 'seenBy'>, node: number): boole
   return scene.seenBy >= 0 && scene.seenBy !== node;
 }
 
-/** Counts each owner's slots in a frame that holds one node's slot table. */
+/** Counts the slots that each node owns, according to one node's table of slot owners. */
 export function countSlots(owners: Int16Array, nodeCount: number): Float64Array {
   const counts = new Float64Array(nodeCount);
   for (const owner of owners) if (owner >= 0) counts[owner] = (counts[owner] ?? 0) + 1;

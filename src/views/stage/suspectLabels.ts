@@ -1,6 +1,6 @@
 /**
- * Labels each cluster node with the nodes that it has marked PFAIL or FAIL. Its ring shows the same
- * information as symbols.
+ * Labels each cluster node with the peers that it has marked PFAIL or FAIL. The ring around the
+ * node shows the same information graphically.
  */
 import { beliefAt } from '../../base/Beliefs.ts';
 import {

@@ -22,7 +22,10 @@ import { StageMotion } from './StageMotion.ts';
 import { StageInteraction } from './StageInteraction.ts';
 import { stageWords } from './stageWords.ts';
 
-/** A single instance, so that animation state survives while another tab hides the topology. */
+/**
+ * The nodes' animation state. It is kept at module level so that it survives while another tab
+ * hides the topology.
+ */
 const motion = new StageMotion();
 
 /** A custom painter that replaces the default drawing of a small cluster. */
@@ -31,7 +34,7 @@ export interface StagePainter {
   readonly partitionLinesOf: (faults: Scene['summary']['faults']) => Scene['partitionLines'];
 }
 
-/** Redraws the canvas for each new frame and for each change of UI state. */
+/** Redraws the topology canvas for each new state snapshot and for each change of UI state. */
 export function useStageCanvas(
   canvas: RefObject<HTMLCanvasElement | null>,
   layout: StageLayout,
@@ -57,8 +60,8 @@ export function useStageCanvas(
         const { summary, transport, generation } = runStore.getState();
         if (!element || !frame || !summary || layout.width === 0) return;
         motion.enter(generation);
-        // Check the transport state too, because the last frame before a pause still has its
-        // playing flag set.
+        // Check the playback controls' state too, because the last snapshot that was sent before a
+        // pause still has its playing flag set.
         const isPlaying = frame.header[FrameHeader.playing] === 1 && transport.playing;
         const isAnimated = frame.flows.length > 0 && isPlaying && !isMotionReduced();
         if (!interaction.isDirty && serial === lastSerial && !isAnimated) return;

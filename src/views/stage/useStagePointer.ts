@@ -142,7 +142,8 @@ function packetTip(interaction: StageInteraction, at: Point): StageTipAt['packet
 function nextTip(previous: StageTipAt | null, next: StageTipAt): StageTipAt | null {
   const { node, packet, link } = next;
   if (node === null && packet === null && link === null) return null;
-  // While the pointer stays on one node or link, the tooltip does not move, which avoids a render.
+  // Keep the tooltip in place while the pointer stays on the same node or link, which avoids a
+  // re-render.
   const isSameLink = link !== null && previous?.link?.join() === link.join();
   return previous && (isSameLink || (node !== null && previous.node === node)) ? previous : next;
 }

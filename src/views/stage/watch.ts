@@ -1,4 +1,7 @@
-/** The topology's data about Sentinels, computed once per summary. */
+/**
+ * The Sentinel data that the topology diagram draws, computed once per status update from the
+ * simulation.
+ */
 import {
   sdownViews,
   directionsOf,
@@ -14,13 +17,13 @@ import { field, type Scene } from './Scene.ts';
 
 export interface Watch {
   /**
-   * For each master that is marked SDOWN, the view of one Sentinel. The quorum gauge around that
-   * master shows how many Sentinels agree according to this view.
+   * For each master that is marked SDOWN, the state of one Sentinel that has marked it. The quorum
+   * gauge around that master shows how many Sentinels agree, as far as this Sentinel knows.
    */
   readonly sdownViews: readonly SentinelView[];
   /**
-   * For each running Sentinel, its view of the one master that the Sentinel's vote gauge and label
-   * describe.
+   * For each running Sentinel, its view of one monitored master. The Sentinel's vote gauge and
+   * label describe that master.
    */
   readonly gaugeViews: readonly SentinelView[];
   readonly directions: readonly Direction[];

@@ -3,7 +3,10 @@ import type { RunThumbnail } from '../../protocol/Miniature.ts';
 import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 
-/** The categories of built-in runs. `course` is for runs added by a custom build. */
+/**
+ * The categories of built-in runs. `course` is for runs that were added to a custom build of the
+ * page.
+ */
 export const RUN_KINDS = ['course', 'toBreak', 'cluster', 'replication', 'sentinel'] as const;
 export type RunKind = (typeof RUN_KINDS)[number];
 
@@ -16,8 +19,8 @@ export interface BuiltInRun {
   readonly group: string;
   readonly about: LocalizedText | undefined;
   /**
-   * The run's thumbnail. Null if it has no scripted inputs, in which case its nodes are drawn
-   * instead.
+   * The thumbnail of the run's timeline. Null if the run has no scripted faults or commands, in
+   * which case a thumbnail of its nodes is shown instead.
    */
   readonly picture: Pick<RunThumbnail, 'miniature' | 'errors'> | null;
   readonly nodes: readonly ProcessSetup[];

@@ -118,8 +118,8 @@ interface FoundLesson {
 }
 
 /**
- * Lists the matching lessons, showing only their titles, because a matching sentence might reveal
- * an answer.
+ * Lists the lessons that match the search. Only their titles are shown, because quoting the
+ * matching sentence might reveal the answer to one of the lesson's questions.
  */
 export function FoundLessons({ found }: { readonly found: readonly FoundLesson[] }) {
   const t = useT();

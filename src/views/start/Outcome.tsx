@@ -29,7 +29,8 @@ export function Outcome({ outcome, errors = [] }: OutcomeProps) {
   ];
   if (unsafe.length > 0) return <b className={styles.lost}>{unsafe.join(' · ')}</b>;
   if (isFailing) return <b className={styles.failing}>{t('start.stillFailing', { letter })}</b>;
-  // Repeated full syncs are more informative than a brief outage.
+  // Report repeated full syncs in preference to an outage, because they are more informative than a
+  // brief outage.
   if (fullCopies > COPIES_USUAL_MAX) return t('start.fullCopies', counted(fullCopies));
   if (outageUs > 0) return t('start.outage', { time: formatDuration(outageUs), letter });
   if (slotsMoved > 0) return t('start.slotsMoved', counted(slotsMoved));

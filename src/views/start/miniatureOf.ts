@@ -7,8 +7,8 @@ import { topologyOf } from '../../formats/setup/countSetup.ts';
 import { lengthUs, outcomeOf } from '../../analysis/outcome.ts';
 
 /**
- * Creates a run's thumbnail up to the time of its summary. The build uses the same function for
- * built-in runs.
+ * Creates a thumbnail of a run's timeline up to the time `summary.nowUs`. The build uses the same
+ * function for the built-in runs.
  */
 export function miniatureOf(
   setup: RunSetup,

@@ -13,8 +13,8 @@ import { traceStore } from '../../store/trace.ts';
 import { miniatureOf } from './miniatureOf.ts';
 
 /**
- * Maximum simulated time that is saved after the last action. Opening a run replays it, so a long
- * idle period is left out.
+ * Maximum simulated time after the user's last action that is included in a saved run. Opening a
+ * saved run simulates it again from the start, so a long idle period would only slow that down.
  */
 const AFTERMATH_US = 60_000_000;
 const PERIOD_MS_MIN = 3_000;
@@ -28,7 +28,10 @@ const PERIOD_PER_COST = 50;
 export type IsBuiltIn = (setup: RunSetup, inputs: number) => boolean;
 
 let isOffered: IsBuiltIn = () => true;
-/** A fingerprint of the user's actions, and the simulated time, when the run was last saved. */
+/**
+ * The state at the last save: a fingerprint of the user's actions (`savedActions`) and the
+ * simulated time (`savedUs`).
+ */
 let savedActions = '';
 let savedUs = -1;
 let costMs = 0;

@@ -1,14 +1,14 @@
 /**
- * Searches lessons and runs by error, setting or question. Words match by prefix; Chinese, which
- * has no spaces, matches by character pairs. Results are ranked by the number of matching words,
- * then by matches in the title.
+ * Searches lessons and runs for an error message, a setting or a question. Words match by prefix.
+ * Chinese text, which has no spaces, matches by pairs of characters. Results are ranked by the
+ * number of matching words, then by matches in the title.
  */
 
 export interface Findable {
   readonly title: string;
-  /** A short description of the subject. */
+  /** A short description of the topic of the lesson or run. */
   readonly topic: string;
-  /** All other text, settings and commands. */
+  /** All other searchable text of the lesson or run, including its settings and commands. */
   readonly text: string;
 }
 

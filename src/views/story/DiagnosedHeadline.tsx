@@ -17,15 +17,18 @@ import { formatSuggestion } from './storyWords.ts';
 
 interface DiagnosedHeadlineProps {
   /**
-   * The regular headline sentence if it already explains the cause, or null to use the diagnosis
-   * instead.
+   * The normal status headline, if it already explains why clients are failing. If null, the
+   * diagnosis is shown as the headline instead.
    */
   readonly headline: string | null;
   readonly offers: readonly Suggestion[];
   readonly children?: ReactNode;
 }
 
-/** Suggestions that undo a fault or lead to its repair. */
+/**
+ * The suggested actions that undo a fault, such as restarting a node, or that lead the user to its
+ * repair.
+ */
 const REPAIRS: ReadonlySet<Suggestion['action']> = new Set([
   'restart',
   'resume',
@@ -35,9 +38,10 @@ const REPAIRS: ReadonlySet<Suggestion['action']> = new Set([
 ]);
 
 /**
- * Shows why clients are failing, and the tested remedy. The obvious repair, such as a restart, is
- * shown next to the remedy and also while the diagnosis is still running. If a test shows that the
- * repair loses writes, its button says so and asks for confirmation.
+ * Shows why clients are failing, and a remedy that worked in a what-if simulation. The obvious
+ * repair, such as a restart, is shown next to that remedy, and also while the diagnosis is still
+ * running. If a simulation shows that the repair loses writes, its button says so and asks for
+ * confirmation.
  */
 export function DiagnosedHeadline({ headline, offers, children }: DiagnosedHeadlineProps) {
   const t = useT();

@@ -13,7 +13,7 @@ interface HeadlineProps {
   readonly text: string;
   /** The text for screen readers, if it differs from the visible text. */
   readonly announced?: string;
-  /** The result of a what-if simulation, beside the status. */
+  /** The result of a what-if simulation, shown beside the run's status line. */
   readonly note?: ReactNode;
   /**
    * The buttons, with the primary button last. They are right-aligned, so adding a button on the
@@ -29,8 +29,8 @@ const LONG_EM = 52;
 const VERY_LONG_EM = 90;
 
 /**
- * The headline: the outcome in bold and its details, with data loss and risk below and the
- * suggested actions beside it.
+ * The status headline. It shows the run's current outcome in bold, followed by details. Data loss
+ * and failover risks appear below it, and suggested actions beside it.
  */
 export function Headline({ text, announced, note, children }: HeadlineProps) {
   const slot = useContext(ActionsSlot);

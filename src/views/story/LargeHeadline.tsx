@@ -33,8 +33,9 @@ export function LargeHeadline({ children }: { readonly children: ReactNode }) {
   return (
     <Sentence
       text={formatMassFailure(t, cluster, story)}
-      // The counts change ten times a second, so screen readers are notified only when this key
-      // changes, which happens when the failure enters a new phase.
+      // The headline's counts change ten times a second. To avoid constant announcements, screen
+      // readers are notified only when this key changes, which happens when the failure reaches a
+      // new stage.
       turn={
         story.kind === 'back'
           ? String(story.unaware > 0)
@@ -69,14 +70,15 @@ function hasRemedy({ diagnosis }: RunState): boolean {
 }
 
 /**
- * How long the screen reader text is kept, which is long enough to read it aloud. After that its
- * counts would be stale, and the visible sentence has the current counts.
+ * How long the text for screen readers is kept, which is long enough to read it aloud. It is then
+ * cleared, because its node counts become stale. The visible headline always has the current
+ * counts.
  */
 const ANNOUNCE_INTERVAL_MS = 3_000;
 
 /**
- * Returns the text to announce to screen readers. It is the headline as of the last phase change,
- * and is cleared after a short time.
+ * Returns the text to announce to screen readers. It is the headline from the time when the mass
+ * failure last reached a new stage (`turn`), and it is cleared after a short time.
  */
 function useAnnouncement(text: string, turn: string): string {
   const [announced, setAnnounced] = useState({ turn, text });
@@ -98,8 +100,8 @@ interface SentenceProps {
 function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
   const announced = useAnnouncement(text, turn);
   const isCured = useRun(hasRemedy);
-  // If a scenario or shared link has more inputs scheduled, suggest no action, because it could
-  // interfere with them.
+  // Suggest no action if a scenario or shared link still has faults or commands scheduled, because
+  // the action could interfere with them.
   const action = useRun((run) => faultsApplied(run).hasMore) || isCured ? null : wanted;
   const offers: Suggestion[] = [];
   const isOfMany = action !== null && action.nodes.length > 1;

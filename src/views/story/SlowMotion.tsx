@@ -23,7 +23,8 @@ export function SlowMotionWatch() {
 }
 
 /**
- * While a failover plays slower or faster than real time, shows the speed and a way to continue.
+ * While a failover is being played slower or faster than real time, shows the playback speed and a
+ * control for continuing.
  */
 export function SlowMotion() {
   const t = useT();

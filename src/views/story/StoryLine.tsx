@@ -40,8 +40,8 @@ const SlowMotionWatch = lazyComponent(() =>
 );
 
 /**
- * The headline: what is happening and what to do next. It also shows the current pointer mode or
- * point of view.
+ * The status headline, which says what is happening and what to do next. It also indicates when the
+ * user is drawing a partition or viewing the cluster from one node's point of view.
  */
 export function StoryLine() {
   const t = useT();
@@ -138,8 +138,8 @@ function Replay({ failover }: { readonly failover: FailoverPhases }) {
 }
 
 /**
- * Whether the user has left a lesson: either its run is still open, or it is unfinished while
- * another run is open.
+ * Whether the user has left a lesson. That is the case if the lesson's run is still open without
+ * the lesson, or if the lesson is unfinished and another run is open.
  */
 function useLeftLesson(): boolean {
   const isOfLesson = useRun((run) => run.setup?.scenario.startsWith('lesson-') === true);

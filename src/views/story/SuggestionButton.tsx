@@ -15,8 +15,8 @@ import { formatSuggestion } from './storyWords.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 
 /**
- * While no node is selected, makes the fault keyboard shortcut act on the node that the headline
- * suggests. The first suggestion that has a shortcut is used.
+ * While no node is selected, makes the keyboard shortcut for a fault (such as K for kill) act on
+ * the node that the headline suggests. The first suggested action that has a shortcut is used.
  */
 export function useAim(offers: readonly Suggestion[]): void {
   const aimed = offers.find(({ action, node }) => node >= 0 && KEYS[action] !== undefined);

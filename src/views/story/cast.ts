@@ -4,7 +4,10 @@ import { nameOf } from '../../store/nodeNames.ts';
 import { runStore } from '../../store/run.ts';
 import type { Cast } from './storyWords.ts';
 
-/** The node names and slot ranges of the open run, which the headline's sentences interpolate. */
+/**
+ * Looks up the node names and slot ranges of the current run, which are inserted into the status
+ * headline's sentences.
+ */
 export const CAST: Cast = {
   nameOf,
   slotsOf: (node) =>

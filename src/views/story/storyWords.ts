@@ -1,4 +1,7 @@
-/** Turns the headline's codes and numbers into a sentence and button labels. */
+/**
+ * Converts the status headline's data (a message ID and its numbers) to a sentence and button
+ * labels.
+ */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { translateCode, type T } from '../../i18n/useT.ts';
 import type { ActiveCause } from '../../protocol/Summary.ts';

@@ -44,13 +44,14 @@ export function useStory(): PageStory {
 const EMPTY_STORY: PageStory = { ...NO_STORY, isUntouched: false };
 
 /**
- * Caches each setup's node counts, because counting a thousand nodes on every summary is too slow.
+ * Caches each setup's node counts, because counting a thousand nodes on every status update is too
+ * slow.
  */
 const topologies = new WeakMap<object, ReturnType<typeof topologyOf>>();
 
 /**
- * Returns the progress of forming a cluster. It is null in a live simulation, where the external
- * clients join the nodes themselves.
+ * Returns the progress of creating a cluster from separate nodes. It is null when the simulation
+ * serves real clients, because those clients create the cluster themselves.
  */
 function formingStateOf({ setup, isLive, branches, transport }: RunState): StoryFacts['formation'] {
   if (isLive || setup === null) return null;
@@ -105,8 +106,9 @@ function stageOf(run: RunState): string {
 }
 
 /**
- * Returns a key for the parts of a failover's waiting state that the headline shows. The clock and
- * the Sentinels' once-a-second replies are excluded.
+ * Returns a change-detection key for the reason why a failover is waiting, limited to the details
+ * that the headline shows. Details that change constantly, namely the time and the Sentinels'
+ * once-a-second replies, are left out.
  */
 function waitStage(waitingFor: FailoverPhases['waitingFor']): string {
   if (waitingFor === null) return '';
@@ -121,7 +123,10 @@ function waitStage(waitingFor: FailoverPhases['waitingFor']): string {
 const NO_INPUTS: readonly TimedInput[] = [];
 const faultsAmong = pickInputs(isBreaking);
 
-/** Returns the faults so far on this branch, and whether a script or link has more scheduled. */
+/**
+ * Returns the faults that have been applied so far in the run's current history, and whether a
+ * scenario script or shared link has more faults scheduled.
+ */
 export function faultsApplied({ branches, transport }: RunState): {
   readonly given: readonly WorldInput['type'][];
   readonly hasMore: boolean;

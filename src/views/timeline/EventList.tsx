@@ -20,8 +20,8 @@ import type { RunWords } from './useRunWords.ts';
 
 const ROW_PX = 22;
 /**
- * On a phone each event gets two lines, because few sentences fit on one and touch targets need the
- * height.
+ * Row height on a phone, where each event gets two lines. Few descriptions fit on one line there,
+ * and touch targets need the extra height.
  */
 const TWO_LINES_PX = 36;
 

@@ -11,7 +11,10 @@ import { TimelinePlot } from './TimelinePlot.tsx';
 import { TimelineToolbar } from './TimelineToolbar.tsx';
 import { useRunWords } from './useRunWords.ts';
 
-/** Shows roles, failure flags and client results over time, with one cursor for the whole page. */
+/**
+ * The timeline panel. It shows node roles, failure flags and client results over time. Its cursor
+ * sets the displayed time for the whole page.
+ */
 export function Timeline() {
   const t = useT();
   const words = useRunWords();

@@ -130,8 +130,9 @@ function baseStamp(): string {
   const { headUs, cursorUs } = runClock();
   const { node, hoverNode: hovered, event } = selectionStore.getState();
   const { scrollPx } = cameraStore.getState();
-  // Limit how often the redraw key changes. The latest simulated time affects the drawing only
-  // while it is in view, and the cursor affects only the roles shown beside the node names.
+  // Avoid unnecessary redraws by limiting what goes into the redraw key. The latest simulated time
+  // matters only while it is in view. The cursor's time is rounded, because it affects only the
+  // roles shown beside the node names.
   const head = Math.min(headUs, toUs);
   const roles = Math.floor(cursorUs / 100_000);
   return `${bandsStamp()}/${traceStamp()}/${fromUs}/${toUs}/${head}/${roles}/${node}/${hovered}/${event}/${scrollPx}`;

@@ -1,6 +1,6 @@
 /**
- * Describes a large cluster's timeline bands (one row per site, and one for shards without a
- * master) at a given time.
+ * Describes the summary rows of a large cluster's timeline at a given time. There is one such row
+ * (called a band) per site, and one for the shards without a master.
  */
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import {

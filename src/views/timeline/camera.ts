@@ -65,8 +65,8 @@ futureStore.subscribe(({ shown }, previous) => {
   if ((shown === null) !== (previous.shown === null)) magnify(runStore.getState().transport.speed);
 });
 
-// Apply the wider time span now if needed, because this module may load after a large cluster has
-// been opened.
+// A large cluster's timeline shows a wider time span. Apply it now if needed, because this module
+// may load after the cluster has been opened.
 if (widening(runStore.getState()) > 1) magnify(runStore.getState().transport.speed);
 
 /**
@@ -101,8 +101,8 @@ function bounds(): TimeBounds {
 export function currentView(): TimeView {
   const { view, isFollowing } = cameraStore.getState();
   const { nowUs, headUs } = runClock();
-  // After a rewind the view stays fixed, so that scrubbing does not move the axis under the
-  // pointer.
+  // After a rewind the visible time range stays fixed, so that the axis does not move under the
+  // pointer while the user drags the cursor.
   if (!isFollowing || (nowUs < headUs && nowUs <= view.toUs)) return view;
   const moved = follow(view, nowUs);
   if (moved.fromUs !== view.fromUs) cameraStore.setState({ view: moved });

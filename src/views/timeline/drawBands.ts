@@ -130,8 +130,8 @@ function drawRole(surface: Surface, value: number, { x, y, w, h }: Box): void {
 }
 
 /**
- * Draws the period in which a process is stopped as a hollow bar, with a symbol for the reason: a
- * cross, two bars or a broken outline.
+ * Draws the period in which a process is not running as a hollow bar, with a symbol for the reason:
+ * a cross if it was killed, two bars if it is paused, or a broken outline after a power cut.
  */
 function drawProcess(surface: Surface, state: number, { x, y, w, h }: Box): void {
   const { context: c, palette } = surface;
@@ -151,8 +151,9 @@ function drawProcess(surface: Surface, state: number, { x, y, w, h }: Box): void
 }
 
 /**
- * Draws the count of nodes that have set a flag. The PFAIL bar grows from the bottom, and the FAIL
- * bar grows from the top with its own texture, so that the two stay distinct.
+ * Draws a bar whose height shows how many nodes have marked this node PFAIL or FAIL. The PFAIL bar
+ * grows from the bottom, and the FAIL bar grows from the top with its own texture, so that the two
+ * stay distinct.
  */
 function drawCount(surface: Surface, { x, y, w, h }: Box, share: number, isFail: boolean): void {
   const { context: c, palette } = surface;

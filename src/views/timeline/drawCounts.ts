@@ -1,8 +1,8 @@
 /**
- * Draws the summary rows of a large cluster's timeline as stacked areas whose heights show shard
- * counts. A site's own shards are at the bottom, and shards that failed over to it are above them
- * in their original site's colour. Shards that are waiting for a failover are pale, and shards that
- * cannot fail over are red.
+ * Draws the per-site rows of a large cluster's timeline as stacked areas whose heights show shard
+ * counts. The shards that started in the site are at the bottom. Shards that failed over to the
+ * site are above them, in the colour of their original site. Shards that are waiting for a failover
+ * are pale, and shards that cannot fail over are red.
  */
 import type { LargeClusterHistory } from '../../charts/history/LargeClusterHistory.ts';
 import { stackCounts } from '../../charts/history/stackCounts.ts';

@@ -12,8 +12,8 @@ import { faultLabels, type FaultMark } from './faultLabels.ts';
 
 export interface FaultRow extends Row {
   /**
-   * All faults in view. The shape list is not enough, because it has only one wedge for faults that
-   * share a pixel.
+   * All faults in the visible time range. They cannot be read from the timeline's list of shapes,
+   * because faults that fall on the same pixel share one marker there.
    */
   readonly marks: readonly FaultMark[];
   readonly labelOf: (seq: number) => string;

@@ -99,7 +99,10 @@ function drawDisc({ context: c, palette }: Surface, role: number, x: number, y: 
   c.stroke();
 }
 
-/** A stopped node has no role, so it is drawn hollow with its state symbol. */
+/**
+ * A node that is not running has no role, so it is drawn as a hollow circle with the symbol of its
+ * process state.
+ */
 function drawOut(surface: Surface, state: number, x: number, y: number): void {
   const { context: c, palette } = surface;
   c.beginPath();

@@ -9,7 +9,10 @@ import { ProcessState } from '../../protocol/Frame.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 
 export interface LaneWords {
-  /** Describes how the process ended at the event `seq`. */
+  /**
+   * Describes how a node's process ended, given the sequence number of the trace event that ended
+   * it.
+   */
   readonly deathBy: (seq: number) => string;
   readonly paused: string;
   readonly powerCut: string;
@@ -20,8 +23,9 @@ export interface LaneWords {
   readonly sentinels: number;
   readonly leads: string;
   /**
-   * Formats the duration of the election timer that the trace event `seq` started. The election
-   * delay phase is longer than this timer, because it includes waiting for cron ticks.
+   * Formats the random election delay that was chosen in the trace event with this sequence number.
+   * The delay phase on the timeline is slightly longer, because the replica also waits for cron
+   * ticks.
    */
   readonly timerOf: (seq: number) => string;
 }
@@ -41,8 +45,8 @@ export function drawLaneWords(
   const { context: c, palette } = surface;
   c.textBaseline = 'middle';
   c.textAlign = 'left';
-  // PFAIL and FAIL labels take priority over state labels. If the two collide, the state's symbol
-  // is enough by itself.
+  // PFAIL and FAIL labels take priority over labels for the process state. If the two would
+  // overlap, the process state is shown only by its symbol.
   const taken: Taken[] = [];
   for (const at of wideShapes(shapes)) {
     const text = beliefWord(shapes, at, words);
@@ -93,8 +97,8 @@ function beliefWord(shapes: ShapeList, at: number, { others, sentinels }: LaneWo
   if (kind === ShapeKind.fail) return `FAIL ${count}/${others}`;
   if (kind === ShapeKind.odown) return `ODOWN ${count}/${sentinels}`;
   if (kind === ShapeKind.sdown && count * 2 >= sentinels) return `SDOWN ${count}/${sentinels}`;
-  // A few partitioned nodes mark every other node PFAIL, so the label is shown only if at least
-  // half of the other nodes have set the flag.
+  // Show the PFAIL label only if at least half of the other nodes have set the flag. Otherwise a
+  // few partitioned nodes, which mark all other nodes PFAIL, would put a label on every row.
   return kind === ShapeKind.pfail && count * 2 >= others ? `PFAIL ${count}/${others}` : '';
 }
 

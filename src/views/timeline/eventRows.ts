@@ -2,7 +2,7 @@ import type { Rows } from '../../base/csv.ts';
 import { traceStore } from '../../store/trace.ts';
 import type { RunWords } from './useRunWords.ts';
 
-/** Exports the run's events as rows. */
+/** Returns the run's trace events as rows for CSV export. */
 export function eventRows({ nameOf, textOf }: RunWords): Rows {
   const rows = traceStore.getState().list.events.map((event) => {
     const { atUs, node, kind } = event;

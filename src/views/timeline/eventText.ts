@@ -1,4 +1,7 @@
-/** Describes trace events, turning their codes and node indices into names and sentences. */
+/**
+ * Describes trace events as sentences, replacing their internal identifiers and node indices with
+ * localized text and node names.
+ */
 import { limitIn } from '../../base/simulationLimit.ts';
 import type { T } from '../../i18n/useT.ts';
 import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
@@ -37,7 +40,10 @@ const NODE_FACTS: ReadonlySet<string> = new Set([
   'replica',
 ]);
 
-/** Event kinds whose `reason` is a key of the causes table. */
+/**
+ * The kinds of trace event whose `reason` field is the ID of a failure cause, with its text in
+ * `i18n/causes`.
+ */
 const BY_CAUSE: ReadonlySet<TraceKind> = new Set([
   'failover.denied',
   'failover.blocked',
@@ -45,7 +51,8 @@ const BY_CAUSE: ReadonlySet<TraceKind> = new Set([
 ]);
 
 /**
- * For each event kind, the field whose codes are translated, and the prefix of their string keys.
+ * For each kind of trace event, the field that holds an identifier that must be translated (such as
+ * a reason), and the prefix that turns that identifier into a translation key.
  */
 const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: string]>>> = {
   'repl.fullresync': ['reason', 'timeline.sync'],
@@ -102,8 +109,7 @@ export function eventText(
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
     return translateKey(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
   }
-  // Use a text without the master's name if the master has exited, because its address then no
-  // longer maps to a node.
+  // Omit the master's name if it has exited, because its address then no longer maps to a node.
   if (event.kind === 'repl.lost' && event.facts['master'] === -1) {
     return translateKey(t, 'timeline.replLostAny', params);
   }
@@ -183,8 +189,8 @@ function eventKey(kind: PlainKind): EventKey {
 }
 
 /**
- * Translates a key that was built from a code. This is the only place in this file where such keys
- * are cast.
+ * Looks up a translation key that was built at run time from an event's kind or fields. This is the
+ * only place in this file where such keys are cast.
  */
 function translateKey(t: T, key: EventKey | OtherKey, params: Params): string {
   return (t as (key: string, params: Params) => string)(key, params);

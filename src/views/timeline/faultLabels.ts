@@ -1,6 +1,6 @@
 /**
- * Labels for the timeline's fault row. If an earlier fault's label would cover a fault, the two are
- * merged into one label.
+ * Lays out the labels in the timeline's fault row. If a fault's label would cover a later fault,
+ * the two faults share one label.
  */
 import { timeToPx, type TimeView } from '../../charts/time/TimeView.ts';
 import type { MarkTrack } from '../../charts/timeline/MarkTrack.ts';

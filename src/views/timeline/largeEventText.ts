@@ -10,7 +10,10 @@ import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TraceList } from '../../store/trace.ts';
 import { describeGroup, describeNodes } from '../large/describeGroup.ts';
 
-/** Event kinds that have an aggregate sentence. Other kinds show their first event and a count. */
+/**
+ * The kinds of trace event that have a dedicated sentence for a group of similar events. For other
+ * kinds, the group is described by its first event and a count.
+ */
 const SUMS: Readonly<Partial<Record<TraceKind, Parameters<T>[0]>>> = {
   'node.started': 'timeline.sumStarted',
   'node.exited': 'timeline.sumExited',

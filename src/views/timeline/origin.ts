@@ -26,9 +26,9 @@ export function chosenChain(): readonly TraceEvent[] {
 }
 
 /**
- * Returns the fault that times are measured from, or null to use the virtual clock. A PFAIL is
- * caused by a missing reply and not by an event, so its origin is the latest earlier fault on the
- * suspected node.
+ * Returns the fault that the timeline measures times from, or null to show absolute simulated time.
+ * A PFAIL is caused by a missing reply and has no causing event, so for a PFAIL this returns the
+ * latest earlier fault on the suspected node.
  */
 export function originFault(): TraceEvent | null {
   const root = chosenChain()[0];

@@ -14,7 +14,8 @@ interface ListedEvents {
 }
 
 /**
- * Returns the event list's rows. A large cluster's events are aggregated unless a filter is set.
+ * Returns the event list's rows. In a large cluster, similar events are combined into one row
+ * unless a filter is set.
  */
 export function useListedEvents(filter: string, hasQuiet: boolean, words: RunWords): ListedEvents {
   const wanted = filter.trim().toLowerCase();
@@ -31,8 +32,8 @@ export function useListedEvents(filter: string, hasQuiet: boolean, words: RunWor
     return {
       sums: made,
       pick: (event: TraceEvent) => (isListed(event) ? event : null),
-      // A cache of the texts of aggregated rows. Building such a text visits each of the row's
-      // nodes, so it is reused until more events join the row.
+      // Caches the text of each row that combines similar events. Building the text visits every
+      // node involved, so it is reused until more events are added to the row.
       said: new Map<number, { readonly count: number; readonly text: string }>(),
     };
   }, [isSummed, siteOf, epoch, hasQuiet, wanted, words]);

@@ -72,9 +72,9 @@ function withSimilarEvents(sentence: string, { alike = [] }: TraceEvent, t: T): 
 }
 
 /**
- * Returns a cached formatter for fault labels. Labels are drawn on every frame and each is built
- * from hundreds of events, so a label is rebuilt only if more faults are injected at the same
- * simulated time.
+ * Returns a function that formats fault labels and caches them. A label is drawn on every animation
+ * frame and may summarize hundreds of events. It is rebuilt only if more faults are injected at the
+ * same simulated time.
  */
 function actionLabels(t: T, cluster: LargeCluster): (fault: TraceEvent) => string {
   const known = new WeakMap<TraceEvent, { readonly end: number; readonly label: string }>();

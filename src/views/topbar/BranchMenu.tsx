@@ -10,8 +10,8 @@ function nameOf(t: T, id: number): string {
 }
 
 /**
- * A menu of the run's branches. It appears once the user has created a second branch by rewinding
- * and then acting.
+ * A menu of the run's branches, which are alternative histories that the user creates by rewinding
+ * and then taking an action. It appears once there is a second branch.
  */
 export function BranchMenu() {
   const t = useT();

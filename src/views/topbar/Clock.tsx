@@ -10,8 +10,8 @@ import styles from './Clock.module.css';
 import { useIsStepping } from '../../store/time/step.ts';
 
 /**
- * The virtual clock. It shows tenths of a second, milliseconds when they are readable, and
- * microseconds while stepping.
+ * The clock that shows simulated time. It normally shows tenths of a second. It shows milliseconds
+ * when playback is slow enough to read them, and microseconds while the user steps through the run.
  */
 export function Clock() {
   const t = useT();

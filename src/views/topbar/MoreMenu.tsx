@@ -90,8 +90,8 @@ function randomSeed(): number {
 }
 
 /**
- * Downloads the recorded workload of a live simulation. The bridge server serves it at a URL next
- * to the page.
+ * Downloads the commands that real clients have sent to the simulation. The local server that hosts
+ * the simulation serves them as `workload.txt`, next to the page.
  */
 function downloadWorkload(): void {
   const anchor = document.createElement('a');

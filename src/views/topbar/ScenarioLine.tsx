@@ -26,7 +26,7 @@ export function ScenarioLine({ groups }: { readonly groups: readonly OfferedGrou
 
 interface SwitchProps {
   readonly scenario: OfferedScenario;
-  /** The name of the scenario's open run. */
+  /** The name of the scenario variant that is currently open. */
   readonly run: string;
   readonly language: 'en' | 'zh';
 }

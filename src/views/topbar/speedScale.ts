@@ -14,7 +14,7 @@ export const SPEEDS = [0.001, 0.01, 0.1, 0.5, 1, 2, 10, 100, 0] as const;
 /** The position of the unlimited speed ("as fast as possible") on the speed scale. */
 export const POSITION_MAX = DECADES * STEPS.length + 1;
 
-/** @returns virtual seconds per wall second; 0 = as fast as possible */
+/** @returns simulated seconds per wall-clock second, or 0 for as fast as possible */
 export function speedAt(position: number): number {
   if (position >= POSITION_MAX) return 0;
   const decade = Math.floor(position / STEPS.length) - DECADES / 2;

@@ -7,7 +7,10 @@ import { MetricRow } from './MetricRow.tsx';
 import styles from './FidelityReport.module.css';
 import { describeExperiment, describeSettings } from './fidelityWords.ts';
 
-/** Shows one experiment: its description, and a row for each metric. */
+/**
+ * Shows one experiment that compares the simulator with real Redis servers: its description, and a
+ * row for each metric.
+ */
 export function Experiment({ experiment }: { readonly experiment: ComparedExperiment }) {
   const t = useT();
   const chart = useRef<HTMLDivElement>(null);

@@ -4,8 +4,8 @@ import { Modal } from '../../ui/Modal.tsx';
 import { FidelityReport } from './FidelityReport.tsx';
 
 /**
- * The fidelity dialog, which compares the simulator with recordings of real servers. The recordings
- * are fetched when it opens.
+ * The fidelity dialog, which compares the simulator with measurements recorded from real Redis
+ * servers. The measurements are fetched when the dialog opens.
  */
 export function FidelityDialog() {
   const t = useT();

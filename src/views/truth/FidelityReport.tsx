@@ -11,7 +11,8 @@ import { describeExperiment } from './fidelityWords.ts';
 type Experiments = readonly ComparedExperiment[];
 
 /**
- * Compares every recording of a real redis-server with simulated runs, listing disagreements first.
+ * Compares every experiment that was recorded on real Redis servers with its simulated runs.
+ * Metrics on which the two disagree are listed first.
  */
 export function FidelityReport() {
   const t = useT();

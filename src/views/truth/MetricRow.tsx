@@ -21,7 +21,8 @@ const HINTS: Partial<Record<Agreement, 'hintNotJudged' | 'tooFewNote'>> = {
 };
 
 /**
- * Shows one metric: real runs above simulated runs on a shared axis, both medians, and the verdict.
+ * Shows one metric of a fidelity experiment. Values from real servers are plotted above simulated
+ * values on a shared axis, with both medians and whether they agree.
  */
 export function MetricRow({ figure }: { readonly figure: ComparedMetric }) {
   const t = useT();

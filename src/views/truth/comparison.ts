@@ -1,4 +1,7 @@
-/** Fetches and queries the comparison that `npm run fidelity -- --write` generates. */
+/**
+ * Fetches and queries the data that compares the simulator with real Redis servers. `npm run
+ * fidelity -- --write` generates that data.
+ */
 import type { Rows } from '../../base/csv.ts';
 import type { Agreement, ComparedExperiment } from '../../protocol/Comparison.ts';
 import { unitOf } from './fidelityWords.ts';

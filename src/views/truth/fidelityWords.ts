@@ -1,6 +1,7 @@
 /**
- * Formats the names and values of the fidelity experiments and their metrics. The names come from
- * the recordings, and a test checks that each name has a UI string.
+ * Formats the names and values of the fidelity experiments, which compare the simulator with real
+ * Redis servers. The names come from the recorded measurements, and a test checks that each name
+ * has a UI string.
  */
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { translateCode } from '../../i18n/useT.ts';

@@ -1,6 +1,7 @@
 /**
- * The failure detection state of the open large cluster, with nodes grouped by their view. It is
- * sampled from frames a few times a second while it is displayed.
+ * The failure detection state of the displayed large cluster, with nodes grouped by their view of
+ * their peers. It is sampled from the simulation's state snapshots a few times a second while it is
+ * on screen.
  */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -42,8 +43,8 @@ let lastMs = -Infinity;
 let version = 0;
 
 /**
- * Returns the latest sample, or null until a frame with failure detection data has arrived for this
- * run.
+ * Returns the latest failure detection state, or null until the simulation has sent that data for
+ * this run.
  */
 export function useDisagreement(): Disagreement | null {
   useEffect(() => subscribeToSections({ beliefs: true }), []);

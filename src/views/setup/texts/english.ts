@@ -1,4 +1,7 @@
-/** Feedback on pasted texts. The readers in `formats/texts` return these keys. */
+/**
+ * UI strings that give feedback on pasted configuration or command output. The parsers in
+ * `formats/texts` return these keys.
+ */
 export const english = {
   is_unknown:
     'This text was not recognized. Paste CLUSTER NODES output, a redis.conf, a sentinel.conf, a Sentinel log or Redis commands.',

@@ -35,8 +35,8 @@ export class DotLayer {
       looks[index] = look;
       return previous !== look;
     });
-    // Emphasized dots are not cached, because they overlap their neighbours' cells, where they
-    // would never be erased.
+    // Emphasized dots are left out of the cached canvas. They extend into their neighbours' areas,
+    // so repainting only the changed dot would not fully erase them.
     drawDots(
       { ...scene, context },
       changed.filter(({ index }) => !isEmphasized(scene, index)),

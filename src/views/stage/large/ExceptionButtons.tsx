@@ -14,8 +14,9 @@ import { chooseNode } from './chooseNode.ts';
 const LISTED_MAX = 20;
 
 /**
- * An accessible list of the selected node and the worst abnormal nodes, overlaid on the canvas. It
- * is one tab stop and avoids rendering a thousand buttons.
+ * A keyboard-accessible list of buttons over the canvas, for the selected node and the nodes in the
+ * worst state. Listing only these avoids rendering a thousand buttons. The whole list is one tab
+ * stop.
  */
 export function ExceptionButtons({ view }: { readonly view: LargeView }) {
   const t = useT();

@@ -40,9 +40,9 @@ export interface GestureContext {
 type Pointer = PointerEvent<HTMLElement>;
 
 /**
- * Mouse and touch handling for a large cluster. A click selects, a tap picks the nearest abnormal
- * node, and a pinch zooms. A drag draws a lasso or a partition, as in a small cluster; when zoomed
- * in, it pans instead, and Shift draws the lasso.
+ * Mouse and touch handling for a large cluster. A click selects a node, a tap selects the nearest
+ * abnormal node, and a pinch zooms. A drag draws a selection lasso or a partition line, as in a
+ * small cluster. When the view is zoomed in, a drag pans instead, and Shift-drag draws the lasso.
  */
 export class LargeGestures {
   readonly #down = new Map<number, Point>();

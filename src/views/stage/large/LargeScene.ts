@@ -19,8 +19,9 @@ const keepCards = memoizeLast<readonly NodeSummary[]>();
 const keepSummaries = memoizeLast<readonly [RunSummary, RunSummary]>();
 
 /**
- * Returns a copy of the run summary for drawing a large cluster. Its nodes have the colours of the
- * large-cluster display, and it has clients only if they should be drawn.
+ * Returns a copy of the simulation's status summary, adapted for drawing a large cluster. Its nodes
+ * have the colours of the large-cluster display, and it includes the clients only if they should be
+ * drawn.
  */
 export function tinted(
   cluster: LargeCluster,

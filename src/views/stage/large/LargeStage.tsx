@@ -53,7 +53,8 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
   );
   const painter = useMemo(() => largePainter(cluster, view), [cluster, view]);
   const interaction = useStageCanvas(canvas, view, painter);
-  // When nodes are drawn as dots, only the per-node fields of a frame are needed.
+  // When nodes are drawn as dots, only the basic per-node state is needed from the simulation, so
+  // request the optional data only when it is drawn.
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
   useEffect(
     () => subscribeToSections({ slots: isNodeView, beliefs: isNodeView, packets: view.isNear }),

@@ -56,8 +56,8 @@ export function Lens({ cluster }: { readonly cluster: LargeCluster }) {
 interface LensCanvasProps {
   readonly cluster: LargeCluster;
   /**
-   * The nodes to show, as a serialized `LensCast`. A string is used so that an unchanged cluster
-   * status does not trigger a new layout.
+   * The nodes to show in the shard detail view, as a serialized `LensCast`. A string is used so
+   * that the layout is recomputed only when these nodes change.
    */
   readonly cast: string;
   readonly isRed: boolean;

@@ -149,8 +149,9 @@ function drawBatch(scene: LargeScene, { look, hue, isFaint, places }: Batch): vo
   const { context: c, palette } = scene;
   const { shape, isEmphasized: isLarge = false } = look;
   const radius = dotRadius(scene);
-  // Only crosses are enlarged for emphasis. Candidates get thicker rings instead, because all
-  // replicas in a site may start elections at once and larger rings would overlap.
+  // Only the cross symbols are enlarged for emphasis. Election candidates get a thicker ring
+  // instead, because all replicas in a site may start elections at once and larger rings would
+  // overlap.
   const isOutsized = isLarge && shape === 'cross';
   const width = Math.max(isOutsized ? 2 : 1, radius * (isLarge ? 0.45 : 0.22));
   const r = shape === 'disc' ? radius : isOutsized ? Math.max(3, radius) : radius - width / 2;

@@ -14,8 +14,8 @@ import { field } from '../Scene.ts';
 import type { LargeScene } from './LargeScene.ts';
 
 /**
- * Maximum number of callouts of one kind, because more would hide the cluster. The node list on the
- * left has all the names.
+ * Maximum number of name labels (callouts) for nodes in the same state, because more would hide the
+ * cluster. The node list on the left has all the names.
  */
 const STUCK_MAX = 12;
 const FEW = 3;
@@ -54,8 +54,8 @@ export function drawFlags(scene: LargeScene): void {
 }
 
 /**
- * Draws a callout's pointer. A callout covers a neighbouring node, so the pointer shows which node
- * it labels.
+ * Draws the tip of a callout (a name label beside a node). The callout covers a neighbouring node,
+ * so the tip shows which node it refers to.
  */
 function drawTip(c: CanvasRenderingContext2D, box: Box, { x, y }: NodePosition): void {
   const isBeside = box.y === y;

@@ -128,7 +128,10 @@ function drawMarks(whole: LargeScene): void {
   drawMessageLabels(full);
 }
 
-/** Treats faded nodes as hollow, so that their names are drawn in a readable colour. */
+/**
+ * Treats faded nodes as unfilled circles when the text colour is chosen, so that their names stay
+ * readable.
+ */
 function paleAsHollow({ motion, lost }: Scene): StageMotion {
   const fill = motion.fill.map((filled, node) => (lost.has(node) ? 0 : filled));
   return Object.assign(new StageMotion(), motion, { fill });

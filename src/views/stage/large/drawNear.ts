@@ -50,8 +50,8 @@ export function drawAroundNodes(scene: Scene): void {
 }
 
 /**
- * Draws a large cluster's peer-state ring as arcs proportional to the nodes marked FAIL and PFAIL,
- * instead of one tick per node.
+ * Draws the ring that shows a node's view of its peers in a large cluster. Instead of one tick per
+ * peer, it has arcs whose lengths are proportional to the number of peers marked FAIL and PFAIL.
  */
 function drawFailureArcs(scene: Scene): void {
   const { context: c, palette, nodeCount, seenBy } = scene;
@@ -97,7 +97,10 @@ export interface Traffic {
   readonly showsFailureReports: boolean;
 }
 
-/** Returns the frame with only the relevant messages between the displayed nodes. */
+/**
+ * Returns a copy of the state snapshot that contains only the relevant messages between the
+ * displayed nodes.
+ */
 export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): FrameView {
   const { frame } = scene;
   const shown = new Set(layout.places.map(({ index }) => index));
@@ -129,9 +132,9 @@ export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): F
 }
 
 /**
- * Returns the frame without its messages. When the actual state is shown, the failure detection
- * data is dropped too, because labels that list suspected nodes would include only the visible
- * nodes and so be incomplete.
+ * Returns a copy of the state snapshot without its messages. Unless one node's point of view is
+ * shown, the failure detection data is removed too. Labels built from it would list only the
+ * suspected nodes that are visible, and so be incomplete.
  */
 export function withoutMessages({ frame, seenBy }: Scene): FrameView {
   const beliefs = seenBy < 0 ? NO_BELIEFS : frame.beliefs;
