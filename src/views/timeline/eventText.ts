@@ -69,20 +69,7 @@ export function eventText(
   t: T,
   describeNodes = (nodes: readonly number[]): string => nodes.map(nameOf).join(', '),
 ): string {
-  const params: Record<string, string | number> = {
-    node: nameOf(event.node),
-    address: '',
-    directives: '',
-  };
-  for (const [fact, value] of Object.entries(event.facts)) {
-    params[fact] =
-      fact === 'from' || fact === 'to'
-        ? describeNodes(String(value).split(',').map(Number))
-        : worded(event.kind, fact, value, nameOf, t);
-    // A fault's amount in µs, such as added latency or a clock offset.
-    if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
-    if (fact === 'lastsUs') params['amount'] = formatDuration(Number(value));
-  }
+  const params = factParams(event, nameOf, describeNodes, t);
   if (event.kind === 'sentinel.event') params['words'] = sentinelEventText(event, params, t);
   if (BY_CAUSE.has(event.kind)) params['reason'] = reasonOf(event, params, t);
   if (typeof event.facts['shard'] === 'number') params['shard'] = letterOf(event.facts['shard']);
@@ -121,6 +108,30 @@ export function eventText(
   }
   if (isFaultKind(event.kind)) return translateKey(t, faultKey(event.kind, 'event'), params);
   return translateKey(t, eventKey(event.kind), params);
+}
+
+/** Formats a trace event's fields as the values of the placeholders in its UI string. */
+function factParams(
+  event: TraceEvent,
+  nameOf: (node: number) => string,
+  describeNodes: (nodes: readonly number[]) => string,
+  t: T,
+): Record<string, string | number> {
+  const params: Record<string, string | number> = {
+    node: nameOf(event.node),
+    address: '',
+    directives: '',
+  };
+  for (const [fact, value] of Object.entries(event.facts)) {
+    params[fact] =
+      fact === 'from' || fact === 'to'
+        ? describeNodes(String(value).split(',').map(Number))
+        : worded(event.kind, fact, value, nameOf, t);
+    // A fault's amount in µs, such as added latency or a clock offset.
+    if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
+    if (fact === 'lastsUs') params['amount'] = formatDuration(Number(value));
+  }
+  return params;
 }
 
 /**
