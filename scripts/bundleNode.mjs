@@ -28,8 +28,8 @@ const PACKAGE_ENTRIES = {
  * Bundles a TypeScript entry point into one file, because Node 20 cannot strip types. The bundle is
  * cached until the sources change.
  *
- * Dependencies stay external, except for `ws`, because the bridge must run without any installed
- * packages.
+ * Dependencies stay external, except for `ws`. It is bundled because the bridge server, which
+ * exposes simulated nodes to real clients, must run without any installed packages.
  *
  * @param {string} entry
  * @returns {Promise<string>} the program's path

@@ -1,9 +1,10 @@
 /**
- * The built page's Content-Security-Policy. It is a meta tag because static hosts set no headers.
+ * The built page's Content-Security-Policy. It is a meta tag because static web hosts set no
+ * headers.
  *
  * `style-src 'unsafe-inline'` lets overlays set the positions of elements, and `ws://127.0.0.1:*`
- * allows the bridge. Only the build adds the policy, because the development server needs inline
- * scripts and its own socket.
+ * allows the WebSocket connection to a local bridge server. Only the build adds the policy, because
+ * the development server needs inline scripts and its own socket.
  */
 const POLICY = [
   "default-src 'self'",

@@ -51,7 +51,8 @@ export function foldConstants() {
 }
 
 /**
- * Finds the constant objects with only integer values (tables) that a source file declares.
+ * Finds the `as const` objects in a source file whose values are all integers. This plugin calls
+ * such an object a table.
  *
  * @param {string} source
  */
@@ -70,7 +71,8 @@ export function readTables(source) {
 }
 
 /**
- * Finds top-level tables, ignoring similar text in comments, strings and functions.
+ * Finds the constant integer objects (tables) that are declared at the top level of a module. Text
+ * that only looks like such a declaration, in a comment, string or function, is ignored.
  *
  * @param {string} source
  */
@@ -113,7 +115,8 @@ function tablesInSight(code, id, tablesIn) {
 }
 
 /**
- * Finds every `Name.key` expression in a top-level statement where `Name` is a table.
+ * Finds every `Name.key` expression in a top-level statement where `Name` is one of the constant
+ * integer objects in `tables`.
  *
  * @param {Node} statement
  * @param {Map<string, Table>} tables
@@ -138,12 +141,14 @@ function readingsIn(statement, tables) {
  */
 function bindingsOf(node) {
   if (node.type === 'CatchClause') return [node.param];
-  // Variables, functions and classes have an `id`; functions have `params`.
+  // Syntax nodes that declare a variable, function or class have an `id`. Function nodes also have
+  // `params`.
   return ['id' in node ? node.id : null, 'params' in node ? node.params : null];
 }
 
 /**
- * The names that a pattern, or a list of patterns, declares. Default values and keys declare none.
+ * Returns the variable names that a binding pattern, or a list of patterns, declares. Default
+ * values and property keys inside a pattern are not declarations and are skipped.
  *
  * @param {unknown} pattern
  * @returns {string[]}

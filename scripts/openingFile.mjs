@@ -29,12 +29,14 @@ export function openingFile() {
         return { code: code.replace(MARK, `./${fileName}`), map: null };
       },
     },
-    // Fail the build if the file name was not inserted, because the page would then silently wait
-    // for the engine.
+    // Fail the build if the recording's file name was not inserted into the page's code. Without
+    // it, the page would silently skip the prerecorded first seconds and wait for the engine to
+    // load.
     buildEnd(error) {
       if (!error && !isNamed) this.error(`the placeholder ${MARK} was not found in the page`);
     },
-    // Preload the recording, so that it downloads in parallel with the first script.
+    // Preload the prerecorded first seconds of the default run, so that they download in parallel
+    // with the first script.
     transformIndexHtml: () => [
       {
         tag: 'link',
@@ -45,7 +47,10 @@ export function openingFile() {
   };
 }
 
-/** Records the run in a child process, because the recorder itself must be bundled first. */
+/**
+ * Records the first seconds of the default run. The recorder is a TypeScript program that must be
+ * bundled first, so it runs in a child process.
+ */
 async function record() {
   const file = join(ROOT, `.build/opening.${process.pid}.bin`);
   mkdirSync(dirname(file), { recursive: true });

@@ -1,7 +1,7 @@
 /**
- * A Vite plugin that gzips the data that compares the simulator with real servers. That data is
- * plain JSON in the sources and would otherwise be a twelfth of the package. The file name ends in
- * `.bin`, so that no web host decompresses it in transit.
+ * A Vite plugin that gzips the data that compares the simulator with real servers. Uncompressed,
+ * that JSON would make up a twelfth of the package's size. The file name ends in `.bin`, so that no
+ * web host decompresses it in transit.
  */
 import { gzipSync } from 'node:zlib';
 

@@ -20,7 +20,7 @@ if (entry === undefined || !existsSync(join(ROOT, entry))) {
   process.exit(2);
 }
 const flags = ['--enable-source-maps', ...args.slice(0, at)];
-// With `--ui`, the bridge serves the page, so build the page first.
+// With `--ui`, the bridge server also serves the web page, so build the page first.
 if (args.some((argument) => /^--ui(=|$)/.test(argument)) && !(await ensurePageIsBuilt()))
   process.exit(1);
 const program = [...flags, await bundleNode(entry), ...args.slice(at + 1)];

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * `slotscope`, the installed package's command. It serves the page, runs the bridge, or runs an
- * experiment.
+ * `slotscope`, the installed package's command. It serves the page, runs the bridge server that
+ * exposes simulated nodes to real Redis clients, or runs an experiment.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

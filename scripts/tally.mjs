@@ -29,7 +29,7 @@ import { repeatCommand } from './testPlan.mjs';
 export const BROKEN = Object.freeze({ passed: 0, failed: 1, failures: [] });
 /**
  * The `nice` value of low-priority test stages, which gives them about half the normal CPU share.
- * With less, they would starve on a busy machine.
+ * With a smaller share, they would starve on a busy machine.
  */
 const LOW_PRIORITY_NICE = 3;
 const STACK_LINES = 4;

@@ -4,8 +4,9 @@ import { parseArgs } from 'node:util';
 import { ROOT } from './run.mjs';
 
 /**
- * The tests to run. `stages` maps each selected stage to its selected files, where an empty list
- * means all files. If no stage is selected, `suite` determines the tests.
+ * The tests to run. `stages` maps each selected test stage (unit, conformance or e2e) to its
+ * selected files, where an empty list means all files. If no stage is selected, `suite` determines
+ * the tests.
  *
  * @typedef {'unit' | 'conformance' | 'e2e'} Stage
  * @typedef {'quick' | 'slow' | 'full'} Suite
@@ -47,7 +48,8 @@ export function planOf(args, files) {
       for (const file of filesNamed(word, files)) {
         const stage = stageOf(file);
         const before = stages.get(stage);
-        // If the whole stage is selected, it already includes this file.
+        // An empty file list means that the whole test stage is selected, which already includes
+        // this file.
         if (before?.length !== 0) stages.set(stage, [...new Set([...(before ?? []), file])]);
       }
   }

@@ -172,8 +172,8 @@ function seek(quick: boolean): Figures[] {
 }
 
 /**
- * Measures the round trip to a worker thread of a 1000-node frame, once as a transferred buffer and
- * once as cloned objects.
+ * Measures the time to send the state of 1000 nodes to a worker thread and back, once as a
+ * transferred buffer and once as cloned objects.
  */
 async function workerBoundary(): Promise<Figures> {
   const echo = `const {parentPort} = require('node:worker_threads');
@@ -184,8 +184,8 @@ async function workerBoundary(): Promise<Figures> {
       worker.once('message', resolve);
       worker.postMessage(message, transfer);
     });
-  // The buffer has the size of a 1000-node frame that includes all optional data, while a third of
-  // the nodes are partitioned.
+  // The buffer is as large as the state snapshot (frame) that the page receives for 1000 nodes,
+  // with all optional data and a third of the nodes partitioned.
   let buffer = new ArrayBuffer(2 ** 21);
   const transferred: number[] = [];
   const cloned: number[] = [];

@@ -1,11 +1,11 @@
 /**
- * `npm run fidelity` simulates the recorded experiments and prints the recorded and simulated
- * results side by side.
+ * `npm run fidelity` simulates the experiments that were recorded on real Redis servers, and prints
+ * the real and simulated results side by side.
  *
- * `-- --scenario kill --masters 4 …` runs one experiment with any values and prints its phases, in
- * the recordings' format with `--json`. `-- --write` saves the comparison for the page's fidelity
- * dialog. `-- --crowds` compares steady-state clusters with real ones of up to 1000 nodes, and
- * `--only "120 nodes"` selects among them.
+ * `-- --scenario kill --masters 4 …` runs one experiment with any parameter values and prints its
+ * timings. With `--json`, the output has the same format as the recordings. `-- --write` saves the
+ * comparison for the page's fidelity dialog. `-- --crowds` compares steady-state clusters with real
+ * ones of up to 1000 nodes, and `--only "120 nodes"` selects among them.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -147,7 +147,10 @@ function runScenario(options: Options): number {
   return report(options, stats, { ...scenario, stats });
 }
 
-/** Runs a cluster operation experiment, which may have several variants. */
+/**
+ * Runs an experiment about cluster administration, such as a manual failover or a reshard. The
+ * experiment may have several variants.
+ */
 function runOperated(
   options: Options,
   scenario: ScenarioOptions,

@@ -12,8 +12,8 @@
  * - `--disks` cuts the power of servers with append-only files.
  * - `--settled` uses steady-state clusters of every size, and `--hundreds` only those of 100 to 300
  *   nodes.
- * - `--words` checks the page's headlines for such runs.
- * - `--writes` compares the ledger with an application's own record.
+ * - `--words` checks that the page's status headlines are true in random runs.
+ * - `--writes` compares the engine's record of lost writes with a test application's own record.
  *
  * A failure prints one command that reproduces it. The summary counts the states that real Redis
  * cannot recover from either, and the lost writes by reason.

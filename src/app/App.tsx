@@ -47,8 +47,8 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   const isNarrow = useIsNarrow();
   useEffect(() => listenForKeys(), []);
   useEffect(() => listenForDrops(), []);
-  // A lesson's first paint needs some lazy-loaded parts, so fetch them while its run is being
-  // computed.
+  // A lesson needs some lazy-loaded components for its first paint, so fetch them while the
+  // lesson's run is being simulated.
   useEffect(() => {
     if (isInLesson) fetchLazyParts();
   }, [isInLesson]);
@@ -119,8 +119,8 @@ function Running({ isNarrow }: { readonly isNarrow: boolean }) {
 }
 
 /**
- * Moves the focus manually, because the URL fragment holds the run and the skip link must not
- * overwrite it.
+ * Handles the accessibility skip link by moving the focus in code. Following the link would
+ * overwrite the URL fragment, which encodes the open run.
  */
 function focusStage(event: { preventDefault: () => void }): void {
   event.preventDefault();

@@ -36,8 +36,8 @@ export function CrashNotice() {
 }
 
 /**
- * Returns a key that identifies a crash. It includes the run's generation counter, because another
- * run may crash at the same point.
+ * Returns a key that identifies a crash. It includes `generation`, the count of runs opened so far,
+ * because a different run may crash at the same point.
  */
 function keyOf({ process, events }: ProcessCrashInput, generation: number): string {
   return `${generation} ${process} ${events}`;

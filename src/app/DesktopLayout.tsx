@@ -53,8 +53,8 @@ export function DesktopLayout() {
 }
 
 /**
- * The failover timeline pane. It stays visible while a what-if simulation is shown, because the
- * simulation's result is drawn on it.
+ * The failover timeline pane. It stays visible while a what-if simulation is shown, because that
+ * simulation's result is drawn on the timeline.
  */
 function Lower() {
   const t = useT();

@@ -18,8 +18,8 @@ import { useIsShown } from './shownPanels.ts';
 const FIXED = { groupResizeBehavior: 'preserve-pixel-size' } as const;
 
 /**
- * Three columns: the node list, the view, and the inspector above redis-cli (or a panel that covers
- * both).
+ * Lays out three columns: the node list, the selected view, and the inspector above the redis-cli
+ * console. Another panel may cover the whole third column.
  */
 export function Columns({ children }: { readonly children: ReactNode }) {
   const t = useT();

@@ -15,8 +15,8 @@ import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
 
 /**
- * The frame of an embedded page. Playback starts only after a click and pauses while the frame is
- * out of view.
+ * The wrapper around a page that is embedded in an iframe. Playback starts only after a click and
+ * pauses while the iframe is out of view.
  */
 export function EmbedFrame({ children }: { readonly children: ReactNode }) {
   const t = useT();
@@ -55,8 +55,8 @@ function pauseOutOfView(element: HTMLElement): () => void {
 }
 
 /**
- * An embedded run: the headline, the topology and the panels that the author chose. `overview` adds
- * the charts.
+ * Renders a run on an embedded page: the status headline, the topology and the panels that the
+ * embedding page requested. Requesting the `overview` panel adds the charts.
  */
 export function EmbeddedRun() {
   const wanted = EMBEDDING?.panels ?? [];

@@ -2,7 +2,10 @@ import { useEffect } from 'react';
 import { watchSymptoms } from '../store/story/watchSymptoms.ts';
 import { watchSafety } from '../store/story/watchSafety.ts';
 
-/** Renders nothing. While mounted, it monitors the open run for client impact. */
+/**
+ * Renders nothing. While mounted, it starts a diagnosis when the simulated clients show symptoms,
+ * and starts the automatic check for single points of failure.
+ */
 export function ImpactMonitor(): null {
   useEffect(watchSymptoms, []);
   useEffect(watchSafety, []);

@@ -5,8 +5,8 @@ import type { Panel } from '../views/Panel.ts';
 import { Boundary } from './Boundary.tsx';
 
 /**
- * Renders a panel and, while it is visible, subscribes to the optional frame data that the panel
- * needs.
+ * Renders a panel. While the panel is visible, this component also asks the simulation worker to
+ * send the optional data that the panel needs.
  */
 export function PanelPane({ panel }: { readonly panel: Panel }) {
   const { wants } = panel;

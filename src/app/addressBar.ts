@@ -22,13 +22,13 @@ const QUIET_MS = 400;
 let written = '';
 let writtenGeneration = 0;
 /**
- * The value of `actionFingerprint` when the link in the address bar was rejected, or null if the
- * link was accepted.
+ * The value of `actionFingerprint()` at the time when the link in the address bar was rejected, or
+ * null if the link was accepted. A different value means that the user has acted since.
  */
 let refusedAfter: string | null = null;
 /**
- * Identifies the run (by its generation counter) for which the "too long for a link" notice was
- * already shown.
+ * The run for which the "too long for a link" notice was already shown, identified by
+ * `RunState.generation` (the count of runs opened).
  */
 let longGeneration = 0;
 let timer: ReturnType<typeof setTimeout> | null = null;
@@ -155,7 +155,8 @@ async function write(): Promise<void> {
 
 /**
  * Writes a lesson's URL to the address bar. The URL does not depend on the user's actions in the
- * lesson. A new step replaces the current history entry, and a new lesson adds an entry.
+ * lesson. Moving to another lesson step replaces the current browser history entry, and opening
+ * another lesson adds an entry.
  */
 function writeLesson(): void {
   const { state, isUserSupplied } = lessonStore.getState();

@@ -85,7 +85,10 @@ function kindOf(setup: RunSetup): RunKind {
   return setup.processes.some(isSentinel) ? 'sentinel' : 'replication';
 }
 
-/** Returns a scenario's search text, leaving out the settings that all runs share. */
+/**
+ * Returns the data that the scenario search matches against for one scenario variant. Settings that
+ * all runs share are left out.
+ */
 function ownWordsOf({ label, setup, inputs }: Choice): unknown {
   const own = Object.entries(setup.config).filter(
     ([name, value]) => DEFAULT_SETUP.config[name] !== value,

@@ -1,7 +1,7 @@
 /**
- * Builds the UI strings for causes from the cause tables, such as `t('cause.why_noMasterauth')`. An
- * `advice_…` string explains the fix and what data the fix may discard; a `beforehand_…` string
- * explains how to prevent the problem.
+ * Builds the UI strings that describe the diagnosed causes of failures, such as
+ * `t('cause.why_noMasterauth')`. An `advice_…` string explains the fix and what data the fix may
+ * discard; a `beforehand_…` string explains how to prevent the problem.
  */
 import type { Translated } from '../i18n/Translated.ts';
 import type { Advice, CauseText } from '../protocol/causes/CauseRow.ts';

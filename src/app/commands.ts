@@ -75,8 +75,8 @@ function faultCommands(t: T): readonly Command[] {
     ...FAULT_ACTIONS.map((action) => {
       const plan = planFault(action);
       const label = t(`fault.name_${action}`);
-      // The heal command applies to all links and has no target. Other commands name their target
-      // node, because "Pause" alone could mean pausing the simulation.
+      // The heal command applies to all network links and has no target. Other commands name their
+      // target node, because "Pause" alone could mean pausing the simulation.
       const target = action === 'heal' ? undefined : selectionName(t);
       return {
         name: target === undefined ? label : `${label}: ${target}`,

@@ -9,7 +9,8 @@ import { runStore } from '../store/run.ts';
 import { openAddress } from './openAddress.ts';
 
 /**
- * After this long without interaction in the frame, key presses go to the surrounding slide deck.
+ * After this long without user interaction in the embedded page, slide navigation keys are
+ * forwarded to the surrounding slide deck.
  */
 const OWN_KEYS_MS = 3_000;
 const FORWARD = ['PageDown', 'ArrowRight', ' '];

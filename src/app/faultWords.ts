@@ -13,7 +13,10 @@ import {
 import type { FaultEventText, FaultActionText } from '../protocol/faults/FaultRow.ts';
 
 type FaultName = FaultTrace extends `fault.${infer Name}` ? Name : never;
-/** `link_…` is the label of an action when it applies to the link between two groups of nodes. */
+/**
+ * A `link_…` key holds the label that a fault action has when it is applied to the network link
+ * between two groups of nodes.
+ */
 type Key = `${'name' | 'signal' | 'link'}_${FaultAction}` | `${'event' | 'mark'}_${FaultName}`;
 
 export const english = wordsOf(FAULT_ROWS);

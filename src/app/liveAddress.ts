@@ -1,6 +1,6 @@
 /**
- * Returns the WebSocket URL of the bridge that served this page, or null if the page runs its own
- * simulation.
+ * Returns the WebSocket URL of the bridge server (which runs a simulation for real Redis clients)
+ * if that server served this page. Returns null if the page runs its own simulation.
  */
 export function liveAddress(): string | null {
   const meta = document.querySelector<HTMLMetaElement>('meta[name="slotscope-live"]');

@@ -1,6 +1,6 @@
 /**
- * The page's entry point. It connects to the engine in a Web Worker, or to the bridge that served
- * the page.
+ * The page's entry point. It starts the simulation engine in a Web Worker. If a bridge server
+ * served the page, it connects to that server's simulation instead.
  */
 import { provideBackgroundHost } from '../store/link/backgroundHost.ts';
 import { fetchOpening } from '../store/link/opening/fetchOpening.ts';

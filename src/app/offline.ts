@@ -14,8 +14,8 @@ export function keepForOffline(): void {
 }
 
 /**
- * Unregisters the service worker, so that a cached page cannot replace the page that the bridge
- * server serves for a live simulation.
+ * Unregisters the service worker. This is needed when a bridge server serves the page, because a
+ * cached standalone page would otherwise be shown instead of the server's page.
  */
 export async function forgetOffline(): Promise<void> {
   if (!('serviceWorker' in navigator)) return;

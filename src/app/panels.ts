@@ -1,10 +1,14 @@
 /**
- * Collects the page's panels: every folder in src/views with a `panel.tsx`. Tabs, docks, shortcuts,
- * the command palette, help and frame subscriptions are all derived from that file.
+ * Collects the page's panels: every folder in src/views with a `panel.tsx`. A panel's tab, dock,
+ * shortcut, command palette entry, help and data subscriptions are all derived from its
+ * `panel.tsx`.
  */
 import type { Panel, PanelName } from '../views/Panel.ts';
 
-/** The order of the tabs on a phone and of adjacent docks. Unlisted panels come last. */
+/**
+ * The order of the panels, both as tabs on a phone and as adjacent docked panels on a desktop.
+ * Unlisted panels come last.
+ */
 const ORDER: readonly PanelName[] = [
   'overview',
   'proof',

@@ -1,4 +1,7 @@
-/** The composition root: sets up strings, theme, host and the first run, and renders the page. */
+/**
+ * The composition root: sets up the UI strings, the theme, the connection to the simulation worker
+ * and the first run, and renders the page.
+ */
 import { createRoot } from 'react-dom/client';
 import './theme.css';
 import { initLanguage } from './language.ts';
@@ -18,8 +21,10 @@ import { Boundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
 /**
- * @param makePort creates a new host on each call, because the page starts a new host after a crash
- * @param isLive whether the host already has a running simulation for the page to attach to
+ * @param makePort starts a new simulation worker (or server connection) on each call, because the
+ *   page needs a new one after a crash
+ * @param isLive whether a bridge server is already running a simulation that the page should attach
+ *   to
  */
 export async function startPage(makePort: () => WorkerPort, isLive = false): Promise<void> {
   runStore.setState({ isLive });

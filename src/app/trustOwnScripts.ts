@@ -1,7 +1,7 @@
 /**
  * A site may require Trusted Types for script URLs (`require-trusted-types-for 'script'`), which
- * would block the page's worker. This default policy allows only scripts in the page's own
- * location.
+ * would block the page's worker. This default policy allows only scripts that are served from the
+ * same location as the page.
  */
 interface TrustedTypes {
   createPolicy(name: 'default', rules: { createScriptURL(address: string): string | null }): void;

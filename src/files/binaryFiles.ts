@@ -4,7 +4,7 @@
  */
 import { notify } from '../store/notices.ts';
 
-/** The kind of a binary file. `redis` is an RDB file or a file from an append-only directory. */
+/** The kind of a binary file. `redis` is an RDB file or a file from an AOF directory. */
 export type BinaryKind = 'redis' | 'packed' | 'zip' | 'document' | 'binary';
 
 /**

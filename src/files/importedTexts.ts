@@ -27,13 +27,13 @@ import { engineChecks } from './engineChecks.ts';
 interface ImportedTexts {
   readonly gathered: Gathered;
   /**
-   * Whether the setup form shows the imported texts. If false, they have already been applied and
-   * are kept only to be merged with later imports.
+   * Whether the setup form shows the imported texts. If false, a run has already been created from
+   * them, and they are kept only to be merged with later imports.
    */
   readonly isShown: boolean;
   /**
-   * Identifies the run (by its generation counter) that was open when the texts were imported, or
-   * that was created from them.
+   * The run that was open when the texts were imported, or that was created from them. It is
+   * identified by `RunState.generation` (the count of runs opened).
    */
   readonly generation: number;
 }
@@ -71,8 +71,9 @@ export async function readImportedText(
 }
 
 /**
- * Imports pasted or dropped texts. A description of the user's cluster is opened as a run
- * immediately, with any settings that were imported earlier. Other texts go to the setup form.
+ * Imports pasted or dropped texts. A description of the user's cluster, such as CLUSTER NODES
+ * output, is opened as a run immediately, with any settings that were imported earlier. Other texts
+ * are shown in the setup form.
  */
 export async function importTexts(texts: readonly ImportedText[]): Promise<void> {
   const badLine = texts.find((one) => one.badLine !== undefined)?.badLine;
@@ -88,9 +89,9 @@ export async function importTexts(texts: readonly ImportedText[]): Promise<void>
 }
 
 /**
- * Returns the previously imported texts that the new texts should be merged with. If the new texts
- * contain only traffic for an already open run, they are not merged with the texts that described
- * its deployment.
+ * Returns the previously imported texts that the new texts should be merged with. New texts that
+ * contain only client traffic for the open run are not merged with the texts from which that run
+ * was created.
  */
 function gatheredBefore(texts: readonly ImportedText[]): Gathered {
   const { gathered, isShown, generation } = importedTextsStore.getState();

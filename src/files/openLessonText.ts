@@ -19,8 +19,8 @@ export async function openLessonText(text: string): Promise<boolean> {
 }
 
 /**
- * Validates the lesson's settings through the host, because only the engine knows the supported
- * directives and values.
+ * Validates the lesson's settings in the simulation worker, because only the engine knows the
+ * supported directives and values.
  *
  * @returns the first error, or null
  */

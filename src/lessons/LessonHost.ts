@@ -2,7 +2,10 @@ import type { Answer, RequestName, Requests, RunOpened } from '../protocol/messa
 import type { SlowSegment } from './slowSegments.ts';
 import type { LessonState } from './LessonState.ts';
 
-/** The environment that a lesson runs in: a simulation host, driven by the page or a test. */
+/**
+ * The interface through which a lesson controls the simulation and reports its progress. The page
+ * and the tests each implement it.
+ */
 export interface LessonHost {
   readonly ask: <K extends RequestName>(
     name: K,

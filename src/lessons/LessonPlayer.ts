@@ -36,7 +36,7 @@ export class LessonPlayer {
   state: LessonState | null = null;
   private readonly host: LessonHost;
   private readonly world: LessonRun;
-  /** The lesson state and run position at which each step was shown, for returning to it. */
+  /** The lesson state and run position of each step shown so far, used to go back to a step. */
   places: SuspendedLesson['places'][number][] = [];
   /** The result of simulating ahead to the event that the next lesson step waits for. */
   private ahead: Lookahead | null = null;
@@ -91,8 +91,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Sets the phase to `missed` after an error, so that the Continue button returns to the current
-   * step.
+   * Handles an error by marking the next step as not reached (phase `missed`), so that the Continue
+   * button returns to the current step.
    */
   giveUp(): void {
     this.cancelPendingStep();
@@ -118,7 +118,7 @@ export class LessonPlayer {
     else if (state.phase === 'told') await this.leave(true);
   }
 
-  /** Rewinds to an earlier step. Actions taken after that step are kept as a separate branch. */
+  /** Rewinds to an earlier step. Later actions are kept as a branch of the run's history. */
   async goTo(at: number): Promise<void> {
     const previous = this.places[at];
     const { state } = this;
@@ -153,7 +153,7 @@ export class LessonPlayer {
     await this.goTo(first);
   }
 
-  /** Replays the last failover at real speed, from the fault to its end. */
+  /** Replays the last failover at real speed, from the fault until the failover ends. */
   async replay(): Promise<void> {
     const { state } = this;
     const fromUs = state && failedOverSince(state);
@@ -207,8 +207,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Replays the actions recorded by another `LessonPlayer` with a different seed, without
-   * displaying them.
+   * Repeats, with a different seed, the learner's actions that another `LessonPlayer` recorded.
+   * Nothing is displayed.
    * @returns the simulated time of the prediction question that the last step answers
    */
   async redo(
@@ -249,8 +249,8 @@ export class LessonPlayer {
   }
 
   /**
-   * Continues after the learner performed the step's action with a shortcut, a menu or a console
-   * instead of its button.
+   * Continues the lesson after the learner performed the step's action with a shortcut, a menu or a
+   * console instead of the lesson's own button.
    */
   async actDone(act: LessonAction): Promise<void> {
     const { state } = this;
@@ -306,7 +306,7 @@ export class LessonPlayer {
     await this.goOn();
   }
 
-  /** Whether the lesson's goal currently holds. */
+  /** Whether the lesson's goal condition is currently met. */
   holds(): boolean {
     return this.state !== null && isTrue(this.state.lesson.goal, this.state.facts);
   }

@@ -77,8 +77,8 @@ export class LessonRun {
   }
 
   /**
-   * Returns to an earlier position. If the setup is the same, the history after that position is
-   * kept as a branch.
+   * Returns to an earlier position in the lesson's run. If the setup is unchanged, everything that
+   * happened after that position is kept as a branch of the run's history.
    */
   async goTo(place: LessonPosition): Promise<boolean> {
     const isThere =
@@ -91,8 +91,9 @@ export class LessonRun {
   }
 
   /**
-   * Whether the open run has the given position's setup and the same history up to the start of the
-   * lesson. Lesson actions come after the start, but a user may have rewound and acted earlier.
+   * Whether the open run has the given position's setup, and the same inputs up to the time at
+   * which the lesson starts. The lesson itself adds inputs only after that time, but the user may
+   * have rewound and added an earlier one.
    */
   private async isAt({ setup, inputs, opensAtUs }: LessonPosition): Promise<boolean> {
     if (JSON.stringify(setup) !== JSON.stringify(this.setup)) return false;
@@ -126,8 +127,8 @@ export class LessonRun {
   }
 
   /**
-   * Re-reads the run's inputs from the host, because the user may have added inputs without using
-   * the lesson's controls.
+   * Re-reads the run's inputs from the simulation worker, because the user may have added inputs
+   * without using the lesson's controls.
    *
    * @returns the run's current time
    */
@@ -146,7 +147,8 @@ export class LessonRun {
     const { setup, inputs, atUs: nowUs } = this.place;
     const past = inputs.filter(({ atUs }) => atUs <= nowUs).map(({ input }) => input);
     const steps = readAction(line, NodeDirectory.after(setup, past));
-    // The host accepts a change of network latency only as a scheduled input.
+    // The simulation worker accepts a change of network latency only as a scheduled input, even if
+    // the change is due now.
     const later = steps.filter(({ atUs, input }) => atUs > 0 || input.type === 'network.latency');
     for (const step of steps)
       if (!later.includes(step)) await this.host.ask('input.give', step.input);
@@ -164,8 +166,8 @@ export class LessonRun {
   }
 
   /**
-   * Whether the command that was just typed satisfies a condition. If not, the run advances until
-   * the reply arrives.
+   * Whether the console command that was just typed satisfies the given condition. If it does not,
+   * the run advances until the command's reply arrives.
    */
   async isReachedByLine(claim: Claim | undefined): Promise<boolean> {
     const waits = claim === undefined ? [] : [claim];

@@ -46,11 +46,11 @@ export interface LessonState {
    */
   readonly tries: readonly Attempt[];
   /**
-   * This step's result with the lesson's original seed, saved while a run with another seed is
-   * shown.
+   * The run's state at the current lesson step with the lesson's original seed. It is saved here
+   * while a run with another seed is shown.
    */
   readonly first: RunFacts | null;
-  /** This step's results in runs with other seeds, oldest first. */
+  /** The run's state at the current lesson step for each of the other seeds tried, oldest first. */
   readonly others: readonly RunFacts[];
 }
 
@@ -151,8 +151,8 @@ export function correctOptionOf(
 }
 
 /**
- * Returns the learner's answer to the most recent prediction question, or undefined if it was
- * unanswered or decided by a show of hands.
+ * Returns the learner's answer to the most recent prediction question. Returns undefined if the
+ * question was not answered, or if a class answered it by a show of hands.
  */
 export function ownAnswer({
   lesson,

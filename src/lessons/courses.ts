@@ -76,7 +76,10 @@ export function coursePositionOf(lesson: Lesson): { course: Course; at: number }
   return course === undefined ? null : { course, at: course.lessons.indexOf(lesson) + 1 };
 }
 
-/** Returns the next lesson, and its course if it is the first lesson of that course. */
+/**
+ * Returns the lesson that follows the named one. If that lesson starts a new course, the course is
+ * returned too.
+ */
 export function lessonAfter(name: string): { lesson: Lesson; begins: Course | null } | null {
   const lesson = LESSONS[LESSONS.findIndex((one) => one.name === name) + 1];
   if (lesson === undefined) return null;

@@ -1,6 +1,6 @@
 /**
- * Recognizes a step's action when the learner performs it with a shortcut, a menu or a console
- * instead of its button.
+ * Recognizes that the learner has performed a lesson step's action with a shortcut, a menu or a
+ * console instead of the lesson's own button.
  */
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';

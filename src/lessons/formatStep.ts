@@ -32,8 +32,9 @@ function lastReply({ replies }: RunFacts): string {
 }
 
 /**
- * Finds the last metric in a step's text whose value differs between runs with different seeds, and
- * returns its range. Falls back to the elapsed time, and returns null if the runs are identical.
+ * Returns the minimum and maximum of a metric across runs with different seeds. It uses the last
+ * metric in the lesson step's text whose value varies, or else the elapsed time. Returns null if
+ * none of them varies.
  */
 export function spreadIn(sentence: string, runs: readonly RunFacts[], format: FormatMetric) {
   for (const name of ['elapsed', ...placeholdersIn(sentence)].toReversed()) {

@@ -16,8 +16,8 @@ export interface OtherRun {
 }
 
 /**
- * @param hosts the simulation hosts, each of which runs one seed at a time
- * @returns null when all seeds have run, or the error that stopped a host, for example because it
+ * @param hosts a request function for each simulation worker; each worker runs one seed at a time
+ * @returns null when all seeds have run, or the error that stopped a worker, for example because it
  *   was closed
  */
 export async function playOtherSeeds(
@@ -30,8 +30,8 @@ export async function playOtherSeeds(
   const workOn = async (host: LessonHost['ask']): Promise<void> => {
     const ask: LessonHost['ask'] = async (name, payload) => {
       const answer = await host(name, payload);
-      // With some seeds, the host may reject one of the learner's actions. That is part of the
-      // run's result, so it is not reported as an error.
+      // With some seeds, the simulation may reject one of the learner's actions. That is part of
+      // the run's result, so it is not reported as an error.
       if (!answer.ok && name !== 'input.give') failures.push(answer.error);
       return answer;
     };

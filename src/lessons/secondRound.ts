@@ -39,8 +39,8 @@ export function correctOptionsAt(state: LessonState): LessonState['correctOption
 export interface ResolvedPrediction {
   readonly place: number;
   /**
-   * The label in the end-of-lesson review: the prediction question or, if all of the lesson's
-   * questions are the same, the step's text.
+   * The label of this prediction in the end-of-lesson review. It is normally the question. If all
+   * of the lesson's questions are identical, the step's text is used instead.
    */
   readonly about: LocalizedText;
   readonly predicted: Option;
@@ -51,8 +51,8 @@ export interface ResolvedPrediction {
 const REVIEWED_MAX = 3;
 
 /**
- * Returns the learner's answers next to the correct ones, in order. If there are many, wrong
- * answers take priority.
+ * Returns the learner's answers next to the correct ones, in lesson order. If there are too many to
+ * show, wrong answers are kept in preference to correct ones.
  */
 export function reviewPredictions({
   lesson,
@@ -79,8 +79,8 @@ export function hasPuzzle({ steps }: Lesson): boolean {
 
 /**
  * Whether to offer to repeat the prediction questions that the learner answered incorrectly. This
- * requires the questions to be independent of each other. A lesson with a choice of actions offers
- * another attempt at that choice instead.
+ * requires the questions to be independent of each other. It is not offered in a lesson in which
+ * the learner chooses between actions, because such a lesson offers another attempt instead.
  */
 export function canAskAgain({ lesson, missed }: LessonState): boolean {
   const isApart = missed.every((place) => lesson.steps[place]?.again !== undefined);

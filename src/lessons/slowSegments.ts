@@ -9,11 +9,11 @@ import type { TraceEvent } from '../protocol/Trace.ts';
 export type SlowSegmentName =
   | 'detect'
   | 'agree'
-  // Cluster phases
+  // Phases of a Redis Cluster failover
   | 'delay'
   | 'vote'
   | 'spread'
-  // Sentinel phases
+  // Phases of a Sentinel failover
   | 'elect'
   | 'choose'
   | 'promote'
@@ -38,8 +38,8 @@ interface Mark {
    */
   readonly ends: string | number;
   /**
-   * The part of the segment's screen time, in seconds, that shows the flight of the message that
-   * ends the segment.
+   * How many seconds of this slow-motion segment's screen time are spent on showing its final
+   * message in flight.
    */
   readonly flies?: number;
   /**
@@ -70,8 +70,9 @@ const MARKS: readonly Mark[] = [
   { name: 'detect', seconds: 4, ends: '+sdown' },
   { name: 'agree', seconds: 4, ends: '+try-failover' },
   { name: 'elect', seconds: 4, ends: '+vote-for-leader', flies: 3 },
-  // The rest of the election is split into three segments, because a Sentinel writes its vote to
-  // disk before sending it, and the candidate counts the votes only at its next timer tick.
+  // The rest of the Sentinel leader election is split into three slow-motion segments, because it
+  // contains two waits. A Sentinel writes its vote to disk before sending it, and the candidate
+  // counts the votes only at its next timer tick.
   { name: 'elect', seconds: 0.5, ends: 2_500 },
   { name: 'elect', seconds: 3.5, ends: 3_300 },
   { name: 'elect', seconds: 1, ends: '+elected-leader' },
@@ -188,8 +189,9 @@ function beat(
 const FLIGHT_US = 1_000;
 
 /**
- * Returns the time to show as a still image for a segment when reduced motion is on: the middle of
- * a message's flight, or else the end of the segment.
+ * Returns the simulated time of the still image that replaces a slow-motion segment in
+ * reduced-motion mode. It is the middle of the segment if the segment shows a message in flight,
+ * and the end otherwise.
  */
 export function stillOf(fromUs: number, { untilUs }: SlowSegment): number {
   return untilUs - fromUs < FLIGHT_US ? Math.round((fromUs + untilUs) / 2) : untilUs;

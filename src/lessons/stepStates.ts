@@ -33,8 +33,8 @@ export function isOpening(act: LessonAction | undefined): boolean {
 }
 
 /**
- * Wraps an already known run state in the `Lookahead` type, as if the host had simulated ahead to
- * that state.
+ * Wraps an already known run state in the `Lookahead` type, as if the simulation worker had just
+ * simulated ahead to that state.
  */
 export function aheadOf({ summary, events }: RunFacts, nowUs: number): Lookahead {
   return { foundUs: [], nowUs, summary, events, replies: [], inputs: [] };

@@ -22,8 +22,8 @@ export interface Choice {
    */
   readonly label?: LocalizedText;
   /**
-   * The variant's setup. If the scenario has several variants, the run's name is the scenario's
-   * name, a hyphen and the variant's index.
+   * The variant's setup. If the scenario has several variants, the run is named `<scenario
+   * name>-<variant index>`.
    */
   readonly setup: CountedSetup | RunSetup;
   /** Scripted inputs. Empty for a sandbox in which the user injects the faults. */
@@ -41,8 +41,8 @@ export interface Scenario {
   /** The setting in which the scenario's runs differ. */
   readonly setting?: LocalizedText;
   /**
-   * The scenario's variants, at least one. The first is opened by default, and is the variant that
-   * shows the failure if there is one.
+   * The scenario's variants, of which there is at least one. The first is opened by default. If the
+   * scenario demonstrates a failure, the first variant is the one that fails.
    */
   readonly choices: readonly Choice[];
 }

@@ -13,8 +13,8 @@ export const DEFAULT_SETUP: CountedSetup = {
   config: {
     'cluster-enabled': 'yes',
     'cluster-node-timeout': '2000',
-    // With no sync delay, replicas sync after one second instead of six. A failover needs a synced
-    // replica.
+    // With no sync delay, replicas sync after one second instead of six. This matters because no
+    // failover is possible until a replica has synced.
     'repl-diskless-sync-delay': '0',
   },
   network: {

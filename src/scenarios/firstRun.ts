@@ -3,8 +3,8 @@ import type { Opening } from '../protocol/Opening.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
 
 /**
- * The request that opens the default run. The build records the host's response, so that the page
- * can show it before the engine has loaded.
+ * The request that opens the default run. The build records the simulation worker's response, so
+ * that the page can show it before the engine has loaded.
  */
 export const FIRST_RUN: Opening['request'] = {
   setup: expandSetup(DEFAULT_SETUP),

@@ -1,6 +1,6 @@
 /**
- * A stream used as a job queue during a failover. Only the state that had reached the replica
- * survives.
+ * A scenario in which a Redis stream is used as a job queue during a failover. Only the state that
+ * had reached the replica survives.
  */
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { operation, consoleCommand } from './operate/cluster.ts';

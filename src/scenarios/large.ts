@@ -42,8 +42,9 @@ function choicesOf(
 }
 
 /**
- * Node indices of the masters named IP and IQ. IP and its replica are in the first two sites. IQ is
- * in the second site, and its replica is in the third.
+ * Node indices of the two masters whose generated names are "IP" and "IQ". Master IP and its
+ * replica are in the first two sites. Master IQ is in the second site, and its replica is in the
+ * third.
  */
 const [IP, IQ] = [249, 250];
 

@@ -1,4 +1,7 @@
-/** All built-in scenarios, in the groups of their menu (`topbar.group_<name>`). */
+/**
+ * All built-in scenarios, grouped as in the scenario menu. A group's title is the UI string
+ * `topbar.group_<name>`.
+ */
 import {
   CONFIG_FORBIDDEN,
   FROZEN_SENTINELS,

@@ -1,6 +1,7 @@
 /**
  * Scripted runs: a setup and its timed faults. The faults are ordinary inputs, so the user can
- * pause, step, rewind or act differently, which creates a branch.
+ * pause, step and rewind. Acting differently after a rewind creates a new branch of the run's
+ * history.
  *
  * Nodes are numbered masters first (0 A, 1 B, 2 C), then their first replicas (3 A/1, 4 B/1, 5
  * C/1), then the second replicas.

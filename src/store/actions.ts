@@ -41,7 +41,7 @@ export function watchPlaybackControl(): () => boolean {
   return () => playbackControlCount !== before;
 }
 
-/** Sends a request to the host, and shows a notice if it is rejected. */
+/** Sends a request to the simulation worker, and shows a notice if it is rejected. */
 export async function requestOrNotify<K extends RequestName>(
   name: K,
   payload: Requests[K][0],
@@ -56,7 +56,10 @@ export async function requestOrNotify<K extends RequestName>(
   return answer;
 }
 
-/** Shows a notice for a rejected request. Errors from a live simulation have their own messages. */
+/**
+ * Shows a notice for a rejected request. Error codes that start with `live` come from a simulation
+ * that runs in the bridge server, and have their own messages.
+ */
 function notifyRefusal({ code, params = {}, text }: RequestError): void {
   const isOfLive = code.startsWith('live');
   // An error about an exceeded limit has a specific message for each limit, keyed by the error's
@@ -120,8 +123,8 @@ export function setSpeed(speed: number): void {
 }
 
 /**
- * Returns the most recently requested speed, so that repeated key presses need not wait for the
- * host to confirm it.
+ * Returns the most recently requested playback speed, so that repeated key presses need not wait
+ * for the simulation worker to confirm it.
  */
 export function requestedSpeed(): number {
   return pendingSpeed ?? runStore.getState().transport.speed;
@@ -175,7 +178,7 @@ export async function openRun(
   return true;
 }
 
-/** Attaches to the simulation that the host is already running. */
+/** Attaches the page to the simulation that the bridge server is already running. */
 export async function attachRun(): Promise<void> {
   const answer = await askHost('run.attach', null);
   if (answer.ok) applyOpenedRun(answer.value);

@@ -1,7 +1,8 @@
 /**
  * Adds a redis-server or Sentinel to the running simulation, on its own machine. In a cluster, the
- * server joins through a command that is shown in the console, as with `redis-cli --cluster
- * add-node`, and owns no slots yet. Without Cluster, it becomes a replica of the current master.
+ * new server joins without slots, as with `redis-cli --cluster add-node`, and the command that
+ * joins it is shown in the console. Without Cluster, the new server becomes a replica of the
+ * current master.
  */
 import { isSentinel } from '../protocol/deployment.ts';
 import { hostIp, shardLetter } from '../formats/setup/expandSetup.ts';
@@ -45,8 +46,8 @@ function freeAddress(cards: readonly KnownNode[]): { readonly ip: string; readon
 export function newServer(cards: readonly KnownNode[], master: KnownNode | null): ProcessAddInput {
   const names = cards.map(({ name }) => name);
   const shards = Math.max(-1, ...cards.map(({ shard }) => shard)) + 1;
-  // Name the new replica after the shard's first node, such as A, because after a failover the
-  // current master has a replica's name, such as A/1.
+  // Name the new replica after the shard's original master, such as A. The current master's name is
+  // unsuitable, because after a failover it is a replica's name, such as A/1.
   const first = cards.find(({ shard }) => shard === master?.shard)?.name ?? '';
   const nameOf = (at: number): string => (master === null ? shardLetter(at) : `${first}/${at}`);
   const { ip, port } = freeAddress(cards);
@@ -84,9 +85,9 @@ export async function addServer(): Promise<void> {
 const INSTANCE_SPECIFIC = /^sentinel (myid|known-|announce-|(current|config|leader)-epoch)/;
 
 /**
- * Builds the input that adds a Sentinel. It gets the first Sentinel's initial configuration,
- * updated with the current addresses of the masters and replicas, through which it discovers the
- * other Sentinels.
+ * Builds the input that adds a Sentinel. The new Sentinel gets the first Sentinel's initial
+ * configuration, updated with the current addresses of the masters and replicas. It discovers the
+ * other Sentinels through those servers.
  *
  * @param options the first Sentinel's configuration
  * @param views the running Sentinels' views of each master
@@ -133,7 +134,7 @@ export async function addSentinel(): Promise<void> {
   if (await giveInput(input)) selectWhenThere(nodes.length);
 }
 
-/** Selects the new node once it appears in a summary. */
+/** Selects the new node once the simulation worker has reported that it exists. */
 function selectWhenThere(node: number): void {
   const { generation } = runStore.getState();
   const stop = runStore.subscribe((run) => {

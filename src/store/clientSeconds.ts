@@ -1,13 +1,14 @@
 /**
- * The per-second client results received from the host, for use by charts. Stored outside React.
+ * The per-second client statistics received from the simulation worker, for use by charts. Stored
+ * outside React.
  */
 import type { ClientSecond, HostEvents } from '../protocol/messages.ts';
 
 type Listener = (update: HostEvents['clients.seconds']) => void;
 
 /**
- * Maximum number of seconds to keep, which is more than the charts show. Older seconds are dropped,
- * as on the host.
+ * Maximum number of per-second samples to keep, which is more than the charts show. Older samples
+ * are dropped, as in the simulation worker.
  */
 const SECONDS_MAX = 3_600;
 
@@ -21,8 +22,8 @@ export function applyClientSeconds(update: HostEvents['clients.seconds']): void 
 }
 
 /**
- * Subscribes to client results. The listener first receives all known seconds. Returns a function
- * that unsubscribes.
+ * Subscribes to the per-second client statistics. The listener first receives all samples so far.
+ * Returns a function that unsubscribes.
  */
 export function onClientSeconds(listener: Listener): () => void {
   listener({ seconds, reset: true });
@@ -30,7 +31,9 @@ export function onClientSeconds(listener: Listener): () => void {
   return () => void listeners.delete(listener);
 }
 
-/** Returns all known seconds of the current branch. */
+/**
+ * Returns all per-second client statistics received for the current branch of the run's history.
+ */
 export function knownSeconds(): readonly ClientSecond[] {
   return seconds;
 }

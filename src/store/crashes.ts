@@ -1,4 +1,7 @@
-/** Finds the processes that crashed because of a simulator bug, from the run's inputs. */
+/**
+ * Finds the processes that crashed because of a simulator bug. Such crashes are recorded in the
+ * run's list of inputs.
+ */
 import type { NodeIndex, ProcessCrashInput, TimedInput } from '../protocol/WorldInput.ts';
 import { pickInputs } from './pickInputs.ts';
 import type { RunState } from './run.ts';

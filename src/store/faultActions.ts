@@ -1,6 +1,6 @@
 /**
- * Computes which fault actions are available for the selected nodes. The palette, the context menu,
- * the keyboard shortcuts and the command list all use this data. The faults are defined in
+ * Computes which fault actions are available for the selected nodes. The fault toolbar, the context
+ * menu, the keyboard shortcuts and the command palette all use this data. The faults are defined in
  * `protocol/faults/faults.table.ts`. An action that would have no effect carries a reason code.
  */
 import { ProcessState } from '../protocol/Frame.ts';

@@ -30,8 +30,8 @@ export const DIALOGS = [
   'runs',
 ] as const;
 /**
- * Groups of panels that are initially closed: the node list with the inspector, the redis-cli
- * console, and the full timeline with its events.
+ * The docked panels, which are initially closed. `nodes` is the node list with the inspector,
+ * `console` is redis-cli, and `lanes` is the full timeline with its events.
  */
 const DOCKS = ['nodes', 'console', 'lanes'] as const;
 export type DockName = (typeof DOCKS)[number];
@@ -135,7 +135,7 @@ export function openDialog(dialog: DialogName | null): void {
 
 /**
  * Whether the start dialog (lessons and runs) is available. It is unavailable on an embedded page
- * and while the page is attached to a live simulation.
+ * and while the page is attached to a bridge server's simulation.
  */
 export function canOpenStart(): boolean {
   return EMBEDDING === null && !runStore.getState().isLive;

@@ -46,9 +46,9 @@ export function masterToReplicate(now: Deployed, chosen: NodeIndex | null): Node
 }
 
 /**
- * Returns the node that currently has a shard's data. While the master is down, that is a replica.
- * Sentinels discover replicas only through the master, so they would never reconfigure a new
- * replica of a dead master.
+ * Returns the node that currently has a shard's data, for a new replica to replicate from. While
+ * the master is down, that node is a replica. The dead master is not used, because Sentinels
+ * discover replicas only through the master and would never reconfigure the new replica.
  */
 function sourceOf(
   now: Deployed,
@@ -59,8 +59,8 @@ function sourceOf(
   const up = members.filter((node) => facts[node]?.state === ProcessState.up);
   const replicas = up.filter((node) => facts[node]?.isMaster === false);
   const watched = latestOf(sentinels.filter(({ address }) => members.includes(address)))?.address;
-  // Trust the Sentinels. Any other node that reports itself as master is a former master that has
-  // just returned.
+  // Use the master that the Sentinels report. Any other node that reports itself as master is a
+  // former master that has just returned.
   if (watched !== undefined) return up.includes(watched) ? watched : (replicas[0] ?? watched);
   const masters = up
     .filter((node) => facts[node]?.isMaster === true)

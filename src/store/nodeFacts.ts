@@ -1,7 +1,8 @@
 /**
- * The slowly changing fields of each node (state, role, slots…). They are copied from the frame
- * that precedes each summary, so that both describe the same time. Lists, labels and buttons render
- * from this store; lag and rates are drawn directly from frames.
+ * The slowly changing fields of each node (state, role, slots…). They are copied from the worker's
+ * latest state snapshot (frame) whenever a run summary arrives, so that both describe the same
+ * time. Lists, labels and buttons render from this store; lag and rates are drawn directly from the
+ * snapshots.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -54,8 +55,8 @@ const FIELDS = [
 ] as const;
 
 /**
- * If no summary arrives within this time after a frame, the node fields are read from the frame
- * anyway.
+ * The node fields are normally read from a state snapshot (frame) when the matching run summary
+ * arrives. If no summary arrives within this time, they are read anyway.
  */
 const OVERDUE_MS = 400;
 
@@ -80,8 +81,9 @@ let lastSerial = -1;
 let previous = new Float64Array(0);
 
 /**
- * Reads the node fields from a frame that arrived after its summary, which happens when the host
- * had no free frame buffer. The frame loop calls this function.
+ * Reads the node fields from a state snapshot (frame) that arrived later than the matching run
+ * summary. This happens when the simulation worker had no free buffer for the snapshot. The
+ * animation loop calls this function.
  */
 export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial: number): void {
   if (serial === lastSerial) return;
@@ -91,8 +93,8 @@ export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial
 }
 
 /**
- * Reads the nodes' fields from a frame. Unchanged nodes keep their object identity, so a row
- * re-renders only when its node changes.
+ * Reads the nodes' fields from a state snapshot (frame). Unchanged nodes keep their object
+ * identity, so a list row re-renders only when its node changes.
  */
 export function readNodeFacts(frame: FrameView | null, serial: number): void {
   if (!frame || serial === lastSerial) return;

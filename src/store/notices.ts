@@ -1,5 +1,6 @@
 /**
- * Toast notices. Views and host events add them, and the app translates and displays them.
+ * Toast notices. Views and events from the simulation worker add them, and the app translates and
+ * displays them.
  *
  * There is at most one notice per topic, and a new one replaces the previous one. A notice
  * disappears after a timeout, or earlier when it no longer applies: when another run is opened, or
@@ -19,7 +20,10 @@ import { selectionStore } from './selection.ts';
  */
 export type Topic = 'deed' | 'branch' | 'copy' | 'file' | 'run';
 
-/** The topic of each notice code. Unlisted codes are about the user's latest action. */
+/**
+ * Maps a notice's message key (`code`) to its topic. A notice that is not listed is about the
+ * user's latest action.
+ */
 const TOPICS: Readonly<Record<string, Topic>> = {
   branched: 'branch',
   copied: 'copy',
@@ -34,7 +38,7 @@ const TOPICS: Readonly<Record<string, Topic>> = {
   runTooLarge: 'run',
 };
 
-/** Matches the codes of notices about files that the user opened or uploaded to a node. */
+/** Matches the message keys of notices about files that the user opened, or uploaded to a node. */
 const ABOUT_FILES = /^(?:file|given)/;
 
 export interface Notice {
@@ -45,7 +49,9 @@ export interface Notice {
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
   readonly tone: 'calm' | 'bad';
-  /** English text from the host, shown if there is no message for `code`. */
+  /**
+   * English text from the simulation worker, shown if there is no translated message for `code`.
+   */
   readonly text: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The data sources of the replication lag charts: frames, and the samples that the host took during
- * a seek.
+ * The data sources of the replication lag charts: the state snapshots (frames) sent during
+ * playback, and the samples that the simulation worker took during a seek.
  */
 import type { HostEvents } from '../protocol/messages.ts';
 

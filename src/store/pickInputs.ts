@@ -1,8 +1,8 @@
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
 /**
- * Returns a memoised filter for a branch's inputs, for code that runs on every clock tick. Input
- * lists are immutable, so each is scanned only once.
+ * Returns a memoised filter for a run's list of inputs, for code that runs on every clock tick.
+ * Input lists are immutable, so each is scanned only once.
  */
 export function pickInputs(
   isMeant: (input: TimedInput['input']) => boolean,

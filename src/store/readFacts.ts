@@ -1,6 +1,6 @@
 /**
- * Reads a node's slowly changing fields from a frame. It is separate from their store, so that it
- * can be used without a page.
+ * Reads a node's slowly changing fields from a binary state snapshot (frame). This module is
+ * separate from the store for those fields, so that it can be used outside the page.
  */
 import { NodeField, NodeRole } from '../protocol/Frame.ts';
 

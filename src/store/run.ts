@@ -1,4 +1,7 @@
-/** The page's state of the run: its setup, the latest updates from the host, and any crash. */
+/**
+ * The page's state of the run: its setup, the latest updates from the simulation worker, and any
+ * crash.
+ */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { hasSlots } from '../protocol/deployment.ts';
@@ -23,8 +26,9 @@ export interface RunState {
   readonly phase: 'loading' | 'running' | 'crashed' | 'lost';
   readonly engineVersion: number;
   /**
-   * Whether the page is attached to a live simulation in the bridge, which it can rewind but not
-   * pause, slow down or branch.
+   * Whether the page is attached to a simulation that a bridge server runs for real Redis clients.
+   * The page can view that simulation's past, but cannot pause it, slow it down or change its
+   * history.
    */
   readonly isLive: boolean;
   readonly setup: RunSetup | null;
@@ -44,8 +48,9 @@ export interface RunState {
   /** The diagnosis so far, or null if no problem has been detected. */
   readonly diagnosis: Diagnosis | null;
   /**
-   * The resilience report so far, `asked` while it is awaited, or null if it has not been requested
-   * since the user's last action.
+   * The results of the resilience check (what-if failures of each node, machine and site) so far.
+   * It is `asked` until the first results arrive, and null if no check has been requested since the
+   * user's last action.
    */
   readonly resilience: ResilienceReport | 'asked' | null;
   /** Incremented whenever a run is opened. A change invalidates everything that was drawn. */
@@ -81,15 +86,18 @@ export const runStore = createStore<RunState>()(() => ({
   generation: 0,
 }));
 
-/** Returns all inputs of the current branch, including those that a script has scheduled. */
+/**
+ * Returns all inputs in the current branch of the run's history, including those that a script has
+ * scheduled for later.
+ */
 export function inputsOfBranch(): readonly TimedInput[] {
   const { branches, transport } = runStore.getState();
   return branches.find(({ id }) => id === transport.branch)?.inputs ?? [];
 }
 
 /**
- * Returns a key that changes with every new action, run or branch. A change invalidates earlier
- * analysis results.
+ * Returns a key that changes whenever the user acts, opens another run, or switches to another
+ * branch of the run's history. A change invalidates earlier analysis results.
  */
 export function historyKeyOf({ generation, branches, transport }: RunState): string {
   const counts = branches.map(({ inputs }) => inputs.length).join('+');

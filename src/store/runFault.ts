@@ -1,4 +1,4 @@
-/** Applies an action from the fault palette to the selection or to the given nodes. */
+/** Applies a fault action, such as kill or pause, to the selected nodes or to the given nodes. */
 import { NodeField, ProcessState } from '../protocol/Frame.ts';
 import type { FaultAction } from '../protocol/faults/faults.table.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';

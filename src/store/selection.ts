@@ -19,8 +19,8 @@ export interface SelectionState {
   /** The node under the pointer or with keyboard focus. It is only lightly highlighted. */
   readonly hoverNode: NodeIndex | null;
   /**
-   * The fault that a button currently suggests for one node. While nothing is selected, the fault's
-   * shortcut applies it to that node.
+   * The fault and target node that a button in the status headline currently suggests. While no
+   * node is selected, that fault's keyboard shortcut applies to the suggested node.
    */
   readonly offered: SuggestedFault | null;
 }

@@ -10,13 +10,17 @@ import type { TraceEvent } from '../protocol/Trace.ts';
 export class TraceList {
   /** Ordered by `seq`, and therefore by time. Must not be modified from outside this class. */
   readonly events: TraceEvent[] = [];
-  /** Events with a lower `seq` have been dropped, as on the host. */
+  /**
+   * Trace events with a lower sequence number (`seq`) than this have been dropped, both here and in
+   * the simulation worker.
+   */
   droppedBefore = 0;
   /** The number of events that the page has dropped since the last reset. */
   dropped = 0;
   /**
-   * Trace events by sequence number. It includes the events in the list and, for a large run,
-   * events that are causes of listed events but were aggregated by the host and sent separately.
+   * Trace events by sequence number. For a large run, the simulation worker aggregates events and
+   * leaves the individual ones out of the list. Those that caused a listed event are sent
+   * separately and are also stored here.
    */
   readonly #known = new Map<number, TraceEvent>();
 

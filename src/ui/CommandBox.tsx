@@ -68,8 +68,9 @@ function Choice(props: Omit<CommandBoxProps, 'open'>) {
           <Item key={at} row={row} value={`${row.name} ${at}`} onClose={onClose} />
         ))}
         {best.map((row) => (
-          // Remount the rows for each search, because cmdk keeps equally ranked rows in their
-          // previous order.
+          // The search text is part of the React key, so that the rows are remounted for each
+          // search. Otherwise cmdk would keep equally ranked rows in the order of the previous
+          // search.
           <Item key={`${typed}/${row.name}`} row={row} value={row.name} onClose={onClose} />
         ))}
       </Command.List>

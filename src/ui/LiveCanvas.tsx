@@ -17,8 +17,8 @@ interface LiveCanvasProps {
   /** Registers a callback for every animation frame and returns a function that unsubscribes. */
   readonly subscribe: (tick: () => void) => () => void;
   /**
-   * Returns a value that changes whenever the drawing needs updating. A frame is skipped if this
-   * value, the size and the theme are all unchanged.
+   * Returns a value that changes whenever the drawing needs updating. The canvas is not redrawn if
+   * this value, the size and the theme are all unchanged.
    */
   readonly stamp: () => string;
   readonly draw: (surface: Surface) => void;

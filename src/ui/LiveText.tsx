@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 
 interface LiveTextProps {
-  /** Registers a callback for every frame and returns a function that unsubscribes. */
+  /** Registers a callback for every animation frame and returns a function that unsubscribes. */
   readonly subscribe: (draw: (timeMs: number) => void) => () => void;
   readonly read: () => string;
   readonly className?: string | undefined;

@@ -7,9 +7,12 @@ interface SwatchProps {
   readonly pattern: string;
   /** `disc` is a master and `ring` is a replica. The other shapes show why a node is down. */
   readonly shape?: 'disc' | 'ring' | 'killed' | 'paused' | 'powerCut';
-  /** Draws a Sentinel, which is square and has no shard colour. */
+  /** Draws the symbol of a Sentinel, which is a square with no shard colour. */
   readonly isSquare?: boolean;
-  /** Draws a key, which is a square in the colour of the shard that holds it. */
+  /**
+   * Draws the symbol of a Redis key, which is a square in the colour of the shard that holds the
+   * key.
+   */
   readonly isKey?: boolean;
   readonly size?: number;
 }

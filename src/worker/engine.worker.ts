@@ -1,4 +1,7 @@
-/** The Web Worker that runs the simulation: a thin wrapper that gives the host its environment. */
+/**
+ * The Web Worker that runs the simulation. It is a thin wrapper that supplies the playback layer
+ * (`Host`) with its environment, such as a clock and a scheduler.
+ */
 import { engineApi } from '../engine/engineApi.ts';
 import { Host } from '../host/Host.ts';
 import type { ToPage } from '../protocol/messages.ts';

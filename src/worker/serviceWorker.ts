@@ -98,7 +98,7 @@ async function leaveToOthers(event: FetchEvent): Promise<void> {
 
 /**
  * Whether the HTML is the standalone Slotscope page. A page served by the bridge server does not
- * count, because it is attached to that server's live simulation.
+ * count, because it works only while attached to that server's simulation.
  */
 function isOurs(html: string): boolean {
   return html.includes('<title>Slotscope</title>') && !html.includes('name="slotscope-live"');

@@ -1,8 +1,8 @@
 /**
  * Runs a function after the messages that are already queued.
  *
- * Browsers delay nested `setTimeout(0)` calls by 4 ms, which is half of one of the host's time
- * slices. A MessageChannel message has no such delay.
+ * Browsers delay nested `setTimeout(0)` calls by 4 ms, which is half as long as one time slice of
+ * the simulation loop. A MessageChannel message has no such delay.
  */
 const channel = new MessageChannel();
 const turns: (() => void)[] = [];

@@ -1,7 +1,8 @@
 /**
- * Compares the simulator with real Redis in one run on one machine: redis-benchmark against the
- * bridge and against a redis-server, and the CPU time of idle clusters. The ratios also apply to
- * other machines, but the absolute numbers do not. If Redis is not installed, the output says so.
+ * Compares the simulator with real Redis in one run on one machine. It runs redis-benchmark against
+ * the simulator's TCP bridge and against a redis-server, and measures the CPU time of idle
+ * clusters. The ratios also apply to other machines, but the absolute numbers do not. If Redis is
+ * not installed, the output says so.
  */
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -104,8 +105,9 @@ export async function measureRealSentinels(cpuNow: Clock, firstPort: number): Pr
 }
 
 /**
- * Measures the full path of client commands, half of them writes: redis-benchmark on a redis-server
- * with a replica, and simulated clients on three masters with one replica each.
+ * Measures the end-to-end cost of client commands, half of which are writes. The real side is
+ * redis-benchmark against a redis-server with a replica. The simulated side is simulated clients
+ * against three masters with one replica each.
  */
 export async function measureRealLoad(requests: number, nowMs: Clock): Promise<Metrics[]> {
   return withPrograms(async (programs) => {

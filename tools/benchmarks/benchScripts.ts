@@ -1,7 +1,7 @@
 /**
- * Benchmarks Lua scripts in the engine and on a real redis-server. It reports the CPU time of one
- * call, and the virtual time that the engine charges to the simulated server. The real server's
- * time includes reading requests and writing replies, in batches of a hundred calls.
+ * Benchmarks Lua scripts in the engine and on a real redis-server. It reports the real CPU time of
+ * one call, and the simulated execution time that the engine adds to the server for that call. The
+ * real server's time includes reading requests and writing replies, in batches of a hundred calls.
  */
 import { measureScript } from './scriptBenchmark.ts';
 import type { Clock } from './measureSlices.ts';

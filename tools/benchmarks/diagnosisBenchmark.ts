@@ -1,6 +1,6 @@
 /**
- * Measures how long the diagnosis takes to find the cause and to test the last remedy, for all
- * built-in runs and for larger clusters.
+ * Measures how long the diagnosis takes to find a failure's cause, and how long it takes to try all
+ * possible fixes in what-if simulations. It covers all built-in runs and some larger clusters.
  */
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';

@@ -54,9 +54,9 @@ export interface IdleMetrics extends SliceMetrics {
 const START_SECONDS = 2;
 
 /**
- * Measures simulated seconds per measured second for a cluster without clients, after a warm-up.
- * Without replicas, only the cluster bus does any work: there are no replication links, expiring
- * keys or saves.
+ * Measures the simulation speed (simulated seconds per real second) of a cluster without clients,
+ * after a warm-up. Without replicas, only the cluster bus does any work: there are no replication
+ * links, expiring keys or saves.
  */
 export function measureIdle(
   nodes: { masters: number; replicas: number },

@@ -1,6 +1,6 @@
 /**
- * Benchmarks of the host: seeks in a ten-minute run, and building a frame. The caller supplies the
- * clock and codec.
+ * Benchmarks of the playback layer: seeking in a ten-minute run, and building the state snapshot
+ * (frame) that the page draws. The caller supplies the clock and the compression codec.
  */
 import type { Answer } from '../../src/protocol/messages.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
@@ -26,8 +26,8 @@ export interface SeekMetrics {
 const SEEKS = 15;
 
 /**
- * Runs for `minutes`, then seeks to times throughout the run. Each seek is timed until the host
- * responds.
+ * Runs for `minutes`, then seeks to times throughout the run. Each seek is timed until the playback
+ * layer responds.
  */
 export function measureSeek(
   topology: CountedSetup['topology'],
@@ -62,7 +62,10 @@ export function measureSeek(
   return { nodes, seconds: minutes * 60, medianMs, worstMs, runSeconds };
 }
 
-/** A synchronous stand-in for the page, which runs the host in the same thread. */
+/**
+ * A synchronous stand-in for the page, which runs the playback layer (`Host`) in the same thread
+ * instead of a worker.
+ */
 class BlockingPage {
   private readonly host: Host;
   private readonly turns: (() => void)[] = [];
@@ -100,11 +103,16 @@ export interface FrameMetrics {
   readonly buildMs: number;
   readonly summaryMs: number;
   readonly copyMs: number;
-  /** The checkpoint's size, as estimated by the host. */
+  /**
+   * The size of a checkpoint (a copy of the simulation state), as estimated by the playback layer.
+   */
   readonly copyMb: number;
 }
 
-/** Measures building a frame with every section, a summary and a checkpoint for an idle cluster. */
+/**
+ * Measures, for an idle cluster, the time to build a state snapshot for drawing (frame) with all
+ * optional data, a run summary for the page, and a checkpoint.
+ */
 export function measureFrame(masters: number, replicas: number, nowMs: Clock): FrameMetrics {
   const world =
     masters > 100

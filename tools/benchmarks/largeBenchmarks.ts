@@ -20,7 +20,10 @@ import type { Clock } from './measureSlices.ts';
 const SITE_LATENCY_US = 500;
 const PING = 0;
 const FAIL = 3;
-/** Virtual seconds before a fault, after it, and after it is undone. */
+/**
+ * The durations, in virtual seconds, of the warm-up before a fault, of the period with the fault,
+ * and of the period after the fault is undone.
+ */
 const WARM_SECONDS = 10;
 const FAULT_SECONDS = 60;
 const AFTER_SECONDS = 40;
@@ -72,7 +75,10 @@ export interface LargeMetrics {
   readonly heldMb: number;
 }
 
-/** Returns one row for the minute after the fault, and one for the time after a heal. */
+/**
+ * Returns one result for the minute after the fault and, if the fault is a partition that is then
+ * healed, one for the period after the heal.
+ */
 export function measureLarge(
   masters: number,
   what: LargeCase,

@@ -1,7 +1,8 @@
 /**
- * Benchmarks a large cluster as the page's worker runs it, in real time with all views subscribed:
- * idle, after a master is killed, with a site partitioned, and healed. Waits are skipped, so the
- * caller's clock can be CPU time.
+ * Benchmarks a large cluster as the page's worker runs it, at real-time speed and with the data for
+ * all views requested. It measures four situations: idle, after a master is killed, with a site
+ * partitioned, and after the partition heals. The loop's idle waits are skipped, so the caller's
+ * clock can be CPU time.
  */
 import type { Engine } from '../../src/engine/Engine.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
@@ -39,14 +40,16 @@ export interface PhaseMetrics {
   readonly sliceP99Ms: number;
   readonly sliceMaxMs: number;
   /**
-   * The p99 and maximum time of one iteration of the host's loop, which includes advancing the
-   * engine and building the frame, summary, trace update and checkpoint.
+   * The p99 and maximum time of one iteration of the simulation worker's loop. An iteration
+   * advances the engine, builds the updates for the page (state snapshot, summary and trace) and
+   * takes any checkpoint that is due.
    */
   readonly turnP99Ms: number;
   readonly turnMaxMs: number;
   readonly framesPerSecond: number;
   /**
-   * The mean time to build a frame, a summary and a checkpoint, and the size of the largest frame.
+   * The mean times to build a state snapshot for drawing (frame), a run summary and a checkpoint,
+   * and the size of the largest frame.
    */
   readonly frameMs: number;
   readonly frameKb: number;

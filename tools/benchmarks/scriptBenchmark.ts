@@ -9,7 +9,7 @@ import type { Clock } from './measureSlices.ts';
 export interface ScriptMetrics {
   /** Time of one call in the best round, in µs. */
   readonly simulatedUs: number;
-  /** The virtual µs charged to the simulated server for one call. */
+  /** The simulated execution time, in µs, that one call adds to the server. */
   readonly chargedUs: number;
   /** Number of error replies. A result with any errors is invalid. */
   readonly errors: number;

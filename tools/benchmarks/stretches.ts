@@ -68,7 +68,10 @@ function idleWorld(): World {
   return world;
 }
 
-/** A workload that repeatedly builds a frame with every section. */
+/**
+ * A workload that repeatedly builds the state snapshot that the page draws (a frame), with all
+ * optional data.
+ */
 function filling(): Stretch {
   const world = idleWorld();
   const wants = { beliefs: true, slots: true, seenBy: -1, packets: true };

@@ -23,7 +23,10 @@ const EXTRA_WAIT_US = 40_000_000;
  */
 const RETRIES_US = 180_000_000;
 
-/** Whether all clients of a steady-state cluster are failing while elections wait for a retry. */
+/**
+ * Whether a cluster that started in a steady state is rejecting all clients while its replicas wait
+ * to retry their elections.
+ */
 function waitsForRetry({ settled, config }: RunSetup, { failovers }: RunSummary): boolean {
   const needsAll = config['cluster-require-full-coverage'] !== 'no';
   return settled === true && needsAll && failovers.some(({ outcome }) => outcome === 'running');

@@ -9,11 +9,11 @@ import { FIRST_RUN } from '../../src/scenarios/firstRun.ts';
 import { packOpening } from './packOpening.ts';
 
 /**
- * The length of the recording. It is longer than the engine takes to load, except on the slowest
- * connections.
+ * The duration of the prerecorded start of the default run. It is longer than the engine takes to
+ * load, except on the slowest connections.
  */
 const LASTS_MS = 3_000;
-/** The optional frame data that the topology view needs. */
+/** The optional simulation data that the topology view needs in each state snapshot. */
 const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
 
 const [file] = process.argv.slice(2);

@@ -3,7 +3,10 @@
  * that are compared.
  */
 
-/** The phases of one run in ms since the fault, or null for a phase that did not happen. */
+/**
+ * The timings of one run: the time of each milestone (phase) in ms since the fault, or null for one
+ * that did not happen.
+ */
 export type Phases = Readonly<Record<string, number | null>>;
 
 export interface RecordedRun {
@@ -30,8 +33,9 @@ export interface RecordedRun {
   readonly maxlag?: number;
   readonly withS?: boolean;
   /**
-   * The parameters of cluster operation runs: the failover option or how clients refreshed their
-   * slot map after MOVED, which node was killed, and the number of migrated slots.
+   * The parameters of cluster administration runs. `mode` is the CLUSTER FAILOVER option, or how
+   * clients refreshed their slot map after MOVED. `what` is the node that was killed, and `slots`
+   * is the number of migrated slots.
    */
   readonly mode?: string;
   readonly what?: string;
@@ -93,12 +97,12 @@ export interface RecordedFile {
 }
 
 /**
- * Maximum stall of the host on which the real runs were recorded. A run with a longer stall
- * reflects the host's load and not the behaviour of Redis.
+ * Maximum accepted stall of the machine on which the real runs were recorded. A run with a longer
+ * stall reflects that machine's load and not the behaviour of Redis.
  */
 const LAG_MS_MAX = 300;
 
-/** Returns the recorded runs during which the host did not stall. */
+/** Returns the recorded runs during which the recording machine did not stall. */
 export function cleanRuns(file: RecordedFile): RecordedRun[] {
   return file.runs.filter((run) => (run.lagMax ?? 0) <= LAG_MS_MAX);
 }
@@ -111,7 +115,10 @@ export function countedRuns(name: string, file: RecordedFile): readonly Recorded
   return name.startsWith('h_bus') ? file.runs : cleanRuns(file);
 }
 
-/** Returns a phase's values across runs, skipping runs in which it did not happen. */
+/**
+ * Returns the values of one measurement (`phase`) across runs, skipping runs that have no value for
+ * it.
+ */
 export function valuesOf(runs: readonly { readonly phases: Phases }[], phase: string): number[] {
   return runs
     .map((run) => run.phases[phase])

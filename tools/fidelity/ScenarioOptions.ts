@@ -1,4 +1,7 @@
-/** The options of an experiment, for the command line and for recorded files. */
+/**
+ * The options of an experiment that compares the simulator with real servers. They are used on the
+ * command line and to describe the runs recorded on real servers.
+ */
 import type { CRASHES, CUTS, PERSISTENCE_MODES, SYNCS } from './replicate/variants.ts';
 import type { FAILOVER_MODES, KILLED, REFRESHES } from './operate/variants.ts';
 

@@ -41,8 +41,8 @@ export interface BoundTrialOptions {
 /** How long the clients run before the fault, in µs. */
 const WRITING_US = 1_000_000;
 /**
- * The numbers of closed-loop and pipelining clients in the recording. They stay connected to one
- * master.
+ * The numbers of closed-loop clients (one request at a time) and of pipelining clients in the runs
+ * recorded on real servers. They stay connected to one master.
  */
 const CLOSED_LOOP = 20;
 const PIPELINING = 1;

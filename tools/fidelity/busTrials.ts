@@ -120,8 +120,8 @@ function allLinked(world: World, nodes: number): boolean {
 }
 
 /**
- * Whether every node sees a distinct config epoch for each node that it knows. Each node's view is
- * checked, because a node learns another node's epoch only from that node directly.
+ * Whether the config epochs of all nodes differ, according to every node. Each node's view is
+ * checked separately, because a node learns a peer's epoch only from that peer directly.
  */
 function epochsDiffer(world: World, nodes: number): boolean {
   for (let node = 0; node < nodes; node++) if (!seesDistinctEpochs(world, node)) return false;

@@ -1,4 +1,7 @@
-/** Compares one recording with simulated runs, in the format that the page shows. */
+/**
+ * Compares one file of runs recorded on real servers with simulated runs, and returns the result in
+ * the format that the page shows.
+ */
 import type { ComparedExperiment, ComparedMetric } from '../../src/protocol/Comparison.ts';
 import { compareGroup } from './fidelity.ts';
 import { comparePhase, type Verdict } from './judge.ts';
@@ -12,8 +15,8 @@ const CLUSTER: readonly Option[] = ['masters', 'replicas', 'nodeTimeoutMs'];
 const WATCHED: readonly Option[] = ['sentinels', 'replicas', 'downAfterMs'];
 
 /**
- * The options shown for each scenario: those that distinguish its recordings or that are of
- * interest.
+ * The options that the page shows for each kind of experiment: those that differ between its
+ * recordings on real servers, and a few others of interest.
  */
 const SETTINGS: Readonly<Record<ScenarioName, readonly Option[]>> = {
   kill: [...CLUSTER, 'latencyMs'],
@@ -40,7 +43,10 @@ const SETTINGS: Readonly<Record<ScenarioName, readonly Option[]>> = {
   'sentinel-split': ['downAfterMs', 'minReplicas', 'maxLag', 'withSentinel'],
 };
 
-/** The message counts recorded around a failover, which no simulated experiment reproduces. */
+/**
+ * The names of the message counts that were recorded around failovers on real servers. No simulated
+ * experiment reports these counts.
+ */
 const MESSAGES = [
   'promoted',
   'fail_sent',

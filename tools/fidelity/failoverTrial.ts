@@ -1,9 +1,9 @@
 /**
- * The failover experiments: a master is killed, partitioned or paused, and the phases of the
- * failover are measured.
+ * The failover experiments: a master is killed, partitioned or paused, and the time of each stage
+ * of the failover is measured.
  *
- * As in the recording, two writers run throughout: one on the failed master's slots and one on the
- * other slots.
+ * As in the runs recorded on real servers, two clients write throughout: one to the failed master's
+ * slots and one to the other slots.
  */
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
 import {
@@ -48,7 +48,10 @@ const WRITING_US = 1_000_000;
 /** A lagging replica's stream is blocked this long before the fault, in µs. */
 const LAGGING_US = 800_000;
 
-/** Runs one trial and returns the time of each phase, in ms since the fault. */
+/**
+ * Runs the failover experiment once and returns the time of each stage (such as first PFAIL or
+ * election won), in ms since the fault.
+ */
 export function runFailoverTrial(options: FailoverOptions): Phases {
   const trial = createTrial(options);
   const { world } = trial;

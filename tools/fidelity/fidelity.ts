@@ -86,8 +86,8 @@ function shareOfRuns({ scenario, keys }: ScenarioOptions): number {
 }
 
 /**
- * Returns the name under which a phase is pooled across recordings for the Kolmogorov-Smirnov test,
- * and the timeout that the phase scales with.
+ * Returns the name under which a timing (`phase`) is pooled with the same timing from other
+ * recordings for the Kolmogorov-Smirnov test. Also returns the timeout that the timing scales with.
  */
 function poolOf(
   options: ScenarioOptions,
@@ -104,9 +104,9 @@ function poolOf(
 }
 
 /**
- * Whether a phase is included in the pooled Kolmogorov-Smirnov test. Counts are excluded, as are
- * polled or client-side phases of a few ms, which only reflect the load on the host during the
- * recording.
+ * Whether a measurement is included in the pooled Kolmogorov-Smirnov test. Counts are excluded. So
+ * are timings of a few ms that were polled or measured by a client, because they only reflect the
+ * load on the machine that ran the real servers.
  */
 function isPooled({ agreement, phase, recorded }: Verdict): boolean {
   const reading = readingOf(phase);
@@ -115,10 +115,10 @@ function isPooled({ agreement, phase, recorded }: Verdict): boolean {
 }
 
 /**
- * Whether a recording's ping rate was limited by the host's CPU. With node timeouts up to 2 s,
- * gossip timestamps (which have one-second resolution) cannot replace any pings, so every peer is
- * pinged at least once per half node timeout plus one cron tick. A lower recorded rate means that
- * the host could not keep up.
+ * Whether the ping rate recorded on real servers was limited by their machine's CPU. With node
+ * timeouts up to 2 s, gossip timestamps (which have one-second resolution) cannot replace any
+ * pings, so every peer is pinged at least once per half node timeout plus one cron tick. A lower
+ * recorded rate means that the machine could not keep up.
  */
 function isCpuBound(options: RecordedGroup['options'], recorded: readonly number[]): boolean {
   const nodes = options.masters * (options.replicas + 1);

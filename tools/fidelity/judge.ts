@@ -1,13 +1,16 @@
 /**
- * Decides whether simulated and recorded runs agree on one phase.
+ * Decides whether simulated runs and runs recorded on real servers agree on one timing (a phase),
+ * such as the time from a fault to the first PFAIL.
  *
  * For phases of 200 ms or more, the medians may differ by the larger of 5 % and half the 99 %
  * bootstrap interval of the recorded median. Shorter phases may differ by 3 ms if read from log
  * timestamps, or 20 ms if polled. A short phase's recorded median may be less precise than that
  * (for example, 15 runs spread uniformly over 0-100 ms). A difference within half its interval is
  * then `uncertain`, which neither passes nor fails. A median of fewer than 8 recorded runs has no
- * such interval, so it can neither agree nor differ. In addition, each phase is pooled over all
- * files as value / timeout and gets one Kolmogorov-Smirnov test, with Holm correction.
+ * such interval, so it can neither agree nor differ.
+ *
+ * In addition, each phase's values from all files are divided by the failure detection timeout and
+ * pooled. Each pool gets one Kolmogorov-Smirnov test, with Holm correction.
  */
 import type { Agreement } from '../../src/protocol/Comparison.ts';
 import { deviation, holmRejects, ksTest, mean, median, medianHalfWidth } from './stats.ts';
@@ -23,7 +26,10 @@ export interface Verdict {
   readonly agreement: Agreement;
 }
 
-/** Phases at least this long have a relative tolerance, and shorter ones an absolute tolerance. */
+/**
+ * Timings of at least this many ms are compared with a relative tolerance, and shorter timings with
+ * an absolute tolerance.
+ */
 export const LONG_MS = 200;
 const SHARE = 0.05;
 const SHORT_LOG_MS = 3;
@@ -39,8 +45,9 @@ const QUANTILE_99 = 2.576;
 const NOT_JUDGED = { difference: 0, allowed: 0, agreement: 'notJudged' } as const;
 
 /**
- * Compares the recorded and simulated values of one phase. `machine` phases depend on the speed of
- * the host that ran the real servers, so they are shown without a verdict.
+ * Compares the real and simulated values of one measurement (`phase`). A measurement whose
+ * `reading` is `machine` depends on the speed of the machine that ran the real servers, so it is
+ * shown without a verdict.
  */
 export function comparePhase(
   phase: string,
@@ -90,7 +97,7 @@ export function compareRate(
   return { ...samples, difference, allowed, agreement };
 }
 
-/** The recorded and simulated values of one phase, for one recording file. */
+/** The real and simulated values of one timing (`phase`), for one file of recorded runs. */
 export interface PooledSample {
   readonly phase: string;
   /**
@@ -112,9 +119,9 @@ export interface PooledVerdict {
 const ALPHA = 0.01;
 
 /**
- * Runs the Kolmogorov-Smirnov test on each phase, pooled across recording files. Each file
- * contributes simulated runs in proportion to its recorded runs, so that both samples have the same
- * mix.
+ * Runs the Kolmogorov-Smirnov test on each timing (`phase`), pooled across the files of recorded
+ * runs. Each file contributes simulated runs in proportion to its recorded runs, so that both
+ * samples have the same mix.
  */
 export function comparePooled(samples: readonly PooledSample[]): PooledVerdict[] {
   const phases = [...new Set(samples.map((sample) => sample.phase))];

@@ -1,6 +1,6 @@
 /**
- * How each phase of the experiments was measured on the real servers. The method determines the
- * tolerance for comparing it with the simulation.
+ * How each result of the experiments (a timing or a count, called a phase) was measured on the real
+ * servers. The method determines the tolerance for comparing it with the simulation.
  */
 import type { Reading } from './judge.ts';
 
@@ -22,19 +22,20 @@ const READINGS: Readonly<Record<string, Reading>> = {
   state_ok_all: 'log',
   write_ok: 'client',
   // The time from FAIL to scheduling the election is uniformly distributed over a cron tick, so the
-  // median of a few runs varies by tens of ms. It therefore gets the wider tolerance of a polled
-  // phase.
+  // median of a few runs varies by tens of ms. It therefore gets the wider tolerance of a timing
+  // that was measured by polling.
   d_fail_to_sched: 'poll',
   d_start_to_won: 'log',
   elections: 'count',
   vote_denied: 'count',
   other_slots_gap: 'client',
-  // Phases of the stale-master experiment.
+  // Measurements of the stale-master experiment, in which a master is paused and later resumed.
   demoted_after_cont: 'client',
   clear_fail_after_cont: 'client',
   first_refusal_after_cont: 'client',
   last_stale_ack_after_cont: 'client',
-  // This phase only measures how long the recording harness waited: max(node-timeout, 1.5 s).
+  // This value only measures how long the harness waited in the real runs: max(node-timeout, 1.5
+  // s).
   healthy_after_cont: 'machine',
   lost_acked_before_stop: 'count',
   lost_share: 'count',
@@ -43,7 +44,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lost_acked_after_cont: 'machine',
   lost_other: 'count',
   cont: 'machine',
-  // Phases of the experiment with a master on the minority side of a partition.
+  // Measurements of the experiment with a master on the minority side of a partition.
   minority_pfail_majority: 'log',
   minority_state_fail: 'log',
   first_refusal: 'client',
@@ -59,7 +60,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lost_window_ms: 'machine',
   lost_acked_before_cut: 'count',
   acked_after_heal_by_old: 'count',
-  // Phases of the manual failover experiment.
+  // Measurements of the manual failover experiment.
   reply: 'client',
   master_paused: 'log',
   offset_received: 'log',
@@ -72,10 +73,10 @@ const READINGS: Readonly<Record<string, Reading>> = {
   client_first_ok_new: 'client',
   autofailovers_before: 'count',
   ok_all_after: 'poll',
-  // This phase only measures how long the recording harness waited.
+  // This value only measures how long the harness waited in the real runs.
   takeover_at: 'machine',
-  // Phases of the resharding experiment. Its speed and maximum latency depend on the recording
-  // host.
+  // Measurements of the resharding experiment. Its speed and maximum latency depend on the machine
+  // that ran the real servers.
   duration: 'machine',
   ms_per_slot: 'machine',
   ops: 'machine',
@@ -88,14 +89,14 @@ const READINGS: Readonly<Record<string, Reading>> = {
   lat_p50: 'client',
   lat_p99: 'client',
   lat_max: 'machine',
-  // Phases of the replica migration experiment.
+  // Measurements of the replica migration experiment.
   migrate: 'log',
   d_fail_to_migrate: 'log',
   d_promoted_to_migrate: 'log',
   view_first: 'poll',
   view_all: 'poll',
   synced: 'log',
-  // Phases of the CLUSTER MEET experiment.
+  // Measurements of the CLUSTER MEET experiment.
   meet_cmds: 'machine',
   first_node_knows_all: 'poll',
   median_node_knows_all: 'poll',
@@ -104,7 +105,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   all_epochs_distinct: 'poll',
   meet_msgs_sent: 'count',
   ping_msgs_sent: 'count',
-  // Phases of the partial resync and full sync experiments.
+  // Measurements of the partial resync and full sync experiments.
   connect_attempts: 'count',
   resync_after_heal: 'poll',
   caught_up_after_heal: 'poll',
@@ -114,8 +115,8 @@ const READINGS: Readonly<Record<string, Reading>> = {
   recv_start: 'poll',
   load_start: 'poll',
   sync_done: 'poll',
-  // Phases of the experiment in which replicas are emptied because their master restarts without
-  // data.
+  // Measurements of the experiment in which replicas are emptied because their master restarts
+  // without data.
   replica1_empty_after_kill: 'poll',
   replica2_empty_after_kill: 'poll',
   empty_after_restart: 'poll',
@@ -126,13 +127,13 @@ const READINGS: Readonly<Record<string, Reading>> = {
   acked_behind_ms_max: 'poll',
   // Writes lost in the crash experiments.
   lost_ms: 'client',
-  // Phases of the experiment in which a cluster master restarts without data.
+  // Measurements of the experiment in which a cluster master restarts without data.
   failovers: 'count',
   keys_after_master: 'count',
   keys_after_replica: 'count',
   state_ok_at_restarted: 'log',
   first_write_ok: 'client',
-  // Phases of the Sentinel failover experiment.
+  // Measurements of the Sentinel failover experiment.
   sdown_first: 'log',
   sdown_last: 'log',
   odown_first: 'log',
@@ -151,7 +152,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   tries: 'count',
   aborted: 'count',
   old_master_reattached_after_restart: 'poll',
-  // Phases of the Sentinel split-brain experiment.
+  // Measurements of the Sentinel split-brain experiment.
   last_ack_by_old: 'client',
   convert_to_slave_after_heal: 'log',
   old_is_replica_after_heal: 'poll',

@@ -1,4 +1,4 @@
-/** Groups the recorded runs by the options that reproduce them. */
+/** Groups the runs recorded on real servers by the simulator options that reproduce them. */
 import { operateGroups } from './operate/operateGroups.ts';
 import { isOperateScenario } from './operate/runOperateTrial.ts';
 import { replicateGroups } from './replicate/replicateGroups.ts';

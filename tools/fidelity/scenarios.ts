@@ -10,7 +10,7 @@ import type { Phases } from './Recorded.ts';
 import type { ScenarioOptions } from './ScenarioOptions.ts';
 import { runSentinelTrial } from './sentinel/runSentinelTrial.ts';
 
-/** Runs an experiment once. The same options and seed give the same phases. */
+/** Runs an experiment once. The same options and seed give the same measurements. */
 export function runTrial(options: ScenarioOptions, seed: number): Phases {
   const { scenario } = options;
   switch (scenario) {

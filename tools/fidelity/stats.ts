@@ -5,7 +5,10 @@
  */
 import { createRandomStreams, nextBelow, randomStream } from '../../src/base/random.ts';
 
-/** The statistics of one phase over several runs, in the format of the recorded files. */
+/**
+ * The statistics of one measurement over several runs, in the format of the files recorded on real
+ * servers.
+ */
 export interface PhaseStats {
   readonly n: number;
   readonly min: number;

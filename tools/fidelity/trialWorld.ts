@@ -1,9 +1,8 @@
 /**
- * Creates the simulation for one experiment run. It is configured like the recordings, and is
- * healthy, warmed up and at a random point in its timer cycles.
+ * Creates the simulation for one experiment run. The deployment is configured like the real servers
+ * that were recorded, and is healthy, warmed up and at a random point in its timer cycles.
  *
- * The observer polls every 20 ms, as the recording harness did, and log timestamps are floored to 1
- * ms.
+ * As in the real runs, nodes are polled every 20 ms and log timestamps are floored to 1 ms.
  */
 import {
   createTraceSink,
@@ -22,8 +21,8 @@ import { NO_WORKLOAD, type MachineName, type RunSetup } from '../../src/protocol
 /** The interval at which the recording harness polled every node. */
 export const POLL_US = 20_000;
 /**
- * The median one-way loopback latency and its jitter, in µs, on the host where the real runs were
- * recorded.
+ * The median one-way loopback latency and its jitter, in µs, on the machine where the real runs
+ * were recorded.
  */
 const LOOPBACK_US = 30;
 const LOOPBACK_JITTER_US = 12;
@@ -35,10 +34,10 @@ const LOOPBACK_JITTER_US = 12;
 export const FAULT_PHASE_US = 20_000;
 
 /**
- * The delay in µs between the recorded timestamp of a heal and its effect, because the command that
- * removes the firewall rules has to start first. It was measured with iptables on a similar machine
- * and load (minimum 9 ms, median 26 ms). The recordings agree with real runs healed with this
- * delay, but not with runs healed at the timestamp.
+ * The delay in µs between the recorded time at which a partition was healed and the time at which
+ * traffic flowed again. It arises because the command that removes the firewall rules has to start
+ * first. It was measured with iptables on a similar machine and load (minimum 9 ms, median 26 ms).
+ * New real runs match the recordings when they are healed with this delay, but not without it.
  */
 export const HEALING_US = 26_000;
 
@@ -47,7 +46,7 @@ export interface TrialOptions {
   readonly masters: number;
   readonly replicas: number;
   readonly nodeTimeoutMs: number;
-  /** Added one-way latency between nodes, in ms. Clients get none. */
+  /** Added one-way latency between nodes, in ms. It does not apply to client connections. */
   readonly latencyMs: number;
   /** One-way latency between two processes in µs, excluding the receiver's wake-up time. */
   readonly loopbackUs?: number;
@@ -101,7 +100,7 @@ export function trialSetup(options: TrialOptions): RunSetup {
   return expandSetup(setup);
 }
 
-/** Returns a setup that models the host and network on which the real runs were recorded. */
+/** Returns a setup that models the machine and network on which the real runs were recorded. */
 export function countedSetup(
   {
     seed,
@@ -157,8 +156,8 @@ export function healthyAfterMs(world: World, fromUs: number): number | null {
 }
 
 /**
- * Returns the longest gap between a writer's successes that ends after `fromUs`, in ms rounded to
- * tenths.
+ * Returns the longest gap between two successful writes of one client, in ms rounded to tenths.
+ * Only gaps that end after `fromUs` count.
  */
 export function greatestGapMs(world: World, writer: number, fromUs: number): number {
   const { outcomes, outcomeUs } = writerOutcomes(world, writer);

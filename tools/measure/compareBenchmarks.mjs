@@ -5,10 +5,12 @@
  * For each benchmark, three processes take turns of a few hundredths of a second: the earlier
  * commit, the current commit, and the earlier commit again. Their turn-by-turn ratios are barely
  * affected by other load on the machine. JIT results vary by a few percent between processes, so
- * all three are restarted a dozen times. The output shows two medians: the current speed relative
- * to the earlier commit (1.1 = 10 % faster), and the measurement noise, which is the difference
- * between the two processes that run the earlier commit. A benchmark is flagged if it is more than
- * 3 % slower and the slowdown exceeds the noise.
+ * all three are restarted a dozen times.
+ *
+ * The output shows two medians. The first is the current speed relative to the earlier commit (1.1
+ * = 10 % faster). The second is the measurement noise, which is the difference between the two
+ * processes that run the earlier commit. A benchmark is flagged if it is more than 3 % slower and
+ * the slowdown exceeds the noise.
  */
 import { spawn } from 'node:child_process';
 import { cpSync } from 'node:fs';
@@ -24,8 +26,8 @@ const ROUNDS = 12;
 /** Number of initial measurements that are discarded because the JIT is still compiling. */
 const WARM_UP = 40;
 /**
- * Matches benchmarks that take a minute to start in an earlier commit. They get only one round, and
- * run only on request.
+ * Matches the 1000-node benchmarks, which take a minute to start in earlier commits. They run only
+ * on request, and then for only one round.
  */
 const LARGE = / 1000 /;
 const LOSS = 0.03;
@@ -97,7 +99,8 @@ async function compare(then, row, turns) {
 }
 
 /**
- * Measures the bytes per key for each implementation.
+ * Runs the memory benchmark in a checkout, and returns the bytes per key for each key-value store
+ * that it measures.
  *
  * @param {string} checkout
  * @returns {readonly { holder: string, bytesPerKey: number }[]}

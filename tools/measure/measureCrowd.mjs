@@ -1,8 +1,8 @@
 /**
- * Measures a thousand nodes in three sites on the built page in headless Chromium, and prints lines
- * of JSON: the time from the click to a running cluster; the speed, frame interval and memory while
- * idle, after a master is killed, and with a site partitioned and healed; and the time to seek
- * back.
+ * Measures a 1000-node cluster in three sites on the built page in headless Chromium, and prints
+ * lines of JSON. It measures the time from the click until the cluster runs, and the time to seek
+ * back. It also measures the simulation speed, frame interval and memory while idle, after a master
+ * is killed, and with a site partitioned and healed.
  *
  * `node tools/measure/measureCrowd.mjs [folder of the page] [masters]`
  */
@@ -51,8 +51,8 @@ async function open() {
 }
 
 /**
- * Observes the run for this many virtual seconds. The reported slowest speed is measured over the
- * worst two wall-clock seconds.
+ * Observes the run for this many virtual seconds. The slowest speed that it reports is the average
+ * over the worst two-second window of wall-clock time.
  *
  * @param {string} what
  * @param {number} seconds

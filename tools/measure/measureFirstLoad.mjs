@@ -2,9 +2,9 @@
  * `node tools/measure/measureFirstLoad.mjs [FOLDER] [--beside REVISION] [--visits N]`
  *
  * Measures first visits to the built page in headless Chromium and prints lines of JSON. They give
- * the median times until the first paint, until the clock starts, and until a master that is killed
- * at that moment is shown as killed. Each time is measured with the page's thread at full speed and
- * at a quarter of it.
+ * three median times: until the first paint, until the simulation clock starts, and until a master
+ * that is killed as soon as the clock starts is shown as killed. Each time is measured at full CPU
+ * speed and with 4× CPU throttling.
  *
  * `--beside` also builds an earlier commit and alternates between the two pages, so that other load
  * on the machine affects both equally. `ratio` is the current time until the clock starts, divided
@@ -23,7 +23,10 @@ import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
  */
 const RATIO_MAX = 1.1;
 
-/** Resolves with the time at which the clock first changed. */
+/**
+ * A script for the page that resolves with the time at which the displayed simulation clock first
+ * changed.
+ */
 const WAIT_FOR_MOTION = `new Promise((done) => {
   let first;
   const look = () => {
@@ -34,7 +37,10 @@ const WAIT_FOR_MOTION = `new Promise((done) => {
   };
   look();
 })`;
-/** Presses K, and waits until a node of the topology is described as killed. */
+/**
+ * A script for the page that presses K (the kill shortcut), and waits until a node in the topology
+ * is labelled as killed.
+ */
 const WAIT_FOR_KILL = `new Promise((done) => {
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', bubbles: true }));
   const look = () => {

@@ -1,7 +1,7 @@
 /**
- * One point in a run, with the headline that the page shows at that point. The methods find out
- * what the deployment really does by running copies of the simulation, so that the headline can be
- * checked.
+ * One point in a run, with the status headline (a one-sentence summary of the deployment's state)
+ * that the page shows there. The methods find out what the deployment really does by running copies
+ * of the simulation, so that the headline can be checked.
  */
 import { beliefAt } from '../../src/base/Beliefs.ts';
 import { must } from '../../src/base/assert.ts';
@@ -83,8 +83,8 @@ export class Scene {
   }
 
   /**
-   * Returns the number of slots that reject writes. Outside Cluster, it counts the slots of the
-   * unserved shards.
+   * Returns the number of slots that reject writes. Without Redis Cluster, it counts the slots that
+   * correspond to the shards that reject writes.
    */
   unserved(): number {
     this.probed ??= finish(probeService(engineApi, this.halt.world));
@@ -194,7 +194,10 @@ export class Scene {
     return isMasterUp(ahead.nodes[owner]) && this.nodes[owner]?.isMaster === false ? owner : -1;
   }
 
-  /** Counts the slots that this node owns, according to the claims with the highest epoch. */
+  /**
+   * Counts the slots that this node owns. If several nodes claim a slot, the one with the highest
+   * config epoch counts as its owner.
+   */
   slotsOf(node: NodeIndex): number {
     return this.frame.slots.reduce((sum, owner) => sum + (owner === node ? 1 : 0), 0);
   }
@@ -204,8 +207,8 @@ export class Scene {
   }
 
   /**
-   * Returns the last time, in steps of one second, at which a replica is still connected to its
-   * master. It looks up to 30 s ahead, with no further inputs.
+   * Returns the last time at which a replica is still connected to its master if nothing else
+   * happens. It simulates up to 30 s ahead, in steps of one second.
    */
   linkEndsUs(node: NodeIndex, withinUs = AHEAD_US): number {
     const next = withinUs > 0 ? this.later(SECOND_US) : null;

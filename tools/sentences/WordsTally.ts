@@ -1,4 +1,7 @@
-/** Totals and formats the results of the headline check. */
+/**
+ * Totals and formats the results of checking the page's status headlines against the simulation's
+ * actual state.
+ */
 import type { WordsResult } from './checkWords.ts';
 
 export class WordsTally {
@@ -8,7 +11,10 @@ export class WordsTally {
   private readonly unchecked = new Map<string, number>();
   private readonly wrong = new Map<string, number>();
 
-  /** Returns the lines to print immediately, which are none if every sentence was true. */
+  /**
+   * Adds one run's result. Returns the lines to print immediately, which are none if every status
+   * headline was true.
+   */
   add({ seed, checked, unchecked, wrong }: WordsResult): string[] {
     this.seeds++;
     this.failed += wrong.length;

@@ -16,8 +16,8 @@ import { Scene } from './Scene.ts';
 export interface WordsResult {
   readonly seed: number;
   /**
-   * The codes of the headlines that were checked, and of the diagnoses that could not be checked
-   * because they made no testable prediction.
+   * The IDs of the status headlines that were checked (`checked`), and of the diagnoses that could
+   * not be checked because they made no testable prediction (`unchecked`).
    */
   readonly checked: readonly string[];
   readonly unchecked: readonly string[];
@@ -33,8 +33,8 @@ export interface WrongSentence {
 
 const HALTS = 11;
 /**
- * The code under which diagnosis checks are counted. Only one diagnosis is checked per run, because
- * each replays the run many times.
+ * The ID under which checks of a diagnosis are counted, next to the headline IDs. Only one
+ * diagnosis is checked per run, because each such check replays the run many times.
  */
 const DIAGNOSIS = 'diagnosis';
 /**
@@ -43,7 +43,7 @@ const DIAGNOSIS = 'diagnosis';
  */
 const PROPAGATION_US = 500_000;
 
-/** The generators of random runs. Consecutive seeds use them in rotation. */
+/** The generators of random runs. The seed selects one of them, in round-robin order. */
 const GENERATORS: readonly ((seed: number) => Swarm)[] = [
   drawOperated,
   (seed) => drawSwarm(seed),

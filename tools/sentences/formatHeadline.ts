@@ -1,6 +1,6 @@
 /**
- * Formats the page's headline with node names. Causes, whose text the page keeps elsewhere, appear
- * as their codes.
+ * Formats the page's status headline, filling in node names. A diagnosed cause is shown by its ID,
+ * because the texts for causes are stored elsewhere.
  */
 import { english } from '../../src/views/story/english.ts';
 import type { Scene } from './Scene.ts';

@@ -1,6 +1,6 @@
 /**
- * The conditions that must hold when the page shows a headline, with one check for each headline
- * code.
+ * The conditions that must hold when the page shows a status headline, with one check for each kind
+ * of headline.
  */
 import type { FailoverPhases } from '../../src/protocol/Summary.ts';
 import type { NodeIndex } from '../../src/protocol/WorldInput.ts';
@@ -103,19 +103,20 @@ function isNotReplaced(scene: Scene, master: NodeIndex): string | null {
 }
 
 /**
- * Checks that the candidate replica stays blocked, either permanently or until the time that the
- * headline states.
+ * Checks that the candidate replica stays unable to take over, either permanently or until the time
+ * that the headline states.
  */
 const staysBarred: FailoverCheck = (scene, { master, waitingFor }) => {
   const candidate = waitingFor?.candidate ?? -1;
-  // Check only the current state for `masterNotFail`, because a FAIL message can arrive at any time
-  // and unblock the replica.
+  // If the replica is blocked because it has not marked its master as FAIL, check only the current
+  // state. A FAIL message can arrive at any time and unblock it.
   if (waitingFor?.block === 'masterNotFail')
     return scene.nodesFlagging(master, 'fail').includes(candidate)
       ? 'the candidate has marked its master FAIL'
       : null;
-  // The replica's data counts as fresh again when it closes an unresponsive master link (cluster.c,
-  // clusterHandleSlaveFailover: repl_down_since).
+  // For the election's data-age check, a replica's data counts as fresh again once the replica
+  // closes its unresponsive link to the master (cluster.c, clusterHandleSlaveFailover:
+  // repl_down_since).
   const isLinked = waitingFor?.block === 'dataTooOld' && scene.isLinked(candidate);
   const untilUs = isLinked ? scene.linkEndsUs(candidate) : (waitingFor?.untilUs ?? -1);
   const successor =

@@ -43,9 +43,9 @@ function isOutOfSync(scene: Scene): string | null {
 }
 
 /**
- * Checks that a running node is marked as failing, now or again soon. A Sentinel reconnects a slow
- * link only once it is 15 s old (redis 7.0.15, sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD), and
- * then waits for its timeout.
+ * Checks that a running node is marked as failing, either now or again soon. The check has to wait,
+ * because a Sentinel reconnects a slow link only once the link is 15 s old (redis 7.0.15,
+ * sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD), and then waits for its timeout.
  */
 function isWronglyFlagged(scene: Scene): string | null {
   const isAnyFlagged = (at: Scene): boolean =>

@@ -7,7 +7,9 @@ import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type RandomSource } from './RandomSource.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
 
-/** The earliest time for an operation. All nodes are serving by this time. */
+/**
+ * The earliest time for an operator action, such as a reshard. All nodes are serving by this time.
+ */
 const START_US = 3_000_000;
 /** The console ID for `redis-cli --cluster` jobs. Other consoles are for single commands. */
 export const OPERATOR = 1;
@@ -77,9 +79,10 @@ function isAddressStale({ inputs, nodeTimeoutMs }: Swarm, atUs: number): boolean
 }
 
 /**
- * Picks the time of an operation. Half of the time it is shortly before a fault, so that the fault
- * hits a migration; early faults are preferred, because a broken cluster allows no migration.
- * Otherwise it is in the quiet period after the faults.
+ * Picks the time of an operator action. Half of the time it is shortly before a fault, so that the
+ * fault interrupts a migration. Early faults are preferred for this, because a cluster that is
+ * already broken cannot start a migration. Otherwise the time is in the quiet period after the
+ * faults.
  */
 function drawMoment(random: RandomSource, { inputs, faultsEndUs, nodeTimeoutMs }: Swarm): number {
   const afterFaultsUs = faultsEndUs + (1 + below(random, 7_000)) * nodeTimeoutMs;
@@ -119,7 +122,7 @@ function drawMove(random: RandomSource, swarm: Swarm, atUs: number): TimedInput[
   ];
 }
 
-/** An unused address from the documentation range. */
+/** An unused IP address from the range that is reserved for documentation (RFC 5737). */
 const UNUSED_IP = '192.0.2.1';
 
 /** Only one `redis-cli --cluster` job runs at a time, so a new job interrupts the previous job. */

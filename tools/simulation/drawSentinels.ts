@@ -13,8 +13,8 @@ import { drawStorm, type Storm } from './drawStorm.ts';
 import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
 
 /**
- * Time allowed for convergence, in failover timeouts. A Sentinel corrects any misconfigured node
- * within one failover-timeout plus a few rounds of INFO.
+ * Time allowed for convergence after the faults, as a multiple of failover-timeout. A Sentinel
+ * corrects any misconfigured node within one failover-timeout plus a few rounds of INFO.
  */
 const FAILOVER_TIMEOUTS_OF_REST = 5;
 

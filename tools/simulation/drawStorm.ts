@@ -17,8 +17,8 @@ import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type RandomSource } from './RandomSource.ts';
 
 /**
- * Earliest time of a fault, in µs. By then the cluster is healthy and serving, after the 2 s delay
- * that a newly started master waits.
+ * Earliest time of a fault, in µs. By then the 2 s for which a newly started master rejects
+ * commands have passed, and the cluster is healthy and serving.
  */
 const START_US = 3_000_000;
 
@@ -47,8 +47,8 @@ export function drawStorm(random: RandomSource, nodes: number, nodeTimeoutMs: nu
   for (let i = 0; i < faults; i++) {
     const input = drawFault(random, health, losesFiles);
     if (input !== null) inputs.push({ atUs, input });
-    // Pick the gap before the next fault, mixing bursts, gaps shorter than failure detection, and
-    // gaps long enough for a failover.
+    // Pick the gap before the next fault. The gaps vary, so that some faults come in bursts, some
+    // before the previous failure is detected, and some after a failover has had time to finish.
     const scaleMs = pick(random, [10, 200, nodeTimeoutMs, nodeTimeoutMs * 2, nodeTimeoutMs * 4]);
     atUs += 1 + below(random, scaleMs * 1000);
   }
@@ -123,8 +123,8 @@ function drawLinkFault(random: RandomSource, type: FaultType, nodes: number): Fa
 }
 
 /**
- * Builds a fault input. The cast is safe because each field was generated from its type in the
- * fault table.
+ * Builds a fault input. The type assertion is safe because each field's value was generated
+ * according to that field's definition in the fault table.
  */
 function made(type: FaultType, fields: Readonly<Record<string, unknown>>): FaultInput {
   return { type, ...fields } as FaultInput;

@@ -19,7 +19,10 @@ export interface Swarm {
   readonly inputs: readonly TimedInput[];
   /** The virtual time in µs at which the faults end and everything is restored. */
   readonly faultsEndUs: number;
-  /** Extra time in ms that the deployment needs to converge, beyond what a cluster needs. */
+  /**
+   * Extra time in ms that this deployment needs to converge after the faults, in addition to the
+   * time allowed for a Redis Cluster.
+   */
   readonly restMs?: number;
   /**
    * Set if the run migrates slots, in which case any slots left open must be repaired after the

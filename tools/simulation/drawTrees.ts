@@ -13,7 +13,8 @@ import { drawStorm, type Storm } from './drawStorm.ts';
 import { drawNetwork, drawWorkload, type Swarm } from './drawSwarm.ts';
 
 /**
- * The time scale of the faults, in ms. The time allowed for convergence is ten times this value.
+ * The base interval in ms to which the gaps between faults are scaled. The time allowed for
+ * convergence is ten times this value.
  */
 const SCALE_MS = 2_000;
 /**

@@ -27,8 +27,8 @@ export interface Halt {
 const EVENTS_MAX = 50_000_000;
 
 /**
- * Picks the times at which to pause. Half of them closely follow an input, when the headline
- * changes quickly.
+ * Picks the times at which to pause the run. Half of them closely follow an input, because that is
+ * when the page's status headline changes quickly.
  */
 export function drawMoments({ seed, inputs, faultsEndUs, nodeTimeoutMs }: Swarm, count: number) {
   const streams = createRandomStreams(seed);

@@ -27,8 +27,8 @@ const PROPAGATION_US = 5_000_000;
 const RUNS = 3;
 
 /**
- * Replaces a placeholder such as `@3` in a console command with the ID of that node (node 3), or of
- * its current master.
+ * Replaces a node placeholder in a console command with a real node ID. For example, `@3` becomes
+ * the ID of node 3 or, if that node is a replica, of its current master.
  */
 export function withIds(world: World, input: WorldInput): WorldInput {
   if (input.type !== 'console.command') return input;
@@ -55,7 +55,10 @@ function masterOf(world: World, node: number): number {
   return master < 0 ? node : master;
 }
 
-/** The redis-cli messages for cases where it leaves a slot open for the operator to resolve. */
+/**
+ * The messages that `redis-cli --cluster fix` prints when it leaves a slot open for the operator to
+ * resolve.
+ */
 const REFUSALS = [
   ['NOREPLICAS', 'tooFewReplicas'],
   ['unreachable masters is dangerous', 'goneMaster'],
@@ -66,7 +69,8 @@ export interface Repair {
   /** Number of open slots that the repair closed. */
   readonly closed: number;
   /**
-   * A test finding about the first slot that is still open. Empty if the repair closed all slots.
+   * A test failure that describes the first slot that is still open. Empty if the repair closed all
+   * slots.
    */
   readonly findings: readonly Finding[];
 }

@@ -32,8 +32,8 @@ type Policy = (typeof POLICIES)[number];
 type End = 'node.kill' | 'host.powerCut';
 
 /**
- * Slack in ms, because a write may wait for an fsync, and the cron that retries it runs ten times a
- * second.
+ * Extra tolerance in ms. An AOF write may be postponed by an fsync in progress, and the cron that
+ * retries it runs only ten times a second.
  */
 const TICK_MS = 250;
 /** The maximum time for which Redis postpones an AOF write while an fsync is in progress. */

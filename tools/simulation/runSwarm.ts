@@ -31,7 +31,8 @@ export interface SwarmResult {
   /** Violated invariants, each with the virtual time in µs at which it was found. */
   readonly broken: readonly (Finding & { readonly atUs: number })[];
   /**
-   * The names of the states that the run reached and that real Redis cannot recover from either.
+   * The names of any unrecoverable states that the run reached. They are not failures, because real
+   * Redis cannot recover from them either.
    */
   readonly exceptions: readonly string[];
   readonly ledger: LedgerSummary;

@@ -8,7 +8,10 @@ import { below, chance, pick, type RandomSource } from '../simulation/RandomSour
 import type { ExternalClients, Reply } from './ExternalClients.ts';
 import { JOBS, type JobCommand, type Step } from './jobs.ts';
 
-/** An acknowledged write. A write from the simulated workload has no `argv`. */
+/**
+ * An acknowledged write. It has no `argv` if it came from the built-in simulated clients instead of
+ * the test application.
+ */
 export type RecordedWrite = JobCommand;
 
 /**

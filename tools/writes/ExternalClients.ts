@@ -1,6 +1,6 @@
 /**
- * Clients that send RESP commands to a live simulation, as an application would, while simulated
- * time advances.
+ * Clients that send RESP commands to a running simulation from outside, as an application would,
+ * while simulated time advances.
  */
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 

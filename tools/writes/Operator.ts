@@ -67,7 +67,10 @@ export class Operator {
     else clients.ask(servers.length, ['SENTINEL', 'FAILOVER', this.monitoredName()]);
   }
 
-  /** Ends every fault. Without automatic failover, each shard is then given one master. */
+  /**
+   * Ends every fault. In a deployment without automatic failover, it then reconfigures each shard
+   * to have exactly one master.
+   */
   repair(): void {
     const { live, clients } = this;
     live.give({ type: 'link.heal', fault: 'all' });

@@ -1,8 +1,8 @@
 /**
- * An independent check of the write ledger, which tracks lost and at-risk writes. An application
- * writes to a random deployment during faults, migrations and failovers, and keeps its own record
- * of acknowledged writes. That record is compared with the nodes' data, and the result is compared
- * with what the library, the page and `slotscope try` report.
+ * An independent check of the write ledger, which is the engine's record of lost and at-risk
+ * writes. A test application writes to a random deployment during faults, migrations and failovers,
+ * and keeps its own record of acknowledged writes. That record is compared with the nodes' data,
+ * and the result is compared with what the library, the page and `slotscope try` report.
  */
 import { measureRuns } from '../../src/analysis/experiments/measureRuns.ts';
 import { must } from '../../src/base/assert.ts';
@@ -25,8 +25,8 @@ export interface WritesResult {
   readonly seed: number;
   readonly disagreements: readonly string[];
   /**
-   * The write ledger's counts while the faults were active (`broken`), and after they were
-   * repaired.
+   * The engine's counts of acknowledged, lost and at-risk writes while the faults were active
+   * (`broken`), and after they were repaired.
    */
   readonly broken: LedgerSummary;
   readonly repaired: LedgerSummary;
@@ -93,13 +93,13 @@ function inputsOf({ tape }: LiveWorld): readonly TimedInput[] {
 }
 
 /**
- * Replays the run as a `slotscope try` experiment to compare the write counts, and advances the
- * live simulation to the time at which the experiment was measured.
+ * Replays the run as a `slotscope try` experiment, advances the original simulation to the time at
+ * which that experiment ended, and compares the write counts of the two.
  */
 function compareWithTry({ live, clients }: Scene): readonly string[] {
   const plan = { setup: live.setup, before: [], faultUs: WARM_UP_MS * 1_000 };
-  // An experiment ends some time after its last input, so add a no-op input now to ensure that the
-  // end is not in the live simulation's past.
+  // Add a no-op input now. An experiment ends a certain time after its last input, so this ensures
+  // that it does not end before the original simulation's current time.
   live.give({ type: 'console.interrupt', console: 0 });
   const scripts = [inputsOf(live)];
   const measured = measureRuns(engineApi, { ...plan, noticeUs: TIMEOUT_MS * 1_000, scripts });

@@ -50,7 +50,8 @@ export function compareWithData(scene: Scene, depth: 'held' | 'readable'): reado
         `${at}: ${line} is ${status} ${reason}, but the stored data implies ${allowed.join(' or ')}`,
       );
   }
-  // The workload's writes cannot be identified individually, so only their counts are compared.
+  // Writes from the built-in simulated clients cannot be identified individually, so only their
+  // counts are compared.
   const hasSteal = (counts.lostByReason['slotSteal'] ?? 0) > 0;
   const allowed = writes.map((write) => allowedFor(write, hasSteal));
   for (const status of STATUSES) {
@@ -75,9 +76,9 @@ function listedWrites(
 }
 
 /**
- * Returns the ledger statuses that are consistent with the data for a write. `mayBeStray` means
- * that the write's master dropped its slot, so copies of the key in that master's replicas and
- * files do not count.
+ * Returns the statuses that the engine may report for a write (such as lost or at risk) without
+ * contradicting the nodes' data. `mayBeStray` means that the write's master has given up the key's
+ * slot, so copies of the key in that master's replicas and files do not count.
  */
 type Allowed = (write: RecordedWrite, mayBeStray: boolean) => readonly WriteStatus[];
 

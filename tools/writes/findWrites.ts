@@ -104,8 +104,8 @@ export function answeringMasters(
         found.get(key)?.push(target);
     }
   }
-  // A Sentinel may announce a promotion during the reads. Use the highest config epoch, which the
-  // other Sentinels will adopt.
+  // A Sentinel may announce a promotion while the keys are being read. Use the master from the view
+  // with the highest config epoch, because the other Sentinels will adopt that view.
   const views = live.sentinels();
   const epoch = Math.max(...views.map(({ configEpoch }) => configEpoch));
   const named = views.filter((one) => one.configEpoch === epoch).map(({ address }) => address);

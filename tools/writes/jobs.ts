@@ -1,7 +1,7 @@
 /**
  * Defines the test application's jobs: short command sequences that each use their own keys. Each
- * write describes how to recognize its effect in a dataset, so the check is independent of the
- * write ledger.
+ * write describes how to recognize its effect in a dataset, so the check does not depend on the
+ * engine's own tracking of writes.
  */
 import type { Value } from '../../src/engine/keyspace/Entry.ts';
 import type { Hash } from '../../src/engine/keyspace/Hash.ts';
@@ -92,7 +92,8 @@ export const JOBS: readonly Job[] = [
   (a) =>
     steps(command(`SET ${a} x`, [exists(a), exists(a, 1)]), command(`MOVE ${a} 1`, [exists(a, 1)])),
   (a, b) => steps(...queue(a, b)),
-  // The queue job in reverse order, so that the consumer blocks before the item is added.
+  // The steps of the queue job in reverse order, so that the consumer blocks before the item is
+  // added.
   (a, b) => steps(...queue(a, b).toReversed()),
   (a) =>
     steps(

@@ -396,7 +396,8 @@ export const ENGLISH_CAUSES = {
 
 type English = typeof ENGLISH_CAUSES;
 /**
- * Causes that have separate advice for preventing the problem while the master is still running.
+ * The IDs of the failure causes that have a `beforehand` text, which explains how to prevent the
+ * problem while the master is still running.
  */
 export type ForeseeableCause = {
   [Id in CauseId]: English[Id] extends { readonly beforehand: string } ? Id : never;

@@ -1,6 +1,6 @@
 import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 
-/** The slot of `user:50`, which is in the middle of the 4096 slots that D receives. */
+/** The slot of `user:50`, which is in the middle of the 4096 slots that are migrated to node D. */
 const HALF_WAY = 11_643;
 
 const REBALANCE: LessonAction = {

@@ -4,8 +4,8 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 const DEFAULT_TIMEOUT = { 'cluster-node-timeout': '15000' };
 const NODES = 1_000;
 /**
- * Heartbeat rates that separate the answer options of the first prediction question: twice and four
- * times the rate in the first step.
+ * Thresholds, in heartbeats per second, between the answer options of the first prediction
+ * question. They are twice and four times the rate in the lesson's first step.
  */
 const [TWICE, FOURFOLD] = [70_000, 140_000];
 
@@ -135,8 +135,8 @@ export const GOSSIP: Lesson = {
       },
     },
     {
-      // Wait until all nodes have recovered. At the election itself, only the winner knows the
-      // result, and the other nodes are still drawn faded.
+      // Wait until all running nodes report the cluster state as ok. Right after the election, only
+      // the winner knows the result, and the topology still draws the other nodes faded.
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: NODES - 1 },
       quickly: true,
       says: {

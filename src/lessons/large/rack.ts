@@ -3,9 +3,9 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 const REPLACED: Claim = { figure: 'replaced', atLeast: 40 };
 /**
- * The condition that the masters have been replaced and clients are served again. It tests a state
- * instead of an event, because if all replicas win at once, the event would occur before the
- * lesson's last step starts waiting for it.
+ * The condition that the failed masters have been replaced and clients are served again. It tests a
+ * state instead of an event. If all replicas won their elections at once, an event would occur
+ * before the lesson's last step started waiting for it.
  */
 const SERVES: Claim = { all: [REPLACED, { figure: 'rate', atLeast: 1 }] };
 
@@ -45,8 +45,8 @@ export const RACK: Lesson = {
       ],
     },
     {
-      // Wait for most of the elections, because one or two failures are often detected seconds
-      // before the others.
+      // Wait until most of the elections are scheduled, rather than the first, because one or two
+      // failures are often detected seconds before the others.
       waits: { event: 'failover.scheduled', times: 30 },
       quickly: true,
       says: {

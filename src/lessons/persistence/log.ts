@@ -36,7 +36,7 @@ export const LOG: Lesson = {
       ],
     },
     {
-      // Wait long enough after the last flush for unflushed writes to accumulate.
+      // Wait long enough after the last flush to disk that some writes have not been flushed yet.
       waits: { all: [{ event: 'client.recovered' }, { figure: 'elapsed', atLeast: 3_500_000 }] },
       look: 'disk',
       says: {

@@ -1,7 +1,6 @@
 /**
- * Helpers for scenarios about operating a cluster of a few masters, each with one replica or none.
- * Nodes are numbered in this order: masters, first replicas, second replicas, nodes that have not
- * joined.
+ * Helpers for scenarios about cluster administration, in clusters of a few masters. Nodes are
+ * numbered in this order: masters, first replicas, second replicas, nodes that have not joined.
  */
 import { crc16 } from '../../base/crc16.ts';
 import { createRandomStreams, nextHex, randomStream } from '../../base/random.ts';
@@ -20,8 +19,8 @@ export interface Members {
   readonly config?: RunSetup['config'];
   readonly workload?: Partial<WorkloadSetup>;
   /**
-   * Attaches the last replica to the first master instead of its own, so the last master never has
-   * a replica.
+   * Attaches the last master's replica to the first master instead, which leaves the last master
+   * without a replica.
    */
   readonly isUneven?: true;
 }
@@ -116,8 +115,8 @@ export function clientCommand(node: number, line: string): WorldInput {
 export const OPERATOR = 1;
 
 /**
- * Builds the input that starts a `redis-cli --cluster …` job. `node` should be the first running
- * node.
+ * Builds the input that starts a `redis-cli --cluster …` command. `node` should be the
+ * lowest-numbered node that is running.
  */
 export function cli(line: string, node = 0, console = OPERATOR): WorldInput {
   return consoleCommand(node, `redis-cli --cluster ${line}`, console);

@@ -1,6 +1,6 @@
 /**
- * Incidents from cluster operations. Each shows something that no single node can report: which
- * nodes disagree, where a key is, or what result a repair will have.
+ * Scenarios about incidents during cluster administration. Each shows something that no single node
+ * can report: which nodes disagree, where a key is, or what result a repair will have.
  */
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { at, kill, pause, restart, resume } from '../sentinel/watch.ts';
@@ -46,7 +46,8 @@ export const SOURCE_DIES = operation(
 );
 
 /**
- * A GET for the migrated key, which is redirected in a loop until `STOP` interrupts it like Ctrl-C.
+ * A GET for the migrated key. The nodes redirect it in an endless loop until the `STOP` input below
+ * interrupts it, like Ctrl-C.
  */
 const LOOK_FOR_MOVED = clientCommand(B, `GET ${MOVED}`);
 const STOP: WorldInput = { type: 'console.interrupt', console: CLIENT_CONSOLE };

@@ -4,7 +4,7 @@
 import { A, A1, at, cut, HEAL, kill, type } from '../sentinel/watch.ts';
 import { scenario } from './plain.ts';
 
-/** Populates 20,000 keys, which take ten megabytes uncompressed. */
+/** Populates 20,000 keys, which take up ten megabytes uncompressed. */
 const MUCH_DATA = at(2, type(A, 'DEBUG POPULATE 20000 big 500'));
 const DATA_CONFIG = { 'enable-debug-command': 'yes', rdbcompression: 'no' };
 const EMPTY_RETURN = [
@@ -34,8 +34,8 @@ export const SLOW_LINK = scenario(
 );
 
 /**
- * Settings under which the replication link times out after two to four seconds of silence, and the
- * backlog holds about nine seconds of writes.
+ * Settings under which the replication link times out after two to four seconds without traffic,
+ * and the backlog holds about nine seconds of writes.
  */
 const CUT_CONFIG = { 'repl-timeout': '2', 'repl-backlog-size': '131072' };
 

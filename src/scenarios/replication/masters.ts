@@ -85,7 +85,10 @@ export const WATCHDOG_WIPE = scenario(
   ],
 );
 
-/** Cuts A's power before the kernel has flushed the writes by itself, which takes half a minute. */
+/**
+ * Cuts master A's power before the kernel's periodic writeback, which takes half a minute, has
+ * flushed the writes to disk.
+ */
 const POWER_CUT = [
   ...at(12.5, { type: 'host.powerCut', node: A }),
   ...at(14, { type: 'host.powerOn', node: A }),

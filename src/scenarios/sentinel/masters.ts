@@ -33,7 +33,10 @@ export const MASTER_GONE = scenario(
   ],
 );
 
-/** A saves the writes that its replicas missed, so they are on its disk when it dies. */
+/**
+ * While partitioned from its replicas, master A runs SAVE. The writes that the replicas missed are
+ * therefore on A's disk when it dies.
+ */
 const MISSED = [
   ...at(8, cut([A], [A1, A2])),
   ...at(11.4, type(A, 'SAVE')),

@@ -93,8 +93,8 @@ export function resume(...nodes: readonly number[]): readonly WorldInput[] {
 }
 
 /**
- * Partitions two groups of nodes. Clients can reach both groups, unless `clients` is set, which
- * also cuts them off from `from`.
+ * Partitions two groups of nodes from each other. Clients can still reach both groups. If `clients`
+ * is set, they cannot reach the `from` group.
  */
 export function cut(from: readonly number[], to: readonly number[], clients = false): WorldInput {
   return { type: 'link.cut', from, to, ways: 'both', clients };

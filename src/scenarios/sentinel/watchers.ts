@@ -68,8 +68,8 @@ export const SENTINELS_GONE = scenario(
 );
 
 /**
- * A replica that has been disconnected for ten times down-after-milliseconds cannot be promoted, so
- * ten times this value must exceed the 30 s TILT period.
+ * A replica cannot be promoted once it has been disconnected for ten times down-after-milliseconds.
+ * This value is chosen so that the limit (40 s) exceeds the 30 s TILT period.
  */
 const LONG_DOWN_AFTER = { sentinels: { downAfterMs: 4_000 } } as const;
 

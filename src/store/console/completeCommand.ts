@@ -1,4 +1,7 @@
-/** Tab completion and the grey syntax hint of the console, based on the host's list of commands. */
+/**
+ * Tab completion and the grey syntax hint of the console, based on the list of commands that the
+ * simulation worker reports.
+ */
 export interface CommandHelp {
   readonly name: string;
   readonly syntax: string;
@@ -16,8 +19,9 @@ export function completionsOf(typed: string, commands: readonly CommandHelp[]): 
 }
 
 /**
- * Returns the remaining syntax of the longest command name that the line contains in full, or '' if
- * there is none.
+ * Returns the syntax hint for a partly typed command: the arguments that have not been typed yet,
+ * or '' if there are none. The command is identified by the longest command name that the line
+ * starts with.
  */
 export function hintFor(typed: string, commands: readonly CommandHelp[]): string {
   const words = typed.trimStart().split(/\s+/);

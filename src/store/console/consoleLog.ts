@@ -31,7 +31,10 @@ export interface ConsoleState {
  */
 export type PendingCommand = 'nothing' | 'answer' | 'messages' | 'program';
 
-/** Maximum number of console entries. Older entries are dropped, and the first line says so. */
+/**
+ * Maximum number of console entries. Older entries are dropped, and a note at the top of the
+ * console reports this.
+ */
 const ENTRIES_MAX = 500;
 const HISTORY_MAX = 200;
 /**
@@ -67,8 +70,8 @@ export function rememberLine(line: string): void {
 }
 
 /**
- * Handles a console reply from the host. A followed redirect changes the connected node, as in
- * redis-cli.
+ * Handles a console reply from the simulation worker. Following a redirect changes the connected
+ * node, as in redis-cli.
  */
 export function applyConsoleReply(reply: ConsoleReply): void {
   if (reply.kind === 'output') appendOutput(reply.text);

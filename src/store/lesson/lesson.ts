@@ -29,8 +29,9 @@ export interface OpenLesson {
    */
   readonly actions: readonly WorldInput[];
   /**
-   * How the user's actions (`actions`) are interpreted. `try` is the user's own attempt at the step's
-   * task. `aside` means unrelated actions, which pause the lesson until the user returns to it.
+   * How the faults and commands that the user entered manually (`actions`) are interpreted. `try`
+   * means an attempt at the lesson step's task. `aside` means that they are unrelated to the task,
+   * and the lesson is paused until the user returns to it.
    */
   readonly own: 'try' | 'aside' | null;
   /** Whether the screen is blanked, so that the audience looks at the presenter. */

@@ -16,7 +16,10 @@ export interface OtherRuns {
   readonly error: RequestError | null;
 }
 
-/** Maximum number of workers. Starting a worker takes as long as simulating a few runs. */
+/**
+ * Maximum number of workers. More would gain little, because starting a worker takes as long as
+ * simulating a few runs.
+ */
 const HOSTS_MAX = 3;
 /**
  * Above this many nodes, a simulation needs hundreds of MB per worker, so a single worker simulates
@@ -35,8 +38,8 @@ export function useOtherRuns(): OtherRuns {
 export async function playOtherRuns(way: SuspendedLesson): Promise<void> {
   if (otherRunsStore.getState().runs !== null) return;
   const hostsMax = way.state.facts.setup.processes.length > SHARED_NODES_MAX ? 1 : HOSTS_MAX;
-  // Use a separate pool for each worker. A pool that receives requests one at a time uses a single
-  // host, so all requests for one lesson run reach the same simulation.
+  // Use a separate `WorkerPool` for each worker. A pool that receives one request at a time starts
+  // only one worker, so all requests for one lesson run reach the same simulation.
   const count = Math.min(hostsMax, new WorkerPool().count);
   const own = (pools = Array.from({ length: count }, () => new WorkerPool()));
   otherRunsStore.setState({ runs: [] });

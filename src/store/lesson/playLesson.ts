@@ -42,7 +42,7 @@ interface LessonSession {
   /** Lesson steps before this index are simulated without being shown. */
   shownFrom: number;
   isOver: boolean;
-  /** Number of player operations in progress. */
+  /** Number of `LessonPlayer` operations in progress. */
   acting: number;
   /** Called with true when a step is shown, or with false when the lesson ends. */
   onShown: (isShown: boolean) => void;
@@ -234,8 +234,8 @@ async function endLesson(state: LessonState): Promise<void> {
 }
 
 /**
- * Goes to the previous step. After a run with another seed or the user's own actions, restores the
- * current step instead.
+ * Goes to the previous lesson step. If a run with another seed is shown, or the user has entered
+ * their own actions, it restores the current step instead.
  */
 export async function goBack(): Promise<void> {
   const { state, own } = lessonStore.getState();
@@ -245,7 +245,8 @@ export async function goBack(): Promise<void> {
 }
 
 /**
- * Repeats the step with other seeds: shows one run, and simulates twenty more in the background.
+ * Repeats the current lesson step with other seeds: shows one run, and simulates twenty more in the
+ * background.
  */
 export async function repeatStep(seed?: number): Promise<void> {
   const { state = null, places = [] } = session?.player ?? {};
@@ -320,8 +321,8 @@ function show(mine: LessonSession, state: LessonState): void {
   const hasPanel = look !== undefined && look !== 'timeout';
   if (hasPanel && selectionStore.getState().node === null) selectNode(0);
   const isSameStep = lessonStore.getState().state?.at === state.at;
-  // After a replay at real speed, keep the failover's phases on screen so that the user can compare
-  // their durations.
+  // After a replay at real speed, keep the phases of the failover (such as detection and vote) on
+  // screen, so that the user can compare their durations.
   const isMeasured = isSameStep && isReplaying(slowMotionStore.getState());
   const isUserSupplied = !LESSONS.includes(state.lesson);
   lessonStore.setState({ state, isUserSupplied, actions: [], own: null, isComing: false });

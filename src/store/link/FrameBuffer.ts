@@ -1,7 +1,8 @@
 /**
- * Holds the newest frame. It is mutable and outside zustand, so that 60 frames per second do not
- * trigger React renders. Readers poll it, mainly from the animation loop. A replaced buffer is
- * returned to the host immediately.
+ * Holds the newest frame, which is the binary snapshot of simulation state that the worker sends
+ * for drawing. It is mutable and outside zustand, so that 60 frames per second do not trigger React
+ * renders. Readers poll it, mainly from the animation loop. A replaced frame's buffer is returned
+ * to the worker immediately.
  */
 import { readFrame, type FrameView } from '../../protocol/Frame.ts';
 

@@ -1,8 +1,9 @@
 /**
  * Wraps a WebSocket connection to the bridge server in the Worker interface. Messages are sent as
- * JSON and frames as binary.
+ * JSON, and state snapshots for drawing (frames) as binary.
  *
- * Buffers cannot be transferred back over a socket, so returned frames are discarded.
+ * A buffer cannot be transferred back over a socket, so the frame buffers that the page returns for
+ * reuse are discarded.
  */
 import type { ToHost, ToPage } from '../../protocol/messages.ts';
 import type { WorkerPort } from './WorkerLink.ts';

@@ -1,5 +1,6 @@
 /**
- * The page's connection to a host: requests, replies and events over a Worker-like port.
+ * The page's connection to a simulation worker or bridge server: requests, replies and events over
+ * a Worker-like port.
  *
  * It does not depend on any store or on React. If the port dies (the script fails to load, or the
  * worker is killed), `onDeath` is called once and all pending requests fail with `hostGone`.
@@ -49,8 +50,8 @@ export class WorkerLink {
       try {
         this.#port.postMessage({ id, name, payload } as ToHost, []);
       } catch (thrown) {
-        // The payload cannot be cloned, or the port is closing. The caller gets an ordinary error
-        // reply.
+        // `postMessage` threw because the payload cannot be cloned or the port is closing. The
+        // caller gets an ordinary error reply.
         this.#open.delete(id);
         const text = thrown instanceof Error ? thrown.message : String(thrown);
         resolve({ ok: false, error: { code: 'notSent', text } });
@@ -58,7 +59,7 @@ export class WorkerLink {
     });
   }
 
-  /** Returns a frame's buffer to the host for reuse. */
+  /** Returns the buffer of a state snapshot (frame) to the simulation worker for reuse. */
   returnFrame(buffer: ArrayBuffer): void {
     if (this.#isDead || buffer.byteLength === 0) return;
     this.#port.postMessage({ name: 'frame.return', buffer }, [buffer]);

@@ -1,7 +1,7 @@
 /**
- * Throttles the 60 clock updates per second before they reach React. State changes (play, speed,
- * branch…) apply immediately. Clock-only updates apply at most ten times per second, and the last
- * one is never dropped.
+ * Throttles the playback state updates, which arrive 60 times per second, before they reach React.
+ * Changes such as play, pause and speed apply immediately. Updates that only advance the clock
+ * apply at most ten times per second, and the last one is never dropped.
  */
 import type { TransportState } from '../../protocol/messages.ts';
 import { runStore } from '../run.ts';

@@ -1,6 +1,6 @@
 /**
- * A second host for work that must not block the open run. It has its own worker, which starts on
- * the first request.
+ * A second simulation worker, for work that must not block the open run. It starts on the first
+ * request.
  */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import { FINDINGS } from './findings.ts';
@@ -10,8 +10,8 @@ let makePort: (() => WorkerPort) | null = null;
 let link: WorkerLink | null = null;
 
 /**
- * Registers the factory for background workers. They can process only local runs, because the
- * history of a live simulation is in the bridge.
+ * Registers the factory for background workers. They can process only runs that are simulated in
+ * the browser, because a bridge server keeps the history of its simulation itself.
  */
 export function provideBackgroundHost(make: () => WorkerPort): void {
   makePort = make;
@@ -35,8 +35,8 @@ export function askInBackground<K extends RequestName>(
 }
 
 /**
- * Starts an additional host, which the caller must close. Returns null if the page cannot start
- * one.
+ * Starts an additional simulation worker, which the caller must close. Returns null if the page
+ * cannot start one.
  */
 export function newBackgroundLink(onDeath: () => void): WorkerLink | null {
   try {

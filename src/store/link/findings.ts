@@ -1,5 +1,6 @@
 /**
- * Routes the results of what-if simulations to the latest requester, whichever host computes them.
+ * Routes the results of what-if simulations to the code that requested them last, regardless of
+ * which worker or server computed them.
  */
 import type { HostEvents } from '../../protocol/messages.ts';
 

@@ -1,4 +1,7 @@
-/** The page's single connection to its host, and the buffer for the frames that it delivers. */
+/**
+ * The page's connection to the worker or bridge server that simulates the open run, and the buffer
+ * for the state snapshots (frames) that it sends.
+ */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import { applyTrace } from '../trace.ts';
 import { applyClientSeconds } from '../clientSeconds.ts';
@@ -18,12 +21,15 @@ import { applyPassedLag } from '../passedLag.ts';
 let link: WorkerLink | null = null;
 
 /**
- * The latest frame from the host. Changes to it do not trigger React renders, so it is polled,
- * mainly by the animation loop.
+ * The latest state snapshot (frame) from the simulation worker. Changes to it do not trigger React
+ * renders, so it is polled, mainly by the animation loop.
  */
 export const frames = new FrameBuffer((buffer) => link?.returnFrame(buffer));
 
-/** Connects to a new host and closes any previous connection. Resolves when the host is ready. */
+/**
+ * Connects to a new simulation worker or bridge server, and closes any previous connection.
+ * Resolves when the other end is ready.
+ */
 export function connectHost(port: WorkerPort): Promise<void> {
   link?.close();
   frames.clear();
@@ -34,7 +40,8 @@ export function connectHost(port: WorkerPort): Promise<void> {
 }
 
 /**
- * Sends a request to the host. If no host is connected yet, resolves with an ordinary error reply.
+ * Sends a request to the simulation worker. If none is connected yet, resolves with an ordinary
+ * error reply.
  */
 export function askHost<K extends RequestName>(
   name: K,

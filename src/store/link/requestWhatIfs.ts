@@ -1,6 +1,6 @@
 /**
  * Requests what-if simulations of the open run in its current state. They run in the background
- * worker or, for a live simulation, in the bridge.
+ * worker, or in the bridge server if the page is attached to one.
  */
 import type { Answer } from '../../protocol/messages.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';

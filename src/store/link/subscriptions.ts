@@ -1,6 +1,6 @@
 /**
- * Tracks which optional frame data the visible panels need, and updates the subscription on the
- * host when the combined set changes.
+ * Tracks which optional simulation data the visible panels need. When the combined set changes, it
+ * tells the simulation worker what to include in its state snapshots (frames).
  */
 import type { ViewSubscription } from '../../protocol/messages.ts';
 import { askHost } from './link.ts';
@@ -11,7 +11,10 @@ export type FrameSections = Partial<Omit<ViewSubscription, 'seenBy'>>;
 const wants = new Set<FrameSections>();
 let sent = '';
 
-/** Registers the frame data that a visible panel needs. Returns a function that unregisters it. */
+/**
+ * Registers the optional simulation data that a visible panel needs. Returns a function that
+ * unregisters it.
+ */
 export function subscribeToSections(what: FrameSections): () => void {
   wants.add(what);
   sendSubscription();
@@ -21,7 +24,10 @@ export function subscribeToSections(what: FrameSections): () => void {
   };
 }
 
-/** @param isForced send even if nothing has changed, e.g. to a new host */
+/**
+ * @param isForced whether to send the subscription even if it has not changed, e.g. to a newly
+ *   started worker
+ */
 export function sendSubscription(isForced = false): void {
   const sum = mergeSubscriptions([...wants], layoutStore.getState().seenBy);
   const text = JSON.stringify(sum);

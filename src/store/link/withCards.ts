@@ -5,8 +5,8 @@ import { isolateNames } from '../isolateNames.ts';
 let last: RunSummary | null = null;
 
 /**
- * Completes a summary from the host. Summaries of large runs omit the node and shard lists if they
- * have not changed.
+ * Fills in the node and shard lists of a run summary from the previous summary. For large runs, the
+ * simulation worker omits these lists if they have not changed.
  */
 export function withCards({ hasSameCards, ...update }: HostEvents['summary']): RunSummary {
   last =

@@ -1,6 +1,7 @@
 /**
- * A pool of background hosts for batches of runs, with one per CPU core minus one for the open run.
- * Hosts start on demand. The creator of a pool must close it.
+ * A pool of background simulation workers for batches of runs. It has one worker per CPU core,
+ * except for one core that is left for the open run. Workers start on demand. The creator of a pool
+ * must close it.
  */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import type { Workers } from '../../analysis/experiments/Workers.ts';
@@ -18,13 +19,13 @@ const NO_WORKER = {
 
 export class WorkerPool implements Workers {
   readonly count = Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1));
-  /** The number of pending requests for each host. */
+  /** The number of pending requests for each worker. */
   readonly #hosts = new Map<WorkerLink, number>();
   #isClosed = false;
 
   readonly measure: Workers['measure'] = (plan) => this.ask('run.measure', plan);
 
-  /** Sends a request to the least busy host. */
+  /** Sends a request to the least busy worker. */
   async ask<K extends RequestName>(
     name: K,
     payload: Requests[K][0],

@@ -43,9 +43,15 @@ export interface ManyRunsState {
   /** Wall-clock time spent on the experiment's runs. */
   readonly elapsedMs: number;
   readonly error: RequestError | null;
-  /** The `generation` counter of the run that was last opened from the experiment's results. */
+  /**
+   * The run that was last opened from the experiment's results, identified by `RunState.generation`
+   * (the count of runs opened).
+   */
   readonly openedGeneration: number;
-  /** The initial number of inputs of the run that was last opened from the experiment's results. */
+  /**
+   * The number of inputs that a run from the experiment's results had when it was opened. It refers
+   * to the run that was opened last.
+   */
   readonly openedInputs: number;
 }
 
@@ -90,8 +96,8 @@ export function prepareQuestion(): void {
 }
 
 /**
- * Fills the form with a built-in experiment for the open run's deployment. If that run was opened
- * from the results, uses the previous experiment's deployment instead.
+ * Fills the form with a built-in experiment for the open run's deployment. If the open run is
+ * itself one of an experiment's runs, that experiment's deployment is used instead.
  */
 export function chooseTopic(topic: Topic): void {
   const { setup: open, generation } = runStore.getState();
@@ -105,7 +111,7 @@ export function chooseTopic(topic: Topic): void {
   manyRunsStore.setState({ question, topic, fullSeeds, isUntouched: true, error: null });
 }
 
-/** Runs the form's experiment again with the full number of seeds. */
+/** Runs the form's built-in experiment again, with as many seeds as it uses on the command line. */
 export function playFullSeeds(): void {
   const { question, fullSeeds } = manyRunsStore.getState();
   if (question === null) return;

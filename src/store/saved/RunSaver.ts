@@ -1,9 +1,9 @@
 /**
  * Decides which saved run is replaced when the open run is saved again.
  *
- * A run replaces only its own previous state. Other branches, and runs that were named in an
- * earlier browser session, are left unchanged. Runs are keyed by their content, so two tabs never
- * overwrite each other's changes.
+ * A save replaces only the previous save of the same run. Saves of other branches of the run's
+ * history, and runs that were named in an earlier browser session, are left unchanged. Runs are
+ * keyed by their content, so two tabs never overwrite each other's changes.
  */
 import { fnv1a } from '../../base/fnv.ts';
 import type { SavedRun, RunStorage } from './SavedRun.ts';
@@ -13,8 +13,8 @@ export const UNNAMED_MAX = 20;
 
 export interface RunSnapshot extends Omit<SavedRun, 'key' | 'name'> {
   /**
-   * Identifies the open run and its branch, so that the next save of the same branch can replace
-   * this save.
+   * Identifies the open run and the current branch of its history, so that the next save of the
+   * same branch can replace this save.
    */
   readonly line: string;
   /** The contents of the run's file. */
@@ -23,11 +23,14 @@ export interface RunSnapshot extends Omit<SavedRun, 'key' | 'name'> {
 
 export class RunSaver {
   private readonly storage: RunStorage;
-  /** The storage key of the last save of each run and branch, keyed by `RunSnapshot.line`. */
+  /**
+   * The storage key of the latest save of each run, keyed by `RunSnapshot.line` (which identifies a
+   * run and a branch of its history).
+   */
   private readonly keys = new Map<string, string>();
   /**
-   * The runs and branches (`line` values) that the user has named since the page was loaded. Later
-   * saves of these runs keep the name.
+   * The runs that the user has named since the page was loaded, identified by `RunSnapshot.line`.
+   * Later saves of these runs keep the name.
    */
   private readonly named = new Set<string>();
   /** Keys of deleted runs, so that a run is not saved again just because it is still open. */
@@ -53,7 +56,8 @@ export class RunSaver {
     const same = all.find((run) => run.key === key);
     const previous = all.find((run) => run.key === previousKey && run !== same && isFree(run));
     const name = newName ?? (same?.name || (previous?.name ?? ''));
-    // Rewinding must not move a saved run's position backwards.
+    // Keep the saved playback position if it is later than the current one, so that rewinding does
+    // not move it backwards.
     const stays = same !== undefined && (!isFree(same) || same.atUs > facts.atUs);
     const unnamed = all.filter((run) => run.name === '' && run !== same && run !== previous);
     const dropped = newestFirst(unnamed).slice(UNNAMED_MAX - (name === '' ? 1 : 0));

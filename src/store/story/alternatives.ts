@@ -68,8 +68,9 @@ export interface Comparison {
   /** The compared runs, starting with the baseline. */
   readonly tried: readonly ComparedRun[];
   /**
-   * The generation counter and branch ID of the open run, while it is one of the compared runs.
-   * They are used to detect that the user has switched to another run or branch.
+   * The IDs of the open run (`generation`) and of its current history branch, while the open run is
+   * one of the compared runs. They are used to detect that the user has switched to another run or
+   * branch.
    */
   readonly generation: number;
   readonly branch: number;

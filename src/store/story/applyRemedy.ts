@@ -1,6 +1,6 @@
 /**
- * Applies a remedy with exactly the inputs that were simulated. Commands are entered visibly in the
- * console.
+ * Applies a suggested fix to the open run, using exactly the inputs that were tried in its what-if
+ * simulation. Commands are entered visibly in the console.
  */
 import type { RemedyResult } from '../../protocol/Diagnosis.ts';
 import { giveTogether } from '../actions.ts';

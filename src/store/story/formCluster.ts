@@ -3,7 +3,7 @@ import { topologyOf } from '../../formats/setup/countSetup.ts';
 import { typeAt } from '../console/submitConsoleLine.ts';
 import { runStore } from '../run.ts';
 
-/** Types the commands of one step of creating a cluster into the console. */
+/** Enters the commands for one step of creating a cluster into the console. */
 export async function formCluster(step: FormStep): Promise<void> {
   const { summary, setup } = runStore.getState();
   if (summary === null || setup === null) return;

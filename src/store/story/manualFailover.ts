@@ -1,6 +1,6 @@
 /**
- * Manual failover: finds the master that a given node can fail over, and the command that starts
- * the failover.
+ * Manual failover: given a replica or Sentinel, finds the master that it can fail over and the
+ * command that starts the failover.
  */
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { ProcessState } from '../../protocol/Frame.ts';

@@ -40,7 +40,10 @@ interface Asked {
 
 interface DiagnosisRequest extends Asked {
   readonly signs: string;
-  /** The causes that were active at this or an earlier request since the last user action. */
+  /**
+   * The failure causes that were active at any diagnosis request since the user's last action,
+   * including this request.
+   */
   readonly causes: ReadonlySet<string>;
 }
 
@@ -66,8 +69,8 @@ function consider(run: RunState): void {
   }
   if (isOfNow && nowUs < (asked?.atUs ?? 0) + AGAIN_US && !hasNewLiveCause(run)) return;
   if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
-  // A live simulation is diagnosed in its current state, so skip the diagnosis while the page is
-  // rewound.
+  // A bridge server's simulation can be diagnosed only in its current state, so skip the diagnosis
+  // while the page shows an earlier time.
   if (run.isLive && !transport.playing) return;
   const signs = symptomsKeyOf(summary);
   if (isOfNow && asked?.signs === signs && hasNoFindings(diagnosis)) return;
@@ -103,10 +106,10 @@ function consider(run: RunState): void {
 }
 
 /**
- * Whether the diagnosis is outdated because a replica has been promoted since, which changes the
- * cost of undoing a fault. For example, restarting an empty master loses writes only before the
- * promotion. A persistent problem keeps its diagnosis, because repeated failovers may be the
- * problem.
+ * Whether the diagnosis is outdated because a replica has been promoted since it was made. A
+ * promotion changes the cost of undoing a fault: for example, restarting an empty master loses
+ * writes only before the promotion. The diagnosis of a persistent problem is kept, because repeated
+ * failovers may be that problem.
  */
 function isOutdated({ diagnosis, summary, transport }: RunState): boolean {
   if (diagnosis?.isComplete !== true || isLasting(diagnosis)) return false;
@@ -118,8 +121,8 @@ function isOutdated({ diagnosis, summary, transport }: RunState): boolean {
 }
 
 /**
- * Whether a live simulation has a problem that no diagnosis has covered yet. A real client can cause
- * one, for example with CONFIG SET, without any user action on the page.
+ * Whether a bridge server's simulation has a problem that no diagnosis has covered yet. A real
+ * client can cause one, for example with CONFIG SET, without any user action on the page.
  */
 function hasNewLiveCause({ isLive, summary }: RunState): boolean {
   return isLive && (summary?.causes.some(({ id }) => asked?.causes.has(id) !== true) ?? false);

@@ -1,7 +1,7 @@
 /**
  * The time cursor: the vertical line shared by all charts. When `atUs` is null, it follows the
- * playback clock. While the user drags it, `atUs` holds the target and the host seeks there.
- * `hoverAtUs` is only a visual hint.
+ * playback clock. While the user drags it, `atUs` holds the target time and the simulation seeks to
+ * that time. `hoverAtUs` is only a visual hint.
  */
 import { createStore } from 'zustand/vanilla';
 

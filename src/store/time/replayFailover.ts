@@ -3,7 +3,10 @@ import { realTimeSegment } from '../../lessons/slowSegments.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { playFrom } from './slowMotion.ts';
 
-/** Replays a completed failover at real speed. The run then continues from its latest position. */
+/**
+ * Replays a completed failover at real speed. The run then continues from the latest time that had
+ * been simulated.
+ */
 export async function replayFailover(failover: FailoverPhases): Promise<void> {
   const { faultAtUs, wonAtUs } = failover;
   await playFrom(faultAtUs, [

@@ -1,6 +1,6 @@
 /**
- * The times that canvases need, read from the latest frame. The store's clock updates only ten
- * times per second.
+ * The simulated times that canvases need. They are read from the worker's latest state snapshot
+ * (frame), because the store's clock updates only ten times per second.
  */
 import { FrameHeader } from '../../protocol/Frame.ts';
 import { cursorStore } from './cursor.ts';
@@ -10,7 +10,7 @@ import { runStore } from '../run.ts';
 export interface RunClock {
   /** The run's current time. */
   readonly nowUs: number;
-  /** The furthest simulated time of this branch. */
+  /** The latest time that has been simulated in the current branch of the run's history. */
   readonly headUs: number;
   /** The position of the time cursor. During a drag, it moves before `nowUs` does. */
   readonly cursorUs: number;

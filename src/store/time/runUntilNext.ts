@@ -17,8 +17,8 @@ export const UNTIL = [
 ] as const satisfies readonly (readonly [string, TraceKind])[];
 
 /**
- * The time limit, in node timeouts. Elections are retried after at most four timeouts, so ten are
- * enough.
+ * The maximum time to wait for the event, as a multiple of the node timeout. Elections are retried
+ * after at most four node timeouts, so ten are enough.
  */
 const TIMEOUTS = 10;
 const LEAST_US = 60_000_000;

@@ -1,6 +1,6 @@
 /**
  * Seeks to the time cursor. During a drag, only the latest target is sent, and only after the
- * previous seek has completed, so the host is never flooded.
+ * previous seek has completed, so the simulation worker is never flooded with requests.
  */
 import { askHost } from '../link/link.ts';
 import { cursorStore } from './cursor.ts';

@@ -1,7 +1,8 @@
 /**
- * Automatic slow motion for failovers. After a fault, the host simulates ahead to see whether a
- * failover follows, and if so the failover is played segment by segment. By default this applies
- * only to the first failover after the page loads; the user can turn it on or off permanently.
+ * Automatic slow motion for failovers. After a fault, the simulation worker simulates ahead to see
+ * whether a failover follows. If so, each phase of the failover is played at its own speed. By
+ * default this applies only to the first failover after the page loads; the user can turn it on or
+ * off permanently.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -68,8 +69,8 @@ const WITHIN_US = 30_000_000;
  */
 const PROPAGATION_US = 100_000;
 /**
- * Playback duration, in seconds, of the remaining period after the last failover event that has its
- * own slow-motion segment.
+ * Screen time, in seconds, for the end of a slowed failover, which is the period after the last
+ * event that has its own slow-motion segment.
  */
 const REST_S = 2;
 
@@ -80,8 +81,8 @@ const REST_S = 2;
 let lastPlan = 0;
 let plannedAt = '';
 /**
- * Whether a seek between slow-motion segments is in progress. The host plays no segment during the
- * seek, but slow motion has not ended.
+ * Whether a seek between slow-motion segments is in progress. The simulation worker reports no
+ * active segment during the seek, although slow motion has not ended.
  */
 let isPassing = false;
 
@@ -204,7 +205,8 @@ export function currentSegment(
 }
 
 /**
- * Ends slow motion when the host has played the last segment, or when the user takes over playback.
+ * Ends slow motion when the last slow-motion segment has been played, or when the user takes over
+ * playback.
  */
 function follow(run: RunState, previous: RunState): void {
   const { segments, stills } = slowMotionStore.getState();
@@ -219,7 +221,7 @@ function follow(run: RunState, previous: RunState): void {
   slowMotionStore.setState({ segments: [], stills: [], wasShown: true });
 }
 
-/** Returns a key that identifies the run and the branch. */
+/** Returns a key that identifies the open run and the current branch of its history. */
 export function branchKeyOf({ generation, transport }: RunState): string {
   return `${generation}/${transport.branch}`;
 }

@@ -15,8 +15,9 @@ export function isPast({ transport }: Pick<RunState, 'transport'>): boolean {
 }
 
 /**
- * Jumps to the latest time. A live simulation keeps advancing while the request is in flight, so
- * the page follows it instead of seeking.
+ * Jumps to the latest simulated time. A bridge server's simulation keeps advancing while the
+ * request is in flight, so in that case the page resumes following it instead of seeking to a fixed
+ * time.
  */
 export function toNow(): void {
   const { isLive, transport } = runStore.getState();

@@ -29,8 +29,8 @@ export function drawingAsSvg(painter: Painter, definitions: Definitions, paper: 
 }
 
 /**
- * Canvas methods that the SVG export does not support and that the page does not use. Ignoring a
- * call to one of them would produce a wrong image.
+ * Canvas methods that the SVG export does not support and that the page does not use. They are
+ * listed so that a call is not silently ignored, which would produce a wrong image.
  */
 const UNSUPPORTED: ReadonlySet<string | symbol> = new Set(['arcTo', 'ellipse', 'putImageData']);
 
@@ -46,7 +46,7 @@ class SvgPen {
   readonly #definitions: Definitions;
   readonly #paper: string;
   #markup = '';
-  /** The number of open clip groups at each `save` level. */
+  /** The number of open SVG clip groups at each nesting level of the canvas's `save()` calls. */
   readonly #clips = [0];
 
   constructor(real: CanvasRenderingContext2D, definitions: Definitions, paper: string) {

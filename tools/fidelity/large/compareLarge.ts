@@ -12,12 +12,12 @@ import { runLargeTrial } from './largeTrials.ts';
 
 const RUNS_MAX = 40;
 /**
- * The total number of node pairs to simulate for each recorded cluster. It limits the number of
- * runs, because a run's cost grows with the square of its node count.
+ * The work budget for each real cluster that is compared, as node pairs summed over all simulated
+ * runs. A run's cost grows with the square of its node count, so larger clusters get fewer runs.
  */
 const PAIRS = 500_000;
 
-/** @param runs defaults to as many as fit in a few seconds */
+/** @param runs the number of runs to simulate; defaults to as many as fit in a few seconds */
 export function simulateLargeCluster(
   record: LargeRecord,
   runs = runsFor(record),

@@ -1,6 +1,6 @@
 /**
- * Interacts with simulated nodes as the recording harness did with real ones: it sent commands on
- * existing connections and polled each node's view every 20 ms.
+ * Interacts with simulated nodes in the same way as the test harness that recorded the real runs.
+ * That harness sent commands on existing connections and polled each node's view every 20 ms.
  */
 import { giveInput, masterSeenBy, runEvents, type World } from '../../../src/engine/index.ts';
 import { POLL_US, type Trial } from '../trialWorld.ts';
@@ -28,8 +28,9 @@ export function sendCommand(
 }
 
 /**
- * Polls the nodes until all satisfy `agrees` or until `limitUs`. Each node is polled every 20 ms at
- * its own offset. Returns the time in µs at which each node first agreed, earliest first.
+ * Polls the nodes until all satisfy `agrees` or until `limitUs`. Each node is polled every 20 ms,
+ * at its own offset within that interval. Returns the time in µs at which each node first satisfied
+ * `agrees`, earliest first.
  */
 export function watchViews(
   { world, below }: Trial,

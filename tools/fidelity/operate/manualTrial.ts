@@ -30,15 +30,18 @@ export interface ManualOptions extends TrialOptions {
 }
 
 /**
- * Timing that matches the host on which the real runs were recorded, where replies took 0.2 to 0.6
- * ms. That host had two processors and could not handle all messages at once. After TAKEOVER, the
- * old master therefore learned of the promotion early enough for a partial resync in only half of
- * the runs.
+ * Timing that matches the machine on which the real runs were recorded, where replies took 0.2 to
+ * 0.6 ms. That machine had two processors and could not handle all messages at once. After
+ * TAKEOVER, the old master therefore learned of the promotion early enough for a partial resync in
+ * only half of the runs.
  */
 const MACHINE = { machine: 'recorded', harnessUs: 200, loopbackJitterUs: 300 } as const;
 
 const WRITING_US = 500_000;
-/** The interval between writes. The client in the recording wrote about 1,600 times a second. */
+/**
+ * The interval between writes. In the runs recorded on real servers, the client wrote about 1,600
+ * times a second.
+ */
 const WRITE_US = 600;
 /**
  * The number of keys. It exceeds the number of writes in a run, so that each write can use its own

@@ -33,7 +33,10 @@ const FAILED_SHARD = 1;
  */
 const LIMIT_US = 15_000_000;
 const TIMEOUTS = 3;
-/** How long to keep running afterwards, so that any migration of a second replica would be seen. */
+/**
+ * How long to keep running after the first replica has migrated, so that the migration of a second
+ * replica would be noticed.
+ */
 const AFTERWARDS_US = 1_500_000;
 
 export function runMigrationTrial(options: MigrationOptions): OperateRun {

@@ -1,4 +1,7 @@
-/** Groups the recordings of cluster operations by variant. */
+/**
+ * Groups the real-server recordings of cluster administration experiments (such as manual failover
+ * and reshard) by their options.
+ */
 import { valuesOf, type RecordedFile, type RecordedRun } from '../Recorded.ts';
 import type { RecordedGroup } from '../RecordedGroup.ts';
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
@@ -24,8 +27,9 @@ export function operateGroups(
     group.runs.push(scenario === 'reshard' ? withAskShare(run, options) : run);
   }
   return [...groups].map(([name, { options, runs: own }]) => {
-    // Use the time per slot that was measured in the recording, because it determines how long
-    // clients have to discover a slot's new owner and depends on the speed of the recording host.
+    // Make the simulated reshard take as long per slot as the real one did. That time depends on
+    // the speed of the real machine, and it determines how long clients have to discover a slot's
+    // new owner.
     const slotMs = scenario === 'reshard' ? median(valuesOf(own, 'ms_per_slot')) : 0;
     return { name, options: { ...options, slotMs }, runs: own };
   });
@@ -37,7 +41,7 @@ function optionsOf(file: RecordedFile, run: RecordedRun): Partial<ScenarioOption
   const refresh = REFRESHES.find((one) => one === run.mode);
   return {
     ...(mode === undefined ? {} : { mode }),
-    // In the recording, the first master has two replicas.
+    // In the real runs of the replica migration experiment, the first master has two replicas.
     ...(killed === undefined ? {} : { killed, replicas: 2 }),
     ...(refresh === undefined ? {} : { refresh }),
     ...(run.slots === undefined ? {} : { slots: run.slots }),

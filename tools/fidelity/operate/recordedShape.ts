@@ -1,4 +1,7 @@
-/** Formats cluster operation runs in the recordings' format. */
+/**
+ * Converts simulated runs of cluster administration experiments to the file format of the runs
+ * recorded on real servers.
+ */
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import type { PhaseStats } from '../stats.ts';
 import type { OperateRun } from './OperateRun.ts';

@@ -52,8 +52,9 @@ const LIMIT_US = 600_000_000;
 const PROGRESS_POLL_US = 200_000;
 const FINE_US = 1_000;
 /**
- * The interval at which the redis-cli reshard job may be paused or resumed to imitate a slower
- * machine. It is deliberately not a multiple of the time per slot.
+ * To imitate a slower machine, the redis-cli reshard job is paused whenever it is ahead of
+ * schedule. This is the interval between those checks. It is deliberately not a multiple of the
+ * time per slot.
  */
 const HOLD_US = 7_000;
 const SERIES_MS = 250;
@@ -62,8 +63,8 @@ const [SOURCE, TARGET] = [0, 1];
 
 /**
  * A near-zero network latency, because redis-cli sends one command at a time and the round trip
- * determines its speed. On a machine like the recording host, a reply over loopback takes 37 µs
- * (redis-benchmark with one client), which is all server time.
+ * determines its speed. On a machine like the one that ran the real servers, a reply over loopback
+ * takes 37 µs (redis-benchmark with one client), all of which is server time.
  */
 const MACHINE = { machine: 'recorded', loopbackUs: 1 } as const;
 

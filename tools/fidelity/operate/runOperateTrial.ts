@@ -1,4 +1,7 @@
-/** The cluster operation experiments: how to run each, and its variants. */
+/**
+ * The cluster administration experiments (manual failover, takeover, reshard and replica
+ * migration): how to run each, and its variants.
+ */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import type { ScenarioName, ScenarioOptions } from '../ScenarioOptions.ts';
 import { runManualTrial } from './manualTrial.ts';
@@ -17,7 +20,10 @@ interface Experiment {
   readonly run: (options: ScenarioOptions & { readonly seed: number }) => OperateRun;
   /** The option overrides for each variant of the experiment that was recorded on real servers. */
   readonly sorts: readonly Partial<ScenarioOptions>[];
-  /** Returns a variant's name in the recordings' statistics. Null if there is only one variant. */
+  /**
+   * Returns the name under which a variant appears in the statistics of the real-server recordings.
+   * Null if the experiment has only one variant.
+   */
   readonly nameOf: ((options: ScenarioOptions) => string) | null;
   /**
    * The smallest topology that the experiment can run with. A smaller cluster has no node that

@@ -22,8 +22,8 @@ import type { OperateRun } from './OperateRun.ts';
 const TIMEOUTS_OF_WAITING = 3;
 const WAITING_US = 500_000;
 /**
- * The additional delay, after that wait, until the first replica receives CLUSTER FAILOVER
- * TAKEOVER.
+ * The delay between the end of the wait for an election and the time at which the first replica
+ * receives CLUSTER FAILOVER TAKEOVER.
  */
 const ORDER_US = 2_000;
 const VIEWS_LIMIT_US = 30_000_000;

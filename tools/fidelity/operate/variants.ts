@@ -1,4 +1,7 @@
-/** The variants of the cluster operation experiments. */
+/**
+ * The option values that distinguish the variants of the manual failover, replica migration and
+ * reshard experiments.
+ */
 
 /** The options of CLUSTER FAILOVER. `plain` means no option. */
 export const FAILOVER_MODES = ['plain', 'FORCE', 'TAKEOVER'] as const;

@@ -53,8 +53,8 @@ export function runCrashTrial(
 }
 
 /**
- * The one-way latency in ms from which the TCP window limited the replication stream in the real
- * runs with unthrottled writes.
+ * In the real runs with unthrottled writes, the TCP window limited the replication stream at this
+ * one-way latency (in ms) and above.
  */
 const WINDOW_MS = 50;
 

@@ -10,9 +10,15 @@ import { advance, FAULT_PHASE_US, HEALING_US } from '../trialWorld.ts';
 import { createStandaloneTrial, loggedMs, pollMs, type } from './standaloneServers.ts';
 
 const [MASTER, REPLICA] = [0, 1];
-/** The write workload: SET commands of 98 bytes each, at the same rate as in the recording. */
+/**
+ * The write workload: SET commands of 98 bytes each, at the same rate as in the runs recorded on
+ * real servers.
+ */
 const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 65 } as const;
-/** The warm-up time. In the recording, the replication stream had been running for two seconds. */
+/**
+ * The warm-up time. In the runs recorded on real servers, the replication stream had been running
+ * for two seconds before the fault.
+ */
 const WARM_US = 2_000_000;
 /**
  * The replica counts as caught up if it lags by at most this many bytes, which is the amount

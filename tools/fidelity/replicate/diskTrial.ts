@@ -10,9 +10,11 @@ import { createStandaloneTrial, pollMs } from './standaloneServers.ts';
 import { beginCount, lostMs, startWriting, stopWriting } from './writing.ts';
 
 const NODE = 0;
-/** In the recording, the clients connected this long after the server started. */
+/**
+ * In the runs recorded on a real server, the clients connected this long after the server started.
+ */
 const STARTED_US = 100_000;
-/** In the recording, the clients wrote for 1.5 to 4 s. */
+/** In the runs recorded on a real server, the clients wrote for 1.5 to 4 s. */
 const [SHORTEST_US, SPREAD_US] = [1_500_000, 2_500_000];
 
 const CONFIGS: Readonly<Record<ScenarioOptions['kept'], Readonly<Record<string, string>>>> = {

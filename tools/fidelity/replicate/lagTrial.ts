@@ -12,7 +12,7 @@ import { createStandaloneTrial } from './standaloneServers.ts';
 const [MASTER, REPLICA] = [0, 1];
 /** The write workload: SET commands of 80 bytes each. */
 const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 47 } as const;
-/** In the recording, the master was polled ten times a second for 15 s. */
+/** In the runs recorded on real servers, the master was polled ten times a second for 15 s. */
 const [EVERY_US, SAMPLES] = [100_000, 151];
 
 export function runLagTrial({

@@ -51,8 +51,8 @@ function optionsOf(run: RecordedRun): Partial<ScenarioOptions> {
 }
 
 /**
- * Writes per second in the recorded runs in which clients paused between writes, with replicas and
- * on a single server.
+ * Writes per second in the real runs in which clients paused between writes. The first value is for
+ * a master with replicas, and the second for a single server.
  */
 const [PACED_BESIDE_COPIES, PACED_ALONE] = [4_400, 4_100];
 
@@ -82,7 +82,10 @@ function crashOptionsOf(run: RecordedRun, fileName: string): Partial<ScenarioOpt
   };
 }
 
-/** Renames a recorded run's phases to the names that the simulation reports. */
+/**
+ * Renames the measurements of a run recorded on real servers to the names that the simulation
+ * reports.
+ */
 function comparable({ phases }: RecordedRun, options: ScenarioOptions): Phases {
   if (options.scenario === 'disk-crash')
     return { ...phases, lost_ms: phases['lost_window_ms'] ?? null };

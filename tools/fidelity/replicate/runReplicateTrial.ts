@@ -25,7 +25,7 @@ export function isReplicateScenario(name: ScenarioName): name is ReplicateScenar
   return Object.hasOwn(TRIALS, name);
 }
 
-/** Runs the experiment once. The same options and seed give the same phases. */
+/** Runs the experiment once. The same options and seed give the same measurements. */
 export function runReplicateTrial(
   options: ScenarioOptions,
   scenario: ReplicateScenario,

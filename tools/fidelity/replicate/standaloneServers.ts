@@ -21,14 +21,14 @@ export interface StandaloneOptions {
 const STARTED_US = 3_000_000;
 
 /**
- * Creates a deployment that has started and settled, at a random phase of the one-second
- * replication cron.
+ * Creates a standalone deployment and runs it until it has finished starting up, ending at a random
+ * point in the one-second replication cron cycle.
  */
 export function createStandaloneTrial(options: StandaloneOptions): Trial {
   const { seed, masters, replicas: replicasPerMaster, config, workload, latencyMs = 0 } = options;
   const counted = countedSetup(
-    // Use the profile of an unloaded host, because two or three processes put little load on the
-    // machine.
+    // Use the timing profile of an unloaded machine, because two or three processes cause little
+    // load.
     { seed, latencyMs, machine: 'recorded' },
     {
       topology: { masters, replicasPerMaster, emptyNodes: 0, start: 'formed', mode: 'standalone' },

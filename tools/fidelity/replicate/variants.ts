@@ -9,8 +9,8 @@ export const CUTS = ['reset', 'drop'] as const;
 /** What crashes: the process, whose kernel still sends its buffered data, or the whole machine. */
 export const CRASHES = ['process', 'machine'] as const;
 /**
- * A server's persistence: none, RDB snapshots (every second or by default), or an append-only file
- * with this fsync policy.
+ * A server's persistence modes: none, RDB snapshots every second, RDB snapshots with the default
+ * `save` rules, or an append-only file with the given fsync policy.
  */
 export const PERSISTENCE_MODES = [
   'nothing',

@@ -12,7 +12,10 @@ import {
 import { NO_WORKLOAD, type WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { advance } from '../trialWorld.ts';
 
-/** The size of the key space, which equals the capacity of one table in the write ledger. */
+/**
+ * The size of the key space. It equals the capacity of one table in the engine's record of
+ * acknowledged writes (the write ledger).
+ */
 const KEY_SPACE = 65_536;
 const WRITERS: WorkloadSetup = {
   ...NO_WORKLOAD,
@@ -24,7 +27,7 @@ const WRITERS: WorkloadSetup = {
 const ANSWERS_US = 5_000;
 
 export interface Written {
-  /** The newest acknowledged write of each key, or 0 if there is none. */
+  /** For each key, the ID of its newest acknowledged write, or 0 if there is none. */
   readonly acked: readonly number[];
   readonly perMs: number;
 }
@@ -57,7 +60,7 @@ export function stopWriting(world: World, begun: Begun, endUs: number): Written 
 }
 
 /**
- * Returns the number of acknowledged writes that a server lacks, converted to the ms that the
+ * Returns how many acknowledged writes a server is missing, expressed as the time in ms that the
  * clients needed to make that many writes.
  */
 export function lostMs(world: World, node: number, { acked, perMs }: Written): number {

@@ -1,7 +1,7 @@
 import type { Phases } from '../Recorded.ts';
 import type { FeedEvent } from './feed.ts';
 
-/** A Sentinel run in the recordings' format. */
+/** A simulated Sentinel run, in the same format as the runs recorded on real servers. */
 export interface SentinelRun {
   readonly seed: number;
   /** The Sentinel that was elected first, and the replica that it promoted. */

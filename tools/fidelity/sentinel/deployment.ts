@@ -1,6 +1,6 @@
 /**
- * Sets up the Sentinel experiments (masters, replicas, and Sentinels that have discovered all of
- * them) and detects their end.
+ * Sets up the Sentinel experiments with masters, replicas, and Sentinels that have already
+ * discovered all of them. Also detects when a failover has finished.
  */
 import { giveInput, nodeStatuses, summarize, type World } from '../../../src/engine/index.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
@@ -26,8 +26,8 @@ const INFO_PERIOD_US = 10_000_000;
 const LIMIT_US = 60_000_000;
 
 /**
- * Creates a Sentinel deployment and runs it until it has settled, ending at a random point in the
- * Sentinels' ten-second INFO period.
+ * Creates a Sentinel deployment and runs it until it reaches a steady state, ending at a random
+ * point in the Sentinels' ten-second INFO period.
  */
 export function createDeployment(options: DeploymentOptions): Trial {
   const { masters, replicas, sentinels, quorum, downAfterMs, failoverTimeoutMs } = options;

@@ -13,8 +13,8 @@ import { MASTER, VICTIM } from './deployment.ts';
 export type FeedEvent = readonly [ms: number, node: string, channel: string, payload: string];
 
 /**
- * Returns the recording's node names: M, its replicas R1, R2, …, and S1, S2, …. Other nodes keep
- * their own names.
+ * Returns the node names that the recordings of real servers use: M for the master, R1, R2, … for
+ * its replicas, and S1, S2, … for the Sentinels. Other nodes keep their own names.
  */
 function recordedNames(world: World): readonly string[] {
   const { processes } = world.shared;
@@ -43,7 +43,7 @@ function isAbout(facts: Facts, master: string): boolean {
   return facts['master'] === master || facts['master'] === '';
 }
 
-/** The master's name in the recording. */
+/** The name under which the Sentinels monitored the master in the runs recorded on real servers. */
 const RECORDED_MASTER = 'mm';
 
 function payloadOf(world: World, facts: Facts, names: readonly string[]): string {

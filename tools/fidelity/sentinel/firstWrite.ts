@@ -1,7 +1,8 @@
 /**
- * Computes when the client used in the recording could write again. That client asks each Sentinel
- * in turn for the master's address and tries to write to that address. It affects no other
- * measurement, so its result is derived from the trace instead of being simulated.
+ * Computes when a client like the one in the real runs would be able to write again after a
+ * failover. That client asks each Sentinel in turn for the master's address and tries to write to
+ * that address. It affects no other measurement, so its result is derived from the trace instead of
+ * being simulated.
  */
 import { isSentinel } from '../../../src/protocol/deployment.ts';
 import { stampMs, type Trial } from '../trialWorld.ts';

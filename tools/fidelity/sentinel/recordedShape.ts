@@ -1,4 +1,4 @@
-/** Formats Sentinel runs in the recordings' format. */
+/** Converts simulated Sentinel runs to the file format of the runs recorded on real servers. */
 import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import type { PhaseStats } from '../stats.ts';
 import type { SentinelScenario } from './runSentinelTrial.ts';

@@ -23,7 +23,10 @@ const LEAD_MS = 150;
 const CATCH_UP = -1;
 const PLAY = -2;
 
-/** Read-only requests, which can be queued while the recording continues to play. */
+/**
+ * Read-only requests. They can be queued while the prerecorded first seconds of the run continue to
+ * play.
+ */
 const READ_ONLY_REQUESTS: ReadonlySet<RequestName> = new Set([
   'run.ahead',
   'run.file',
@@ -44,16 +47,22 @@ export class OpeningPort implements WorkerPort {
   onmessage: WorkerPort['onmessage'] = null;
   onerror: WorkerPort['onerror'] = null;
   readonly #worker: WorkerPort;
-  /** The recording. Null until it has loaded, and again after the worker has taken over. */
+  /**
+   * The prerecorded first seconds of the default run. Null until they have loaded, and again after
+   * the worker has taken over.
+   */
   #opening: Opening | null = null;
-  /** The playback of the recording, or null until the page opens the recorded run. */
+  /**
+   * The player of the prerecorded first seconds, or null until the page opens the run that was
+   * recorded.
+   */
   #playback: Playback | null = null;
   #isWorkerReady = false;
   /** The simulated time that the engine was asked to reach, or null before that request. */
   #goalUs: number | null = null;
   /**
-   * Whether the engine has reached `#goalUs` and is waiting for the recording's playback to get
-   * there.
+   * Whether the engine has simulated up to `#goalUs` and is waiting for the playback of the
+   * prerecorded run to reach the same time.
    */
   #hasArrived = false;
   /**
@@ -66,8 +75,8 @@ export class OpeningPort implements WorkerPort {
    */
   #waiting: Request[] = [];
   /**
-   * Events that the engine sent while it was catching up with the recording. They are delivered
-   * when the engine takes over.
+   * Events that the engine sent while it was catching up with the prerecorded run on screen. They
+   * are delivered when the engine takes over.
    */
   #early: EventMessage[] = [];
 
@@ -100,8 +109,8 @@ export class OpeningPort implements WorkerPort {
   }
 
   /**
-   * Handles the first request. Unless it opens the recorded run, the recording is discarded and the
-   * worker handles everything.
+   * Handles the page's first request. Unless it opens the run that was recorded at build time, the
+   * recording is discarded and the worker handles everything.
    */
   #begin(message: Request, opening: Opening): void {
     const isRecorded =
@@ -149,8 +158,8 @@ export class OpeningPort implements WorkerPort {
   }
 
   /**
-   * Asks the engine to advance to the time that the recording's playback will have reached once the
-   * engine is ready.
+   * Asks the engine to advance to the simulated time that the prerecorded run will be showing by
+   * the time the engine is ready.
    */
   #catchUp(): void {
     const [opening, playback] = [this.#opening, this.#playback];
@@ -159,8 +168,9 @@ export class OpeningPort implements WorkerPort {
     if (this.#goalUs !== null && atUs >= this.#goalUs)
       this.#order({ id: CATCH_UP, name: 'transport.seek', payload: { atUs } });
     else {
-      // Open the run at the target time. This also applies if the engine has already passed that
-      // time, because after seeking back, the user's next action would create a branch.
+      // Open the run at the target time. If the engine has already passed that time, reopen the run
+      // instead of seeking back, because an action after a backward seek would create a new branch
+      // of the run's history.
       this.#early = [];
       this.#order({ id: CATCH_UP, name: 'run.open', payload: { ...opening.request, atUs } });
     }
@@ -179,7 +189,7 @@ export class OpeningPort implements WorkerPort {
     else this.#catchUp();
   }
 
-  /** Switches from the recording to the engine, which has reached the displayed time. */
+  /** Switches from the prerecorded run to the engine, which has now reached the displayed time. */
   #handOver(playback: Playback): void {
     playback.stop();
     for (const message of this.#early) this.#deliver(message);
@@ -189,7 +199,7 @@ export class OpeningPort implements WorkerPort {
   }
 
   /**
-   * Stops playing the recording. From now on, messages pass directly between the page and the
+   * Stops playing the prerecorded run. From now on, messages pass directly between the page and the
    * worker.
    */
   #end(): void {

@@ -46,7 +46,9 @@ export class Playback {
     return Math.max(frame?.nowUs ?? 0, this.shownUs);
   }
 
-  /** Makes the recording's playback stop when it reaches `atUs`, which must be in the future. */
+  /**
+   * Makes the playback stop when it reaches the simulated time `atUs`, which must be in the future.
+   */
   stopAt(atUs: number, onStop: () => void): void {
     this.#stop = { atUs, onStop };
   }
@@ -75,7 +77,10 @@ export class Playback {
   }
 }
 
-/** Returns the simulated time of a frame message, or null for other messages. */
+/**
+ * Returns the simulated time of a `frame` message (a state snapshot for drawing), or null for other
+ * messages.
+ */
 function momentOf(message: EventMessage): number | null {
   if (message.name !== 'frame') return null;
   return readFrame(message.payload.buffer).header[FrameHeader.nowUs] ?? null;

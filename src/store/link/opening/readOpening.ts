@@ -2,7 +2,10 @@ import type { Opening, OpeningJson, EventMessage } from '../../../protocol/Openi
 
 const LENGTH_BYTES = 4;
 
-/** Parses a decompressed recording, in the format described in `Opening.ts`. */
+/**
+ * Parses the decompressed recording of the default run's first seconds. The format is described in
+ * `Opening.ts`.
+ */
 export function readOpening(bytes: ArrayBuffer): Opening {
   let at = LENGTH_BYTES + new DataView(bytes).getUint32(0, true);
   const json = new TextDecoder().decode(bytes.slice(LENGTH_BYTES, at));
