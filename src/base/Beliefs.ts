@@ -1,13 +1,13 @@
 /**
- * Every node's view of every other node, as stored in a UI frame. Each cell of this matrix holds a
+ * Every node's view of every other node, as sent to the UI. Each cell of this matrix holds a
  * `Belief` (how the observing node sees the subject node) plus a bit for the state of the link
  * between them.
  *
- * A small run stores the full matrix, one byte per cell and one row per observer. A large run
- * stores only the cells that differ from "healthy and connected", as one list per observer. The
- * array then starts with `HEAD` 16-bit words per observer, which give the offset and length of its
- * list, and the lists follow. Nodes with the same view share a list, so the size grows with the
- * amount of disagreement and not with the square of the node count.
+ * A small simulation stores the full matrix, one byte per cell and one row per observer. A large
+ * simulation stores only the cells that differ from "healthy and connected", as one list per
+ * observer. The array then starts with `HEAD` 16-bit words per observer, which give the offset and
+ * length of its list, and the lists follow. Nodes with the same view share a list, so the size
+ * grows with the amount of disagreement and not with the square of the node count.
  */
 export type Beliefs = Uint8Array | Uint16Array;
 
@@ -32,8 +32,8 @@ const CELL_MASK = 15;
  */
 export const HEAD = 3;
 /**
- * Special value of the list length. It marks a process that has exited and therefore has no view
- * of other nodes.
+ * Special value for the length of a node's list of peer states. It means that the node's process
+ * has exited and therefore has no view of other nodes.
  */
 export const NO_LIST = 0xffff;
 
@@ -61,7 +61,10 @@ export function beliefAt(
   return TRUSTED;
 }
 
-/** Returns the offset in `words` at which the observing node's sparse list starts. */
+/**
+ * Returns the offset in `words` of the observing node's list of the peers that it does not see as
+ * healthy and connected.
+ */
 export function startOf(words: Uint16Array, observer: number): number {
   return (words[observer * HEAD] ?? 0) + ((words[observer * HEAD + 1] ?? 0) << 16);
 }

@@ -46,8 +46,8 @@ export class ChunkedMap<V> {
   size = 0;
   private chunks: Chunk<V>[];
   /**
-   * This copy's generation stamp. A chunk with a different `owner` is shared and must be cloned
-   * before a write.
+   * A token that identifies the chunks that this map owns exclusively. A chunk whose `owner` is a
+   * different token is shared with a copy of the map and must be cloned before a write.
    */
   private stamp: object = {};
   /**
@@ -117,8 +117,8 @@ export class ChunkedMap<V> {
   }
 
   /**
-   * Returns the chunk for a hash. It holds every key with the same low hash bits, provided that
-   * `hash` supplies enough bits.
+   * Returns the entries of the chunk that a hash selects. If `hash` has at least as many bits as
+   * are used to select a chunk, all keys whose hashes end in those bits are in this chunk.
    */
   chunkOf(hash: number): Entries<V> {
     return this.chunkAt(this.chunkFor(hash)).table;
@@ -241,8 +241,8 @@ export class ChunkedMap<V> {
   }
 
   /**
-   * Performs one step of linear hashing: appends a new chunk, and splits the existing chunk that is
-   * next in turn by moving the entries that now hash to the new chunk.
+   * Performs one step of linear hashing, which splits the chunks in round-robin order. It appends a
+   * new chunk and moves into it those entries of the split chunk that now hash to the new one.
    */
   private split(): void {
     const added = this.chunks.length;

@@ -26,8 +26,8 @@ const LISTS1 = LISTS0 + SLOTS * 2;
 const BITS0 = LISTS1 + SLOTS * 2;
 const BITS1 = BITS0 + SLOT_BITS;
 /**
- * Records are aligned to their length, so field offsets can be computed with `|`, which needs no
- * overflow check.
+ * Offset of the first event record in `cells`. It is a multiple of the record length (8), so a
+ * field's offset can be computed with `|` instead of `+`, which avoids an overflow check.
  */
 const RECORDS = (BITS1 + SLOT_BITS + 7) & ~7;
 
@@ -73,7 +73,7 @@ export class EventWheel {
     this.grow(256);
   }
 
-  /** The remaining arguments of the last popped event. Valid until the next push. */
+  /** The arguments `b` and `c` of the last popped event. They are valid until the next push. */
   get b(): number {
     return this.cells[this.last | 2] as number;
   }

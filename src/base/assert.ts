@@ -1,5 +1,6 @@
 /**
- * A violated internal invariant. The host turns it into a crash report. User errors never throw it.
+ * Thrown when an internal invariant is violated, which is a bug in the simulator and is shown as a
+ * crash report. Invalid user input never causes it.
  */
 export class AssertionFailure extends Error {
   readonly claim: string;

@@ -1,12 +1,13 @@
 /**
- * Builds and reads the sparse form of `Beliefs` used in large runs: for each node, a list of the
- * peers that it does not see as healthy and connected.
+ * Builds and reads the sparse form of `Beliefs` (every node's view of its peers), which large
+ * simulations use. For each node, it lists only the peers that the node does not see as healthy and
+ * connected.
  */
 import { CELL_BITS, HEAD, NO_LIST, startOf, TRUSTED, UNKNOWN, type Beliefs } from './Beliefs.ts';
 
 /**
- * Returns one list entry for each node that the observer does not see as healthy and connected, or
- * null if the observer has no view.
+ * Returns one list entry for each peer that the observing node does not see as healthy and
+ * connected. Returns null if the observer's process has exited.
  */
 export function differencesOf(
   beliefs: Beliefs,
@@ -22,7 +23,10 @@ export function differencesOf(
   return length === NO_LIST ? null : beliefs.subarray(start, start + length);
 }
 
-/** Converts one observer's row of the full matrix to a sparse list of its non-default cells. */
+/**
+ * Converts one node's view of its peers from a full matrix row to a sparse list, which omits the
+ * peers that are healthy and connected.
+ */
 export function differencesIn(row: Uint8Array, observer: number): Uint16Array {
   const words = new Uint16Array(row.length);
   let count = 0;
@@ -34,7 +38,9 @@ export function differencesIn(row: Uint8Array, observer: number): Uint16Array {
 }
 
 /**
- * @param lists one per observer, as returned by `differencesOf`; a list that appears twice is
+ * Packs all nodes' sparse lists of peer states into one array.
+ *
+ * @param lists one per observing node, as returned by `differencesOf`; a list that appears twice is
  *   stored once
  */
 export function packBeliefs(lists: readonly (Uint16Array | null)[]): Uint16Array {

@@ -1,8 +1,8 @@
 /** In clusters up to this size, no reasonable node timeout causes excessive gossip. */
 const NODES_MIN = 100;
 /**
- * The minimum node timeout per node in the cluster. For comparison, Redis's default of 15000 ms is
- * 15 ms per node in a cluster of 1000.
+ * A cluster-node-timeout below this many ms per cluster node counts as causing excessive gossip.
+ * For comparison, Redis's default of 15000 ms is 15 ms per node in a cluster of 1000.
  */
 const TIMEOUT_MS_PER_NODE_MIN = 10;
 

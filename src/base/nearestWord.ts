@@ -3,7 +3,11 @@
 /** Beyond this edit distance, the input is treated as a different word and not as a typo. */
 const EDIT_DISTANCE_MAX = 3;
 
-/** @returns null if no known word is close enough */
+/**
+ * Returns the known word that is most similar to `word`.
+ *
+ * @returns null if no known word is close enough
+ */
 export function nearestWord(word: string, known: readonly string[]): string | null {
   let best: string | null = null;
   let least = Math.min(EDIT_DISTANCE_MAX, Math.floor(word.length / 3)) + 1;

@@ -1,6 +1,6 @@
 /**
- * Returns the node of a trace event, plus the nodes of the equivalent events that a large run
- * merged into it.
+ * Returns all nodes that a trace event applies to. A large simulation merges equivalent events of
+ * several nodes into one event, and `alike` lists the additional nodes.
  */
 export function nodesOf(event: {
   readonly node: number;

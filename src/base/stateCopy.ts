@@ -18,7 +18,12 @@ interface SelfCopying {
  */
 const SHARED_FIELDS: ReadonlySet<string> = new Set(['trace', 'shared']);
 
-/** @param moved parts that are moved instead of copied, because the original is being discarded */
+/**
+ * Returns a deep copy of the simulation state.
+ *
+ * @param moved objects that the copy takes over instead of cloning them, because the original state
+ *   is being discarded
+ */
 export function copyState<T extends object>(state: T, moved: readonly object[] = []): T {
   return copyObject(state, new Map(moved.map((part) => [part, part]))) as T;
 }
@@ -33,9 +38,9 @@ export function withCopyLayout<T extends object>(fresh: T): T {
   return { ...fresh };
 }
 
-// Warm up `withCopyLayout` with dummy objects. Once the function is optimized, the first few object
-// shapes that it sees get separate hidden classes, and these must not be the shapes of real
-// objects.
+// Warm up `withCopyLayout` with dummy objects. The JavaScript engine treats the first few object
+// shapes that the function copies specially and gives their copies separate hidden classes. The
+// dummies use up those special cases, so that real objects are not affected.
 const KINDS = [{ a: 0 }, { b: 0 }, { c: 0 }, { d: 0 }, { e: 0 }, { f: 0 }];
 for (let round = 0; round < 200; round++) for (const kind of KINDS) withCopyLayout(kind);
 
@@ -78,7 +83,9 @@ function copyObject(value: object, seen: Map<object, object>): object {
 
 function copyContainer(value: object, seen: Map<object, object>): object | undefined {
   if (Array.isArray(value)) {
-    // `slice` preserves the original's memory layout, even for an empty array. See `withCopyLayout`.
+    // Copy with `slice`, which preserves the JavaScript engine's internal representation of the
+    // array, even if it is empty. Optimized code then runs equally fast on the copy (see
+    // `withCopyLayout`).
     const twin: unknown[] = value.slice();
     seen.set(value, twin);
     for (let i = 0; i < twin.length; i++) {
@@ -188,8 +195,8 @@ class StateHasher {
   }
 
   /**
-   * Hashes contents only, because the copy-on-write stamps of containers differ between equal
-   * states.
+   * Hashes an object's fields. For a container, only the entries are hashed, because its
+   * copy-on-write bookkeeping can differ between equal states.
    */
   private fields(value: Record<string, unknown>): void {
     const content = value as {

@@ -48,7 +48,7 @@ export function readTar(text: string): TarFile[] | null {
     const name = head.slice(0, NAME_BYTES).replace(/\0.*$/s, '').replace(/^.*\//, '');
     const from = at + BLOCK;
     const isPlain = ['0', '\0'].includes(head.charAt(TYPE_AT));
-    // macOS adds a `._name` entry with extended attributes for each file.
+    // Skip the `._name` entries in which macOS stores each file's extended attributes.
     if (isPlain && name !== '' && !name.startsWith('._'))
       files.push({ name, text: text.slice(from, from + size) });
     at = from + Math.ceil(size / BLOCK) * BLOCK;

@@ -31,8 +31,8 @@ export class ByteString implements Collection {
    */
   private pieces: (Uint8Array | null)[] = [];
   /**
-   * For each chunk, 1 if this copy owns it exclusively and may modify it. Not part of the
-   * simulation state.
+   * For each chunk, 1 if this string owns it exclusively and may modify it, or 0 if it may be
+   * shared with a copy. Not part of the simulation state.
    */
   #owned: Uint8Array = new Uint8Array(0);
   /**
@@ -155,7 +155,8 @@ export class ByteString implements Collection {
     this.#savedBytes = -1;
     const held = this.pieces[index] ?? null;
     if (held !== null && held.length >= length && this.#owned[index] === 1) return held;
-    // The capacity doubles, so that growing a chunk byte by byte needs few copies.
+    // Round the chunk's capacity up to a power of two, so that growing it byte by byte needs few
+    // copies.
     const grown = Math.min(PIECE_BYTES, 2 ** (32 - Math.clz32(length - 1)));
     const own = new Uint8Array(held !== null && held.length >= length ? held.length : grown);
     if (held !== null) own.set(held);

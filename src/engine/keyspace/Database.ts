@@ -20,20 +20,20 @@ import { SlotIndex } from './SlotIndex.ts';
 const ENTRY_BYTES = 32;
 const CLUSTER_ENTRY_BYTES = 48;
 
-/** Maximum number of keys in the `#found` cache, which then uses 5 MB. */
+/** Maximum number of keys in the lookup cache `#found`. At this size the cache uses 5 MB. */
 const FOUND_MAX = 131_072;
 
 /**
- * An all-zero, read-only `slotKeys` array, shared by all databases that have never had a key.
- * Sharing it saves 65 MB with a thousand nodes.
+ * An all-zero, read-only array of key counts per slot, shared by all databases that have never had
+ * a key. Sharing it saves 65 MB in a cluster of a thousand nodes.
  */
 const NO_SLOT_KEYS = new Int32Array(SLOT_COUNT);
 
 export class Database {
   readonly index: number;
   /**
-   * The key records, by key name. Records are modified in place, so `keys.sum` must not be used:
-   * its cached per-chunk sums would miss those changes.
+   * The key records, by key name. Do not call `keys.sum`: it caches its result for each chunk, and
+   * would miss changes because records are modified in place.
    */
   keys = new ChunkedMap<KeyRecord>();
   /**
@@ -77,12 +77,15 @@ export class Database {
   /** An index of keys by slot, built on first use. Not part of the simulation state. */
   #slots: SlotIndex | null = null;
   /**
-   * Lookup cache of records by key; not part of the simulation state. A Map uses a string's cached
-   * hash, whereas `keys` hashes it character by character, which takes longer than the rest of a
-   * SET.
+   * A lookup cache of records by key. It is faster than `keys`, because a native Map reuses the
+   * string's cached hash, whereas `keys` hashes the key character by character, which takes longer
+   * than the rest of a SET. Not part of the simulation state.
    */
   #found = new Map<string, KeyRecord>();
-  /** Lookup cache indexed by a key's numeric ID, such as the n of the workload's `key:<n>`. */
+  /**
+   * A lookup cache of records for the simulated workload's keys, indexed by their numeric ID (such
+   * as the n in `key:<n>`).
+   */
   #numbered: (KeyRecord | undefined)[] = [];
 
   constructor(index: number, isCluster: boolean) {
@@ -105,8 +108,8 @@ export class Database {
   }
 
   /**
-   * Like `get`, for a key that the caller also identifies by a stable numeric ID. A cache hit
-   * avoids reading the key's name.
+   * Like `get`, but faster for a key that also has a stable numeric ID, such as the n in `key:<n>`.
+   * The ID indexes a cache, so a hit does not need to hash the key.
    */
   getNumbered(key: string, number: number): Entry | undefined {
     return number < this.#numbered.length
@@ -129,10 +132,11 @@ export class Database {
   }
 
   /**
-   * Like `set`, for callers that already have the key's current record. A new key becomes the
-   * newest of its slot.
+   * Like `set`, for callers that have already looked up the key's current record (`old`). A newly
+   * created key is listed first by `keysInSlot`.
    *
-   * @returns the key's new record, which is `old` modified in place unless a copy shares it
+   * @returns the key's record, which is `old` modified in place unless a copy of the database
+   *   shares `old`
    */
   put(
     key: string,
@@ -233,7 +237,7 @@ export class Database {
 
   /**
    * Returns a writable version of the existing collection at `key`. After modifying it, call
-   * `resized` with its previous size.
+   * `resized` with its previous `memoryBytes`.
    */
   writable<T extends Collection>(key: string, entry: Entry): T {
     const shared = entry.value as T;
@@ -263,7 +267,10 @@ export class Database {
     return this.#slots.newest(slot, count);
   }
 
-  /** Whether the database has no table allocated, which is true for most databases of a server. */
+  /**
+   * Whether the database has not allocated its hash table of keys. This is true for most of a
+   * server's databases, because they are never used.
+   */
   get isUntouched(): boolean {
     return this.keyBuckets === 0;
   }
@@ -273,7 +280,7 @@ export class Database {
     return isFull(this.keyBuckets, this.keys.size) || isFull(this.expireBuckets, this.expires.size);
   }
 
-  /** Whether either table is less than a tenth full. */
+  /** Whether the hash table of keys or that of expiry times is less than a tenth full. */
   get isSparse(): boolean {
     return (
       isSparse(this.keyBuckets, this.keys.size) || isSparse(this.expireBuckets, this.expires.size)

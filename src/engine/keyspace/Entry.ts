@@ -1,7 +1,7 @@
 /**
- * A key's record as commands see it. It is valid until the key is next written, when `Database`
- * modifies it. Records held by checkpoints, forked children and full syncs never change (see
- * `KeyRecord`).
+ * A key's record as commands see it. Do not keep it across a write to the key, because `Database`
+ * modifies records in place. Records in snapshots of the database (simulation checkpoints, forked
+ * children and full syncs) never change (see `KeyRecord`).
  */
 import { assert } from '../../base/assert.ts';
 import { ByteString } from './ByteString.ts';
@@ -29,8 +29,9 @@ export interface Entry {
   /** Hash slot; -1 outside cluster mode. */
   readonly slot: number;
   /**
-   * For a string: it was built in place (APPEND, SETRANGE) and is never shown as `embstr` or `int`.
-   * For a number: it is a separate object rather than a shared small integer.
+   * If the value is a string, this means that it was modified in place (APPEND, SETRANGE), so its
+   * encoding is `raw` and never `embstr` or `int`. If the value is a number, it means that the
+   * value is not one of Redis's shared small integer objects.
    */
   readonly isRaw: boolean;
 }

@@ -7,11 +7,11 @@
 import { valueBytes, type Entry, type Value } from './Entry.ts';
 import { stringBytes } from './memory.ts';
 
-/** The placeholder for the cached length of a value that is not a JavaScript string. */
+/** Stored as a record's cached value length when the value is not a JavaScript string. */
 const NO_TEXT = -1;
 /**
- * Marks a record that is not in the database's lookup cache for numbered keys (see
- * `Database.getNumbered`). The value is greater than every valid cache index.
+ * Stored as a record's cache index when the record is not in the cache that `Database.getNumbered`
+ * uses. It is greater than every valid index.
  */
 const NO_NUMBER = 0x3fff_ffff;
 
@@ -34,8 +34,8 @@ export class KeyRecord implements Entry {
    */
   #length: number;
   /**
-   * The record's index in its database's lookup cache for numbered keys (see
-   * `Database.getNumbered`). Not part of the simulation state.
+   * The record's index in the cache that `Database.getNumbered` uses to look up keys by numeric ID.
+   * Not part of the simulation state.
    */
   #number = NO_NUMBER;
 

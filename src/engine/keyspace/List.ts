@@ -63,7 +63,10 @@ export class List implements Collection {
     for (const { elements } of this.nodes.all()) yield* elements;
   }
 
-  /** The read-only elements of each node, from the first node to the last or in reverse. */
+  /**
+   * Yields each quicklist node's array of elements, from the first node to the last or in reverse.
+   * The caller must not modify the arrays.
+   */
   *runs(isReversed = false): IterableIterator<readonly string[]> {
     for (const { elements } of this.nodes.all(isReversed)) yield elements;
   }

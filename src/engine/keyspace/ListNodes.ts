@@ -17,7 +17,10 @@ interface Block {
   size: number;
 }
 
-/** The position of a node and of an element within it. */
+/**
+ * The position of an element in a list: the index of a block of quicklist nodes, of the node within
+ * that block, and of the element within that node.
+ */
 export interface ListPosition {
   readonly block: number;
   readonly node: number;
@@ -102,8 +105,8 @@ export class ListNodes {
   }
 
   /**
-   * Returns a node's elements for modification. The caller must then add `count` elements and
-   * `bytes` bytes.
+   * Returns a quicklist node's elements for modification, and updates the size counters in advance.
+   * The caller's change must add exactly `count` elements and `bytes` bytes.
    */
   edit(place: ListPosition, count: number, bytes: number): string[] {
     const block = this.writable(place.block);
@@ -132,8 +135,9 @@ export class ListNodes {
   }
 
   /**
-   * Splits a block of quicklist nodes in two. At the end of the list, the first block stays full
-   * instead of keeping half, so that repeated pushes produce full blocks.
+   * Splits an overfull block of quicklist nodes into two blocks. Normally each gets half. When
+   * appending to the list, the first block stays full, so that repeated pushes do not leave
+   * half-empty blocks.
    */
   private halve(at: number, isAtEnd: boolean): void {
     const block = this.writable(at);
@@ -144,7 +148,11 @@ export class ListNodes {
     this.blocks.splice(at + 1, 0, { owner: this.stamp, nodes, size });
   }
 
-  /** @returns the position of the next node */
+  /**
+   * Removes a quicklist node and returns the position of the next one.
+   *
+   * @returns null if the removed node was the last
+   */
   remove(place: ListPosition): ListPosition | null {
     const block = this.writable(place.block);
     const [node] = block.nodes.splice(place.node, 1);

@@ -13,7 +13,11 @@ interface Chunk<V> {
   readonly values: V[];
 }
 
-/** @returns false to stop */
+/**
+ * A callback for each visited map entry.
+ *
+ * @returns false to stop the iteration
+ */
 export type Visit<V> = (value: V, key: string) => boolean | void;
 
 export class OrderedMap<V> {
@@ -125,7 +129,10 @@ export class OrderedMap<V> {
     return twin;
   }
 
-  /** Appends a key that is greater than all others. This common case fills chunks completely. */
+  /**
+   * Appends a key that is greater than all others. In this common case, a new chunk is started only
+   * when the last one is full, instead of splitting the last one in half.
+   */
   private append(key: string, value: V): void {
     const last = this.chunks.length - 1;
     this.size++;
@@ -138,7 +145,10 @@ export class OrderedMap<V> {
     values.push(value);
   }
 
-  /** The last chunk that starts at or below the key, or else the first chunk. */
+  /**
+   * Returns the index of the last chunk whose first key is less than or equal to `key`, or 0 if
+   * there is none.
+   */
   private chunkFor(key: string): number {
     const { chunks } = this;
     let low = 0;

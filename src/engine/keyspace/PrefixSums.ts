@@ -1,6 +1,6 @@
 /**
- * A Fenwick tree of chunk sizes. It gives prefix sums and finds the chunk of a position, both in
- * logarithmic time.
+ * A Fenwick tree over the chunk sizes of a chunked collection. In logarithmic time, it counts the
+ * elements before a given chunk, or finds the chunk that holds the n-th element.
  */
 export class PrefixSums {
   /**

@@ -11,13 +11,13 @@ import { assert } from '../../base/assert.ts';
 import { PrefixSums } from './PrefixSums.ts';
 
 /**
- * Maximum chunk size: small enough for cheap insertion, and large enough for a fast copy of a
- * million members.
+ * Maximum number of members in a chunk. Smaller chunks make insertion cheaper, and larger ones make
+ * it faster to copy a set with a million members.
  */
 const CHUNK_MAX = 128;
 /**
- * Two neighbouring chunks merge if either has shrunk to `SMALL` and their total size is at most
- * this.
+ * Two neighbouring chunks are merged if either has shrunk to `SMALL` members and together they have
+ * at most `MERGED_MAX` members.
  */
 const MERGED_MAX = 64;
 const SMALL = 16;
@@ -288,8 +288,8 @@ export class ScoreOrder {
   }
 }
 
-// Inserts an entry into a chunk. Each array is shifted in its own loop, because a loop shared by
-// both element types is half as fast and `splice` allocates.
+// Inserts a member and its score into a chunk. The two arrays are shifted by separate loops,
+// because one loop for both numbers and strings is half as fast, and `splice` allocates memory.
 
 function insertInto(
   { scores, members }: Chunk,

@@ -3,9 +3,9 @@
  *
  * A small set has the encoding `listpack`, which stores a score of -0 as 0. Once it is too big, it
  * becomes a hash table with an ordered index (encoding `skiplist`). It converts back only when it
- * is rebuilt and stored as a new value. Up to `SEARCHED_MAX` listpack members are found by linear
- * search, so that a small set is just one chunk. Source: redis 7.0.15, t_zset.c, zsetAdd,
- * zsetConvert, zsetConvertToListpackIfNeeded.
+ * is rebuilt and stored as a new value. A listpack with up to `SEARCHED_MAX` members has no index
+ * by name and is searched linearly. Source: redis 7.0.15, t_zset.c, zsetAdd, zsetConvert,
+ * zsetConvertToListpackIfNeeded.
  */
 import { must } from '../../base/assert.ts';
 import { ChunkedMap } from '../../base/ChunkedMap.ts';

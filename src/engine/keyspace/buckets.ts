@@ -15,8 +15,9 @@ import type { Entries } from '../../base/SmallTable.ts';
 import { BUCKETS_MIN, bucketsFor } from './memory.ts';
 
 /**
- * The bucket count of a collection's table: at least one for each element, and enough that no
- * bucket spans two chunks.
+ * Returns the number of buckets in a collection's simulated hash table. There is at least one
+ * bucket for each element, and there are enough buckets that each lies within a single chunk of the
+ * underlying `ChunkedMap`.
  */
 export function bucketCount<V>(map: ChunkedMap<V>): number {
   return Math.max(BUCKETS_MIN, bucketsFor(map.size), 2 ** (32 - Math.clz32(map.chunkCount)));
@@ -47,14 +48,15 @@ export function nextCursor(buckets: number, cursor: number): number {
 }
 
 /**
- * Scratch space for the keys of the current chunk and their buckets. Valid only during one call of
- * `walkBuckets`.
+ * Scratch space for `walkBuckets`: the keys of the map chunk that it is scanning, and the bucket of
+ * each key. It is valid only during one call.
  */
 const walked = { keys: [] as string[], buckets: new Int32Array(512) };
 
 /**
  * Visits whole buckets from `cursor` on, until it has seen `wanted` keys or `bucketsMax` buckets.
- * Consecutive buckets are mostly in the same chunk, whose keys are hashed once.
+ * Consecutive buckets are mostly in the same chunk of the map, so a chunk's keys are hashed once
+ * and the results are reused.
  *
  * @returns the next cursor, or 0 if the iteration is complete
  */

@@ -17,7 +17,10 @@ const QUOTE = 92;
 const CLOSE = 93;
 const CARET = 94;
 
-/** Redis recurses at each run of stars that does not end the pattern, and reports no match beyond this depth. */
+/**
+ * Redis's matcher recurses for each group of consecutive `*` that is not at the end of the pattern.
+ * It reports no match if the recursion exceeds this depth.
+ */
 const NESTING_MAX = 1000;
 
 /**
@@ -32,7 +35,10 @@ export function passesPattern(pattern: string, name: string): boolean {
 export function matchGlob(pattern: string, text: string, ignoreCase = false): boolean {
   let at = 0;
   let read = 0;
-  /** The pattern index after the last star, and the text index at which the rest was last tried. */
+  /**
+   * The backtracking point: the index in the pattern just after the most recent `*`, and the index
+   * in the text from which the rest of the pattern was last tried.
+   */
   let retryAt = -1;
   let retryRead = 0;
   let nesting = 0;

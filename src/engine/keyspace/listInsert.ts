@@ -32,7 +32,10 @@ export function insertBeside(
   } else nodes.insert(isAfter ? neighbour : place, [element]);
 }
 
-/** Splits a full node. The new element starts (or ends) the part that moves to the new node. */
+/**
+ * Splits a full quicklist node at the insertion point. The elements on one side move to a new node,
+ * together with the inserted element.
+ */
 function split(
   nodes: ListNodes,
   fill: number,

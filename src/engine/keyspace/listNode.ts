@@ -12,7 +12,10 @@ import { allocated } from './memory.ts';
 import { rdbStringBytes } from './rdbString.ts';
 
 export interface ListNode {
-  /** The copy of the list that may modify this node in place. Other copies clone it. */
+  /**
+   * Ownership token of the list that may modify this node in place. Copies of that list must clone
+   * the node before modifying it.
+   */
   owner: object;
   elements: string[];
   /** Size of the node's listpack. */

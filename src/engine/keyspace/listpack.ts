@@ -38,8 +38,8 @@ function integerBytes(text: string): number {
 }
 
 /**
- * Returns the size of an entry's back-length field. As in Redis's source, the thresholds are one
- * below the full ranges of 14, 21 and 28 bits.
+ * Returns the size in bytes of a listpack entry's back-length field. The thresholds 16383, 2097151
+ * and 268435455 look off by one, but they match Redis's source.
  */
 function backLengthBytes(bytes: number): number {
   if (bytes <= 127) return 1;

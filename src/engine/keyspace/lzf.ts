@@ -11,7 +11,7 @@ const TABLE_BITS = 16;
 const LITERALS_MAX = 32;
 const OFFSET_MAX = 8192;
 const REFERENCE_MAX = 264;
-/** Number of comparisons in liblzf's unrolled loop. */
+/** Number of bytes that liblzf compares in the unrolled loop with which it extends a match. */
 const UNROLLED = 16;
 /**
  * A back reference whose encoded length is below this value stores the length in its first byte.
@@ -92,7 +92,11 @@ function closeLiterals(op: number, literals: number): number {
   return op;
 }
 
-/** @param more the length of the match minus two */
+/**
+ * Writes an LZF back reference.
+ *
+ * @param more the length of the match minus two
+ */
 function writeReference(from: number, offset: number, more: number): number {
   let op = from;
   if (more < SHORT_RUN) out[op++] = (offset >> 8) + (more << 5);
@@ -104,7 +108,7 @@ function writeReference(from: number, offset: number, more: number): number {
   return op;
 }
 
-/** Writes the last bytes, which are too few for a reference. */
+/** Writes the last input bytes as literals, because they are too few to form a back reference. */
 function finish(text: string, from: number, at: number, open: number): number {
   let op = at;
   let literals = open;
@@ -140,9 +144,9 @@ function findMatch(text: string, at: number, start: number): number {
 }
 
 /**
- * Returns the length of a match whose first three bytes are known to be equal. If the maximum match
- * length exceeds sixteen, liblzf's unrolled loop compares the next sixteen bytes without checking
- * that maximum. This is reproduced here, so a match may exceed the maximum by two bytes.
+ * Returns the length of a match whose first three bytes are known to be equal. This reproduces a
+ * quirk of liblzf: when more than sixteen bytes may match, it compares the next sixteen without a
+ * bounds check, so the result can exceed the computed maximum length by two bytes.
  */
 function runLength(text: string, from: number, at: number): number {
   const max = Math.min(REFERENCE_MAX, text.length - at - 2);
@@ -182,7 +186,8 @@ export function lzfDecompress(packed: string, length: number): string | null {
     if (count === SHORT_RUN) count += packed.charCodeAt(at++);
     const from = size - ((control & 0x1f) << 8) - packed.charCodeAt(at++) - 1;
     count += 2;
-    // If an input byte is missing, `from` or `count` is NaN, which fails the comparisons.
+    // This check also rejects truncated input: a missing byte makes `from` or `count` NaN, and
+    // comparisons with NaN are false.
     if (!(from >= 0 && size + count <= length)) return null;
     for (let i = 0; i < count; i++) bytes[size++] = bytes[from + i] as number;
   }

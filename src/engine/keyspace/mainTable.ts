@@ -11,13 +11,19 @@
 import { BUCKETS_MIN, bucketsFor, tableBytes } from './memory.ts';
 
 /**
- * dict_force_resize_ratio: above this integer load factor, a table grows even while a child is
- * running.
+ * A table grows even while a child process is running if its entries per bucket, rounded down,
+ * exceed this ratio (dict_force_resize_ratio in Redis).
  */
 const FORCED_RATIO = 5;
-/** HASHTABLE_MAX_LOAD_FACTOR: the load factor that is tolerated when memory is short. */
+/**
+ * A table whose growth would exceed maxmemory stays at its size until its entries per bucket exceed
+ * this ratio (HASHTABLE_MAX_LOAD_FACTOR in Redis).
+ */
 const LOAD_MAX = 1.618;
-/** HASHTABLE_MIN_FILL: the minimum fill, as a percentage of the buckets. */
+/**
+ * A table is shrunk when its entries are fewer than this percentage of its buckets
+ * (HASHTABLE_MIN_FILL in Redis).
+ */
 const FILL_PERCENT_MIN = 10;
 
 export interface TableLimits {

@@ -41,7 +41,11 @@ interface ZiplistEntry {
   readonly length: number;
 }
 
-/** @param before the size of the previous entry, which this entry must state */
+/**
+ * Decodes one ziplist entry.
+ *
+ * @param before the size of the previous entry, which this entry's `prevlen` field must match
+ */
 function ziplistEntry(bytes: string, before: number): ZiplistEntry | null {
   const reader = new RdbReader(bytes);
   const first = reader.byte();

@@ -1,9 +1,9 @@
 /**
- * Columnar storage for the key records of a checkpoint.
+ * Stores the key records of a simulation checkpoint compactly, in typed arrays instead of objects.
  *
- * After ten minutes at ten thousand commands a second, a run's checkpoints hold three million
- * records. As objects they would dominate its memory and keep the garbage collector busy while the
- * user waits for a seek.
+ * After ten simulated minutes at ten thousand commands a second, the checkpoints hold three million
+ * records. As objects they would use most of the simulator's memory, and garbage collection would
+ * slow down seeking to another time.
  */
 import type { Packed } from '../../base/ChunkedMap.ts';
 import { NO_EXPIRE, type Value } from './Entry.ts';
@@ -34,7 +34,8 @@ export function recallTextsWith(texts: NumberedTexts): void {
 
 /**
  * Offsets of the fields within a packed key record. The `slot` field also holds `isRaw` in its
- * lowest bit. The `seq` field has 32 bits, and 0 in it means that there is no record.
+ * lowest bit. The `seq` field is a 32-bit sequence number, and 0 in that field marks an empty
+ * position.
  */
 const RecordField = { lru: 0, seq: 1, slot: 2, text: 3, length: 4 } as const;
 const RECORD_FIELDS = 5;
@@ -104,8 +105,8 @@ class PackedRecords implements Packed<KeyRecord> {
 }
 
 /**
- * The owner of records that were restored from columnar storage. It matches no database, so every
- * database copies such a record before modifying it.
+ * The ownership token of key records that were unpacked from a checkpoint. It matches no database,
+ * so every database copies such a record before modifying it.
  */
 const NO_OWNER = {};
 

@@ -112,7 +112,7 @@ function readHex(parts: RegExpExecArray): Prefix {
   const [whole, sign, before = '', after = '', bare = '', power = '0'] = parts;
   const fraction = after + bare;
   const mantissa = BigInt(`0x${before}${fraction}`);
-  // Clamp extreme exponents so that the sum stays exact.
+  // Clamp an extreme exponent, so that the exponent arithmetic below stays exact.
   const limited = Math.max(-1e12, Math.min(1e12, Number(power)));
   const magnitude = scaled(mantissa, limited - 4 * fraction.length);
   const isOutOfRange = magnitude === Infinity || (magnitude === 0 && mantissa !== 0n);
@@ -132,7 +132,8 @@ function scaled(mantissa: bigint, exponent: number): number {
   const dropped = lowest - exponent;
   if (dropped > bits + 1) return 0;
   const kept = dropped > 0 ? nearest(mantissa, BigInt(dropped)) : mantissa << BigInt(-dropped);
-  // Scale in two steps: 2^-1074 is a double, but an intermediate factor may not be.
+  // For a negative exponent, divide in two steps, because a single divisor could be as large as
+  // 2^1074, which overflows a double.
   return lowest > 0 ? Number(kept) * 2 ** lowest : Number(kept) / 2 ** 53 / 2 ** (-lowest - 53);
 }
 

@@ -12,8 +12,9 @@ import type { Entries } from '../../base/SmallTable.ts';
 export type Below = (bound: number) => number;
 
 /**
- * Number of positions within a chunk from which one is picked at random. Chunks split early enough
- * that only hash collisions can give a chunk more entries than this.
+ * A random key is found by picking a chunk of the map and a position below this number, and
+ * retrying if that position is empty. Chunks are split so that they have no more entries than this,
+ * unless hashes collide.
  */
 const CHUNK_POSITIONS = 256;
 

@@ -70,7 +70,10 @@ export function decodeRdbValue(type: number, reader: RdbReader, limits: RdbLimit
   }
 }
 
-/** Reads a collection's strings in any of its formats. An element consists of `each` strings. */
+/**
+ * Reads all strings of a collection in any of its RDB formats. `each` is the number of strings per
+ * element, such as 2 for a hash's field and value.
+ */
 function texts(type: number, reader: RdbReader, each = 1): string[] | null {
   if (type <= RdbType.hash) return countedTexts(reader, each);
   const packed = reader.string();

@@ -104,7 +104,7 @@ function putMembers(out: RdbWriter, { table }: SetValue, isCompressed: boolean):
   for (const member of table?.keys() ?? []) out.put(rdbString(member, isCompressed));
 }
 
-/** Number of members fetched at a time. */
+/** Number of sorted set members that are read at a time while the set is written to an RDB file. */
 const BATCH_SIZE = 256;
 
 /** Writes members in descending score order, which is the fastest to load. */

@@ -76,8 +76,8 @@ const momentByte = new Uint8Array(moment.buffer);
 
 /** Encodes a time as 64 bits, little-endian. */
 function rdbTime(ms: number): string {
-  // The largest expiry times round up to 2^63 as doubles, which does not fit in a signed 64-bit
-  // integer.
+  // Clamp the time, because the largest expiry times round up to 2^63 as doubles, which does not
+  // fit in a signed 64-bit integer.
   moment.setBigInt64(0, ms >= 2 ** 63 ? INT64_MAX : BigInt(ms), true);
   return String.fromCharCode.apply(null, momentByte as unknown as number[]);
 }

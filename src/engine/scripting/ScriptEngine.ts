@@ -32,7 +32,10 @@ export interface ScriptEngine {
   ) => Result<Library, string>;
   /** Releases a library's callbacks. */
   readonly freeLibrary: (server: ServerState, library: Library) => void;
-  /** Runs the next time slice of the current script. */
+  /**
+   * Resumes the running script for one more time slice. A long script is executed in slices, so
+   * that the rest of the simulation can advance in between.
+   */
   readonly goOn: (world: World, server: ServerState) => void;
 }
 

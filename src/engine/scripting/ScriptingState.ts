@@ -18,7 +18,8 @@ export const SCRIPT_FLAGS = [
 export type ScriptFlag = (typeof SCRIPT_FLAGS)[number];
 
 /**
- * A script's flags, or null for a script without a shebang, whose commands are checked one by one.
+ * A script's flags, or null for a script without a shebang. Redis cannot check such a script up
+ * front, so it checks each command that the script calls.
  */
 export type ScriptFlags = readonly ScriptFlag[] | null;
 
@@ -66,7 +67,8 @@ export interface ScriptRun {
   readonly isReadOnly: boolean;
   readonly mayCrossSlots: boolean;
   /**
-   * Whether the server was out of memory at the start and the script is not allowed to ignore that.
+   * Whether the server was over maxmemory when the script started, and the script is not allowed to
+   * ignore that limit.
    */
   readonly isShortOfMemory: boolean;
   /** The slot of the script's keys, or -1 if none is known yet. */
@@ -81,7 +83,10 @@ export interface ScriptRun {
   /** Whether the script has exceeded busy-reply-threshold. */
   isTimedOut: boolean;
   isKilled: boolean;
-  /** End of the latest time slice, in µs. */
+  /**
+   * Simulated time in µs at which the script's most recent time slice ends. A long script is
+   * executed in several slices.
+   */
   turnEndUs: number;
   /**
    * The commands that the script has produced for replicas and the AOF so far. They are saved here
@@ -89,8 +94,9 @@ export interface ScriptRun {
    */
   effects: Effects | null;
   /**
-   * Estimated size of the commands to propagate, and the dataset's growth after the script's first
-   * time slice, in bytes.
+   * Two sizes in bytes. `writtenBytes` estimates the size of the commands that the script has to
+   * propagate. `addedBytes` is how much the dataset has grown since the script's first time slice
+   * ended.
    */
   writtenBytes: number;
   addedBytes: number;
@@ -112,7 +118,7 @@ export interface ScriptingState {
   random: number;
   /** Whether scripts may call `noscript` commands (DEBUG SET-DISABLE-DENY-SCRIPTS). */
   allowsEveryCommand: boolean;
-  /** The script that started in an earlier event and is still running. */
+  /** The script that did not finish within one simulation event and is still running, or null. */
   running: ScriptRun | null;
   /** The number of script runs so far, and the most recent runs, oldest first. */
   runs: number;

@@ -71,7 +71,10 @@ export function noteScriptOver(world: World, { process, scripting }: ServerState
   emit(world, process, 'node.free', { command: shownName(run), lastsUs });
 }
 
-/** Resumes a transaction with the final reply of its script. */
+/**
+ * Resumes a MULTI/EXEC transaction that was suspended for a long-running script, given that
+ * script's reply.
+ */
 type ExecResumer = (call: Call, progress: ExecProgress, reply: Reply) => Reply | NoReply;
 
 const transactions: { resume: ExecResumer | null } = { resume: null };

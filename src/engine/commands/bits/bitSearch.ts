@@ -58,7 +58,8 @@ function onesInPiece(piece: Uint8Array, from: number, to: number): number {
   let at = from;
   for (; at < to && at % 4 !== 0; at++) ones += ONES[piece[at] as number] as number;
   if (to - at >= 4) {
-    // Each chunk of the string has its own buffer, so its 32-bit words are aligned.
+    // A 32-bit view is safe here: each chunk of the string has its own buffer, so an offset that is
+    // a multiple of four is aligned.
     const words = new Uint32Array(piece.buffer, at, (to - at) >> 2);
     for (let i = 0; i < words.length; i++) ones += onesInWord(words[i] as number);
     at += words.length * 4;

@@ -46,8 +46,9 @@ function readSources(call: Call): ByteString[] | ErrorReply {
 }
 
 /**
- * Combines the source strings chunk by chunk. Except with NOT, a chunk that is unallocated (all
- * zeros) in every source stays unallocated.
+ * Applies the bitwise operation to the source strings, one storage chunk at a time. If a chunk is
+ * unallocated (all zeros) in every source, it stays unallocated in the result, unless the operation
+ * is NOT.
  */
 function combine(operation: Operation, sources: readonly ByteString[], size: number): ByteString {
   const result = new ByteString(size);

@@ -60,9 +60,9 @@ export function fitField(value: bigint, type: FieldType, overflow: Overflow): bi
 }
 
 /**
- * The value that BITFIELD SET stores. This is like `fitField`, with one exception for signed
- * fields: if the value is so negative that its distance to the maximum overflows 64 bits, it is
- * treated as above the maximum.
+ * Returns the value that BITFIELD SET stores after overflow handling. It is the same as `fitField`,
+ * except for a very negative value in a signed field: if `max - value` overflows 64 bits, Redis
+ * treats the value as too large instead of too small.
  */
 export function fitSet(value: bigint, type: FieldType, overflow: Overflow): bigint | null {
   const max = (1n << BigInt(type.bits - 1)) - 1n;

@@ -4,10 +4,10 @@
  * replacement texts are written for this project and must be ASCII.
  *
  * An argument is written as `name.type`, followed in this order by `@` and the index of its key
- * spec, its token in quotes, `<since>`, `!deprecated since!`, its flags (`?` optional, `+` multiple,
- * `#` multiple token) and its nested arguments in parentheses. `commandDocs.ts` parses this notation.
- * A history entry is a version followed by the change. The last column is empty, `syscmd`, or
- * `deprecated` followed by the version and the replacement.
+ * spec, its token in quotes, `<since>`, `!deprecated since!`, its flags (`?` optional, `+`
+ * multiple, `#` multiple token) and its nested arguments in parentheses. `commandDocs.ts` parses
+ * this notation. A history entry is a version followed by the change. The last column is empty,
+ * `syscmd`, or `deprecated` followed by the version and the replacement.
  */
 export type DocRow = readonly [
   name: string,

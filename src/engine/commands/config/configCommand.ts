@@ -85,7 +85,9 @@ function findChanges(call: Call): Change[] | ErrorReply {
   return changes;
 }
 
-/** Parses all values first, then validates those that change. */
+/**
+ * Parses all values given to CONFIG SET, then validates those that differ from the current setting.
+ */
 function readValues(call: Call, changes: readonly Change[]): Map<Change, string> | ErrorReply {
   const values = new Map<Change, string>();
   for (const change of changes) {

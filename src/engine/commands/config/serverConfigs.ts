@@ -20,7 +20,10 @@ const MEGABYTE = 1_048_576;
 
 /** CONFIG_MIN_HZ and CONFIG_MAX_HZ. Values outside this range are clamped. */
 const HZ_BOUNDS = [1, 500] as const;
-/** The process's open file limit, minus the descriptors that it reserves for itself. */
+/**
+ * The highest possible maxclients: the simulated process's open file limit, minus the descriptors
+ * that Redis reserves for its own use.
+ */
 const CLIENTS_POSSIBLE = 19_968;
 const OWN_DESCRIPTORS = 32;
 
@@ -44,8 +47,8 @@ function checkPercentiles(value: string): Result<string> {
 }
 
 /**
- * Checks maxclients against the file limit. Redis adds its reserved descriptors in 32-bit
- * arithmetic.
+ * Checks maxclients against the open file limit. Redis adds its reserved descriptors to the value
+ * in 32-bit arithmetic, so a huge value wraps around and is accepted.
  */
 function refuseClients(value: string): string | null {
   if ((Number(value) + OWN_DESCRIPTORS) % 2 ** 32 <= CLIENTS_POSSIBLE + OWN_DESCRIPTORS)

@@ -64,9 +64,9 @@ function conflictOf(
 }
 
 /**
- * Checks the BCAST prefixes of CLIENT TRACKING for overlaps. `isTaken` means that Redis returns the
- * error but still enables tracking, which happens if two of the new prefixes overlap and neither is
- * the first.
+ * Checks the BCAST prefixes of CLIENT TRACKING for overlaps. In the result, `isTaken` means that
+ * Redis replies with the error but enables tracking anyway. That happens when two of the new
+ * prefixes overlap and neither is the first prefix in the command.
  */
 function collisionOf(
   prefixes: readonly string[],

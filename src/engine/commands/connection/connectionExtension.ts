@@ -48,8 +48,8 @@ function closeIdle(world: World, server: ServerState): void {
 }
 
 /**
- * While any client tracks keys, commands cannot take the fast path, because their reads must be
- * recorded.
+ * Whether no client uses CLIENT TRACKING. Only then may simple commands take the simulator's fast
+ * path, which does not record the keys that they read.
  */
 function hasNoTrackers({ tracking }: ServerState): boolean {
   return tracking === null || tracking.trackers.size === 0;

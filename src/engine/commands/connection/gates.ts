@@ -60,8 +60,9 @@ function loadingGate(call: Call, spec: CommandSpec): ErrorReply | null {
 }
 
 /**
- * An `isIdle` predicate that is always true. It is for the pre-command checks that never reject
- * simple key-value commands from ordinary clients, so that the fast path can skip them.
+ * An `isIdle` predicate that is always true, meaning that the simulator's fast path for simple
+ * key-value commands may skip the check. It is used for pre-command checks that never reject such
+ * commands from ordinary clients.
  */
 const always = (): boolean => true;
 

@@ -2,9 +2,9 @@
  * Distinguishes local from remote connections. Protected mode and the protected commands trust the
  * loopback interface.
  *
- * Differs from Redis: when the web UI is connected to the bridge, commands entered in its console
- * count as local. Source: redis 7.0.15, networking.c, clientAcceptHandler, islocalClient; server.c,
- * allowProtectedAction.
+ * Differs from Redis: when the web UI is connected to the bridge (the program that exposes
+ * simulated nodes on real TCP ports), commands entered in the UI's console count as local. Source:
+ * redis 7.0.15, networking.c, clientAcceptHandler, islocalClient; server.c, allowProtectedAction.
  */
 import { defaultUser } from '../../acl/AclState.ts';
 import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';

@@ -27,7 +27,7 @@ function about(look: (call: Call, entry: Entry) => Reply): DebugCommand['run'] {
   };
 }
 
-/** A placeholder for the value's memory address. */
+/** The fixed memory address that DEBUG OBJECT prints for every value. */
 const ADDRESS = '0x7f0000000000';
 
 function object(call: Call, entry: Entry): Reply {

@@ -30,7 +30,7 @@ import { lookupKeyWrite, setKey } from '../../database/lookup.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 import { unknownDebug } from '../../server/unknownDebug.ts';
 
-/** Upper limit for DEBUG SLEEP, in seconds. It is longer than any run. */
+/** Upper limit for DEBUG SLEEP, in seconds. It is longer than any simulation lasts. */
 const SLEEP_S_MAX = 1e8;
 
 /** DEBUG SLEEP blocks the whole server. As with strtod, `5s` is parsed as five seconds. */
@@ -62,7 +62,8 @@ function populate(call: Call): Reply {
   const size = argv.length === 5 ? readPositive(argv[4] as string) : 0;
   if (typeof size !== 'number') return size;
   const prefix = argv[3] ?? 'key';
-  // Padding strings by length, shared by values of the same length.
+  // Cache of the strings that pad values to the requested size, indexed by length, so that values
+  // share them.
   const fillings: string[] = [];
   for (let i = 0; i < count; i++) {
     const key = `${prefix}:${i}`;

@@ -90,7 +90,8 @@ export function isIntact(server: ServerState, payload: string): boolean {
 }
 
 function decode(server: ServerState, payload: string): Value | null {
-  // As in Redis, the parser of a truncated value reads on into the version and checksum bytes.
+  // Parse the whole payload, including its footer. If the value is truncated, the parser then
+  // continues into the version and checksum bytes, as it does in Redis.
   const reader = new RdbReader(payload);
   const type = reader.byte();
   const value = type === null ? null : decodeRdbValue(type, reader, rdbLimits(server));
@@ -163,8 +164,8 @@ function restore(call: Call): Reply {
 }
 
 /**
- * The expiry time in wall-clock ms. A sum beyond 64 bits wraps around, so such a key is already
- * expired.
+ * Converts RESTORE's TTL to an expiry time in wall-clock ms. If the current time plus the TTL
+ * overflows 64 bits, the result wraps around and the key is already expired.
  */
 function expiryOf(server: ServerState, ttl: bigint, { isAbsolute }: RestoreOptions): number {
   if (ttl === 0n) return NO_EXPIRE;
@@ -191,7 +192,8 @@ function store(call: Call, value: Value, expireMs: number, options: RestoreOptio
   const key = argv[1] as string;
   const db = selected(call);
   if (typeof value === 'object') db.own(value);
-  // Without REPLACE, an expired key with this name may still be in the table.
+  // Delete any old entry first. Even without REPLACE, an expired key with this name may still be in
+  // the database.
   if (db.get(key) !== undefined) deleteKey(call, key);
   db.put(key, undefined, value, expireMs, accessOf(server, options), false);
   rememberReplicaKeyWithExpire(call, db.index, key, expireMs);

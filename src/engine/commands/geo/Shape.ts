@@ -74,7 +74,10 @@ const AROUND: readonly (readonly [east: number, north: number])[] = [
 /** Half the length of the equator in the Mercator projection, in metres. */
 const MERCATOR_MAX_M = 20037726.37;
 
-/** The geohash precision at which the nine cells around most points still cover the radius. */
+/**
+ * Estimates the finest geohash precision at which a cell and its eight neighbours still cover the
+ * search radius, for most centre points.
+ */
 function stepsFor(radiusM: number, latitude: number): number {
   if (radiusM === 0) return STEP_MAX;
   let step = -1;

@@ -64,7 +64,8 @@ export function boundsOf({ column, row, step }: Cell): Bounds {
   const size = 2 ** step;
   const across = LONGITUDE_MAX - -LONGITUDE_MAX;
   const up = LATITUDE_MAX - -LATITUDE_MAX;
-  // The additions wrap at 32 bits, which matters for scores that are not valid geohashes.
+  // `column + 1` and `row + 1` wrap at 32 bits as in Redis, which matters only for sorted set
+  // scores that are not valid geohashes.
   return {
     west: -LONGITUDE_MAX + (column / size) * across,
     east: -LONGITUDE_MAX + (((column + 1) >>> 0) / size) * across,

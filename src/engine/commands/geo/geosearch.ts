@@ -41,9 +41,9 @@ function membersWithin(call: Call, zset: SortedSet, shape: Shape, most: number):
   let before: readonly [number, number] | null = null;
   for (const [at, cell] of cellsFor(shape).entries()) {
     const range = scoreRange(cell);
-    // When the grid wraps around the globe, two consecutive neighbours may be the same cell, so
-    // skip a cell that equals the previous one. The centre cell, which is searched first, is not
-    // used in this comparison.
+    // When the grid wraps around the globe, two consecutive neighbouring cells may be the same
+    // cell, so skip the duplicate. As in Redis, the first neighbour is never compared with the
+    // centre cell.
     if (before !== null && before[0] === range[0] && before[1] === range[1]) continue;
     const from = zset.countBelow(range[0], false);
     const { members, scores } = zset.range(from, zset.countBelow(range[1], false) - from);

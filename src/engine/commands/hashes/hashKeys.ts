@@ -15,8 +15,8 @@ import { signalModifiedKey, lookupKeyRead, setKey } from '../../database/lookup.
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 
 /**
- * The listpack limits for hashes. They are read by literal property name, because every hash write
- * needs them and a dynamic lookup would take as long as the write itself.
+ * Returns the listpack limits for hashes. Every hash write needs them, so the settings are read
+ * with literal property names. A lookup by a variable name would take as long as the write itself.
  */
 function hashLimits({ numbers }: ServerState): HashLimits {
   return {

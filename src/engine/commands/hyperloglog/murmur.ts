@@ -7,13 +7,15 @@
 const SEED = 0xadc83b19;
 const MULTIPLIER_LOW = 0x5bd1e995;
 const MULTIPLIER_HIGH = 0xc6a4a793;
-/** The shift applied to the high half in a 64-bit shift by 47. */
+/**
+ * Shifting a 64-bit number right by 47 bits equals shifting its high 32-bit half by this amount.
+ */
 const SHIFT = 47 - 32;
 
 let low = 0;
 let high = 0;
 
-/** Multiplies (low, high) by the multiplier, modulo 2^64. */
+/** Multiplies the 64-bit value in `low` and `high` by MurmurHash's constant, modulo 2^64. */
 function multiply(): void {
   const a = low & 0xffff;
   const b = low >>> 16;

@@ -86,8 +86,9 @@ function raised(text: string, index: number, value: number, bytesMax: number): s
 }
 
 /**
- * Stores the string as `raw`, as Redis does before modifying one in place. Changes made before an
- * error was detected are kept. Source: redis 7.0.15, db.c, dbUnshareStringValue.
+ * Stores the HyperLogLog string with the `raw` encoding, as Redis does before it modifies a string
+ * in place. If the command then fails, any changes that it has already made remain, as in Redis.
+ * Source: redis 7.0.15, db.c, dbUnshareStringValue.
  */
 export function keepRaw(call: Call, key: string, old: Entry, text: string): void {
   if (old.isRaw && text === old.value) return;

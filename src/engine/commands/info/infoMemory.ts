@@ -14,8 +14,8 @@ import { startupBytes, usedMemory } from '../../database/snapshot.ts';
 import { scriptMemory } from './scriptMemory.ts';
 
 /**
- * The resident memory that the process uses in addition to the allocator's, and the total memory of
- * the machine.
+ * Fixed sizes that INFO memory reports: the process's resident memory outside the allocator, and
+ * the machine's total memory.
  */
 const PROCESS_BYTES = 5_800_000;
 const MACHINE_BYTES = 8_589_934_592;
@@ -110,8 +110,8 @@ function fragmentationLines(used: number): string[] {
 }
 
 /**
- * Minimum age of a client whose memory is included in INFO memory. Redis counts a client's memory
- * only after clientsCron has visited it.
+ * INFO memory includes a client's memory only after the client has been connected for this many µs,
+ * because Redis counts it only once clientsCron has visited the client.
  */
 const COUNTED_US = 100_000;
 

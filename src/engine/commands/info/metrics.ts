@@ -29,7 +29,10 @@ export interface Metrics {
   sampledUs: number;
   /** The serverCron tick of the latest sample. Ticks in which no counter changed take no sample. */
   sampledTick: number;
-  /** Sequence number of the latest sample. Skipped ticks also advance it. */
+  /**
+   * Sequence number of the latest sample. It also counts the samples that were skipped because no
+   * counter had changed.
+   */
   latest: number;
   /** A ring buffer with the sequence numbers of the most recent samples. */
   taken: number[];
@@ -73,8 +76,8 @@ export function sampleMetrics(_world: World, server: ServerState): void {
   metrics.taken[metrics.latest % SAMPLES] = metrics.latest;
   const nowUs = serverNowUs(server);
   const elapsedMs = Math.floor((nowUs - metrics.sampledUs) / 1000);
-  // The counters are read by literal property name instead of in a loop, because dynamic lookups
-  // would take longer than the rest of this function.
+  // These calls are deliberately not a loop: looking up each counter by a variable name would take
+  // longer than the rest of this function.
   sample(metrics, 0, stats.commandsProcessed, elapsedMs);
   sample(metrics, 1, stats.netInputBytes, elapsedMs);
   sample(metrics, 2, stats.netOutputBytes, elapsedMs);

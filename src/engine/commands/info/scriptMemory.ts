@@ -8,11 +8,14 @@
 import { BUCKET_BYTES, bucketsFor, sdsBytes } from '../../keyspace/memory.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 
-/** The size of a new Lua state and the overhead of the functions engine, measured on 7.0.15. */
+/**
+ * Sizes in bytes, measured on Redis 7.0.15: an empty Lua state for EVAL, one for functions, and the
+ * overhead of the functions engine.
+ */
 const EVAL_LUA_BYTES = 32_768;
 const FUNCTIONS_LUA_BYTES = 33_792;
 const ENGINE_BYTES = 200;
-/** Bookkeeping overhead, including the name, of a script, a library and a function. */
+/** Bookkeeping overhead in bytes for each script, library and function, including its name. */
 const SCRIPT_BYTES = 88;
 const LIBRARY_BYTES = 40;
 const FUNCTION_BYTES = 88;

@@ -113,8 +113,8 @@ function copy(call: Call): Reply {
     dbDelete(server, target, to);
   }
   const { value } = entry;
-  // As in Redis, copying a shared small integer creates a separate, unshared object, which `isRaw`
-  // records.
+  // In Redis, COPY of a shared small integer creates an unshared object. Setting `isRaw` marks the
+  // copy as unshared.
   const isRaw = entry.isRaw || typeof value === 'number';
   addKey(call, target, to, duplicate(value), { ...entry, isRaw }, freshAccess(server));
   signalModifiedKey(call.server, target, to);

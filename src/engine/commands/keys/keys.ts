@@ -84,8 +84,8 @@ function keys(call: Call): Reply {
 }
 
 /**
- * Number of attempts after which RANDOMKEY on a replica returns an expired key. The limit applies
- * if all keys have a TTL.
+ * On a replica in which every key has a TTL, RANDOMKEY stops looking for an unexpired key after
+ * this many attempts and returns an expired one.
  */
 const RANDOM_TRIES = 100;
 

@@ -18,7 +18,7 @@ import { error, type ErrorReply } from '../../server/Reply.ts';
 export const PICKS_MAX = 2 ** 22;
 
 /**
- * If a collection has at least this many times as many elements as were requested, distinct
+ * Threshold for the ratio of collection size to requested count. From this ratio on, distinct
  * elements are sampled by picking at random and retrying on duplicates.
  */
 export const PICK_ABOVE = 3;

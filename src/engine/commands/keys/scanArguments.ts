@@ -60,8 +60,8 @@ export function parseCursor(word: string): number | null {
 }
 
 /**
- * Visits buckets from `cursor` on until it has seen `count` elements. It stops after ten buckets
- * for each requested element, because most may be empty.
+ * Scans hash table buckets from `cursor` on until it has seen `count` elements. Because most
+ * buckets may be empty, it also stops after 10 × `count` buckets.
  *
  * @returns the next cursor, or 0 if the iteration is complete
  */

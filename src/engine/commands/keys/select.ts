@@ -1,6 +1,6 @@
 /**
- * SELECT, which is also the first command of a replication stream. Source: redis 7.0.15, db.c,
- * selectCommand.
+ * The SELECT command, which clients use and which also begins every replication stream. Source:
+ * redis 7.0.15, db.c, selectCommand.
  */
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { error, OK, type Reply } from '../../server/Reply.ts';

@@ -26,8 +26,8 @@ const ADVICE_BY_EVENT: Readonly<Record<string, readonly Advice[]>> = {
 };
 
 /**
- * Ratings for fork rates, each with its upper threshold in GB per second. The two lowest ratings
- * add advice to the report.
+ * The ratings that LATENCY DOCTOR gives to the fork rate. Each applies below its threshold, in GB
+ * per second. The two lowest ratings add advice to the report.
  */
 const FORK_QUALITIES = [
   [10, 'terrible'],

@@ -8,7 +8,7 @@ import type { LatencySample, LatencySeries } from '../../server/latency.ts';
 
 const COLUMNS = 80;
 const ROWS = 4;
-/** The characters for the top of a column, from a nearly empty row to a full row. */
+/** The characters that draw the top of a bar in the graph, from lowest to highest. */
 const TOPS = '_o#';
 const STEPS = ROWS * TOPS.length;
 

@@ -88,7 +88,8 @@ function moveOrWait(call: Call, move: ListMove, command: readonly string[]): Rep
     return blockForKeys(call, 'list', [move.from], deadline, { does: 'move', move, command });
   }
   const moved = runMove(call, move);
-  // If the move happens immediately, the directions are propagated as the client spelled them.
+  // If the element was moved without blocking, propagate the non-blocking command with the client's
+  // own spelling of LEFT and RIGHT.
   if (!isError(moved)) propagateAs([command[0] as string, ...call.argv.slice(1, -1)]);
   return moved;
 }

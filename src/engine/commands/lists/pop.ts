@@ -102,8 +102,8 @@ export function popFirst(call: Call, { keys, end, count }: ManyPop): Reply | und
 }
 
 /**
- * Returns the command, LPOP or RPOP, as which a pop from this end is propagated to replicas and the
- * AOF.
+ * Returns LPOP or RPOP: the command that is propagated to replicas and the AOF for a pop from this
+ * end of a list.
  */
 export function popCommand(end: ListEnd): 'LPOP' | 'RPOP' {
   return end === 'head' ? 'LPOP' : 'RPOP';

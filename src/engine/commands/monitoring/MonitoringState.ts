@@ -27,8 +27,8 @@ export interface MonitoringSlice {
    */
   slowUs: number;
   /**
-   * The duration in µs below which a command needs no slow-command handling. It is the minimum of
-   * `slowUs`, `BUSY_US` and the latency monitor's threshold.
+   * Commands shorter than this many µs skip all slow-command checks. It is the lowest of three
+   * thresholds: the slow log's (`slowUs`), the trace event's (`BUSY_US`) and the latency monitor's.
    */
   longUs: number;
   /**

@@ -16,8 +16,8 @@ export const BUSY_US = 100_000;
 export const SHOWN_MAX = 40;
 
 /**
- * Hook that traces a slow command. It is called at the command's start time, after its CPU cost has
- * been charged.
+ * Emits the trace event for a slow command. The simulated clock is still at the command's start
+ * time, but its duration (`lastsUs`) is already known.
  */
 export function noteBusy({ world, server, argv }: Call, spec: CommandSpec, lastsUs: number): void {
   // Scripts are skipped here, because a slow script emits its own trace event while it runs.

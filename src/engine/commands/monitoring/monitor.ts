@@ -48,8 +48,8 @@ export function forgetMonitor(server: ServerState, client: Client): void {
 }
 
 /**
- * MONITOR lines for a monitoring client's own commands, which are sent after the replies. The list
- * is always empty between events.
+ * MONITOR lines for commands that a monitoring client sent itself. They are held here until the
+ * command's reply has been sent, so the list is empty between simulation events.
  */
 const ownLines: { client: Client; line: Reply }[] = [];
 afterFailure(() => {

@@ -34,8 +34,8 @@ import {
 import { intsetMax, readSet, removeMembers, setOf } from './setKeys.ts';
 
 /**
- * If at most a fifth as many members remain as are removed, SPOP samples the remaining members into
- * a new set, which is an intset if possible (SPOP_MOVE_STRATEGY_MUL in Redis).
+ * When SPOP removes at least this many times as many members as it leaves, it picks the members to
+ * keep and builds a new set from them, as an intset if possible (SPOP_MOVE_STRATEGY_MUL in Redis).
  */
 const KEEP_FACTOR = 5;
 
@@ -81,7 +81,8 @@ function popMany(call: Call): Reply {
 }
 
 function popAll(call: Call, key: string, set: SetValue): Reply {
-  // The members are read as SUNION would read them, which counts as a keyspace hit.
+  // When SPOP removes all members, Redis reads them through SUNION, so this extra lookup counts a
+  // keyspace hit.
   lookupKeyRead(call, key);
   const members = set.list();
   deleteKey(call, key);

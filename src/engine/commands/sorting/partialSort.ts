@@ -13,8 +13,9 @@ const INSERTION_BELOW = 7;
 const NINE_ABOVE = 40;
 
 /**
- * @param first the start of the range of positions, ending at `last`, that must be the same as
- *   after a full sort
+ * Sorts `items` just enough that a range of positions holds the same elements as after a full sort.
+ *
+ * @param first the first position of that range, which ends at `last`
  */
 export function partialSort<T>(items: T[], compare: Compare<T>, first: number, last: number): void {
   const parts: [from: number, count: number][] = [[0, items.length]];

@@ -132,7 +132,10 @@ function weigh(
   return isAllNumbers ? weighed : null;
 }
 
-/** The cost of a key lookup, in units of visited elements. */
+/**
+ * The simulated CPU cost of one key lookup for a BY or GET pattern, as a multiple of the cost of
+ * visiting one element.
+ */
 const LOOKUP_COST = 4;
 
 function compareBytes(a: string, b: string): number {
@@ -186,8 +189,8 @@ function shown(call: Call, elements: string[], { gets }: SortOptions): (string |
 }
 
 /**
- * The node size limit of a list created by SORT. It applies for the list's lifetime, regardless of
- * list-max-listpack-size.
+ * The quicklist node size limit (-2 means 8 KB) of a list created by SORT STORE. The list keeps
+ * this limit regardless of list-max-listpack-size.
  */
 const STORED_FILL = -2;
 

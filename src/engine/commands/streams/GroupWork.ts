@@ -58,12 +58,16 @@ export function seeConsumer({ call, key, group, consumer, nowMs }: GroupWork): b
 }
 
 /**
- * The cost of a delivery (two tree insertions and an XCLAIM) relative to a small command, measured
- * on 7.0.15.
+ * Simulated CPU cost of delivering one entry to a consumer (two tree insertions and a propagated
+ * XCLAIM), as a fraction of the cost of a simple command such as SET. Measured on 7.0.15.
  */
 const DELIVERY_COST = 0.7;
 
-/** @param id the ID in the form in which it is propagated */
+/**
+ * Queues the XCLAIM that reproduces a delivery on replicas and in the AOF.
+ *
+ * @param id the entry's ID, spelled as it should appear in that command
+ */
 export function streamPropagateXCLAIM(work: GroupWork, id: string, delivery: Delivery): void {
   const { key, groupName, group } = work;
   const { consumer, atMs, count } = delivery;

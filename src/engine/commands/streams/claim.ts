@@ -10,7 +10,10 @@ import { assignPending, seeConsumer, streamPropagateXCLAIM, type GroupWork } fro
 import { entryReply } from './streamKeys.ts';
 
 export interface Claim {
-  /** Minimum idle time. A value of 0 or less accepts any entry. */
+  /**
+   * Only entries that have been idle for at least this many ms may be claimed. A value of 0 or less
+   * accepts any entry.
+   */
   idleMinMs: number;
   /** The JUSTID option: the entry is not sent, so no delivery is counted. */
   isIdOnly: boolean;
@@ -32,15 +35,19 @@ export function plainClaim(idleMinMs: number): Claim {
  */
 export type Claimed = { readonly reply: Reply } | 'dropped' | 'left';
 
-/** @param word the ID as the client spelled it, which is what is propagated */
+/**
+ * Tries to claim one stream entry for the consumer.
+ *
+ * @param word the entry's ID as the client spelled it; that spelling is propagated to replicas
+ */
 export function claim(work: GroupWork, how: Claim, id: StreamId, word = idText(id)): Claimed {
   const { call, stream, group, consumer, nowMs } = work;
   const previous = group.pending.get(id);
   const entry = stream.find(id);
   if (entry === undefined) {
     if (previous === undefined) return 'left';
-    // The entry has been deleted. The propagated XCLAIM makes each replica drop its pending entry
-    // too.
+    // The entry has been deleted from the stream. Propagate an XCLAIM anyway, which makes each
+    // replica remove the entry from its pending list too.
     streamPropagateXCLAIM(work, word, previous);
     group.acknowledge(id);
     call.server.dirty++;

@@ -15,7 +15,12 @@ import { entriesReply, entryReply } from './streamKeys.ts';
 /** Represents the special ID `>`. */
 export const UNDELIVERED = ID_MAX;
 
-/** @param after `UNDELIVERED`, or the ID after which to read the consumer's history */
+/**
+ * Delivers stream entries to a consumer for XREADGROUP.
+ *
+ * @param after `UNDELIVERED` for new entries, or the ID after which to reread the consumer's
+ *   pending entries
+ */
 export function deliver(work: GroupWork, after: StreamId, count: number, isNoAck: boolean): Reply {
   const { key, groupName, consumer } = work;
   // A new consumer must be propagated explicitly only with NOACK. Otherwise the first propagated

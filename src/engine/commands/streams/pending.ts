@@ -15,8 +15,8 @@ import { readEnd, readIds, readStart } from './readId.ts';
 import { changeGroup, counterReply, groupIn, readStream } from './streamKeys.ts';
 
 /**
- * The cost of listing a pending entry relative to a small command, measured on 7.0.15. Removing one
- * is assumed to cost the same.
+ * Simulated CPU cost of listing one pending entry, as a fraction of the cost of a simple command
+ * such as SET. Measured on 7.0.15. Removing one is assumed to cost the same.
  */
 const PENDING_COST = 0.3;
 
@@ -34,7 +34,10 @@ export function xack(call: Call): Reply {
 }
 
 interface Listing {
-  /** Minimum idle time. 0 accepts any entry, even one with a delivery time in the future. */
+  /**
+   * XPENDING's IDLE filter, in ms. 0 accepts any entry, even one with a delivery time in the
+   * future.
+   */
   readonly idleMinMs: number;
   readonly start: StreamId;
   readonly end: StreamId;

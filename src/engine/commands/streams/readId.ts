@@ -24,8 +24,8 @@ const INVALID_ID = error('ERR Invalid stream ID specified as stream command argu
 const WORD_BYTES_MAX = 127;
 
 /**
- * Parses a number as C's strtoull does, allowing whitespace and signs. Only an ordinary negative
- * number is rejected.
+ * Parses one part of a stream ID as Redis's string2ull does. It falls back on C's strtoull, so
+ * leading whitespace and a sign are accepted, but a negative integer in canonical form is rejected.
  */
 function readHalf(text: string): Half | null {
   if (/^\d{1,15}$/.test(text)) return Number(text);

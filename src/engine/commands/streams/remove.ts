@@ -19,8 +19,9 @@ import { changeStream, findStream, notifyStream } from './streamKeys.ts';
 import { decideTrim, makeExact, readTrimArguments } from './trimArguments.ts';
 
 /**
- * Costs relative to a small command: freeing a stream node (measured on 7.0.15), and scanning half
- * a stream node for an entry.
+ * Simulated CPU costs, as fractions of the cost of a simple command such as SET. `NODE_COST` is for
+ * freeing one stream node (measured on 7.0.15). `DELETE_COST` is for finding one entry to delete,
+ * which scans half a node on average.
  */
 const NODE_COST = 0.2;
 const DELETE_COST = 1;

@@ -58,7 +58,10 @@ export function changeGroup<T>(
   );
 }
 
-/** Returns the named group of a stream, or an error that ends with `more`. */
+/**
+ * Returns the named consumer group of a stream, or an error. `more` is appended to the text of the
+ * NOGROUP error.
+ */
 export function groupIn(
   found: Found,
   key: string,
@@ -86,13 +89,16 @@ export function notifyStream(call: Call, event: string, key: string): void {
 }
 
 /**
- * Costs relative to a small command, measured on 7.0.15: an entry in a reply, and each of its
- * fields and values.
+ * Simulated CPU costs, as fractions of the cost of a simple command such as SET, measured on
+ * 7.0.15. `ENTRY_COST` applies to each stream entry in a reply, and `WORD_COST` to each field name
+ * and each value.
  */
 const ENTRY_COST = 0.25;
 const WORD_COST = 0.05;
 
-/** Formats an entry for a reply and charges the CPU time for decoding it. */
+/**
+ * Formats a stream entry for a reply, and adds the simulated CPU time of decoding it to the server.
+ */
 export function entryReply({ server }: Call, { id, pairs }: StreamEntry): Reply {
   charge(server, ENTRY_COST + pairs.length * WORD_COST);
   return [idText(id), pairs];

@@ -81,9 +81,9 @@ function readCount(word: string, option: string): number | ErrorReply {
 }
 
 /**
- * Without LIMIT, approximate trimming (`~`) removes at most as many entries as fit in this many
- * stream nodes. The two constants below give the limit when nodes have no entry limit, and the
- * overall maximum.
+ * Without LIMIT, approximate trimming (`~`) removes at most `NODES_AT_ONCE` ×
+ * stream-node-max-entries entries, capped at `LIMIT_MAX`. If stream-node-max-entries is 0, the
+ * limit is `LIMIT_WITHOUT_NODE_SIZE`.
  */
 const NODES_AT_ONCE = 100;
 const LIMIT_WITHOUT_NODE_SIZE = 10_000;

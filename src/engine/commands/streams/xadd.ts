@@ -52,8 +52,8 @@ const NOT_GREATER = error(
 const TOO_LARGE = error('ERR Elements are too large to be stored');
 
 /**
- * The extra CPU cost of XADD compared with SET, as a fraction of a small command's cost. Measured
- * on 7.0.15.
+ * The simulated CPU time that XADD needs beyond that of a simple command such as SET, as a fraction
+ * of the latter. Measured on 7.0.15.
  */
 const APPEND_COST = 0.45;
 
@@ -104,9 +104,9 @@ function readWantedId(word: string): WantedId | ErrorReply {
 }
 
 /**
- * Returns the ID for the new entry, or an error. Differs from Redis: if an ID such as `5-*` has no
- * sequence numbers left, the error here is always the same, whereas Redis returns one of two errors
- * depending on a stale `errno`.
+ * Returns the ID for the new entry, or an error. Differs from Redis: when the sequence numbers for
+ * an ID such as `5-*` are exhausted, this always returns the same error, whereas Redis returns one
+ * of two errors depending on a stale `errno`.
  */
 function decideId(call: Call, wanted: WantedId, { lastId }: Stream): StreamId | ErrorReply {
   if (lastId === ID_MAX) return EXHAUSTED;

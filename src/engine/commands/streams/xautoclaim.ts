@@ -16,14 +16,14 @@ import { readStart } from './readId.ts';
 import { groupIn, readStream } from './streamKeys.ts';
 
 const DEFAULT_COUNT = 100;
-/** Number of pending entries that are scanned for each entry that may be claimed. */
+/** XAUTOCLAIM examines at most COUNT times this many pending entries in one call. */
 const ATTEMPTS_FACTOR = 10;
 /** The largest COUNT that Redis accepts: LONG_MAX divided by the 16 bytes of an ID. */
 const COUNT_MAX = 2n ** 59n - 1n;
 /**
- * Maximum COUNT for which XAUTOCLAIM's array of deleted IDs, which Redis preallocates, can be
- * allocated. Differs from Redis: here the allocation fails only if it exceeds a 47-bit address
- * space, which would fail on every machine.
+ * Redis preallocates an array of COUNT IDs for XAUTOCLAIM. With a COUNT above this value, that
+ * allocation fails. Differs from Redis: a real server's limit depends on its memory. This limit
+ * corresponds to a 47-bit address space, so the allocation would fail on every machine.
  */
 const RESERVABLE_IDS = 2 ** 43;
 const OUT_OF_MEMORY = error(

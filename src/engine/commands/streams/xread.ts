@@ -22,7 +22,7 @@ import { readId } from './readId.ts';
 import { readReadWords, type Reader, type ReadArguments } from './readArguments.ts';
 import { entriesReply, groupIn, readStream } from './streamKeys.ts';
 
-/** A client's read request, which is served immediately or after blocking. */
+/** A client's XREAD or XREADGROUP request, which is served immediately or after blocking. */
 type Wanted = Pick<ReadArguments, 'reader' | 'isNoAck' | 'count'> & {
   readonly keys: readonly string[];
   /** For each key, the ID after which to read. */
@@ -101,7 +101,7 @@ function readNow(call: Call, wanted: Wanted, effects: Effects): KeyEntries[] {
   return found;
 }
 
-/** Reads the entries for the key at index `at`. */
+/** Reads the entries of one stream, whose key is at index `at` in the request's list of keys. */
 function take(call: Call, wanted: Wanted, at: number, stream: Stream, effects: Effects): Reply {
   const { reader, count, isNoAck } = wanted;
   const after = wanted.after[at] as StreamId;

@@ -48,7 +48,7 @@ const NO_STRINGS = error('ERR The specified keys must contain string values');
 const TOO_LONG = error(
   'ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len',
 );
-/** Size of a cell in Redis's table, in bytes. */
+/** Size in bytes of one cell of the dynamic programming table that Redis allocates for LCS. */
 const CELL_BYTES = 4;
 
 function lcs(call: Call): Reply {
@@ -78,8 +78,9 @@ interface Table {
   /** Length of the longest common subsequence. */
   readonly length: number;
   /**
-   * One bit for each cell, set if dropping the last character of `a` gives a longer result than
-   * dropping that of `b`.
+   * One bit for each cell of the LCS table, used for backtracking. It is set if dropping the last
+   * character of the first string leaves a longer common subsequence than dropping that of the
+   * second.
    */
   readonly ways: Uint8Array;
 }

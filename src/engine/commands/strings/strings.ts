@@ -113,8 +113,8 @@ function writeInPlace(
     return signalModifiedKey(call.server, db, key);
   }
   const expireMs = old?.expireMs ?? NO_EXPIRE;
-  // An append does not need the chunked `ByteString` form at any length, because concatenating
-  // JavaScript strings does not copy them.
+  // When appending, keep an ordinary string however long it gets. JavaScript concatenates strings
+  // without copying them, so the chunked `ByteString` form would gain nothing.
   if (isAppended) return setKey(call, key, old, textOf(held) + patch, expireMs, true);
   const bytes = bytesOf(held);
   bytes.write(offset, patch);

@@ -23,7 +23,10 @@ interface PopRequest {
   readonly count: number | null;
 }
 
-/** Performs the requested pop and passes the command for replicas to `propagate`. */
+/**
+ * Performs the requested pop, and calls `propagate` with the equivalent non-blocking command to
+ * send to replicas.
+ */
 function performPop(
   call: Call,
   key: string,

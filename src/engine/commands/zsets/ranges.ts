@@ -10,7 +10,10 @@ import type { SortedSet } from '../../keyspace/SortedSet.ts';
 import { error, type ErrorReply } from '../../server/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 
-/** `count` members starting at rank `from`. `from` is meaningless if `count` is 0. */
+/**
+ * A range of `count` sorted set members starting at rank `from`. If `count` is 0, `from` is
+ * meaningless.
+ */
 export interface Run {
   readonly from: number;
   readonly count: number;

@@ -33,7 +33,10 @@ interface Options {
   incr: boolean;
 }
 
-/** The result of a ZADD. `score` is the last member's, or null if that member was skipped. */
+/**
+ * The result of a ZADD. `score` is the score of the last member in the command, or null if that
+ * member was skipped.
+ */
 interface Tally {
   added: number;
   updated: number;

@@ -35,8 +35,8 @@ function weighted(score: number, weight: number): number {
 }
 
 /**
- * Sorts the sources by size, smallest first. The order of addition affects the last digits of the
- * scores.
+ * Sorts the input sets by size, smallest first, as Redis does. The order matters because it affects
+ * the rounding of summed scores.
  */
 function bySize(sources: readonly Source[]): Source[] {
   return sources.toSorted((a, b) => a.size - b.size);

@@ -105,7 +105,7 @@ function readCount(argv: readonly string[], from: number): number | ErrorReply {
   return count;
 }
 
-/** Returns the ZPOPMIN or ZPOPMAX command as which a pop is propagated to replicas and the AOF. */
+/** Returns the ZPOPMIN or ZPOPMAX command that is propagated to replicas and the AOF for a pop. */
 export function popCommand(end: End, key: string, count: number | null): string[] {
   const words = [end === 'min' ? 'ZPOPMIN' : 'ZPOPMAX', key];
   return count === null ? words : [...words, String(count)];

@@ -22,8 +22,8 @@ import {
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 
 /**
- * The listpack limits for sorted sets. They are read by literal property name, because every write
- * needs them and a dynamic lookup would take as long as the write itself.
+ * Returns the listpack limits for sorted sets. Every write needs them, so the settings are read
+ * with literal property names. A lookup by a variable name would take as long as the write itself.
  */
 export function packedLimits({ numbers }: ServerState): PackedLimits {
   return {

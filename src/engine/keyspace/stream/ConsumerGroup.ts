@@ -39,9 +39,10 @@ export class Consumer {
 }
 
 /**
- * Memory sizes, measured with `used_memory` on 7.0.15. A group or consumer includes its empty radix
- * trees and its entry in the parent tree. A pending entry includes its entries in two trees,
- * measured with hundreds of stream entries per millisecond.
+ * Memory sizes in bytes, measured with `used_memory` on 7.0.15. The size of a group or consumer
+ * includes its empty radix trees and its entry in the parent tree. The size of a pending entry
+ * covers both the group's and the consumer's pending list. It was measured on a stream with
+ * hundreds of entries per millisecond.
  */
 const GROUP_BYTES = 176;
 const CONSUMER_BYTES = 128;

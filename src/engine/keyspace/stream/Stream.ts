@@ -31,13 +31,17 @@ export const NODE_BYTES_MAX = 2 ** 30;
 /** The size that Redis preallocates for a new stream node (STREAM_LISTPACK_MAX_PRE_ALLOCATE). */
 const PREALLOCATED_BYTES = 4096;
 /**
- * The allocated size of an empty stream (robj, struct stream and an empty radix tree), and the
- * tree's overhead for each node.
+ * The allocated size in bytes of an empty stream (robj, struct stream and an empty radix tree), and
+ * the radix tree's overhead for each stream node.
  */
 const HEADER_BYTES = 16 + 80 + 32 + 8;
 const TREE_BYTES = 40;
 
-/** @returns false to stop */
+/**
+ * A callback for each visited stream entry.
+ *
+ * @returns false to stop the iteration
+ */
 type VisitEntry = (node: StreamNode, at: number) => boolean;
 
 export class Stream implements Collection {

@@ -20,7 +20,10 @@ const DELETED = 1;
 const SAME_FIELDS = 2;
 
 export class StreamNode {
-  /** The node's key in the tree: the ID of its original first entry. */
+  /**
+   * The node's key in the stream's radix tree. It is the ID of the first entry that was added to
+   * the node, even if that entry has been deleted.
+   */
   readonly masterId: StreamId;
   private readonly masterFields: readonly string[];
   ids: StreamId[] = [];

@@ -17,7 +17,11 @@ export interface Trim {
   readonly limit: number;
 }
 
-/** @returns how many entries it removed */
+/**
+ * Trims the stream.
+ *
+ * @returns the number of removed entries
+ */
 export function streamTrim(stream: Stream, { bound, isApproximate, limit }: Trim): number {
   const before = stream.size;
   for (let key = stream.nodes.firstKey; key !== undefined; key = stream.nodes.firstKey) {
