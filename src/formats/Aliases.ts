@@ -1,9 +1,9 @@
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * Maps between the two names that some fields of a file format have: an original name and a newer
- * standard name. The documentation uses the standard name. The original name is still accepted, and
- * is used internally and in files that Slotscope writes.
+ * Some fields of the file formats have two names: an original name and a newer standard name. This
+ * class maps between them. The documentation uses the standard name. The original name is still
+ * accepted, and is used internally and in files that Slotscope writes.
  */
 export class Aliases {
   readonly #pairs: readonly (readonly [original: string, standard: string])[];

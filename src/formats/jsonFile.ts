@@ -34,8 +34,8 @@ export function isQuestionText(json: string): boolean {
 export async function readJsonFile(file: Blob): Promise<string> {
   const text = await decodeFile(file);
   const fence = /^\s*(?:`{3,}\w*\s+)?/.exec(text)?.[0] ?? '';
-  // Match one comment at a time, because a repeating pattern overflows the regex stack on millions
-  // of comments.
+  // Match one comment at a time, because a single pattern for all leading comments would overflow
+  // the regex engine's stack on a file with millions of them.
   const comment = /\/\/.*[\r\n]\s*/y;
   let start = (comment.lastIndex = fence.length);
   while (comment.test(text)) start = comment.lastIndex;

@@ -76,8 +76,8 @@ export function passwordsIn(texts: readonly string[]): readonly string[] {
     .flatMap((text) => text.split(/[\r\n]+/))
     .flatMap(partsOf)
     .flatMap((part) => spansIn(part).map((span) => part.slice(...span)))
-    // Also collect the last word of each match: `AUTH user password` is redacted as a whole, but
-    // only its last argument is the password.
+    // Also collect the last word of each match. In `AUTH user password` both arguments are matched
+    // together, but the password may appear on its own elsewhere.
     .flatMap((value) => [value, splitUnquoted(value, / /g).at(-1) ?? ''])
     .map((value) => value.replace(/^(["'])(.*)\1$/, '$2'));
   return [...new Set(values)].toSorted((a, b) => b.length - a.length);
@@ -126,8 +126,8 @@ function hideSpan(text: string, [from, to]: Span): string {
 
 /**
  * Redacts every occurrence of a password. A short password is redacted only as a whole word. A
- * trivial password such as `A` or `1` is not redacted at all, because the pattern of redactions
- * would reveal it.
+ * trivial password such as `A` or `1` is not redacted at all, because readers could guess it from
+ * the places where text was hidden.
  */
 function hideEverywhere(text: string, password: string): string {
   if (/^(?:.?|\d{2,3})$/s.test(password)) return text;

@@ -82,10 +82,7 @@ export class Database {
    * than the rest of a SET. Not part of the simulation state.
    */
   #found = new Map<string, KeyRecord>();
-  /**
-   * A lookup cache of records for the simulated workload's keys, indexed by their numeric ID (such
-   * as the n in `key:<n>`).
-   */
+  /** A lookup cache of records, indexed by a key's numeric ID (the n in `key:<n>`). */
   #numbered: (KeyRecord | undefined)[] = [];
 
   constructor(index: number, isCluster: boolean) {
@@ -267,10 +264,7 @@ export class Database {
     return this.#slots.newest(slot, count);
   }
 
-  /**
-   * Whether the database has not allocated its hash table of keys. This is true for most of a
-   * server's databases, because they are never used.
-   */
+  /** Whether the database has no hash table of keys allocated, as is usual for unused databases. */
   get isUntouched(): boolean {
     return this.keyBuckets === 0;
   }

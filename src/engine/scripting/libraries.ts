@@ -16,8 +16,8 @@ import { createScripting, type Library } from './ScriptingState.ts';
 export const LIBRARY_OPCODE = 0xf5;
 
 /**
- * What happens to existing libraries: they are kept, replaced by those with the same name, or all
- * deleted.
+ * The policy of FUNCTION RESTORE. `append` keeps the existing libraries, `replace` overwrites those
+ * with the same name, and `flush` deletes them all first.
  */
 export type RestorePolicy = 'append' | 'replace' | 'flush';
 
@@ -118,8 +118,8 @@ export function restoreLibraries(
 }
 
 /**
- * Why these libraries cannot be loaded, or null if they can. It uses a temporary state, so the
- * server is unchanged.
+ * Returns the reason why these function libraries cannot be loaded, or null if they can. It loads
+ * them into a temporary state, so the server is unchanged.
  */
 export function refuseLibraries(server: ServerState, codes: readonly string[]): string | null {
   if (codes.length === 0) return null;

@@ -41,7 +41,10 @@ export class NodeDirectory {
     });
   }
 
-  /** Builds the directory that results from applying these inputs. */
+  /**
+   * Builds the directory of nodes as it is after these simulation inputs (such as adding a node)
+   * have been applied.
+   */
   static after(setup: RunSetup, inputs: readonly WorldInput[]): NodeDirectory {
     const directory = new NodeDirectory(setup);
     for (const input of inputs) directory.apply(input);
@@ -52,7 +55,10 @@ export class NodeDirectory {
     return nodesBySite(this.setup, this.nodes.length);
   }
 
-  /** Records the effects of an input that matter for parsing later lines. */
+  /**
+   * Records those effects of a simulation input, such as an added node, that matter for parsing
+   * later fault lines.
+   */
   apply(input: WorldInput): void {
     if (input.type === 'network.latency')
       this.isLatencyChanged = input.latencyUs !== this.setup.network.latencyUs;

@@ -22,7 +22,8 @@ export function addServer(name: string, { nodes }: NodeDirectory): ProcessAddInp
 /** Returns the command that joins the most recently added node to the cluster. */
 export function joinNewest(directory: NodeDirectory): WorldInput {
   const newest = addressOf(directory, directory.nodes.length - 1);
-  // Rotate through console IDs 3 to 15, so that several nodes can join at the same time.
+  // Each `add-node` job needs its own redis-cli console, so that several nodes can join at the same
+  // time. The first added node uses console 1, and later ones rotate through consoles 3 to 15.
   const earlier = directory.nodes.length - directory.setup.processes.length - 1;
   return clusterManager(
     earlier === 0 ? 1 : 3 + (earlier % 13),
@@ -39,8 +40,8 @@ function addressOf({ nodes }: NodeDirectory, node: number): string {
 }
 
 /**
- * Returns the input that runs a `redis-cli --cluster` command. Each such job gets its own console,
- * so that it does not read other commands as answers to its prompts.
+ * Returns the simulation input that runs a `redis-cli --cluster` command. It uses a separate
+ * console, because otherwise redis-cli would read other typed commands as answers to its prompts.
  */
 function clusterManager(console: number, line: string): WorldInput {
   const argv = `redis-cli --cluster ${line}`.split(' ');

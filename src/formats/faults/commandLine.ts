@@ -10,8 +10,8 @@ export interface CommandLine {
 
 const COMMAND_LINE = /^((?:[^\s>＞,]+, )*[^\s>＞]+)\s?[>＞]\s*(-c\s+)?(\S.*)$/s;
 /**
- * Matches one argument. Unlike redis-cli, it leaves other backslash escapes untouched, because
- * stored scripts rely on that.
+ * Matches one command argument, which may be quoted. Unlike in redis-cli, escapes such as `\x41`
+ * are not decoded, because saved fault scripts rely on that.
  */
 const ARGUMENT = /"((?:[^"\\]|\\.)*)"(?=\s|$)|'([^']*)'(?=\s|$)|"[^"]*"|\S+/gs;
 /**

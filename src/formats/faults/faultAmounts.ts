@@ -1,6 +1,6 @@
 /**
- * Parses the number in a fault, converts it to the unit of the input's field, and checks it against
- * the bounds in the fault table.
+ * Parses the number in a fault line, such as a delay or a percentage. It converts the number to the
+ * unit that the engine uses, and checks it against the bounds in the fault table.
  */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { LATENCY_US_MAX } from '../../protocol/Outside.ts';
@@ -8,7 +8,10 @@ import { InputError, shortened } from '../InputError.ts';
 import { BYTE_UNITS, parseQuantity, PERCENT_UNITS, TIME_UNITS } from '../quantities.ts';
 import type { Fields, Phrase } from './faultPhrases.ts';
 
-/** Conversion factors from a placeholder's unit to the field's unit (µs, permille). */
+/**
+ * Factors that convert the units typed in a fault line to the engine's units: ms to µs, and percent
+ * to permille.
+ */
 export const FIELD_UNITS: Readonly<Record<string, number>> = { ms: 1_000, percent: 10 };
 
 interface NumberField {
@@ -18,8 +21,8 @@ interface NumberField {
 }
 
 /**
- * Returns a fault's numeric field; it has at most one. A latency of 0 cancels an earlier latency
- * fault.
+ * Returns the name and bounds of a fault type's numeric field. Each type has at most one. For a
+ * latency fault, 0 is allowed and cancels the earlier latency fault.
  */
 export function numberField(type: Phrase['type']): NumberField {
   if (type === 'network.latency') return { name: 'latencyUs', min: 0, max: LATENCY_US_MAX };

@@ -14,7 +14,10 @@ export interface Phrase {
   readonly text: string;
   /** The phrase as a regular expression, with a named group for each placeholder. */
   readonly pattern: RegExp;
-  /** Input fields whose values are fixed by the phrase itself rather than by a placeholder. */
+  /**
+   * Fields of the resulting simulation input whose values are implied by the phrase's wording,
+   * rather than read from a placeholder.
+   */
   readonly fixed: Fields;
 }
 
@@ -25,8 +28,9 @@ const GROUP = `${NAME}(?:(?:,? and |, ?)${NAME})*`;
 /** A placeholder, with the unit that follows it in the text. */
 const PLACEHOLDER = /\{\w+\}(?: ms| %)?/g;
 /**
- * The pattern for each placeholder. A number placeholder without a unit matches any word, so that
- * the error message can say what is wrong with the word.
+ * The regular expression for each placeholder in a fault phrase. A number placeholder without a
+ * unit matches any word, so that an invalid number gets a specific error instead of failing to
+ * match.
  */
 const PATTERNS: Readonly<Record<string, string>> = {
   '{node}': `(?<node>${GROUP})`,

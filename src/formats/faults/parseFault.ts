@@ -16,8 +16,9 @@ import { phraseInputs } from './phraseInputs.ts';
 import { readRestartDirectives } from './restartOptions.ts';
 
 /**
- * Inputs that are applied at the same time. Their values are checked against their bounds, but the
- * caller must check whether it can apply them.
+ * One step of a fault line: simulation inputs that are applied at the same time. Their values have
+ * been checked against their bounds, but the caller must check that it supports these kinds of
+ * input.
  */
 export interface FaultStep {
   /** Delay from the line's start time. */
@@ -26,8 +27,8 @@ export interface FaultStep {
   /** Whether the nodes were selected by site or with `all`, rather than listed individually. */
   readonly isCollective?: boolean;
   /**
-   * Whether the step's time must be the same in every run, because it adds a node that later lines
-   * rely on.
+   * Whether this step must have a fixed time instead of a random time from a range, because it adds
+   * a node that later fault lines refer to.
    */
   readonly isFixed?: boolean;
 }
@@ -166,7 +167,8 @@ function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[
 function reversalOf(input: WorldInput): readonly WorldInput[] {
   const type = Object.entries(FAULT_ROWS).find(([one]) => one === input.type)?.[1].undoneBy;
   if (type === undefined || !('node' in input)) return [];
-  // Undoing a fault needs only the node, except that a restart also needs its `files` option.
+  // The input that undoes a fault needs only the node. If it is a restart, it must also say that
+  // the node keeps its data files.
   return [
     { type, node: input.node, ...(type === 'node.restart' && { files: 'kept' }) } as WorldInput,
   ];

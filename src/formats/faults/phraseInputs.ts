@@ -1,6 +1,6 @@
 /**
- * Converts one normalized fault phrase to inputs: one input per node, or a single input for a link
- * fault.
+ * Converts one normalized fault phrase, such as `kill A`, to simulation inputs: one input per node,
+ * or a single input for a link fault.
  */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
@@ -60,8 +60,8 @@ function nodeInputs(
 }
 
 /**
- * Builds the inputs of a link fault. A node that is in both groups is put on the first side, so
- * that `cut A from all` separates A from all other nodes.
+ * Builds the simulation inputs for a link fault between two groups of nodes. A node that is in both
+ * groups is kept only in the first, so that `cut A from all` separates A from all other nodes.
  */
 function linkInputs(
   { type }: Phrase,

@@ -172,8 +172,8 @@ function checked(input: WorldInput, nodeCount: number): WorldInput {
 }
 
 /**
- * Makes `heal` undo `LATENCY ms` as well, as it does on the control port. The lines need not be in
- * time order.
+ * Makes a `heal` line also undo an earlier `LATENCY ms` line, matching the HEAL command of the
+ * control port. The lines need not be in time order.
  */
 function withLatencyRestored(
   lines: readonly FaultLine[],

@@ -9,8 +9,8 @@ import { NodeDirectory } from './NodeDirectory.ts';
 import { readAction } from './readFaults.ts';
 
 /**
- * Times are relative to the first input. An input that has no fault syntax is written as a comment,
- * so that the omission is visible.
+ * Formats simulation inputs as fault lines, with times relative to the first input. An input that
+ * cannot be written as a fault line becomes a comment, so that the omission is visible.
  */
 export function writeFaults(inputs: readonly TimedInput[], setup: RunSetup): readonly string[] {
   const added: WorldInput[] = [];

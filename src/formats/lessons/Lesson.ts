@@ -23,7 +23,9 @@ export interface LessonWorld {
   readonly replicas?: number;
   /** Additional nodes without slots. */
   readonly emptyNodes?: number;
-  /** Whether the nodes start as separate nodes that have not joined a cluster. */
+  /**
+   * Whether the nodes start without knowing each other, so that the cluster has yet to be created.
+   */
   readonly strangers?: boolean;
   /**
    * Whether to start from a cluster that has already run for an hour. Otherwise all nodes boot at
@@ -50,8 +52,8 @@ export interface Prediction {
 export interface Option {
   readonly says: LocalizedText;
   /**
-   * The condition under which this option is correct. It is evaluated on the run, never hard-coded
-   * by the author.
+   * The condition under which this answer is correct. It is evaluated against the simulation, so
+   * the lesson's author never hard-codes the right answer.
    */
   readonly isTrue: Claim;
 }
@@ -103,8 +105,8 @@ export interface Step {
   readonly reveals?: true;
   readonly acts?: readonly LessonAction[];
   /**
-   * Describes a task that the learner solves by typing a command. It is complete when the next
-   * step's `waits` condition holds.
+   * Describes a task that the learner solves by typing a command. The task is complete when the
+   * condition that the lesson's next step waits for (`waits`) holds.
    */
   readonly task?: LocalizedText;
   /**
@@ -112,7 +114,10 @@ export interface Step {
    * then runs it again with these lines as the fault script.
    */
   readonly again?: readonly string[];
-  /** A different deployment to use for the replay. Applies only together with `again`. */
+  /**
+   * A different deployment to use when this step reruns the simulation. It applies only together
+   * with `again`.
+   */
   readonly world?: LessonWorld;
   /**
    * The panel to show beside the nodes. `timeout` is a slider that shows the trade-offs of each
@@ -143,9 +148,15 @@ export interface Lesson {
   readonly steps: readonly Step[];
   /** The lesson's one-sentence takeaway. */
   readonly knows?: LocalizedText;
-  /** A condition that holds at the end if the learner chose the actions marked `solves`. */
+  /**
+   * The lesson's goal: a condition that holds at the end if the learner chose the actions marked
+   * `solves`.
+   */
   readonly goal: Claim;
-  /** A condition that becomes true within 30 virtual seconds if the learner takes no action. */
+  /**
+   * The outcome if the learner takes no action: a condition that must become true within 30
+   * simulated seconds.
+   */
   readonly idle: Claim;
 }
 

@@ -48,8 +48,8 @@ const FIELDS = {
 const PANELS = ['console', 'slots', 'clients', 'replication', 'sentinels', 'disk', 'timeout'];
 const KINDS = ['cluster', 'plain', 'watched'];
 /**
- * The allowed fields of each part of a lesson's `world`, including optional fields that the default
- * setup lacks.
+ * The allowed fields of each section of a lesson's deployment (`world`), such as `workload`. They
+ * include optional fields that the default setup does not have.
  */
 const SETTINGS = {
   workload: Object.keys(DEFAULT_SETUP.workload).concat([
@@ -323,8 +323,8 @@ function claim(value: unknown, place: string, allNames: Names) {
 }
 
 /**
- * Parses fault lines. A script can refer to the nodes of its deployment; an action can also refer
- * to nodes that were added before it.
+ * Parses a lesson's fault lines. Timed lines may refer only to the nodes of the deployment. The
+ * untimed lines of a learner's action may also refer to nodes that earlier lines added.
  */
 function readLines(
   value: unknown,
@@ -342,8 +342,9 @@ function readLines(
       ? readScript(lines, directory)
       : lines.flatMap((line) => readAction(line, directory));
   };
-  // First try parsing the lines without the nodes that earlier actions added. A step's actions are
-  // alternatives, so two of them may add the same node.
+  // First try to parse the lines without the nodes that earlier actions added. The actions of one
+  // lesson step are alternatives, so two of them may add the same node, which must not be rejected
+  // as a duplicate.
   const alone = reading(() => read([]));
   const inputs = alone.ok ? alone.value : parsed(place, () => read(kind === 'timed' ? [] : added));
   added.push(...inputs.map(({ input }) => input).filter(({ type }) => type === 'process.add'));

@@ -13,7 +13,10 @@ import type { Lesson, LessonWorld } from './Lesson.ts';
 /** One-way latency between sites. */
 const SITE_LATENCY_US = 500;
 
-/** Returns every setup that a lesson can reach, with its position in the lesson. */
+/**
+ * Returns every setup that a lesson can switch to, each with a description of where the lesson
+ * defines it.
+ */
 export function setupsOf(lesson: Lesson): readonly (readonly [place: string, setup: RunSetup])[] {
   const others = lesson.steps.flatMap(({ world, acts = [] }, at) =>
     [world, ...acts.map((act) => act.world)].flatMap((changes) =>

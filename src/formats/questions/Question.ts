@@ -21,7 +21,10 @@ export interface Question {
   readonly seeds: number;
   readonly firstSeed: number;
   readonly must: readonly Requirement[];
-  /** Length of the fault sequences in the worst-case search, from 1 to 3. 0 disables the search. */
+  /**
+   * Number of faults per sequence (1 to 3) when the experiment searches for the worst sequence of
+   * faults. 0 disables that search.
+   */
   readonly worst: number;
 }
 

@@ -3,8 +3,8 @@ import type { RunMetrics } from '../../protocol/Measuring.ts';
 
 interface Metric {
   /**
-   * The metric's unit. With `runs`, the metric is the number of runs in which the event occurs at
-   * least once.
+   * The metric's unit. `runs` means that the result is the number of simulation runs in which the
+   * measured event occurred at least once.
    */
   readonly unit: 's' | 'ms' | 'count' | 'runs';
   readonly of: (run: RunMetrics) => number;

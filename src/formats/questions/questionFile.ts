@@ -206,8 +206,9 @@ function isEmptyList(value: unknown): boolean {
 }
 
 /**
- * Returns the fields under their internal names. Unknown fields are rejected, because a misspelled
- * `requirements` field would otherwise make every CI check pass.
+ * Returns the fields under their internal names. Unknown fields are rejected: if a misspelled
+ * `requirements` field were ignored, the experiment would have no requirements and would always
+ * pass in CI.
  */
 function knownFields(check: Checker, written: Fields, known: readonly string[]): Fields {
   const other = Object.keys(written).find((name) => !known.includes(ALIASES.standard(name)));

@@ -10,7 +10,7 @@ import { PROMPT, SHELL } from './prompts.ts';
 import { readCall } from './readCall.ts';
 import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';
 
-/** Interval between commands, which gives 1,000 per second. */
+/** Interval in µs between replayed commands, which gives 1,000 commands per second. */
 const GAP_US = 1_000;
 
 /**

@@ -5,8 +5,8 @@ export class DatabaseTracker {
   /** Whether any command uses a database other than 0. */
   hasOthers = false;
   /**
-   * The database that will be selected on each connection at this point in the replay. A missing
-   * entry means database 0.
+   * Maps each connection to the database that it will have selected when the replay reaches the
+   * current command. A missing entry means database 0.
    */
   readonly #known = new Map<number, number>();
 

@@ -1,6 +1,6 @@
 /**
- * The payload shared by links and run files: everything that determines a run's history, plus the
- * time to open it at. It uses short keys and delta-encoded times.
+ * The data that links and run files both contain: everything needed to reproduce a simulation, plus
+ * the simulated time at which to open it. It uses short keys and delta-encoded times.
  *
  * Links and files are untrusted and are validated as strictly as any other request. The one
  * exception is an unsupported directive, which is dropped and reported instead of preventing the
@@ -79,8 +79,9 @@ function packOutcome(
   { acked, lost, masters }: RunOutcome,
   { settled }: RunSetup,
 ): Pick<PackedRun, 'f' | 'd'> {
-  // Use delta encoding only for runs that start from a settled cluster. Other runs must keep the
-  // original encoding, because files from earlier versions are verified by re-serializing them.
+  // Use delta encoding only if the simulation starts from an already formed cluster (`settled`).
+  // Other runs must keep the original encoding, because files from earlier versions are verified by
+  // re-serializing them.
   if (settled === undefined) return { f: [acked, lost, ...masters.flat()] };
   const steps = masters.flatMap(([node, slots], at) => [node - (masters[at - 1]?.[0] ?? 0), slots]);
   return { f: [acked, lost, ...steps], d: 1 };

@@ -9,9 +9,9 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { differenceFrom, withDifference, type Fields } from './difference.ts';
 
 /**
- * The defaults of link format 2. They are frozen, because changing a value would change every run
- * that was ever shared. The UI's initial run, `DEFAULT_SETUP`, may diverge from them; that only
- * makes links longer.
+ * The default setup against which links in format 2 store their differences. Never change these
+ * values, because that would change every run that was ever shared. The UI's initial setup
+ * (`DEFAULT_SETUP`) may diverge from them; that only makes links longer.
  */
 const FORMAT_DEFAULTS = {
   seed: 42,
@@ -43,8 +43,8 @@ const FORMAT_DEFAULTS = {
 } as const;
 
 /**
- * The parts of a setup that are diffed field by field. Directives are instead stored in full, in
- * their original order.
+ * The sections of a setup for which a link stores only the fields that differ from the defaults.
+ * Directives are instead stored in full, in their original order.
  */
 const PARTS = ['topology', 'network', 'workload'] as const;
 

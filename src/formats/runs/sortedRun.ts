@@ -17,8 +17,8 @@ import {
 } from './packedRun.ts';
 
 /**
- * Maximum total number of characters to checksum while trying permutations. This takes about a
- * second.
+ * Maximum total number of characters to checksum while trying different orders of the directives.
+ * Reaching this limit takes about a second.
  */
 const WORK_MAX = 100_000_000;
 

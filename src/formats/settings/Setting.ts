@@ -35,12 +35,15 @@ export interface Scale {
 export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
 
 /**
- * Setting names that can start a new setting after a comma, in addition to the directives in
- * `INITIAL_VALUES`.
+ * A comma starts a new setting only if a known name follows it. This matches the known names other
+ * than the Redis directives in `INITIAL_VALUES`.
  */
 const OTHER_NAMES =
   /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|masterauth|masteruser|user|rename-command)$/;
-/** Maps two command-line flag names of the bridge to the corresponding setting names. */
+/**
+ * Maps two of Slotscope's command-line flag names, such as `--node-timeout`, to the corresponding
+ * setting names.
+ */
 const FLAG_NAMES: ReadonlyMap<string, string> = new Map([
   ['node-timeout', 'cluster-node-timeout'],
   ['down-after', 'down-after-milliseconds'],
@@ -54,8 +57,9 @@ const LEAD = /^(?:[-*•] )?(?:config set |--)?/i;
 const NAME_AND_VALUE = /^"?([a-z][\w-]*)"?(?:[=:] ?| [=:] | =(?=\d+$)| )(.*)$/is;
 
 /**
- * Matches the start of a comment. The first argument is always a value, even if it looks like a
- * comment, and a later argument that begins with `#` can be an ACL rule.
+ * Matches the start of a comment (`#` or `//`) in a setting. A first argument such as `#abc` is a
+ * value and not a comment. The stricter second pattern is for settings that hold a password, where
+ * a later argument such as `#abc` can be an ACL password hash.
  */
 const COMMENT = /^#|^\/\/| (?:#|\/\/)(?= |$)|(?<=[ =]\S+) (?:#|\/\/)/;
 const COMMENT_AFTER_SECRET = /^#|^\/\/|(?<=[ =]\S+) (?:#|\/\/) /;

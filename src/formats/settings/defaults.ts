@@ -1,9 +1,13 @@
-/** Deployment mode names and defaults shared by experiments, lessons and the bridge. */
+/**
+ * Deployment mode names and defaults shared by experiments, lessons and the bridge (the program
+ * that serves simulated nodes on real TCP ports).
+ */
 import type { Mode } from '../../protocol/deployment.ts';
 
 /**
- * Aliases of each mode. For the same mode, experiments use `replication`, the bridge uses
- * `standalone` and lessons use `plain`. All three accept every alias.
+ * The accepted names of each deployment mode. For example, the mode without automatic failover is
+ * called `replication` in experiments, `standalone` on the command line and `plain` in lessons.
+ * Every name is accepted everywhere.
  */
 const MODE_NAMES: ReadonlyMap<string, Mode> = new Map([
   ['cluster', 'cluster'],
@@ -24,14 +28,14 @@ export const STARTS = ['settled', 'cold'] as const;
 export const REPLICAS_MAX = 5;
 
 /**
- * Clusters with more nodes than this start in a steady state by default, because simulating their
- * cold start is slow.
+ * By default, a cluster with more nodes than this starts already formed and in a steady state,
+ * because simulating the startup of all its nodes is slow.
  */
 export const COLD_NODES_MAX = 100;
 
 /**
- * In experiments, clusters with more masters than this start in a steady state. It corresponds to
- * `COLD_NODES_MAX` with one replica per master. Counting the actual nodes instead would change the
- * results of saved experiments that have a different number of replicas.
+ * In experiments, a cluster with more masters than this starts already formed and in a steady
+ * state. The value equals `COLD_NODES_MAX` for one replica per master. The limit counts masters
+ * rather than nodes, because changing that would alter the results of saved experiments.
  */
 export const COLD_MASTERS_MAX = COLD_NODES_MAX / 2;

@@ -97,8 +97,8 @@ function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup
       readDirectives([directiveOf([line.name, ...argumentsOf(line)])], read),
     );
   }, {});
-  // Remove the directives that the settings define from each node's own configuration, where they
-  // would override the new shared values.
+  // Remove these directives from each node's own configuration. Otherwise the per-node values would
+  // override the values that the settings give to all nodes.
   const processes = setup.processes.map((process) => {
     const own = Object.entries(process.config ?? {});
     const others = own.filter(([name]) => !Object.hasOwn(directives, currentName(name)));
@@ -109,8 +109,8 @@ function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup
 }
 
 /**
- * Builds the error for a setting that has no value. If the setting follows a password, its text may
- * be the rest of that password, so the error must not quote it.
+ * Builds the error for a setting that has no value. If the previous setting holds a password, this
+ * text may be part of that password, split off at a separator, so the error must not quote it.
  */
 function noValue(setting: Setting, previous: Setting | undefined): InputError {
   if (previous !== undefined && isSecretDirective(previous.name)) {

@@ -68,8 +68,8 @@ function optionsOf(setting: Setting): readonly SentinelOption[] {
 }
 
 /**
- * Resolves the master names in Sentinel options. If the options name only one master and the
- * deployment has only one, they apply to that master even if the names differ.
+ * Resolves the master names in Sentinel options. If the options mention a single master and the
+ * deployment also has a single master, the options apply to it even if the names differ.
  */
 function withKnownMasters(
   options: readonly SentinelOption[],
@@ -100,8 +100,8 @@ function masterDirective(
   { option, args, line }: SentinelOption,
   master: NamedMaster,
 ): ReturnType<typeof sentinelDirective> {
-  // Reject extra arguments here. They would become part of the directive's name, which error
-  // messages quote, and could expose the password.
+  // Reject `auth-pass` with extra arguments early. Otherwise the password could become part of the
+  // directive's name, which later error messages quote.
   if (option === 'auth-pass' && args.length !== 1) throw badLine(line);
   if (!NUMBERS.includes(option)) return sentinelDirective(option, [master.name, ...args]);
   const scale = DURATIONS.includes(option) ? MILLISECONDS : undefined;

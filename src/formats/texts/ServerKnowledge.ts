@@ -1,8 +1,8 @@
 import type { DirectiveVerdict, Requests } from '../../protocol/messages.ts';
 
 /**
- * Queries to the engine that the parsers of pasted text need. In the browser, the simulation's Web
- * Worker answers them.
+ * The queries that the parsers of pasted text make to the simulated Redis implementation, such as
+ * which commands exist. In the browser, the simulation's Web Worker answers them.
  */
 export interface ServerKnowledge {
   /**

@@ -6,9 +6,11 @@
 import { isRedisConf } from './isRedisConf.ts';
 import { quoteArgument } from '../../base/splitWords.ts';
 
-/** Matches the command line that was copied along with the reply. */
+/**
+ * Matches a blank line or the CONFIG GET command line, which users often copy along with the reply.
+ */
 const CALL = /^\s*$|\bredis-cli\b|\bconfig +get\b/i;
-/** Matches the prompt after the reply. */
+/** Matches a blank line or a prompt, which may follow the pasted CONFIG GET reply. */
 const END = /^\s*$|[$#%>]\s*$/;
 const NUMBERED = /^ *\d+\) (".*")$/;
 /** Matches a RESP3 map entry, such as `1# "hz" => "10"`. */

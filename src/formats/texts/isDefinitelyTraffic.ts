@@ -6,7 +6,10 @@ import { isMonitorLine } from '../replay/MonitorReader.ts';
 import { PROMPT } from '../replay/prompts.ts';
 import type { InputText } from './InputText.ts';
 
-/** Diagnostic commands, and commands that redis-cli handles itself. */
+/**
+ * Matches diagnostic commands such as INFO, and commands that redis-cli handles itself. A pasted
+ * session with only these commands is not treated as traffic to replay.
+ */
 const QUESTION =
   /^(?:$|info|slowlog|cluster (?:info|nodes|slots|shards|links|myid|replicas|slaves|countkeysinslot|keyslot)|config get|sentinel|role|client|latency|memory|auth|hello|select|ping|dbsize|time|lastsave|command|acl|readonly|exit|quit|clear|help|monitor|\?)(?:\s|$)/i;
 

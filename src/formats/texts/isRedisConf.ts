@@ -17,8 +17,9 @@ const DIRECTIVES: ReadonlySet<string> = new Set(
 const UNDECIDED: ReadonlySet<string> = new Set(['save', 'replicaof', 'slaveof']);
 
 /**
- * Options that follow `sentinel` in a sentinel.conf. The only one that is also a command is
- * SENTINEL MONITOR, which has the same meaning as the option.
+ * Options that follow `sentinel` in a sentinel.conf. Of these, only `monitor` is also a SENTINEL
+ * subcommand. Misreading that command as a configuration line is harmless, because both mean the
+ * same.
  */
 const SENTINEL_OPTIONS: ReadonlySet<string> = new Set(
   (

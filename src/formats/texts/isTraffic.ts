@@ -10,7 +10,8 @@ import type { ServerKnowledge } from './ServerKnowledge.ts';
 const LINES_SEEN = 100;
 
 export async function isTraffic(text: string, knowledge: ServerKnowledge): Promise<boolean> {
-  // Pass a corrupt text on to the replay parser, which reports the bad lines.
+  // Treat text with invalid characters as commands, so that the replay parser gets it and reports
+  // which lines are bad.
   if (hasInvalidUtf8(text) || text.includes('\0')) return true;
   const lines = text.split(/[\r\n]+/).filter((line) => !/^\s*(?:#|$)/.test(line));
   const seen = lines.slice(0, LINES_SEEN);
@@ -18,7 +19,7 @@ export async function isTraffic(text: string, knowledge: ServerKnowledge): Promi
   const names = await knowledge.commandNames();
   const isCommand = (line: string): boolean => {
     const name = /^\s*["']?([\w.-]+)/.exec(line)?.[1]?.toLowerCase() ?? '';
-    // Module commands have a dot in their names.
+    // Also accept names with a dot, such as `JSON.SET`, as module commands.
     return names.has(name) || /^\w+\.\w+$/.test(name);
   };
   return seen.filter(isCommand).length * 2 >= seen.length;

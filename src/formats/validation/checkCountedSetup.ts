@@ -76,7 +76,8 @@ function checkSentinels(check: Checker, sentinels: unknown): SentinelCounts {
     count: whole('count', SENTINELS_MAX),
     quorum: whole('quorum', SENTINELS_MAX),
     downAfterMs: whole('downAfterMs', DOWN_AFTER_MS_MAX),
-    // Do not add defaults for optional fields, which older links omit.
+    // Leave an optional field absent instead of adding its default, because older links omit these
+    // fields.
     ...(given['failoverTimeoutMs'] !== undefined && {
       failoverTimeoutMs: whole('failoverTimeoutMs', DOWN_AFTER_MS_MAX),
     }),
@@ -88,8 +89,8 @@ function checkSentinels(check: Checker, sentinels: unknown): SentinelCounts {
 }
 
 /**
- * Validates the `live` field. Only setups created by the bridge, and links exported from them, have
- * this field.
+ * Validates the setup's `live` field, which is present only if the simulation was started to serve
+ * real Redis clients over TCP.
  */
 function checkCountedLive(check: Checker, live: unknown): { readonly live?: CountedLive } {
   if (live === undefined) return {};

@@ -4,8 +4,8 @@ import type { Checker } from './Checker.ts';
 import { COMMAND_BYTES_MAX, ERROR_CHARS_MAX } from '../../protocol/limits.ts';
 
 /**
- * The lowest valid process number. Negative numbers identify the simulated clients and the
- * connections of external clients.
+ * The lowest valid process number. Redis nodes have numbers from 0 up. Negative numbers are
+ * reserved for the simulated clients and for connections from real clients outside the simulation.
  */
 const FIRST_PROCESS = -3;
 const WORDS_MAX = 16;

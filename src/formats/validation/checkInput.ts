@@ -1,5 +1,6 @@
 /**
- * Validates untrusted inputs. Every node, fault and number is checked before it reaches the engine.
+ * Validates untrusted simulation inputs (commands, faults and other user actions). Every node,
+ * fault and number is checked before it reaches the engine.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';

@@ -60,10 +60,10 @@ export function checkProcesses(
 }
 
 /**
- * Validates a process independently of its host.
+ * Validates a process's setup, except for the host that it runs on.
  *
- * @param shards the number of shards among the preceding processes; this one may join one of them
- *   or start the next
+ * @param shards the number of shards that the preceding processes belong to; this process may join
+ *   one of those shards or start a new one
  */
 export function checkProcess(
   check: Checker,

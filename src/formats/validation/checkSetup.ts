@@ -72,7 +72,8 @@ export function checkCommon(check: Checker, given: Readonly<Record<string, unkno
       'free',
     ]),
     workload: checkWorkload(check, given['workload']),
-    // Runs from earlier versions lack the `settled` field and keep their cold start.
+    // Runs saved by earlier versions lack the `settled` field (start with an already formed
+    // cluster). Leave it absent, so that their nodes still boot from scratch.
     ...(given['settled'] !== undefined &&
       check.flag(given['settled'], 'settled') && { settled: true }),
   };
@@ -94,8 +95,8 @@ function otherVersion(version: unknown): Required<RequestError> {
 }
 
 /**
- * Validates the `live` field. Only setups created by the bridge, and links exported from them, have
- * this field.
+ * Validates the setup's `live` field, which is present only if the simulation was started to serve
+ * real Redis clients over TCP.
  */
 export function checkLive(check: Checker, live: unknown): LiveSetup {
   const given = check.record(live, 'live');
@@ -144,8 +145,8 @@ export function checkWorkload(check: Checker, workload: unknown): WorkloadSetup 
 }
 
 /**
- * Validates the client options, which runs from earlier versions lack. An absent field stays
- * absent.
+ * Validates the options of the simulated clients. Runs saved by earlier versions lack these fields,
+ * and an absent field stays absent.
  */
 function checkClientOptions(
   check: Checker,

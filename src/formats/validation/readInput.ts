@@ -1,6 +1,6 @@
 /**
- * Validates one untrusted input field by field. A run without inputs does not need this module, so
- * it can be loaded on demand.
+ * Validates one untrusted simulation input (a command, fault or other user action) field by field.
+ * It is a separate module so that it can be loaded only when a run has inputs.
  */
 import { FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
 import { GIVEN_BYTES_MAX, GIVEN_FILES_MAX } from '../../protocol/limits.ts';

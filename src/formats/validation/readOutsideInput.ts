@@ -1,4 +1,7 @@
-/** Validates the inputs that only a live simulation receives, as stored in a link or run file. */
+/**
+ * Validates the recorded inputs of a simulation that served real Redis clients over TCP, such as
+ * opened connections and received data, when they are read from a link or run file.
+ */
 import { unreachable } from '../../base/assert.ts';
 import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import {
@@ -30,7 +33,8 @@ const CONN_MAX = 2 ** 31 - 1;
 const NAME_CHARS_MAX = 64;
 
 /**
- * Validates an input that only a live simulation accepts. Returns null for any other type of input.
+ * Validates an input that occurs only in a simulation that serves real Redis clients, such as data
+ * received on a connection. Returns null for any other type of input.
  */
 export function readOutsideInput(
   check: Checker,

@@ -21,9 +21,9 @@ const ATTEMPTS_FACTOR = 10;
 /** The largest COUNT that Redis accepts: LONG_MAX divided by the 16 bytes of an ID. */
 const COUNT_MAX = 2n ** 59n - 1n;
 /**
- * Redis preallocates an array of COUNT IDs for XAUTOCLAIM. With a COUNT above this value, that
- * allocation fails. Differs from Redis: a real server's limit depends on its memory. This limit
- * corresponds to a 47-bit address space, so the allocation would fail on every machine.
+ * Redis preallocates an array of COUNT IDs for XAUTOCLAIM. From this COUNT on, that allocation
+ * fails. Differs from Redis: a real server's limit depends on its memory. This limit corresponds to
+ * a 47-bit address space, so the allocation would fail on every machine.
  */
 const RESERVABLE_IDS = 2 ** 43;
 const OUT_OF_MEMORY = error(

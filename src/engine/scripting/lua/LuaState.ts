@@ -40,13 +40,16 @@ function shallowCopy(part: Part): Part {
   return Object.assign(new Machine(part.thread, part.globals, part.registry), part);
 }
 
-/** Bytes of garbage that may accumulate before the live memory is measured again. */
+/**
+ * The Lua state's reachable memory is measured again only after at least this many more bytes have
+ * been allocated.
+ */
 const GARBAGE_BYTES_MIN = 4 * 1024 * 1024;
 
 export class LuaState {
   registry: LuaTable = Object.assign(new LuaTable(), { id: FIRST_OWN_ID });
   machine: Machine | null = null;
-  /** Live memory at the last measurement. */
+  /** Bytes of reachable Lua data at the last measurement. */
   heldBytes = 0;
   /**
    * This Lua state's memory and object counters, saved here while another Lua state uses the global
@@ -57,8 +60,8 @@ export class LuaState {
   private isNanPositive = false;
 
   /**
-   * Loads this Lua state's counters into the global `meter` object, which counts interpreter steps
-   * and memory for whichever Lua state is running.
+   * Prepares this Lua state to run for `steps` interpreter steps. It loads the state's counters
+   * into the global `meter`, which counts steps and memory for whichever Lua state is running.
    */
   enter(steps: number): void {
     meter.left = steps;
@@ -130,8 +133,8 @@ export class LuaState {
   }
 
   /**
-   * Iterates over the whole Lua state so that `hashState` can hash it, together with `length`.
-   * References to objects are replaced by their indices in traversal order.
+   * Yields the whole content of the Lua state, so that `hashState` can hash it. References to
+   * objects are replaced by their indices in traversal order.
    */
   *[Symbol.iterator](): Iterator<unknown> {
     const places = new Map<unknown, number>();

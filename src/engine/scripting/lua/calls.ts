@@ -20,13 +20,14 @@ import {
 } from './values.ts';
 
 /**
- * Maximum call depth. Lua doubles its call stack and fails when that exceeds LUAI_MAXCALLS, 20,000.
+ * Maximum Lua call depth. Lua grows its call stack by doubling and has a limit of 20,000
+ * (LUAI_MAXCALLS), so the largest usable size is 16,384.
  */
 export const DEPTH_MAX = 16_384;
 /** Maximum depth of nested C calls (LUAI_MAXCCALLS in Lua). */
 export const NESTING_MAX = 200;
 
-/** The metatable of all strings, which the string library fills. */
+/** The metatable shared by all Lua strings. The `string` library adds its entries. */
 export const STRING_META = new LuaTable();
 
 export function metatableOf(value: Value): LuaTable | null {
@@ -39,15 +40,20 @@ export function metamethod(value: Value, event: string): Value {
   return meta === null ? undefined : rawGet(meta, event);
 }
 
-/** @param what the variable that holds the value, such as `local 'x'`; empty if there is none */
+/**
+ * Builds Lua's "attempt to …" error for a value of the wrong type.
+ *
+ * @param what a description of the variable that holds the value, such as `local 'x'`; empty if
+ *   there is none
+ */
 export function typeError(value: Value, action: string, what: string): LuaError {
   const kind = `a ${typeName(value)} value`;
   return runError(`attempt to ${action} ${what === '' ? kind : `${what} (${kind})`}`);
 }
 
 /**
- * Calls a function from the current frame. `deliver` passes the results to that frame, either
- * immediately or when the callee returns.
+ * Calls a Lua value from the current call frame. The results are passed back to that frame by
+ * `deliver`, either immediately or when the callee returns.
  */
 export function call(
   machine: Machine,

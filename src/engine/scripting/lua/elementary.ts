@@ -114,7 +114,8 @@ export const log10 = (x: number): number => logTo(LN_10, x);
 
 export function pow(x: number, y: number): number {
   if (x === 1 || y === 0 || (x === -1 && Math.abs(y) === Infinity)) return 1;
-  // The JavaScript standard specifies these cases, and its results match C's.
+  // Use the `**` operator for zero and non-finite operands. The JavaScript standard specifies those
+  // results exactly, and they match C's.
   if (x === 0 || !Number.isFinite(x) || !Number.isFinite(y)) return x ** y;
   if (x < 0) return Number.isInteger(y) ? (y % 2 === 0 ? 1 : -1) * pow(-x, y) : NaN;
   if (y === 2) return x * x;

@@ -19,13 +19,13 @@ export const FIRST_OWN_ID = 1024;
 export const MEMORY_BYTES_MAX = 128 * 1024 * 1024;
 
 /**
- * Maximum number of interpreter steps that one library call may take beyond the end of a time
- * slice, because it cannot be interrupted.
+ * A long script runs in time slices, but a library call cannot be interrupted. This is the maximum
+ * number of interpreter steps by which one such call may overrun its slice.
  */
 const OVERTIME_STEPS_MAX = 100_000_000;
 /**
- * Maximum number of interpreter steps that a time slice may charge as virtual time without
- * executing them (see `spendUncomputed`). It corresponds to 400 seconds.
+ * Maximum number of interpreter steps per time slice that may be counted as simulated time without
+ * being executed (see `spendUncomputed`). It corresponds to 400 simulated seconds.
  */
 const UNCOMPUTED_STEPS_MAX = 100_000_000_000;
 
@@ -34,12 +34,19 @@ const BYTES_PER_STEP = 16;
 
 export const meter = {
   /**
-   * Steps left in the time slice. A step is one instruction, or about as much work in a library.
+   * Interpreter steps left before the script is suspended so that the rest of the simulation can
+   * advance. A step is one Lua instruction, or about as much work in a library function.
    */
   left: Infinity,
-  /** Interpreter steps of this time slice that were charged without being executed. */
+  /**
+   * Interpreter steps in the current time slice that were counted as simulated time without being
+   * executed (see `spendUncomputed`).
+   */
   uncomputed: 0,
-  /** Live bytes at the last measurement, plus all allocations since. */
+  /**
+   * Estimated Lua memory in bytes: the reachable data at the last measurement, plus all allocations
+   * since then.
+   */
   bytes: 0,
   /** ID of the most recently created Lua object. */
   ids: 0,
@@ -69,8 +76,9 @@ export function spend(steps: number): void {
 }
 
 /**
- * Charges for interpreter steps that a real server would take but that are not executed here, such
- * as the time of a Redis command or of a pattern match with a known result.
+ * Counts interpreter steps for work that takes time on a real server but is not done by this
+ * interpreter. Examples are a Redis command called by the script, and a pattern match whose result
+ * is cached.
  */
 export function spendUncomputed(steps: number): void {
   meter.left -= steps;
@@ -83,8 +91,9 @@ function tooSlow(): FatalError {
 }
 
 /**
- * Accounts for memory, and must be called before the memory is allocated. The limit has some slack,
- * because garbage is counted until the time slice ends.
+ * Adds to the Lua state's memory count and enforces the limit. Call it before allocating the
+ * memory. The count may temporarily exceed the limit, because it includes garbage until the
+ * script's time slice ends.
  */
 export function allocate(bytes: number): void {
   meter.bytes += bytes;
@@ -96,10 +105,13 @@ export function outOfMemory(): FatalError {
   return beyondLimit(`a script needs more than ${MEMORY_BYTES_MAX / 1024 / 1024} MB of memory`);
 }
 
-/** Approximate sizes in bytes. */
+/**
+ * Approximate sizes in bytes, for Lua memory accounting: an object, an array item, a hash node and
+ * a string header.
+ */
 export const Bytes = { object: 96, item: 16, node: 56, string: 24 } as const;
 
-/** Accounts for a newly created string and returns it. */
+/** Adds a newly created string to the Lua state's memory count, and returns the string. */
 export function counted(text: string): string {
   allocate(Bytes.string + text.length);
   return text;

@@ -8,8 +8,8 @@ import type { Value } from './values.ts';
 const PRINT_STEPS = 100;
 const READ_STEPS = 20;
 /**
- * The most decimals that JavaScript prints, which are enough to distinguish an exact tie from a
- * nearby number.
+ * The maximum number of decimals that JavaScript can print. That is enough to tell a number exactly
+ * halfway between two rounded values from one that is merely close to halfway.
  */
 const DECIMALS_MAX = 100;
 
@@ -122,7 +122,8 @@ export function toUnsignedLong(value: number): bigint {
 }
 
 /**
- * Returns an operation's result and tracks the sign of NaN. A NaN that the CPU creates is negative.
+ * Returns an arithmetic result unchanged. If the operation created a NaN, it records that NaN now
+ * has a negative sign, because x86-64 generates negative NaNs and Lua prints them as `-nan`.
  */
 export function computed(result: number, a: number, b = 0): number {
   if (Number.isNaN(result) && !Number.isNaN(a) && !Number.isNaN(b)) meter.isNanPositive = false;

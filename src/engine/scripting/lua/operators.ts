@@ -91,7 +91,11 @@ export const EVENTS: Readonly<Record<string, ArithmeticEvent>> = {
 /** The descriptions of a binary operator's two operands for error messages, such as `local 'x'`. */
 export type Names = readonly [string, string];
 
-/** @returns false if neither operand has the metamethod */
+/**
+ * Calls the first operand's metamethod for a binary operator, or else the second operand's.
+ *
+ * @returns false if neither operand has the metamethod
+ */
 function callEither(m: Machine, into: number, event: string, a: Value, b: Value): boolean {
   const handler = metamethod(a, event) ?? metamethod(b, event);
   if (handler !== undefined) callNested(m, handler, [a, b], into);
@@ -133,15 +137,20 @@ export function measure(value: Value, what: string): number {
 }
 
 /**
- * The instructions that call a comparison metamethod. The registers hold the metamethod, its
- * operands, and the result that makes the comparison true.
+ * The interpreter instructions that call a comparison metamethod. Their registers hold the
+ * metamethod, its two operands, and the truth value that the metamethod must return for the
+ * comparison to be true.
  */
 const COMPARISON = stepsOf([
   (r, _frame, m) => callNested(m, r[0], [r[1], r[2]], 0),
   (r, _frame, m) => leave(m, [isTrue(r[0]) === r[3]]),
 ]);
 
-/** @returns false if the operands do not have the same metamethod */
+/**
+ * Calls the comparison metamethod that both operands share.
+ *
+ * @returns false if the operands do not have the same metamethod
+ */
 function callShared(
   m: Machine,
   into: number,

@@ -69,7 +69,7 @@ function runInstructions(machine: Machine): void {
  */
 const ERROR_STEPS = 300;
 
-/** Register of a catching frame that holds the handler of `xpcall`. */
+/** The register in which an `xpcall` call frame stores its error handler. */
 const HANDLER = 1;
 
 function catcherOf(top: Frame): Frame {
@@ -102,8 +102,8 @@ function raise(machine: Machine, { value, lacksPosition }: LuaError): void {
   if (isTooDeep || !(handler instanceof LuaFunction))
     return unwind(machine, catcher, ['error in error handling']);
   machine.frame = new Frame(HANDLING, [handler, error], frame);
-  // Lower the recorded call depth, because the `xpcall` handler needs stack space even if the error
-  // is a stack overflow.
+  // Lower the recorded call depth, so that the `xpcall` error handler can still make calls when the
+  // error itself is a stack overflow.
   machine.frame.depth = Math.min(frame.depth, DEPTH_MAX - NESTING_MAX);
   machine.frame.nesting = frame.nesting + 1;
 }

@@ -127,8 +127,8 @@ function addKey(table: LuaTable, key: Value): number {
     chain[main] = free;
     return putKey(table, free, key);
   }
-  // The key that occupies the new key's main position is not in its own main position, so move it
-  // to the free node.
+  // The new key's main position (the node that its hash selects) is occupied by a key from another
+  // collision chain. As in Lua, move that key to the free node.
   while (chain[before] !== main) before = chain[before] as number;
   chain[before] = free;
   chain[free] = chain[main] as number;
@@ -148,8 +148,8 @@ function ceilLog2(count: number): number {
 }
 
 /**
- * Resizes the table for one more key. The array part becomes the largest power of two that is more
- * than half full.
+ * Resizes the table to make room for one more key. As in Lua, the array part gets the largest
+ * power-of-two size at which more than half of its slots would be in use.
  */
 function rehash(table: LuaTable, newKey: Value): void {
   const { array, keys, values } = table;

@@ -86,7 +86,10 @@ export class LuaFunction {
   }
 }
 
-/** The destination for a call that keeps all its results rather than one. */
+/**
+ * A special destination register number, meaning that the caller keeps all results of a call
+ * instead of only the first.
+ */
 export const ALL_RESULTS = -1;
 
 /** An active call. */
@@ -121,13 +124,16 @@ export class Frame {
 export class Thread {
   id = ++meter.ids;
   /**
-   * The frame at which the thread resumes. For the running thread, the machine has the current
-   * frame.
+   * The call frame at which this Lua thread will resume. It is stale while the thread is running;
+   * use `Machine.frame` then.
    */
   frame: Frame;
   status: 'suspended' | 'running' | 'normal' | 'dead' = 'suspended';
   resumer: Thread | null = null;
-  /** The total `Frame.nesting` of all threads that have resumed this one. */
+  /**
+   * The C call depth of the chain of threads that resumed this one (the sum of their
+   * `Frame.nesting`).
+   */
   nesting = 0;
 
   constructor(frame: Frame) {
@@ -143,8 +149,8 @@ export class Machine {
   /** Values that libraries and Redis's scripting layer keep between calls. */
   registry: LuaTable;
   /**
-   * The C call depth (`Frame.nesting`) of the running library function that `frame` called, or -1
-   * if none is running.
+   * While a library function called from `frame` is running, this is its C call depth (see
+   * `Frame.nesting`). Otherwise it is -1.
    */
   nativeNesting = -1;
   /**

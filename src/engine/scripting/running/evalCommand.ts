@@ -36,12 +36,16 @@ import { beginTurns, FIRST_TURN_STEPS, luaOf } from './turns.ts';
 const NO_SCRIPT = error('NOSCRIPT No matching script. Please use EVAL.');
 const SHA_LENGTH = 40;
 
-/** Costs relative to a small command: compiling one byte, and starting a script. */
+/**
+ * Simulated CPU costs, as multiples of the cost of a simple command such as SET. `COMPILE_COST`
+ * applies to each byte of source, and `START_COST` to each script execution.
+ */
 const COMPILE_COST = 0.03;
 const START_COST = 1;
 
 /**
- * Compiles a script. A shebang is blanked but its line is kept, so that line numbers stay correct.
+ * Compiles a script. A shebang line is replaced by an empty line, so that line numbers stay
+ * correct.
  */
 export function compileScript(
   server: ServerState,

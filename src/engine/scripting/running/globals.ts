@@ -95,7 +95,10 @@ function facade(behind: LuaTable): LuaTable {
   return protect(table);
 }
 
-/** The globals of EVAL. KEYS and ARGV are set temporarily for each time slice of a script. */
+/**
+ * The global variables of EVAL scripts. All servers share this table, so KEYS and ARGV are filled
+ * in only while a script is actually executing.
+ */
 export const EVAL_GLOBALS = globalsWith(
   { ...REDIS, ...REDIS_OF_EVAL },
   { __redis__err__handler: handleError, KEYS: false, ARGV: false },

@@ -1,6 +1,7 @@
 /**
- * The current Lua execution context and its cost accounting. The context is empty between events,
- * so it is not part of the simulation state.
+ * Identifies the script or function library that the Lua interpreter is executing, and converts
+ * interpreter steps to simulated CPU time. The context is empty between simulation events, so it is
+ * not part of the simulation state.
  */
 import { afterFailure } from '../../kernel/failure.ts';
 import type { World } from '../../kernel/World.ts';
@@ -8,7 +9,9 @@ import type { ServerState } from '../../server/ServerState.ts';
 import { meter } from '../lua/meter.ts';
 import type { LibraryFunction, ScriptRun } from '../ScriptingState.ts';
 
-/** One time slice of a script. */
+/**
+ * One time slice of a script: the part of its execution that happens within one simulation event.
+ */
 export interface Turn {
   readonly world: World;
   readonly server: ServerState;
@@ -39,8 +42,8 @@ afterFailure(() => {
 });
 
 /**
- * The duration of a Lua step in µs, on the host on which the real runs were recorded. `for i = 1,
- * 1e8 do x = x + i end` takes 2e8 steps.
+ * The duration of one Lua interpreter step in µs, calibrated on the machine on which real Redis was
+ * measured. For scale, `for i = 1, 1e8 do x = x + i end` takes 2e8 steps.
  */
 export const STEP_US = 0.004;
 

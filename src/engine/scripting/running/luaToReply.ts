@@ -17,8 +17,8 @@ import { IS_COUNTED } from './replyToLua.ts';
 /** Maximum depth of nested tables that Lua's stack can hold while a reply is built. */
 const DEPTH_MAX = STACK_MAX - 5;
 /**
- * Arrays nested this deeply or more are flattened into a sequence of headers and elements, so that
- * no code has to recurse into them.
+ * From this nesting depth on, an array reply is stored as a flat sequence of array headers and
+ * elements, so that processing it cannot overflow the JavaScript stack.
  */
 const NESTED_MAX = 64;
 /**
@@ -121,8 +121,8 @@ export function raisedText(raised: Value): string {
  * @param outcome see `Machine.outcome`
  */
 export function raisedReply(name: string, [, raised, source, line]: Value[]): ErrorReply {
-  // Redis's handler cannot write the position into a read-only table, and reports that error
-  // instead.
+  // If the script raised a read-only table, Redis's error handler fails when it tries to add the
+  // source position to that table. The client then gets the handler's own error instead.
   if (raised instanceof LuaTable && raised.isReadonly) {
     const failure = 'err_handler_def:10: Attempt to modify a readonly table';
     return raisedReply(name, [false, failure, '@err_handler_def', 10]);

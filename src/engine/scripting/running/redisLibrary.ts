@@ -22,8 +22,8 @@ import { errorTable, redisError, replyToLua } from './replyToLua.ts';
 import { scriptCall, Target } from './scriptCall.ts';
 
 /**
- * Returns the running script's current time slice. Its callers cannot be reached while a function
- * library is loading, when there is no such slice.
+ * Returns the execution context of the running script. It is always set here, because the callers
+ * are `redis.*` functions that are unavailable while a function library is loading.
  */
 function turn(): Turn {
   return must(luaContext.turn, 'a script is running');

@@ -19,7 +19,10 @@ import { error, type ErrorReply } from '../../server/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import type { ScriptFlags, ScriptRun } from '../ScriptingState.ts';
 
-/** Runs the pre-command check at position `at` of `GateOrder` and returns its error, if any. */
+/**
+ * Runs one of the checks that precede every command (such as the OOM check) and returns its error,
+ * if any. `at` is the check's position in `GateOrder`.
+ */
 function askGate(at: number, call: Call, spec: CommandSpec): ErrorReply | null {
   const answer = kit.gates.find((placed) => placed.at === at)?.gate(call, spec) ?? null;
   return answer !== null && 'error' in answer ? answer : null;
@@ -66,7 +69,11 @@ export function refuseRun(call: Call, flags: ScriptFlags, isReadOnly: boolean): 
   return askGate(GateOrder.minReplicas, call, A_WRITE) ?? (isShort ? NO_MEMORY : null);
 }
 
-/** @param call a script's command, as if the client that runs the script had sent it */
+/**
+ * Returns the reason why the ACL denies a command called by a script, or null if it is allowed.
+ *
+ * @param call the script's command, as if the client that runs the script had sent it
+ */
 export function denialOf(call: Call, spec: CommandSpec): Denial | null {
   const user = userToCheck(call);
   return user === null ? null : checkAllUserCommandPerm(call.server.kind, user, spec, call.argv);
@@ -106,8 +113,8 @@ function scriptVerifyWrite(call: Call, spec: CommandSpec, run: ScriptRun): Error
 }
 
 /**
- * The text that a script's error uses to describe what the script attempted, keyed by the error
- * that an ordinary client would get.
+ * Maps a cluster error that an ordinary client would get to the wording used when a script hits the
+ * same condition. The wording describes what the script attempted to do.
  */
 const ATTEMPTS: Readonly<Record<string, string>> = {
   'CLUSTERDOWN The cluster is down': 'execute a command while the cluster is down',

@@ -22,7 +22,10 @@ const WRONG_ARITY = error('ERR Wrong number of args calling Redis command from s
 /** Bits of `ScriptRun.targets`. */
 export const Target = { none: 0, file: 1, replicas: 2, all: 3 } as const;
 
-/** The cost of a script's command relative to a client's. It needs no parsing and no reply. */
+/**
+ * Simulated CPU cost of a command called by a script, as a fraction of the cost when a client sends
+ * it. It is lower because no request is parsed and no reply is written.
+ */
 const COMMAND_COST = 0.6;
 
 export function scriptCall(turn: Turn, argv: readonly string[]): Reply {

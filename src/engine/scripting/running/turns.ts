@@ -43,15 +43,15 @@ import { luaToReply, raisedReply } from './luaToReply.ts';
  */
 export const FIRST_TURN_STEPS = 100_000;
 /**
- * Number of Lua interpreter steps in a time slice. Each slice runs in one simulation event, and the
- * event loop checks the real clock only every few hundred events, so a longer slice would make the
- * simulator unresponsive.
+ * Number of Lua interpreter steps that a long script runs in one simulation event. The simulator
+ * checks the real clock only every few hundred events, so a larger value would make it
+ * unresponsive.
  */
 const TURN_STEPS = 10_000;
 const EVENT_US_MAX = 100;
 /**
- * A script from a master or an AOF cannot be interrupted. Differs from Redis: after this many time
- * slices, it crashes the server.
+ * Maximum number of time slices for a script from a master or an AOF, which cannot be interrupted.
+ * Differs from Redis: a script that runs longer crashes the simulated server.
  */
 const UNINTERRUPTED_TURNS_MAX = 20_000;
 /**
@@ -91,8 +91,9 @@ export function beginTurns({ world, server, client }: Call, run: ScriptRun): Rep
 }
 
 /**
- * Runs a later time slice. It takes time even on a zero-cost machine profile, because otherwise an
- * endless loop would never exceed the busy threshold.
+ * Runs a script's second or later time slice. The slice always advances simulated time, even if the
+ * machine profile makes commands free, because otherwise an endless loop would never reach
+ * busy-reply-threshold.
  */
 function takeLaterTurn(
   world: World,

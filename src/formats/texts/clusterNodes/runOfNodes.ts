@@ -22,7 +22,9 @@ export interface RunOfNodes {
  */
 const NODE_TIMEOUT_MS = 15_000;
 const BUS_PORT_OFFSET = 10_000;
-/** Simulated time by which all nodes are serving and the replicas are in sync. */
+/**
+ * Simulated time in µs after startup by which all nodes are serving and the replicas are in sync.
+ */
 const SETTLED_US = 4_000_000;
 
 /**
@@ -36,7 +38,8 @@ export function runOfNodes(
   start: 'settled' | 'cold' = 'settled',
 ): RunOfNodes {
   const config = { ...CONFIG, ...knownConfig, 'cluster-enabled': 'yes' };
-  // The simulated time just before the other nodes detect that the killed nodes have failed.
+  // One node timeout after the failed nodes are killed, which is just before the other nodes detect
+  // the failure. The simulation opens at this time if any node is down.
   const nearlyNoticedUs = SETTLED_US + Number(config['cluster-node-timeout']) * 1_000;
   const known = lines.filter(({ flags }) => !flags.has('handshake'));
   const byId = new Map(known.map((one) => [one.id, one]));
@@ -89,8 +92,8 @@ export function runOfNodes(
 }
 
 /**
- * Copies the common settings of another setup, without its site placement and start mode, which do
- * not apply to the imported hosts.
+ * Copies the general settings of another setup. It omits the assignment of hosts to sites and the
+ * `settled` start option, which do not apply to the imported nodes.
  */
 function commonOf(like: RunSetup | CountedSetup): RunSetup {
   const { settled: _start, ...common } = 'topology' in like ? expandSetup(like) : like;
@@ -136,8 +139,8 @@ interface NodeAddress {
 }
 
 /**
- * Returns an unused address from the documentation range or, when that runs out, from the
- * benchmarking range (RFC 2544).
+ * Returns an unused IP address from the range reserved for documentation (192.0.2.0/24) or, when
+ * that runs out, from the range reserved for benchmarking (RFC 2544).
  */
 function unusedAddress(index: number): string {
   return index < 254
@@ -174,14 +177,18 @@ function memberOf({ id, epoch, slots }: NodeLine) {
 }
 
 /**
- * Returns the `offset` field for a master's setup, or no field if its replication offset is 0 or
- * unknown. When the cluster starts in a steady state, the master's replicas get the same offset.
+ * Returns the `offset` field (the initial replication offset) for a master's setup, or an empty
+ * object if the offset is 0 or unknown. If the cluster starts already in sync, the master's
+ * replicas get the same offset.
  */
 function offsetOf({ offset = 0 }: NodeLine): { readonly offset?: number } {
   return offset === 0 ? {} : { offset };
 }
 
-/** Returns the inputs that bring the cluster into the state that these lines describe. */
+/**
+ * Returns the simulation inputs, such as killing failed nodes, that bring the cluster into the
+ * state that these CLUSTER NODES lines describe.
+ */
 function inputsOf(lines: readonly NodeLine[], members: readonly NodeLine[]): readonly WorldInput[] {
   const asked = Math.max(
     0,

@@ -78,8 +78,8 @@ function isEntries(value: unknown): value is Entries {
 }
 
 /**
- * Converts a container's command to arguments. An item of a command list may contain spaces. A
- * script for `sh -c` is a single item and is left unchanged.
+ * Converts a container's command, given as a string or a YAML list, to arguments. A list item may
+ * contain spaces. A shell script passed to `sh -c` is one such item and is kept unchanged.
  */
 function wordsOf(command: unknown): readonly string[] {
   if (typeof command === 'string') return [command];

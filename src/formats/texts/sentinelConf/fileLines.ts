@@ -61,8 +61,8 @@ function lineOf(text: string, line: number): FileLine {
 }
 
 /**
- * Converts a Sentinel option to a directive. Extra arguments stay in the directive's name, so that
- * a later check can detect them.
+ * Splits a Sentinel option into a directive name and a value. If there are too many arguments, the
+ * extra ones become part of the name, so that validation can detect them later.
  */
 export function sentinelDirective(
   option: string,

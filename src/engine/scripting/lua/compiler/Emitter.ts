@@ -21,7 +21,10 @@ export class Emitter {
   private readonly callNames = new Map<number, CallName>();
   private readonly registers: Value[] = [];
   private readonly constants = new Map<Value, number>();
-  /** Registers for variables and temporaries, as a stack whose first `used` entries are in use. */
+  /**
+   * A stack of the registers for variables and temporaries. The first `used` entries are currently
+   * allocated.
+   */
   private readonly stack: number[] = [];
   private used = 0;
 

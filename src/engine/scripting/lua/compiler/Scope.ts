@@ -29,9 +29,10 @@ export class Scope {
   }
 
   /**
-   * Creates a variable that is not visible yet.
+   * Creates a local variable that is not in scope yet, because its declaration is still being
+   * parsed.
    *
-   * @param pending the number of other such variables in the same statement
+   * @param pending the number of variables that the same statement has already created
    */
   create(name: string, pending = 0): Variable {
     if (this.locals.length + pending >= LOCALS_MAX)
@@ -39,7 +40,7 @@ export class Scope {
     return { name, isCaptured: false };
   }
 
-  /** Creates a variable that is visible immediately. */
+  /** Creates a local variable and brings it into scope immediately. */
   declare(name: string): Variable {
     const variable = this.create(name);
     this.locals.push(variable);

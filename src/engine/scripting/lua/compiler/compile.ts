@@ -121,8 +121,8 @@ function compileAssignment(out: Emitter, { places, values, line }: Assignment): 
 }
 
 /**
- * Whether an expression writes its result only in its last instruction. If so, it can be compiled
- * directly into a variable that it also reads.
+ * Whether an expression's compiled code writes the destination register only in its last
+ * instruction. If so, an assignment such as `x = x + 1` needs no temporary register.
  */
 function writesLast(value: Expression): boolean {
   if (value.kind !== 'binary') return value.kind !== 'table' && value.kind !== 'parentheses';

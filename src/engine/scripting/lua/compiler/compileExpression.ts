@@ -179,8 +179,8 @@ function compileClosure(out: Emitter, to: number, body: FunctionBody): void {
 }
 
 /**
- * Rounds a constructor's size up to four significant bits, as Lua stores it. Source: lobject.c,
- * luaO_int2fb.
+ * Rounds the size of a table constructor up to four significant bits, because Lua's bytecode stores
+ * it with that precision. Source: lobject.c, luaO_int2fb.
  */
 function roundedSize(size: number): number {
   let [digits, shift] = [size, 0];

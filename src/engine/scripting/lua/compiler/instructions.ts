@@ -33,7 +33,10 @@ import {
   type Value,
 } from '../values.ts';
 
-/** A jump target, which is resolved by the time the function is complete. */
+/**
+ * A jump target. Its `pc` may be set after the jump is emitted, but always before the function's
+ * compilation ends.
+ */
 export interface Label {
   pc: number;
 }
@@ -54,7 +57,10 @@ function gather(r: Value[], frame: Frame, { registers, isOpen }: List): Value[] 
   return values.concat(frame.results);
 }
 
-/** The register of a variable that a closure captures holds a `Cell` with the variable's value. */
+/**
+ * Returns the `Cell` in a register. When a closure captures a local variable, the variable's
+ * register holds a `Cell` instead of the value itself.
+ */
 const cellIn = (r: Value[], register: number): Cell => r[register] as unknown as Cell;
 
 export function move(to: number, from: number): Instruction {
@@ -128,8 +134,10 @@ export function makeArg(to: number): Instruction {
 }
 
 /**
- * @param cells for each upvalue, the register of its cell or the bitwise complement of its index in
- *   the frame's upvalues
+ * Builds the instruction that creates a closure.
+ *
+ * @param cells the source of each upvalue: a register that holds its `Cell`, or the bitwise
+ *   complement of an index into the enclosing function's upvalues
  */
 export function makeFunction(to: number, proto: Proto, cells: readonly number[]): Instruction {
   return (r, { upvalues }) => {
@@ -188,12 +196,16 @@ export function jumpIf(register: number, truthValue: boolean, label: Label): Ins
   };
 }
 
-/** Number of interpreter steps that one execution of the `spin` instruction is charged. */
+/**
+ * Each execution of the `spin` instruction (an empty infinite loop) counts as this many interpreter
+ * steps.
+ */
 const SPIN_STEPS = 250_000;
 
 /**
- * The instruction for an empty infinite loop (`while true do end`). It charges the time of many
- * iterations at once instead of executing them.
+ * The instruction for an empty infinite loop (`while true do end`). Instead of running each
+ * iteration, it counts many interpreter steps at once, so simulated time passes with little real
+ * CPU use.
  */
 export const spin: Instruction = (_r, frame) => {
   frame.pc--;

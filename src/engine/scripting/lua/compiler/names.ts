@@ -7,8 +7,8 @@ import type { Binary, Expression } from './syntax.ts';
 /** Whether Lua's compiler can see that an expression always has this truth value. */
 function isSurely(truthValue: boolean, whole: Expression): boolean {
   let e = whole;
-  // Use a loop, because a chain of `and` and `or` may have any length. The parser limits all other
-  // nesting.
+  // Iterate instead of recursing over the left operands, because a chain of `and` and `or` can be
+  // arbitrarily long. The parser limits the depth of all other nesting.
   for (; e.kind === 'binary'; e = e.left) {
     if (!isSurely(truthValue, e.right)) return false;
     if (e.operator === (truthValue ? 'or' : 'and')) return true;

@@ -8,7 +8,10 @@ import type { Block, Call, Expression, Field, FunctionBody, Variable } from './s
 export interface Parser {
   readonly lexer: Lexer;
   scope: Scope;
-  /** Nesting depth: the open blocks and expressions, plus the call that compiles them. */
+  /**
+   * The current syntactic nesting depth, which is checked against Lua's limit. It counts the open
+   * blocks and expressions, plus one for the call that started the compilation.
+   */
   levels: number;
   /** Parses statements up to the end of their block. */
   readonly statements: (parser: Parser) => Block;

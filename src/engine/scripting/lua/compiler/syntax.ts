@@ -1,6 +1,6 @@
 /**
- * The syntax tree of a chunk, with resolved names. A node's `line` is the one that its errors
- * report.
+ * The syntax tree of a Lua chunk, with variable names resolved. A tree node's `line` is the source
+ * line that its run-time errors report.
  */
 
 export interface Variable {

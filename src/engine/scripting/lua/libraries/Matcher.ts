@@ -46,7 +46,10 @@ interface Repetition {
   readonly from: number;
   last: number;
   at: number;
-  /** The number of interpreter steps that were left in the time slice when the repetition began. */
+  /**
+   * The script's remaining budget of interpreter steps (`meter.left`) when matching of this
+   * repetition began. It is used to measure what a failed attempt cost.
+   */
   readonly stepsLeft: number;
 }
 

@@ -77,7 +77,10 @@ export function optionAt(
 
 export type Members = Readonly<Record<string, Native | Value>>;
 
-/** Adds members in the given order, which determines the order of `pairs`. */
+/**
+ * Adds members to a Lua table in the given order, which determines the order in which `pairs`
+ * returns them.
+ */
 export function addMembers(table: LuaTable, members: Members): LuaTable {
   for (const [name, member] of Object.entries(members))
     rawSet(table, name, typeof member === 'function' ? new LuaFunction(member) : member);

@@ -34,8 +34,8 @@ const INT_MAX = 2 ** 31 - 1;
 const OFF_ON = ['off', 'on'];
 
 /**
- * A cjson setting: either an integer within bounds or a keyword. The first two keywords can also be
- * given as `false` and `true`.
+ * A cjson setting, whose value is either an integer within bounds or one of a list of keywords. As
+ * in cjson, `false` selects the first keyword of that list and `true` the second.
  */
 type Setting =
   | { readonly name: keyof Settings; readonly least: number; readonly most: number }
@@ -63,8 +63,9 @@ function readSetting(setting: Setting, args: Value[], at: number, m: Machine): n
 }
 
 /**
- * Builds a configuration function, which changes each setting that it gets an argument for and
- * returns all the settings.
+ * Builds a cjson configuration function, such as `encode_sparse_array`. Each argument that the
+ * script passes changes the corresponding setting, and the function returns the current values of
+ * its settings.
  */
 function configuring(...settings: readonly Setting[]): JsonFunction {
   return (args, m, changed) => {

@@ -105,7 +105,12 @@ class Unpacker {
     this.at = at;
   }
 
-  /** @param held the number of values that Lua's stack would hold by now */
+  /**
+   * Decodes one MessagePack value.
+   *
+   * @param held the number of values that would be on the stack in real Lua, for enforcing its
+   *   stack limit
+   */
   value(held: number): Value {
     const mark = this.mark(held);
     return isTableMark(mark) ? runNested(this.table(mark, held)) : this.scalar(mark);

@@ -43,7 +43,12 @@ const UNWRAPPING = stepsOf([
   },
 ]);
 
-/** @param after receives the coroutine's result: a success flag and its values */
+/**
+ * Resumes a coroutine.
+ *
+ * @param after instructions that run when the coroutine yields or ends; they receive a success flag
+ *   followed by the coroutine's values
+ */
 function resume(m: Machine, thread: Thread, args: Value[], after: Proto): null {
   enterSteps(m, after, []);
   const nesting = m.thread.nesting + m.frame.nesting + 1;

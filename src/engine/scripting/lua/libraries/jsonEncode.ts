@@ -107,7 +107,8 @@ export class JsonEncoder {
     let last = 0;
     for (const [key] of entries) {
       if (typeof key !== 'number' || Math.floor(key) !== key || key < 1) return 0;
-      // The length is a C `int`, so a key beyond its range makes it negative.
+      // cjson stores the array length in a C `int`, so a key of 2^31 or more makes the length
+      // negative.
       if (key > last) last = key < 2 ** 31 ? key : -1;
     }
     if (sparseRatio === 0 || last <= entries.length * sparseRatio || last <= sparseSafe)

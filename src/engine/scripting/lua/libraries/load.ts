@@ -29,8 +29,9 @@ export function loadstring(args: Value[], m: Machine): Value[] {
 }
 
 /**
- * The instructions of `load`. Its registers hold the latest piece, the reader function, the chunk's
- * name and the text so far.
+ * The interpreter instructions that implement Lua's `load`. Their registers hold the latest string
+ * returned by the reader function, the reader function itself, the chunk name and the source text
+ * read so far.
  */
 const READING = stepsOf([
   (r, _frame, m) => callNested(m, r[1], [], 0),

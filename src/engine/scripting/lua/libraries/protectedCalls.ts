@@ -9,8 +9,8 @@ const attempt: Instruction = (r, frame, m) => callNested(m, r[0], frame.varargs,
 const succeed: Instruction = (_r, { results }, m) => leave(m, [true, ...results]);
 
 /**
- * For a command's error, `pcall` returns only the message. Source: redis 7.0.15, script_lua.c,
- * luaRedisPcall.
+ * Builds the results of a failed `pcall`. If the error is a table from a failed Redis command, only
+ * its message is returned. Source: redis 7.0.15, script_lua.c, luaRedisPcall.
  */
 function failure(error: Value): Value[] {
   if (!(error instanceof LuaTable)) return [false, error];

@@ -34,7 +34,7 @@ const OPTION_STEPS = 20;
 interface Option {
   readonly letter: string;
   readonly size: number;
-  /** The value starts at a multiple of this. */
+  /** The value's offset in the packed string must be a multiple of this number of bytes. */
   readonly alignment: number;
   readonly isLittle: boolean;
 }

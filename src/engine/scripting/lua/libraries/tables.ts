@@ -60,8 +60,9 @@ function maxn(args: Value[], m: Machine): Value[] {
 }
 
 /**
- * The instructions of `foreach` and `foreachi`. The registers hold the latest result, the table,
- * the function, the latest key and, for `foreachi`, the last key.
+ * The interpreter instructions that implement `table.foreach` and `table.foreachi`. Their registers
+ * hold the callback's latest result, the table, the callback, the current key and, for `foreachi`,
+ * the final index.
  */
 const VISITING = stepsOf([
   (r, frame, m) => {
